@@ -17,6 +17,7 @@ COMPARED := bench/compare/node_modules/.package-lock.json
 SITE := daemon/page/site/index.html
 NODE_PACKAGES := page/node_modules/.package-lock.json
 API_TYPES := page/src/api/schema.ts
+LAST_RELEASE := 501b8976
 UNITS := $(wildcard systemd/*/*.service)
 
 export PATH := $(CURDIR)/$(VENV)/nodejs/bin:$(PATH)
@@ -89,6 +90,11 @@ unit: $(DEVELOPING) $(ENGLISH) $(MULTILINGUAL) $(YJS) $(SITE) postgresql ## Run 
 		|| command -v chromium > /dev/null # which takes twice as long
 	cd page && npm test --silent
 	scripts/tests $(PYTHON_HERE) $(PYTEST)
+
+.PHONY: compat
+compat: $(DEVELOPING) $(ENGLISH) postgresql ## Let the last release work with today's program.
+	scripts/release $(PYTHON_HERE) $(LAST_RELEASE)
+	$(PYTHON_HERE) -m pytest tests/compat $(PYTEST)
 
 .PHONY: reference
 reference: $(DEVELOPING) $(MEANING) $(ENGLISH) $(MULTILINGUAL) ## Compare embeddings with those of sentence-transformers.
