@@ -6,6 +6,7 @@ loaded. Read first: `root`, then `session`.
 """
 
 import io
+import os
 import sys
 
 from daemon.memory import forbid_core_files, uncollected
@@ -20,4 +21,8 @@ def main() -> None:
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(errors="backslashreplace")
+    if "_FRACTALITY_COMPLETE" in os.environ:
+        from daemon.cli.shells import replace_clicks_completion
+
+        replace_clicks_completion()
     cli.main(prog_name="fractality")

@@ -32,6 +32,9 @@ _INSTALLING: Final[dict[Shell, str]] = {
 @click.argument("shell", type=click.Choice(sorted(_INSTALLING)))
 def completion(shell: Shell) -> None:
     """Print the completion script for SHELL. Its last lines say how to install it."""
+    from daemon.cli.shells import replace_clicks_completion
+
+    replace_clicks_completion()
     script = get_completion_class(shell)(
         click.get_current_context().find_root().command,
         {},
@@ -83,7 +86,7 @@ class NodeKeyType(click.ParamType[str]):
         """
         home = ctx.find_root().params.get("home") or default_home()
         try:
-            client = connect(home, _TIMEOUT_SECONDS)
+            client = connect(home.expanduser(), _TIMEOUT_SECONDS)
             found = client.get("/v1/nodes", {"prefix": incomplete, "limit": _OFFERED})
             if incomplete and not items(found):
                 worded: Query = {"q": incomplete, "mode": "text", "limit": _OFFERED}
@@ -93,6 +96,7 @@ class NodeKeyType(click.ParamType[str]):
         return [
             CompletionItem(node["key"], help=label_of(node))
             for node in map(node_of, items(found))
+            if not node["key"].startswith("-")  # it would be read as an option
         ]
 
 
