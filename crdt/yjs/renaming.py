@@ -17,6 +17,7 @@ from typing import Final, TypeAlias
 
 import msgspec
 
+from crdt.errors import MalformedError
 from crdt.yjs.derived_clients import is_derived, renamed_client
 from crdt.yjs.profile import DELETED, STRING, Profile
 from crdt.yjs.rewrite import encode_deletes, merged_deletes
@@ -49,6 +50,28 @@ def rename(update: bytes, profile: Profile, names: Names) -> list[bytes]:
     renamed client. The first of the returned updates has the elements that keep their
     ids, and all deletions.
     """
+    kept, renamed, deletes = _renamed_parts(update, profile, names)
+    return [_encoded(kept) + deletes, _encoded(renamed) + encode_deletes({})]
+
+
+def replace_clients(
+    update: bytes, profile: Profile, clients: Mapping[int, int]
+) -> bytes:
+    """Return an update that the strict parser has accepted, with other client ids.
+
+    Raises `MalformedError` if it has structs of both an id and its replacement.
+    """
+    names = {client: [(0, other)] for client, other in clients.items()}
+    kept, renamed, deletes = _renamed_parts(update, profile, names)
+    if not kept.keys().isdisjoint(renamed):
+        raise MalformedError("update: a client comes twice")
+    return _encoded(kept | renamed) + deletes
+
+
+def _renamed_parts(
+    update: bytes, profile: Profile, names: Names
+) -> "tuple[dict[int, list[_Piece]], dict[int, list[_Piece]], bytes]":
+    """Return the structs that keep their ids, the other ones, and the deletions."""
     kept = defaultdict[int, list[_Piece]](list)
     renamed = defaultdict[int, list[_Piece]](list)
     sections, at = read_number(update, 0)
@@ -67,8 +90,7 @@ def rename(update: bytes, profile: Profile, names: Names) -> list[bytes]:
             clock, at = clock + length, end
     found = ParsedStructs()
     read_deletes(update, at, found)
-    deletes = _encode_renamed_deletes(found.deletes, names)
-    return [_encoded(kept) + deletes, _encoded(renamed) + encode_deletes({})]
+    return kept, renamed, _encode_renamed_deletes(found.deletes, names)
 
 
 def with_derived(names: Names, items: Iterable[TextItem]) -> Names:

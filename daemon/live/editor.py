@@ -10,6 +10,8 @@ from typing import Final
 
 import msgspec
 
+from daemon.live.own_ids import OwnIds
+
 MAX_OUTGOING_BYTES: Final = 16 * 1024 * 1024
 MAX_OUTGOING: Final = 4096
 
@@ -39,6 +41,9 @@ NO_NODE: Final = Ending(4404, "The node was deleted. Restore it to go on editing
 RENAMED: Final = Ending(
     4410, "The text was put together anew after a device was removed. Reload."
 )
+OTHER_ORDER: Final = Ending(
+    4410, "This document differs from the stored one, which has what you sent. Reload."
+)
 
 
 class Editor:
@@ -46,6 +51,7 @@ class Editor:
 
     def __init__(self) -> None:
         self.ending: Ending | None = None
+        self.ids = OwnIds()
         self._outgoing: deque[bytes] = deque()
         self._bytes = 0
         self._changed = asyncio.Event()

@@ -11,6 +11,8 @@ Rules of this file:
 4. Some keyboards give a pictograph in two halves. Yjs sends U+FFFD for each half, but
    the whole once it has both. So an edit with this sign waits, and the client is asked
    again what it has.
+5. An editor with a reserved client id is stored under a stand-in. If that puts letters
+   into another order than the editor shows, the editor is told to reload.
 """
 
 import asyncio
@@ -29,8 +31,9 @@ from crdt.errors import (
     StoreError,
 )
 from crdt.graph.commands import EditBody
-from crdt.ids import NodeKey
+from crdt.ids import FIRST_DERIVED_CLIENT, NodeKey
 from crdt.replica.execution import Outcome
+from crdt.yjs.stand_ins import large_clients, reads_alike, stand_in
 from crdt.yjs.update import EMPTY_UPDATE
 from daemon.faults import places
 from daemon.live.aliases import hide_clients
@@ -40,10 +43,12 @@ from daemon.live.editor import (
     MALFORMED,
     NO_NODE,
     NOT_STORED,
+    OTHER_ORDER,
     REFUSED,
     Editor,
     Ending,
 )
+from daemon.live.own_ids import SyncMessage, clients_in
 from daemon.live.y_protocol import (
     Missing,
     PresenceQuery,
@@ -64,6 +69,8 @@ PAUSE_MS: Final = 50
 _PAUSE_FACTOR: Final = 2
 """After a slow commit, the pause is this many times as long as the commit was."""
 _EXPIRE_SECONDS: Final = 5.0
+_COMPARE_MS: Final = 1000
+"""Least time between two comparisons of the order of letters."""
 _LOST: Final = (REFUSED, NOT_STORED)
 MAX_WAITING: Final = 256
 MAX_WAITING_BYTES: Final = 8 * 1024 * 1024
@@ -119,6 +126,12 @@ class Room:
     _waiting: list[_Edit] = field(default_factory=list)
     _waiting_bytes: int = 0
     _halves: dict[Editor, _Half] = field(default_factory=dict)
+    _stored_ids: set[int] = field(default_factory=set)
+    """Reserved client ids and stand-ins that the body is known to have."""
+    _shared_ids: set[int] = field(default_factory=set)
+    """Ids of editors that all clients get instead of the stand-ins: tabs of a browser
+    also give their letters to each other directly."""
+    _compare_at_ms: int | None = None
     _arrived: asyncio.Event = field(default_factory=asyncio.Event)
     _taken: asyncio.Event = field(default_factory=asyncio.Event)
     _left: asyncio.Event = field(default_factory=asyncio.Event)
@@ -126,6 +139,7 @@ class Room:
     def join(self, editor: Editor) -> None:
         """Add a client, and show it who else is editing."""
         self.editors.add(editor)
+        editor.ids.add(self._shared_ids)
         if present := self.awareness.present():
             editor.send(encode_message(YPresences(present)))
 
@@ -145,6 +159,10 @@ class Room:
         """
         try:
             message = decode_message(data)
+            if isinstance(message, SyncMessage):
+                if not await self._learn_ids(editor, message):
+                    return
+                message = editor.ids.to_store(message)
             match message:
                 case StateVector(encoded=state):
                     await self._answer(editor, state)
@@ -167,7 +185,10 @@ class Room:
 
     def show_update(self, update: bytes) -> None:
         """Send a durable update to every client."""
-        self._send(encode_message(Update(update)))
+        self._stored_ids |= large_clients(update)
+        for editor in self.editors:
+            if editor.ids.can_get(update):
+                self._tell(editor, Update(update))
 
     def receive_presences(
         self, presences: list[YPresence], source: AwarenessSource
@@ -194,7 +215,8 @@ class Room:
         """Store edits until the last client has left and nothing waits any more."""
         try:
             while self._waiting or not self._left.is_set():
-                seconds = _HALF_MS / 1000 if self._halves else _EXPIRE_SECONDS
+                is_due_soon = self._halves or self._compare_at_ms is not None
+                seconds = _HALF_MS / 1000 if is_due_soon else _EXPIRE_SECONDS
                 await self._wait(self._arrived, seconds)
                 self._arrived.clear()
                 self._show_presences(self.awareness.expire(self.monotonic_ms()))
@@ -205,6 +227,7 @@ class Room:
                     took_ms = self.monotonic_ms() - started_ms
                     pause_ms = max(PAUSE_MS - took_ms, _PAUSE_FACTOR * took_ms)
                     await self._wait(self._left, pause_ms / 1000)
+                await self._compare_orders()
         except Exception as error:  # noqa: BLE001  # a bug in one room ends only that
             logger.error("live editing of a body failed: %s", places(error))  # noqa: TRY400  # no content
             self.end(FAULT)
@@ -212,8 +235,62 @@ class Room:
     async def _answer(self, editor: Editor, state_vector: bytes) -> None:
         if (found := await self._missing(editor, state_vector)) is not None:
             update, state = found
-            editor.send(encode_message(Missing(update)))
-            editor.send(encode_message(StateVector(state)))
+            self._stored_ids |= large_clients(state)
+            self._tell(editor, Missing(update))
+            self._tell(editor, StateVector(state))
+
+    def _tell(self, editor: Editor, message: SyncMessage) -> None:
+        editor.send(encode_message(editor.ids.to_editor(message)))
+        if editor.ids.originals and self._compare_at_ms is None:
+            self._compare_at_ms = self.monotonic_ms() + _COMPARE_MS
+            self._arrived.set()
+
+    async def _learn_ids(self, editor: Editor, message: SyncMessage) -> bool:
+        """Find ids of editors in a message: reserved ones that the body lacks.
+
+        Returns False if the client was disconnected.
+        """
+        named = clients_in(message)
+        own = {each for each in named if each >= FIRST_DERIVED_CLIENT}
+        own -= self._stored_ids
+        own -= editor.ids.stand_ins.keys()
+        if own:
+            if (found := await self._missing(editor, _NOTHING)) is None:
+                return False
+            self._stored_ids |= large_clients(found[1])
+            own -= self._stored_ids
+            editor.ids.add(own)
+            new = {each for each in own if stand_in(each) not in self._stored_ids}
+            self._shared_ids |= new
+            for each in self.editors:
+                each.ids.add(new)
+        if isinstance(message, StateVector) and not editor.ids.asks_with(named):
+            editor.end(OTHER_ORDER)
+            return False
+        return True
+
+    async def _compare_orders(self) -> None:
+        """Disconnect clients that show other text than is stored, when it is time."""
+        if self._compare_at_ms is None or self.monotonic_ms() < self._compare_at_ms:
+            return
+        self._compare_at_ms = None
+        views = [(each, dict(each.ids.originals)) for each in self.editors]
+        views = [(editor, ids) for editor, ids in views if ids]
+        found = await self._missing(views[0][0], _NOTHING) if views else None
+        if found is None:
+            return
+        alike: dict[frozenset[int], bool] = {}
+        for _, ids in views:
+            known = frozenset(ids.values())
+            if known not in alike:
+                alike[known] = await asyncio.to_thread(reads_alike, found[0], ids)
+            if alike[known]:
+                self._shared_ids |= known
+        differing = {known for known, is_alike in alike.items() if not is_alike}
+        self._shared_ids.difference_update(*differing)
+        for editor, ids in views:
+            if frozenset(ids.values()) in differing:
+                editor.end(OTHER_ORDER)
 
     async def _missing(
         self, editor: Editor, state_vector: bytes
@@ -262,7 +339,7 @@ class Room:
     async def _ask(self, editor: Editor) -> None:
         """Ask a client for all that the body lacks."""
         if (found := await self._missing(editor, _NOTHING)) is not None:
-            editor.send(encode_message(StateVector(found[1])))
+            self._tell(editor, StateVector(found[1]))
 
     def _release(self, editor: Editor) -> None:
         """Let the edits that were kept back be stored as they came."""

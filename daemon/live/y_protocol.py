@@ -7,6 +7,7 @@ Specification: docs/protocol/y-websocket.md. Rules of this file:
    opaque here: `crdt.yjs.update` checks them.
 """
 
+import re
 from collections.abc import Iterable, Sequence
 from typing import Final, TypeAlias
 
@@ -196,10 +197,15 @@ def _checked_state(state: str) -> str | None:
     if not is_shallow(state):
         raise MalformedError("presence: a state nests too deeply")
     try:
-        value = _JSON.decode(state)
+        value = _JSON.decode(_ESCAPE.sub(_without_half, state))
     except msgspec.DecodeError:
         raise MalformedError("presence: a state that is not JSON") from None
     return None if value is None else state
+
+
+def _without_half(escape: re.Match[str]) -> str:
+    """JSON may hold half a surrogate pair, as a cut name does; msgspec refuses it."""
+    return "?" if escape[1] else escape[0]
 
 
 def _read_block(data: bytes, at: int, limit: int) -> tuple[bytes, int]:
@@ -216,3 +222,4 @@ def _block(content: bytes) -> bytes:
 
 
 _JSON: Final = msgspec.json.Decoder()
+_ESCAPE: Final = re.compile(r"\\(?:(u[dD][89a-fA-F][0-9a-fA-F]{2})|.)")
