@@ -4,6 +4,7 @@ The words are a BIP 39 mnemonic in English. Specification: docs/protocol/keys.md
 Rule: no error text repeats a word, as even a mistyped one reveals most of the word.
 """
 
+import re
 from collections.abc import Sequence
 from functools import lru_cache
 from typing import Final
@@ -14,6 +15,10 @@ from crdt.errors import InvalidError
 
 ENTROPY_BYTES: Final = 32
 WORD_COUNT: Final = 24
+_IDENTIFYING_LETTERS: Final = 4
+_LETTERS: Final = re.compile(r"[^\W\d_]+")
+_NUMBERED: Final = re.compile(r"\b([0-9]{1,2})[.):]?\s*(?!words\b)([^\W\d_]+)")
+"""A word after its number, but not the "24 words" of a sentence above them."""
 
 
 def word_list() -> Sequence[str]:
@@ -29,19 +34,47 @@ def new_phrase(entropy: bytes) -> str:
     return _english().to_mnemonic(entropy)
 
 
+def words_in(text: str) -> list[str]:
+    """Return the words of a phrase in what a person typed or pasted.
+
+    If all 24 have their numbers, these give the order, and other text is left out.
+    """
+    text = Mnemonic.normalize_string(text).lower()
+    return _numbered_words(text) or _LETTERS.findall(text)
+
+
+def is_all_typed(text: str) -> bool:
+    """Whether no further line of a phrase is to be waited for."""
+    if f"{WORD_COUNT} words" in text:  # the sentence above the numbered words
+        return bool(_numbered_words(text.lower()))
+    return len(words_in(text)) >= WORD_COUNT
+
+
+def _numbered_words(text: str) -> list[str]:
+    found = {int(number): word for number, word in reversed(_NUMBERED.findall(text))}
+    words = [found.get(number, "") for number in range(1, WORD_COUNT + 1)]
+    return words if all(words) else []
+
+
+def whole_word(typed: str) -> str | None:
+    """Return the word of the list that was typed, wholly or four letters at least."""
+    word = _by_beginning().get(typed[:_IDENTIFYING_LETTERS])
+    return word if word is not None and word.startswith(typed) else None
+
+
 def parse_phrase(text: str) -> bytes:
     """Return the 32 bytes that the 24 words encode, from text that a person typed.
 
-    Case and white space do not matter. Raises `InvalidError`, which gives the position
-    of the first unknown word, or says that the checksum of the words is wrong.
+    Case, white space, commas and numbers do not matter, and four letters of a word are
+    enough. Raises `InvalidError`, which gives the position of the first unknown word,
+    or says that the checksum of the words is wrong.
     """
-    words = Mnemonic.normalize_string(text).lower().split()
+    words = [whole_word(each) or "" for each in words_in(text)]
     if len(words) != WORD_COUNT:
         detail = f"has {len(words)} words, a phrase has {WORD_COUNT}"
         raise InvalidError("phrase", detail)
-    known = set(_english().wordlist)
     for place, word in enumerate(words, start=1):
-        if word not in known:
+        if not word:
             detail = f"word {place} is not in the word list; look for a slip of the pen"
             raise InvalidError("phrase", detail)
     try:
@@ -54,3 +87,8 @@ def parse_phrase(text: str) -> bytes:
 @lru_cache(maxsize=1)
 def _english() -> Mnemonic:
     return Mnemonic("english")
+
+
+@lru_cache(maxsize=1)
+def _by_beginning() -> dict[str, str]:
+    return {word[:_IDENTIFYING_LETTERS]: word for word in word_list()}

@@ -10,6 +10,9 @@ import termios
 
 import click
 
+from crdt.errors import InvalidError
+from daemon.cli.output import hint
+
 
 def confirm(question: str, *, err: bool = True) -> bool:
     """Ask a question of yes or no; return whether the answer is yes."""
@@ -31,6 +34,21 @@ def ask_new_passphrase() -> str:
         "New passphrase", hide_input=True, confirmation_prompt=True, err=True
     )
     return answer
+
+
+def read_words() -> str:
+    """Read the 24 words from standard input, also as `init` printed them."""
+    from crdt.keys.phrase import WORD_COUNT, is_all_typed, words_in
+
+    if sys.stdin.isatty():
+        hint("Type or paste your 24 words, on one line or on several:")
+    text = ""
+    while not is_all_typed(text) and (line := sys.stdin.readline()):
+        text += line
+    words = words_in(text)
+    if len(words) != WORD_COUNT:
+        raise InvalidError("words", f"must be {WORD_COUNT} words, not {len(words)}")
+    return " ".join(words)
 
 
 def _drop_typed() -> None:

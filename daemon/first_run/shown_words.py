@@ -6,6 +6,7 @@ from typing import Final, Self
 
 from crdt.confidential import Confidential
 from crdt.errors import InvalidError
+from crdt.keys.phrase import whole_word, words_in
 
 ASKED_WORDS: Final = 3
 _ID_BITS: Final = 64
@@ -30,10 +31,10 @@ class ShownWords(Confidential, frozen=True):
     def check(self, answers: Sequence[str]) -> None:
         """Raise `InvalidError` unless the answers are the words that were asked for.
 
-        Case and white space do not matter.
+        Case, white space and numbers do not matter, and four letters are enough.
         """
         shown = self.words.split()
-        given = [each.strip().lower() for each in answers]
+        given = [whole_word(" ".join(words_in(each))) for each in answers]
         if len(given) != len(self.asked):
             raise InvalidError("answers", f"must be {len(self.asked)} words")
         for number, answer in zip(self.asked, given, strict=True):
