@@ -72,7 +72,7 @@ function fields(schema) {
  */
 function contentType(content) {
   const [[media, { schema }] = ["", {}]] = Object.entries(content ?? {});
-  if (schema) {
+  if (schema && schema.format !== "binary") {
     return typeOf(schema);
   }
   if (media === "") {

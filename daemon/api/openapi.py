@@ -184,8 +184,22 @@ def _answer(status: int, kind: Any) -> dict[str, Any]:
 
 def _content(kind: Any) -> dict[str, Any]:
     if isinstance(kind, str):
-        return {kind: {}}
+        return _other_content(kind)
     return {"application/json": {"schema": _schema(kind)}}
+
+
+def _other_content(media_type: str) -> dict[str, Any]:
+    """Describe content without a struct, so that generators of clients can use it.
+
+    Some know only JSON and plain bytes, so these are named, too: no route minds if a
+    text is sent as such.
+    """
+    if media_type == "application/json":
+        return {media_type: {"schema": {"type": "object"}}}
+    as_bytes = {"schema": {"type": "string", "format": "binary"}}
+    is_text = media_type.startswith("text/")
+    own = {"schema": {"type": "string"}} if is_text else as_bytes
+    return {media_type: own, "application/octet-stream": as_bytes}
 
 
 def _schema(kind: Any) -> dict[str, Any]:
