@@ -1,16 +1,5 @@
-"""The base of all structs that hold secrets; light to import."""
+"""The base of all structs that hold secrets; the client defines it."""
 
-from typing import Any
+from fractality_client.confidential import Confidential
 
-import msgspec
-
-
-class Confidential(msgspec.Struct, frozen=True):
-    """A record with secrets in it. When printed, it shows only its class name."""
-
-    def __repr__(self) -> str:
-        return f"<{type(self).__name__}>"
-
-    def __rich_repr__(self) -> list[tuple[str, Any]]:
-        """Hide the secrets in tracebacks in which `rich` shows local variables."""
-        return []
+__all__ = ["Confidential"]

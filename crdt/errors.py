@@ -23,23 +23,11 @@ The text of an error is for the person who meets it: what happened, what is safe
 what to do. It never carries a secret or the content of a node.
 """
 
-
-class FractalityError(Exception):
-    """The base of all errors that this project raises on purpose."""
-
-
-class RefusedError(FractalityError):
-    """The request cannot be carried out; nothing was changed."""
-
-
-class InvalidError(RefusedError):
-    """A value breaks the rules of its field."""
-
-    def __init__(self, field: str, detail: str) -> None:
-        super().__init__(f"{field}: {detail}")
-        self.field = field
-        """Name of the invalid field, as in the API."""
-        self.detail = detail
+from fractality_client.errors import FractalityError as FractalityError
+from fractality_client.errors import InvalidError as InvalidError
+from fractality_client.errors import KeyUnavailableError as KeyUnavailableError
+from fractality_client.errors import RefusedError as RefusedError
+from fractality_client.errors import StoreError as StoreError
 
 
 class NotFoundError(RefusedError):
@@ -73,14 +61,6 @@ class UnfoundedError(MalformedError):
 
 class ForgedError(PeerError):
     """The bytes decode, but a signature, hash or owner is wrong."""
-
-
-class StoreError(FractalityError):
-    """The store cannot serve until a person acts."""
-
-
-class KeyUnavailableError(StoreError):
-    """The key of the store is missing or cannot be read."""
 
 
 class NotAskableError(KeyUnavailableError):

@@ -6,34 +6,42 @@
     for hit in graph.search("roof"):
         print(hit.node.label)
 
-Documentation: docs/programs.md.
+It needs only msgspec, and can be installed without the rest of Fractality.
+Documentation: docs/programs.md. Read first: `graph_client`.
 """
 
-from crdt.errors import FractalityError
-from daemon.api.shapes import (
-    AttachedFile,
-    EdgeDocument,
-    Neighbour,
-    NodeDocument,
-    Resonance,
-    SearchHit,
-)
-from daemon.client import DaemonAbsentError, ProblemError
-from daemon.programs.graph_client import (
-    GrantedAccess,
-    GraphClient,
-    NumberedEvent,
-    TokenRefusedError,
-    open_graph,
-)
+from importlib import import_module
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from fractality_client.connection import DaemonAbsentError, ProblemError
+    from fractality_client.errors import FractalityError, KeyUnavailableError
+    from fractality_client.events import Event
+    from fractality_client.graph_client import (
+        GrantedAccess,
+        GraphClient,
+        NumberedEvent,
+        TokenRefusedError,
+        open_graph,
+    )
+    from fractality_client.shapes import (
+        AttachedFile,
+        EdgeDocument,
+        Neighbour,
+        NodeDocument,
+        Resonance,
+        SearchHit,
+    )
 
 __all__ = [
     "AttachedFile",
     "DaemonAbsentError",
     "EdgeDocument",
+    "Event",
     "FractalityError",
     "GrantedAccess",
     "GraphClient",
+    "KeyUnavailableError",
     "Neighbour",
     "NodeDocument",
     "NumberedEvent",
@@ -43,3 +51,17 @@ __all__ = [
     "TokenRefusedError",
     "open_graph",
 ]
+
+if not TYPE_CHECKING:  # so that a checker still finds names that do not exist
+
+    def __getattr__(name: str) -> object:
+        """Load a name when it is used: who needs only the errors gets no HTTP."""
+        if name in __all__:
+            for part in ("errors", "events", "shapes", "connection", "graph_client"):
+                found = vars(import_module(f"{__name__}.{part}"))
+                if name in found:
+                    return globals().setdefault(name, found[name])
+        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+
+    def __dir__() -> list[str]:
+        return sorted({*globals(), *__all__})

@@ -1,6 +1,7 @@
 """The queries, bodies and answers of the API as typed structs.
 
-The OpenAPI schemas are generated from them.
+The OpenAPI schemas are generated from them. Those that the client reads are defined
+in its package.
 """
 
 from typing import Annotated, Any, Literal
@@ -17,6 +18,22 @@ from crdt.graph.records import (
 )
 from crdt.graph.records import Node as NodeRecord
 from daemon.interchange.timestamps import format_time
+from fractality_client.shapes import AttachedFile as AttachedFile
+from fractality_client.shapes import AttachedList as AttachedList
+from fractality_client.shapes import EdgeDocument as EdgeDocument
+from fractality_client.shapes import EdgeList as EdgeList
+from fractality_client.shapes import Energy as Energy
+from fractality_client.shapes import Neighbour as Neighbour
+from fractality_client.shapes import NeighbourList as NeighbourList
+from fractality_client.shapes import NodeDocument as NodeDocument
+from fractality_client.shapes import NodeList as NodeList
+from fractality_client.shapes import NodeSource as NodeSource
+from fractality_client.shapes import PassageDocument as PassageDocument
+from fractality_client.shapes import Replication as Replication
+from fractality_client.shapes import Resonance as Resonance
+from fractality_client.shapes import ResonanceList as ResonanceList
+from fractality_client.shapes import SearchHit as SearchHit
+from fractality_client.shapes import SearchList as SearchList
 
 Limit = Annotated[int, msgspec.Meta(ge=1, le=1000)]
 DEFAULT_LIMIT = 50
@@ -212,168 +229,11 @@ class ImportQuery(FormatQuery, frozen=True):
     """Whether everything that is gone was deleted, however much it is."""
 
 
-class AttachedFile(msgspec.Struct, frozen=True):
-    """A file that is attached to a thought."""
-
-    key: str
-    """That of the node which describes it."""
-    name: str
-    hash: str
-    size: int
-    type: str
-
-
-class AttachedList(msgspec.Struct, frozen=True):
-    """The files of a thought."""
-
-    items: list[AttachedFile]
-    next: str | None
-
-
-class Energy(msgspec.Struct, frozen=True):
-    """The current energy of a node."""
-
-    atp: float
-
-
-class Replication(msgspec.Struct, frozen=True):
-    """The number of devices that have durably stored the newest change."""
-
-    safe_on: int = 1
-    pending: bool = False
-
-
-class NodeSource(msgspec.Struct, frozen=True):
-    """The folder or file that a node comes from."""
-
-    name: str
-    item: str
-    """A note: its path. Else the id in its file."""
-
-
-class NodeDocument(msgspec.Struct, frozen=True):
-    """A node."""
-
-    key: str
-    label: str
-    type: str
-    metadata: dict[str, Any]
-    network: str
-    energy: Energy
-    created_at: str
-    updated_at: str
-    changed_by: str | None
-    """The device that made the last change: `local` or its id; null if not known."""
-    version: int
-    sync: Replication
-    consensus: list[str]
-    """Keys of the consensus nodes that it belongs to or is linked with, if known."""
-    body: bool
-    deleted_at: str | msgspec.UnsetType = msgspec.UNSET
-    """Set only for a node in the trash."""
-    source: NodeSource | msgspec.UnsetType = msgspec.UNSET
-    """Set only for a node from a folder or file."""
-
-
-class EdgeDocument(msgspec.Struct, frozen=True):
-    """An edge."""
-
-    id: str
-    source: str = msgspec.field(name="from")
-    target: str = msgspec.field(name="to")
-    type: str
-    weight: float
-    metadata: dict[str, Any]
-    created_at: str
-
-
-class NodeList(msgspec.Struct, frozen=True):
-    """A page of nodes."""
-
-    items: list[NodeDocument]
-    next: str | None
-
-
-class EdgeList(msgspec.Struct, frozen=True):
-    """A page of edges."""
-
-    items: list[EdgeDocument]
-    next: str | None
-
-
-class Neighbour(msgspec.Struct, frozen=True):
-    """A node, and its distance in steps."""
-
-    node: NodeDocument
-    distance: int
-    score: float | msgspec.UnsetType = msgspec.UNSET
-    """Set if sorted by energy: the node's ATP times the strength of its link."""
-    edges: list["EdgeDocument"] | msgspec.UnsetType = msgspec.UNSET
-    """Set if asked for: those that link the two nodes, in either direction."""
-
-
-class NeighbourList(msgspec.Struct, frozen=True):
-    """Nodes linked with a node, sorted by distance or by energy."""
-
-    items: list[Neighbour]
-    next: str | None
-    complete: bool = True
-    """If sorted by energy: whether all reachable nodes were examined."""
-
-
 class PathDocument(msgspec.Struct, frozen=True):
     """The cheapest path between two nodes."""
 
     nodes: list[NodeDocument]
     cost: float
-
-
-class PassageDocument(msgspec.Struct, frozen=True):
-    """The part of a long body that is nearest to a search text in meaning."""
-
-    start: int
-    """Where it begins in the body, in Unicode characters."""
-    end: int
-    text: str
-
-
-class SearchHit(msgspec.Struct, frozen=True):
-    """A node that a search found."""
-
-    node: NodeDocument
-    found_by: Literal["words", "meaning", "both"]
-    """Whether it has the words, is close in meaning, or both."""
-    score: float
-    resonance: float | None
-    """Closeness of meaning, 0 to 1; null while embeddings are off."""
-    highlight: str | None
-    """HTML in which `mark` elements enclose the found words."""
-    passage: PassageDocument | None
-    """Null if the label, or all of a short body, is nearer in meaning."""
-
-
-class SearchList(msgspec.Struct, frozen=True):
-    """The nodes that a search found, the best first."""
-
-    items: list[SearchHit]
-    next: str | None
-    cause: str | None = None
-    """Why a hybrid search used words alone, although embeddings are on."""
-
-
-class Resonance(msgspec.Struct, frozen=True):
-    """A node, and its closeness of meaning."""
-
-    node: NodeDocument
-    resonance: float
-    """0 to 1."""
-
-
-class ResonanceList(msgspec.Struct, frozen=True):
-    """Nodes that are close in meaning, the closest first."""
-
-    items: list[Resonance]
-    next: str | None
 
 
 class PatternDocument(msgspec.Struct, frozen=True):

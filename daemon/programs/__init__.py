@@ -1,5 +1,4 @@
-"""The side of other programs: a typed client, and a server for assistants.
+"""The side of other programs: a server for assistants.
 
-These run in the processes of the programs, never in the daemon. Read first:
-`graph_client`.
+It runs in a process of its own, never in the daemon. Read first: `mcp_server`.
 """

@@ -1,0 +1,162 @@
+"""The answers of the API that the client reads. The daemon makes them from these."""
+
+from typing import Any, Literal
+
+import msgspec
+
+
+class AttachedFile(msgspec.Struct, frozen=True):
+    """A file that is attached to a thought."""
+
+    key: str
+    """That of the node which describes it."""
+    name: str
+    hash: str
+    size: int
+    type: str
+
+
+class AttachedList(msgspec.Struct, frozen=True):
+    """The files of a thought."""
+
+    items: list[AttachedFile]
+    next: str | None
+
+
+class Energy(msgspec.Struct, frozen=True):
+    """The current energy of a node."""
+
+    atp: float
+
+
+class Replication(msgspec.Struct, frozen=True):
+    """The number of devices that have durably stored the newest change."""
+
+    safe_on: int = 1
+    pending: bool = False
+
+
+class NodeSource(msgspec.Struct, frozen=True):
+    """The folder or file that a node comes from."""
+
+    name: str
+    item: str
+    """A note: its path. Else the id in its file."""
+
+
+class NodeDocument(msgspec.Struct, frozen=True):
+    """A node."""
+
+    key: str
+    label: str
+    type: str
+    metadata: dict[str, Any]
+    network: str
+    energy: Energy
+    created_at: str
+    updated_at: str
+    changed_by: str | None
+    """The device that made the last change: `local` or its id; null if not known."""
+    version: int
+    sync: Replication
+    consensus: list[str]
+    """Keys of the consensus nodes that it belongs to or is linked with, if known."""
+    body: bool
+    deleted_at: str | msgspec.UnsetType = msgspec.UNSET
+    """Set only for a node in the trash."""
+    source: NodeSource | msgspec.UnsetType = msgspec.UNSET
+    """Set only for a node from a folder or file."""
+
+
+class EdgeDocument(msgspec.Struct, frozen=True):
+    """An edge."""
+
+    id: str
+    source: str = msgspec.field(name="from")
+    target: str = msgspec.field(name="to")
+    type: str
+    weight: float
+    metadata: dict[str, Any]
+    created_at: str
+
+
+class NodeList(msgspec.Struct, frozen=True):
+    """A page of nodes."""
+
+    items: list[NodeDocument]
+    next: str | None
+
+
+class EdgeList(msgspec.Struct, frozen=True):
+    """A page of edges."""
+
+    items: list[EdgeDocument]
+    next: str | None
+
+
+class Neighbour(msgspec.Struct, frozen=True):
+    """A node, and its distance in steps."""
+
+    node: NodeDocument
+    distance: int
+    score: float | msgspec.UnsetType = msgspec.UNSET
+    """Set if sorted by energy: the node's ATP times the strength of its link."""
+    edges: list["EdgeDocument"] | msgspec.UnsetType = msgspec.UNSET
+    """Set if asked for: those that link the two nodes, in either direction."""
+
+
+class NeighbourList(msgspec.Struct, frozen=True):
+    """Nodes linked with a node, sorted by distance or by energy."""
+
+    items: list[Neighbour]
+    next: str | None
+    complete: bool = True
+    """If sorted by energy: whether all reachable nodes were examined."""
+
+
+class PassageDocument(msgspec.Struct, frozen=True):
+    """The part of a long body that is nearest to a search text in meaning."""
+
+    start: int
+    """Where it begins in the body, in Unicode characters."""
+    end: int
+    text: str
+
+
+class SearchHit(msgspec.Struct, frozen=True):
+    """A node that a search found."""
+
+    node: NodeDocument
+    found_by: Literal["words", "meaning", "both"]
+    """Whether it has the words, is close in meaning, or both."""
+    score: float
+    resonance: float | None
+    """Closeness of meaning, 0 to 1; null while embeddings are off."""
+    highlight: str | None
+    """HTML in which `mark` elements enclose the found words."""
+    passage: PassageDocument | None
+    """Null if the label, or all of a short body, is nearer in meaning."""
+
+
+class SearchList(msgspec.Struct, frozen=True):
+    """The nodes that a search found, the best first."""
+
+    items: list[SearchHit]
+    next: str | None
+    cause: str | None = None
+    """Why a hybrid search used words alone, although embeddings are on."""
+
+
+class Resonance(msgspec.Struct, frozen=True):
+    """A node, and its closeness of meaning."""
+
+    node: NodeDocument
+    resonance: float
+    """0 to 1."""
+
+
+class ResonanceList(msgspec.Struct, frozen=True):
+    """Nodes that are close in meaning, the closest first."""
+
+    items: list[Resonance]
+    next: str | None

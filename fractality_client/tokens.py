@@ -1,0 +1,48 @@
+"""Reads the token of a program from the home, where the daemon has put it."""
+
+import os
+import re
+import stat
+from pathlib import Path
+from typing import Final
+
+from fractality_client.errors import InvalidError, KeyUnavailableError
+
+_NAME: Final = re.compile(r"[a-z0-9][a-z0-9-]{0,31}")
+_TOKEN: Final = re.compile(rb"[A-Za-z0-9_-]{43}")
+_MAX_BYTES: Final = 4096
+
+
+def read_program_token(home: Path, name: str) -> str:
+    """Return the token of a program.
+
+    Raises `KeyUnavailableError` if it is absent or damaged, or if others can read it,
+    and `InvalidError` if no program can have this name.
+    """
+    if _NAME.fullmatch(name) is None:
+        detail = "must have lower-case letters, digits and '-' only, at most 32"
+        raise InvalidError("name", detail)
+    path = home / "programs" / name
+    try:
+        with path.open("rb") as file:
+            # The mode of the open file, so that nobody can swap it after the check.
+            mode = os.fstat(file.fileno()).st_mode
+            token = file.read(_MAX_BYTES).strip()
+    except FileNotFoundError:
+        message = (
+            f"There is no token for the program '{name}' in {home}. Give it access in"
+            f" the page, or by 'fractality programs add {name}'. If 'fractality"
+            " programs list' shows it already, take its access away first."
+        )
+        raise KeyUnavailableError(message) from None
+    except OSError as error:
+        raise KeyUnavailableError(f"{path} cannot be read: {error.strerror}.") from None
+    if mode & (stat.S_IRWXG | stat.S_IRWXO):
+        message = (
+            f"{path} can be read by others, so it is not used: run  chmod 600 {path}"
+        )
+        raise KeyUnavailableError(message)
+    if _TOKEN.fullmatch(token) is None:
+        message = f"{path} is damaged: it does not contain a whole token."
+        raise KeyUnavailableError(message)
+    return token.decode()
