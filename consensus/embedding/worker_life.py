@@ -95,7 +95,7 @@ _LOST: Final = (
 _FAULTS: Final = {
     "libraries": (
         "Only the library sentence-transformers can load this model, and it is not"
-        " installed. Install it with: pip install 'fractality[meaning]'"
+        " installed. Install Fractality with its extra 'meaning': docs/installation.md."
     ),
     "files": "The folder of the model lacks model.safetensors or tokenizer.json.",
     "damaged": (

@@ -1,17 +1,22 @@
 """The routes by which a person lets programs use the graph, and sees what they did."""
 
+import asyncio
+from contextlib import suppress
 from http import HTTPMethod, HTTPStatus
+from importlib.util import find_spec
 from typing import Annotated, Final, TypeAlias
 
 import msgspec
 from aiohttp import web
 
 from crdt.confidential import Confidential
-from crdt.errors import InvalidError
+from crdt.errors import InvalidError, StoreError
 from crdt.graph.scope import NodeScope
 from crdt.store.programs import Program, ProgramUse, read_uses
 from daemon.api.routing import Call, Route, json_response
 from daemon.api.shapes import DEFAULT_LIMIT, Limit, NoQuery, Request
+from daemon.home.home import forget_program_token, keep_program_token
+from daemon.installation import install_command, program_path
 from daemon.interchange.timestamps import format_time
 
 _Names: TypeAlias = Annotated[
@@ -46,11 +51,23 @@ class ProgramDocument(msgspec.Struct, frozen=True):
     """Time of its last request, null if there was none."""
 
 
+class AssistantCommand(msgspec.Struct, frozen=True):
+    """What an assistant starts to use the graph as this program, by MCP."""
+
+    command: str
+    args: list[str]
+    install: str | None
+    """The command that installs what is missing for that; null if nothing is."""
+
+
 class ProgramToken(Confidential, frozen=True):
     """A new program. The token is shown only now."""
 
     token: str
     program: ProgramDocument
+    token_file: str
+    """The file in the home that has the token, too."""
+    assistant: AssistantCommand
 
 
 class ProgramList(msgspec.Struct, frozen=True):
@@ -118,21 +135,35 @@ async def list_programs(call: Call) -> web.Response:
 async def post_program(call: Call) -> web.Response:
     """Let a program use the graph, or a part of it."""
     content: ProgramContent = call.body
-    access = call.service.access
+    access, home, name = call.service.access, call.service.home, content.name
     scope = NodeScope(content.types, content.networks)
     added = access.programs.add(
-        content.name, scope, call.service.wall_ms(), can_write=content.write
+        name, scope, call.service.wall_ms(), can_write=content.write
     )
+    try:
+        file = await asyncio.to_thread(keep_program_token, home, name, added.token)
+    except (StoreError, OSError):
+        access.programs.remove(added.program.id)
+        raise
     await access.store()
-    document = ProgramToken(added.token, await _document(call, added.program))
+    assistant = AssistantCommand(
+        str(program_path()),
+        ["--home", str(home), "mcp", name],
+        None if find_spec("mcp") else install_command("mcp"),
+    )
+    program = await _document(call, added.program)
+    document = ProgramToken(added.token, program, str(file), assistant)
     return json_response(document, HTTPStatus.CREATED)
 
 
 async def delete_program(call: Call) -> web.Response:
     """End the rights of a program; forget what it did."""
     access = call.service.access
+    name = access.programs.find(call.path["id"]).name
     access.programs.remove(call.path["id"])
     access.cut_off(call.path["id"], call.request.transport)
+    with suppress(OSError):  # the token in it is void anyway
+        forget_program_token(call.service.home, name)
     await access.store()
     return web.Response(status=HTTPStatus.NO_CONTENT)
 

@@ -1,5 +1,6 @@
 """A person sees what each device holds, adds one, removes one, and lets programs in."""
 
+import json
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -201,6 +202,9 @@ def test_a_program_gets_access_and_loses_it(browser: Browser, mill: Api) -> None
         form.get_by_role("button", name="Give access").click()
         shown = page.get_by_role("dialog", name="The token of diary")
         program = Api(mill.port, shown.locator("code").inner_text())
+        settings = json.loads(shown.locator("pre").inner_text())
+        assert settings["mcpServers"]["fractality"]["args"][2:] == ["mcp", "diary"]
+        keep_picture(page, "devices-token-dark")
         shown.get_by_role("button", name="Done").click()
         assert program.get(node_path("roof"))["key"] == "roof"
 

@@ -119,6 +119,66 @@ def test_a_thought_with_a_wrong_link_is_not_added(daemon: Daemon, api: Api) -> N
     assert api.get("/v1/search", q="halfway", mode="text")["items"] == []
 
 
+def data(told):
+    return json.loads(told.partition("\n")[2])
+
+
+def test_a_link_that_is_there_stays_as_it_is(daemon, api):
+    """The tools say that they only add, so weight, metadata and spaces stay."""
+    tools = GraphTools(lambda: GraphClient.of_home(daemon.home))
+    for key in ("wheel", "axle"):
+        api.put_node(key)
+    api.request("PUT", "/v1/nodes/axle/body", content=b"A line  \n")
+    fields = {"type": "needs", "weight": 7, "metadata": {"why": "my reason"}}
+    edge = api.put_edge("wheel", "axle", **fields).document
+
+    told = data(tools.link_thoughts("wheel", "axle", "needs"))
+    tools.link_thoughts("wheel", "axle", "turns")
+    tools.append_text("axle", "More")
+
+    assert told == {"from": "wheel", "relation": "needs", "to": "axle"}
+    kept, added = api.get("/v1/edges", **{"from": "wheel"})["items"]
+    assert (kept, added["type"]) == (edge, "turns")
+    assert api.request("GET", "/v1/nodes/axle/body").content == b"A line  \n\nMore"
+
+
+@pytest.mark.parametrize(("count", "parts"), [(130, 1), (2100, 5)])
+def test_all_links_are_given_with_their_labels(daemon, api, count, parts):
+    """Of very many the answer says where they go on."""
+    tools = GraphTools(lambda: GraphClient.of_home(daemon.home))
+    hub, keys = f"hub{count}", [f"spoke{count}-{each}" for each in range(count)]
+    ends = [(hub, key) if at % 2 else (key, hub) for at, key in enumerate(keys)]
+    api.batch(
+        [{"op": "put_node", "key": key, "label": key} for key in (hub, *keys)]
+        + [{"op": "put_edge", "from": one, "to": other} for one, other in ends]
+    )
+
+    answers = [data(tools.links(hub))]
+    while start := answers[-1][-1].get("links_go_on_at"):
+        answers.append(data(tools.links(hub, start)))
+
+    labels = [link["label_of_other"] for answer in answers for link in answer]
+    assert (len(answers), sorted(labels)) == (parts, sorted(keys))
+
+
+async def test_access_from_the_page_serves_an_assistant(daemon, api):
+    """The command in the answer works, also after access was given anew."""
+    api.put_node("pond", "The pond")
+    made = api.request("POST", "/v1/programs", {"name": "paged"}).document
+    command, args = made["assistant"]["command"], made["assistant"]["args"]
+    server = StdioServerParameters(command=command, args=args, env=environment())
+    async with Client(server) as client:
+        first = await call(client, "read_thought", key="pond")
+        api.request("DELETE", f"/v1/programs/{made['program']['id']}")
+        refused = await client.call_tool("read_thought", {"key": "pond"})
+        api.request("POST", "/v1/programs", {"name": "paged"})
+        again = await call(client, "read_thought", key="pond")
+
+    assert first["label"] == again["label"] == "The pond"
+    assert refused.is_error
+    assert "fractality programs add paged" in str(refused.content)
+
+
 def test_the_own_token_is_never_for_assistants(daemon: Daemon) -> None:
     """Without a program the command refuses to serve."""
     ran = CommandLine(daemon.home).run("mcp")

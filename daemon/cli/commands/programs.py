@@ -24,7 +24,6 @@ _COLUMNS: Final = (
 _USE_COLUMNS: Final = (Column("when"), Column("request"), Column("nodes", wide=True))
 _NOT_INSTALLED: Final = (
     "The packages for assistants are not installed; nothing was changed. Install them:"
-    " make assistants, or  pip install 'fractality[mcp]'"
 )
 _NONE: Final = "No program has a token. To let one read: fractality programs add NAME"
 
@@ -132,25 +131,32 @@ def mcp(session: Session, *, name: str | None) -> None:
     """Serve your graph to an assistant that speaks the Model Context Protocol.
 
     The assistant starts this command itself: see docs/programs.md. NAME is a program
-    from `programs add`. Without it, the token is in the variable FRACTALITY_TOKEN.
+    from `programs add` or from the page. Without it, the token is in the variable
+    FRACTALITY_TOKEN.
     """
-    from daemon.home.home import read_program_token
-    from daemon.programs.graph_client import TOKEN_VARIABLE, GraphClient
+    from daemon.installation import install_command
+    from fractality_client.graph_client import TOKEN_VARIABLE, GraphClient
+    from fractality_client.tokens import read_program_token
 
     try:
         from daemon.programs.mcp_server import make_server
     except ModuleNotFoundError as error:
         if error.name in {"mcp", "mcp_types", "pydantic"}:
-            raise StoreError(_NOT_INSTALLED) from None
+            raise StoreError(f"{_NOT_INSTALLED} {install_command('mcp')}") from None
         raise
-    token = os.environ.get(TOKEN_VARIABLE)
-    if name is not None:
-        token = read_program_token(session.home, name)
-    if not token:
+
+    def token() -> str:
+        """Read it at each call: access may be taken away and given again."""
+        if name is not None:
+            return read_program_token(session.home, name)
+        if given := os.environ.get(TOKEN_VARIABLE):
+            return given
         # Never the home's own token: an assistant would then have all rights.
         raise InvalidError("name", "name a program that has a token: programs add")
+
+    token()  # without one it does not begin to serve
     server = make_server(
-        lambda: GraphClient.of_home(session.home, token), version("fractality")
+        lambda: GraphClient.of_home(session.home, token()), version("fractality")
     )
     server.run("stdio")
 

@@ -27,7 +27,6 @@ _NO_STANDBY: Final = (
 )
 _NOT_INSTALLED: Final = (
     "The packages of the relay are not installed; nothing was changed. Install them:"
-    " make relay, or  pip install 'fractality[relay]'"
 )
 
 
@@ -133,7 +132,9 @@ def run(
         from relay.server.running import RelayOptions, run_relay
     except ModuleNotFoundError as error:
         if error.name in {"asyncpg", "strawberry"}:
-            raise StoreError(_NOT_INSTALLED) from None
+            from daemon.installation import install_command
+
+            raise StoreError(f"{_NOT_INSTALLED} {install_command('relay')}") from None
         raise
     logging.basicConfig(level=logging.INFO, format="%(levelname)s %(name)s %(message)s")
     host = host or (_THIS_MACHINE if behind_proxy else _EVERYWHERE)

@@ -38,15 +38,26 @@ export function ProgramForm({ onMade, onClose }: { onMade: (made: ProgramToken) 
   );
 }
 
-/** Shows the token of a new program, this once. */
-export function Token({ made: { token, program }, onClose }: { made: ProgramToken; onClose: () => void }) {
+/** Shows the token of a new program, this once, and what an assistant needs instead. */
+export function Token({ made: { token, program, assistant }, onClose }: { made: ProgramToken; onClose: () => void }) {
   const { programs } = texts.devices;
+  const { command, args, install } = assistant;
+  const settings = JSON.stringify({ mcpServers: { fractality: { command, args } } }, null, 2);
   return (
     <Dialog title={programs.tokenTitle(program.name)} onClose={onClose}>
       <p class="soft">{programs.tokenOnce}</p>
       <code class="token">{token}</code>
+      <p class="soft">{programs.forAssistant}</p>
+      <pre class="token">{settings}</pre>
+      {install !== null && (
+        <>
+          <p class="soft">{programs.installFirst}</p>
+          <pre class="token">{install}</pre>
+        </>
+      )}
       <div class="dialog-ways">
-        <Button onClick={() => copy(token)}>{texts.common.copy}</Button>
+        <Button onClick={() => copy(token)}>{programs.copyToken}</Button>
+        <Button onClick={() => copy(settings)}>{programs.copySettings}</Button>
         <Button kind="main" onClick={onClose}>
           {programs.done}
         </Button>
