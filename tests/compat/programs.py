@@ -1,0 +1,124 @@
+"""Today's program and released ones, used only by their commands and their API."""
+
+import json
+import re
+import subprocess
+import sys
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass
+from pathlib import Path
+
+from tests.support.daemons.daemons import PROGRAM, Daemon, environment
+from tests.support.daemons.device_groups import peer_port, start
+from tests.support.relay.postgres import prepare_database
+from tests.support.relay.running import Relay
+
+REPOSITORY = Path(__file__).parents[2]
+LAST_RELEASE = "501b8976"
+MODEL = Path(sys.prefix, "share", "fractality", "models", "english")
+WITH_MODEL = {"FRACTALITY_EMBEDDINGS": "true", "FRACTALITY_MODEL": str(MODEL)}
+
+
+@dataclass(frozen=True)
+class Program:
+    """An installed `fractality`."""
+
+    command: tuple[str, ...]
+
+    def run(self, home, *arguments, typed="", check=True):
+        done = subprocess.run(
+            [*self.command, "--home", str(home), *map(str, arguments)],
+            input=typed,
+            env=environment(),
+            capture_output=True,
+            text=True,
+            check=False,
+            timeout=120,
+        )
+        assert not check or done.returncode == 0, done.stdout + done.stderr
+        return done
+
+    def init(self, home):
+        """Make a new person; return the 24 words."""
+        made = self.run(home, "--json", "init", "--name", home.name, "--key-file")
+        return json.loads(made.stdout)["words"]
+
+    def join(self, inviter, home, *flags, check=True):
+        code = ask(inviter, "POST", "/v1/pairing", {})["code"]
+        place = "--at", f"127.0.0.1:{peer_port(inviter)}", "--name", home.name
+        return self.run(home, "join", code, *place, "--key-file", *flags, check=check)
+
+    def serve(self, ending: ExitStack, home, **variables):
+        """Start a daemon that lives at most as long as `ending`."""
+        daemon = Daemon(
+            home,
+            variables=environment(**variables),
+            program=self.command,
+            is_forked=self == TODAY,
+        )
+        ending.callback(lambda: daemon.process and daemon.kill())
+        return start(daemon)
+
+    def relay(self, ending: ExitStack, folder, *flags):
+        """Start a relay that lives at most as long as `ending`."""
+        if not folder.exists():
+            folder.parent.chmod(0o755)  # the database may run under another account
+            prepare_database(folder)
+        relay = ProgramRelay(folder, command=self.command)
+        ending.callback(lambda: relay.process and relay.stop())
+        return relay.start(*flags)
+
+
+@dataclass
+class ProgramRelay(Relay):
+    """A relay of any program."""
+
+    command: tuple[str, ...] = ()
+
+    def start(self, *flags):
+        place = "--folder", str(self.folder), "--host", "127.0.0.1"
+        with self._log_path.open("a") as log:
+            self.process = subprocess.Popen(
+                [*self.command, "relay", "run", *place, f"--port={self.port}", *flags],
+                stdin=subprocess.DEVNULL,
+                stdout=subprocess.PIPE,
+                stderr=log,
+                env=environment(),
+                text=True,
+            )
+        for line in self.process.stdout:
+            with suppress(TypeError):
+                self.port = int(re.search(r" at port (\d+)", line)[1])
+            if "relay add" in line:
+                self.invitation = line.split()[-1]
+                return self
+        raise AssertionError(self.log)
+
+
+TODAY = Program((str(PROGRAM),))
+
+
+def released(commit):
+    """Return the program of a release, which `scripts/release` has installed."""
+    program = REPOSITORY / ".venv" / "releases" / commit / "bin" / "fractality"
+    assert program.exists(), f"Install it: scripts/release .venv/bin/python {commit}"
+    return Program((str(program),))
+
+
+def ask(daemon, method, path, document=None, **more):
+    """Return the answer to a request that has to succeed."""
+    answer = daemon.api.request(method, path, document, **more)
+    assert answer.status < 300, answer
+    is_json = "json" in answer.headers.get("content-type", "")
+    return answer.document if is_json else answer.content
+
+
+def write(daemon, key, text):
+    """Replace the text of a node."""
+    ask(daemon, "PUT", f"/v1/nodes/{key}/body", content=text.encode())
+
+
+def read(daemon, key):
+    """Return the text of a node, None if there is no such node."""
+    answer = daemon.api.request("GET", f"/v1/nodes/{key}/body")
+    return answer.content.decode() if answer.status == 200 else None
