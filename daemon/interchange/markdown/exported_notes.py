@@ -22,7 +22,7 @@ from crdt.graph.records import Metadata, has_same
 from crdt.ids import EdgeId, NodeKey, edge_id
 from daemon.interchange.held import HeldRecords
 from daemon.interchange.labels import label_of
-from daemon.interchange.markdown import notes, properties, property_lines
+from daemon.interchange.markdown import legacy_export, notes, properties, property_lines
 from daemon.interchange.markdown.attachments import told_by
 from daemon.interchange.markdown.graph_file import (
     GRAPH_FILE,
@@ -112,7 +112,7 @@ class ExportedNotes:
         Raises `InvalidError` if it cannot be read.
         """
         if not self._file.notes:
-            return notes.parse(file)
+            return legacy_export.parse(file) or notes.parse(file)
         line = self._file.notes.get(folded(file.path))
         if line is None:
             self._unknown.add(file)

@@ -222,8 +222,9 @@ class _Vault:
 
     def _add(self, note: Note) -> None:
         pointers = note.pointers
-        self._note_key(pointers.source)
-        self._index.add(pointers.path, pointers.source, pointers.names)
+        if note.commands:  # else it has only more edges of another note
+            self._note_key(pointers.source)
+            self._index.add(pointers.path, pointers.source, pointers.names)
         if pointers.day is not None:
             self._index.add_day(pointers.day, pointers.source)
         self._pointers.add(pointers)
