@@ -155,7 +155,9 @@ def given_edges(
             taker if end == giver else end
             for end in (edges.sources[number], edges.targets[number])
         ]
-        if edge is None or edge.is_deleted or ends[0] == ends[1]:
+        if edge is None or edge.is_deleted:
+            continue
+        if ends[0] == ends[1] and edge.source != edge.target:
             continue
         known = batch.edge(batch.index.find_edge(ends[0], edge.type, ends[1]))
         is_wanted = known is None or (known.is_deleted and not is_again)

@@ -75,7 +75,7 @@ from daemon.sources.stand_ins import (
     unneeded,
 )
 
-_RULES: Final = 3
+_RULES: Final = 4
 """Grows when files are understood in another way, so that all are read again."""
 _GROUP: Final = 1_000
 """So many items are written together; the first ones tell which source it is."""
@@ -478,7 +478,7 @@ class SourceReading:
                 end = f"'{source}' (from)" if found is None else f"'{link.target}' (to)"
                 detail = f"There is no node {end}."
                 refusals.append(ItemRefusal(what, PassedOverError(detail)))
-            elif target != found:
+            elif target != found or link.target == link.source:
                 is_same = link.source == found and link.target == target
                 mapped.append(
                     link

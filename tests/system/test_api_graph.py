@@ -59,23 +59,20 @@ def test_an_edge_needs_both_ends(api: Api) -> None:
         assert (refused.status, target in refused.document["detail"]) == (404, True)
 
 
-def test_senseless_wishes_are_refused_with_a_reason(api: Api) -> None:
-    """A link to itself, a negative weight and a blank label change nothing."""
+def test_a_blank_label_is_refused_with_a_reason(api: Api) -> None:
+    """Nobody could see such a thought in a list."""
     chain(api, "wish-a", "wish-b")
     commands: list[dict[str, Any]] = [
-        {"op": "put_edge", "from": "wish-a", "to": "wish-a"},
-        {"op": "put_edge", "from": "wish-b", "to": "wish-a", "weight": -1},
         {"op": "put_node", "key": "wish-a", "label": " \t"},
         {"op": "patch_node", "key": "wish-a", "label": " "},
     ]
 
     *failures, done = api.batch(commands).lines
-    single = api.put_edge("wish-a", "wish-a"), api.put_node("wish-a", " ")
 
-    assert (done["applied"], done["failed"]) == (0, 4)
+    assert (done["applied"], done["failed"]) == (0, 2)
     fields = [failure["problem"]["field"] for failure in failures]
-    assert fields == ["to", "weight", "label", "label"]
-    assert [each.status for each in single] == [422, 422]
+    assert fields == ["label", "label"]
+    assert api.put_node("wish-a", " ").status == 422
     assert api.get(node_path("wish-a"))["version"] == 1
 
 

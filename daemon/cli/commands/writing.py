@@ -1,17 +1,19 @@
 """Commands that change, link and remove nodes."""
 
 import os
+import re
 from collections.abc import Iterable
 from functools import partial
-from typing import IO
+from typing import IO, Final
 
 import click
 
 from crdt.errors import NotFoundError
 from crdt.ids import MAX_BODY_BYTES
 from daemon.cli import editing
-from daemon.cli.commands.completion import NODE_KEY, several_keys
+from daemon.cli.commands.completion import NODE_KEY, keys_beginning, several_keys
 from daemon.cli.editing import json_or_text
+from daemon.cli.numbering import key_of_number
 from daemon.cli.numbers import Number
 from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
@@ -19,6 +21,8 @@ from daemon.cli.shapes import items, label_of
 from daemon.cli.steps import carry_out, check_present
 from daemon.cli.text import number, safe_line, shell_word
 from daemon.client import Client, Document, Query, node_path
+
+_AMOUNT: Final = re.compile(r"\+?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?", re.ASCII)
 
 
 def _assignment(
@@ -183,7 +187,7 @@ def restore_node(session: Session, keys: tuple[str, ...]) -> None:
 @click.option(
     "--weight",
     type=Number(),
-    help="Strength of the edge, 0 to 1000.  [default: 1]",
+    help="Strength of the edge.  [default: 1]",
 )
 @pass_session
 def link(
@@ -231,7 +235,32 @@ def unlink(
     click.echo(f"Unlinked {safe_line(source)} → {safe_line(target)} ({types}).")
 
 
-@click.command(short_help="Add energy to nodes.")
+class _PulseCommand(click.Command):
+    """Also takes `pulse KEY AMOUNT`, as the first release did."""
+
+    def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
+        """Take a number after one key for the amount, unless it names a node."""
+        given = self.make_parser(ctx).parse_args(list(args))[0]
+        match given.pop("keys", None):
+            case (key, amount) if not given and _is_amount(ctx, amount):
+                args = ["--energy", amount, "--", key]
+            case _:
+                pass
+        return super().parse_args(ctx, args)
+
+
+def _is_amount(ctx: click.Context, text: str) -> bool:
+    if ctx.resilient_parsing or not _AMOUNT.fullmatch(text):
+        return False
+    session: Session = ctx.find_root().obj
+    client = session.client()
+    if key_of_number(client, text) is not None:
+        hint(f"{text} is a row of the last list. For an amount: --energy {text}")
+        return False
+    return text not in keys_beginning(client, text)
+
+
+@click.command(cls=_PulseCommand, short_help="Add energy to nodes.")
 @several_keys
 @click.option(
     "--energy",
