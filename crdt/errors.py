@@ -17,6 +17,7 @@ FractalityError
     ├── DamagedError         the store's files were changed or cut short
     ├── StoreInUseError      another process holds the home
     ├── NewerStoreError      the store was written by a newer version
+    ├── OlderStoreError      the store has to be upgraded first
     └── DiskFullError        no room for the write; nothing was written
 
 The text of an error is for the person who meets it: what happened, what is safe,
@@ -81,6 +82,10 @@ class StoreInUseError(StoreError):
 
 class NewerStoreError(StoreError):
     """The store was written by a newer version of this program."""
+
+
+class OlderStoreError(StoreError):
+    """The store was written by an older version, and has to be upgraded first."""
 
 
 class DiskFullError(StoreError):

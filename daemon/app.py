@@ -37,6 +37,7 @@ from daemon.home.config import Config, load_config
 from daemon.home.home import RunRecord, has_store, locked, run_record_kept
 from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import open_key
+from daemon.home.upgrade import upgrade_home
 from daemon.memory import uncollected
 from daemon.metrics import run_measured
 from daemon.open_store import OpenStore, open_store
@@ -47,6 +48,8 @@ from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:
     from daemon.first_start import FirstStart
+
+logger = logging.getLogger(__name__)
 
 STOPPED: Final = 0
 _SWITCH_SECONDS: Final = 0.0003
@@ -68,6 +71,8 @@ def run(home: Path, flags: Mapping[str, object]) -> int:
     logging.basicConfig(
         level=config.log_level.upper(), format="%(levelname)s %(name)s: %(message)s"
     )
+    if config.relay is not None:
+        logger.warning("The setting 'relay' has no effect: use 'fractality relay add'.")
     ask_passphrase = _ask_passphrase if sys.stdin.isatty() else None
     first: FirstStart | None = None
     if not has_store(home):
@@ -83,6 +88,7 @@ def run(home: Path, flags: Mapping[str, object]) -> int:
             install_joined_device(home)
             key = None if first is None else first.key
             key = key or open_key(home, ask_passphrase)
+            upgrade_home(home, key.key)
             begin: _Start | None = _Start(config, read_config)
             if first is not None:
                 begin = _Start(config, read_config, first.browsers, first.listening)

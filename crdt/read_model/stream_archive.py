@@ -240,13 +240,18 @@ def copy_out_of_backup(connection: apsw.Connection, folder: Path) -> None:
 
     The caller's transaction deletes them from the store.
     """
+    unpack_backup(connection, folder)
+    connection.execute(f"DROP TABLE {_PACKED}")
+
+
+def unpack_backup(connection: apsw.Connection, folder: Path) -> None:
+    """Write the archive files of a backup to a folder."""
     for part in archive_files(connection):
         rows: list[tuple[bytes]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
             f"SELECT content FROM {_PACKED} WHERE id = ?", (part.number,)
         ).fetchall()
         if rows:
             write_private(archive_path(folder, part.number), rows[0][0])
-    connection.execute(f"DROP TABLE {_PACKED}")
 
 
 def _cutoff(now_ms: int) -> int:

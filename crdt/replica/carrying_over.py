@@ -48,7 +48,7 @@ from crdt.read_model.node_past import UNDO_REQUEST
 from crdt.replica.execution import execute, made_node
 from crdt.replica.histories import former_client
 from crdt.replica.merge import difference, stage_content
-from crdt.replica.text_merging import merged_texts
+from crdt.replica.text_merging import common_lines, merged_texts
 from crdt.replica.write_batch import WriteBatch
 from crdt.store.bodies import load_body
 from crdt.store.database import Connection
@@ -84,11 +84,23 @@ class _Written(NamedTuple):
     """Of the envelope; empty if it was written before the device had others."""
 
 
+class _Versions(NamedTuple):
+    """The texts of a three-way merge."""
+
+    before: str
+    written: str
+    """By the former device."""
+    present: str
+
+
 class FormerDevice:
     """What a device wrote itself, read from its store.
 
     All changes in the store must be in envelopes and frozen.
     """
+
+    _author: int | None = OWN_DEVICE
+    """Whose word on energy counts; None for everybody's."""
 
     def __init__(
         self, connection: Connection, identity: Identity, keys: SpaceKeys
@@ -175,8 +187,8 @@ class FormerDevice:
         for key, device, half_life, landmark in self._connection.execute(
             "SELECT key, device, half_life, landmark FROM energy"
             " JOIN node ON node.id = energy.node"
-            " WHERE energy.node BETWEEN ?1 AND ?2 AND author = ?3",
-            (part * _ENERGY_NODES, (part + 1) * _ENERGY_NODES - 1, OWN_DEVICE),
+            " WHERE energy.node BETWEEN ?1 AND ?2 AND author = ifnull(?3, author)",
+            (part * _ENERGY_NODES, (part + 1) * _ENERGY_NODES - 1, self._author),
         ):
             yield NodeKey(str(key)), names[int(device)], int(half_life), float(landmark)
 
@@ -207,6 +219,23 @@ class FormerDevice:
         """
         return self._deletions.get(node, {})
 
+    def versions(
+        self, node: int, held: BodyDocument, chains: ChainStore
+    ) -> _Versions | None:
+        """Return what to merge into the body `held`, None if it lacks nothing."""
+        document, known = self.body(node), held.clocks()
+        deleted = self.deleted(self.key(node))
+        missing = defaultdict[int, list[ClockRange]](list)
+        for each in self.written(node, document.clocks()):
+            first, end = each.clocks
+            first += _count_known(each, chains, self.device, known)
+            if first < end:
+                missing[each.client].append((first, end))
+        if not missing and not deleted:
+            return None
+        before = document.text_without(missing)
+        return _Versions(before, document.text(), held.text_without(deleted))
+
     def _note_deletions(self, envelope: Envelope) -> None:
         epoch = self._keys.epoch(envelope.header.epoch_key_id)
         if epoch is None:
@@ -216,6 +245,61 @@ class FormerDevice:
                 known = self._deletions.get(change.node, {})
                 new = merged_deletes(parse(change.update, BODY).deletes, known)
                 self._deletions[change.node] = {**known, **new}
+
+
+class UpgradedDevice(FormerDevice):
+    """A device that was upgraded from a legacy store, apart from the one it joined.
+
+    No envelope of its space can come here. So it answers for all that it holds.
+    """
+
+    _author = None
+
+    @cached_property
+    def others(self) -> Iterator[tuple[DeviceId, int, bytes]]:
+        """Yields nothing."""
+        return iter(())
+
+    def own_entries(self, shard: ShardNumber) -> AllEntries:
+        """Return all entries of a shard."""
+        return self.entries(shard)
+
+    def read_deletions(self, chains: ChainStore, is_over: IsOver) -> bool:
+        """Return that nothing is left to read: bodies know what was deleted."""
+        return False
+
+    def versions(
+        self, node: int, held: BodyDocument, chains: ChainStore
+    ) -> _Versions | None:
+        """Return both texts, and the one that they began with.
+
+        That one has the letters of which both know, without those that both deleted.
+        """
+        document = self.body(node)
+        written, present = document.text(), held.text()
+        if written == present:
+            return None
+        if held.clocks().keys().isdisjoint(document.clocks()):
+            # This text may have come by a third device, under other ids.
+            return _Versions(common_lines(present, written), written, present)
+        only_here, only_there = _beyond(held, document), _beyond(document, held)
+        gone = {**only_here, **merged_deletes(document.summary.deletes, only_here)}
+        before = merged_texts(
+            held.text_without(gone),
+            held.text_without(only_here),
+            document.text_without(only_there),
+        )
+        return _Versions(before, written, present)
+
+
+def _beyond(document: BodyDocument, other: BodyDocument) -> Deletes:
+    """Return the letters of a body of which another one does not know."""
+    known = other.clocks()
+    return {
+        client: [(known.get(client, 0), end)]
+        for client, end in document.clocks().items()
+        if known.get(client, 0) < end
+    }
 
 
 def carry_some(
@@ -264,7 +348,7 @@ def _carry_shard(batch: WriteBatch, former: FormerDevice, shard: ShardNumber) ->
             missing[EDGES] |= _below(there[EDGES], prefix)
         edge = fold_edge(source, identity, whole.edges[source, identity])
         nodes |= {source} if edge is None else {source, edge.target}
-    _write(batch, shard, missing)
+    stage_entries(batch, shard, missing)
     for key in nodes:
         _bring_node(batch, former, key)
 
@@ -274,31 +358,23 @@ def _bring_node(batch: WriteBatch, former: FormerDevice, key: NodeKey) -> None:
     if batch.node(batch.index.keys.number(key)) is None:
         shard = shard_of(batch.keys.shard_secret, key)
         entries = _below(former.entries(shard)[NODES], node_prefix(key))
-        _write(batch, shard, {NODES: entries, EDGES: {}})
+        stage_entries(batch, shard, {NODES: entries, EDGES: {}})
 
 
 def _carry_body(
     batch: WriteBatch, chains: ChainStore, former: FormerDevice, node: int
 ) -> None:
-    document, key = former.body(node), former.key(node)
-    number = batch.index.keys.number(key)
-    held = load_body(batch.connection, number, batch.client_id)
-    known, deleted = held.clocks(), former.deleted(key)
-    missing = defaultdict[int, list[ClockRange]](list)
-    for each in former.written(node, document.clocks()):
-        first, end = each.clocks
-        first += _count_known(each, chains, former.device, known)
-        if first < end:
-            missing[each.client].append((first, end))
-    if not missing and not deleted:
+    key = former.key(node)
+    held = load_body(batch.connection, batch.index.keys.number(key), batch.client_id)
+    versions = former.versions(node, held, chains)
+    if versions is None:
         return
     _bring_node(batch, former, key)
     number = batch.ensure_number(key)
-    before, present = document.text_without(missing), held.text_without(deleted)
     try:
-        text = merged_texts(before, document.text(), present)
+        text = merged_texts(*versions)
     except InvalidError:  # they are too long together
-        _write_beside(batch, number, document.text())
+        _write_beside(batch, number, versions.written)
         return
     batch.write_text(number, key, lambda _: text)
     batch.fold_again(number)
@@ -356,7 +432,7 @@ def _count_known(
     return known.get(former_client(mark, client), 0)  # if the device was split
 
 
-def _write(batch: WriteBatch, shard: ShardNumber, entries: AllEntries) -> None:
+def stage_entries(batch: WriteBatch, shard: ShardNumber, entries: AllEntries) -> None:
     """Stage entries of a shard, and the rows that follow from them."""
     before = _held(batch, shard)
     newer = _newer(entries, before)

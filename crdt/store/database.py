@@ -15,7 +15,7 @@ import os
 import shutil
 import struct
 from collections.abc import Iterator, Mapping
-from contextlib import contextmanager, suppress
+from contextlib import closing, contextmanager, suppress
 from functools import cache
 from pathlib import Path
 from types import TracebackType
@@ -28,6 +28,7 @@ from crdt.errors import (
     DiskFullError,
     KeyUnavailableError,
     NewerStoreError,
+    OlderStoreError,
     StoreError,
     WrongKeyError,
 )
@@ -337,7 +338,8 @@ def write_copy(connection: Connection, target: Path, key: bytes) -> None:
 def migrate(connection: Connection) -> None:
     """Bring the schema to the newest version, one transaction per step.
 
-    Raises `NewerStoreError` if the store is ahead of this program.
+    Raises `NewerStoreError` if the store is ahead of this program, and
+    `OlderStoreError` for a legacy store.
     """
     scripts = _migrations()
     version, newest = connection.pragma("user_version"), max(scripts)
@@ -347,10 +349,36 @@ def migrate(connection: Connection) -> None:
             " Nothing was changed: install the newer program again."
         )
         raise NewerStoreError(message)
+    if is_legacy(connection):
+        message = (
+            "This home is of an older Fractality. Nothing was changed. Upgrade it"
+            " first: fractality run"
+        )
+        raise OlderStoreError(message)
     for number in sorted(each for each in scripts if each > version):
         with connection:
             connection.execute(scripts[number].read_text("utf-8"))
             connection.pragma("user_version", number)
+
+
+def is_legacy(connection: Connection) -> bool:
+    """Whether a store is one for `crdt.store.legacy_store`.
+
+    Its number does not tell: the first migration was changed after it.
+    """
+    query = "SELECT 1 FROM sqlite_schema WHERE name = 'renamed'"
+    return connection.pragma("user_version") > 0 and not connection.execute(query).get
+
+
+def is_outdated(home: Path, key: bytes) -> bool:
+    """Whether the store of a home has to be upgraded; raises a `StoreError`."""
+    path = home / DATABASE_NAME
+    if not path.exists():
+        return False
+    verify_store(home, key)
+    with store_errors(), closing(connect(path, key, is_read_only=True)) as connection:
+        version: int = connection.pragma("user_version")
+        return 0 < version < newest_schema() or is_legacy(connection)
 
 
 def commit_number(connection: Connection) -> int:

@@ -184,3 +184,29 @@ def write_waiting_joins(
         "INSERT OR REPLACE INTO setting (name, value) VALUES ('waiting joins', ?)",
         (msgspec.msgpack.encode(waiting),),
     )
+
+
+class LeftBehind(msgspec.Struct, frozen=True, array_like=True):
+    """The names of what the upgrade of a legacy store could not take along."""
+
+    devices: list[str] = []
+    circles: list[str] = []
+    time_ms: int = 0
+    """When that was."""
+
+
+def read_left_behind(connection: apsw.Connection) -> LeftBehind:
+    """Return what an upgrade left behind; nothing if there was none."""
+    query = "SELECT value FROM setting WHERE name = 'left behind'"
+    row = connection.execute(query).fetchone()
+    if row is None:
+        return LeftBehind()
+    return msgspec.msgpack.decode(row[0], type=LeftBehind)
+
+
+def write_left_behind(connection: apsw.Connection, left: LeftBehind) -> None:
+    """Store what an upgrade left behind, in the caller's transaction."""
+    connection.execute(
+        "INSERT INTO setting (name, value) VALUES ('left behind', ?)",
+        (msgspec.msgpack.encode(left),),
+    )

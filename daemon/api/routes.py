@@ -11,6 +11,7 @@ import msgspec
 from crdt.errors import ConflictError
 from daemon.api import devices, openapi, pairing, relays, shapes, state, tickets
 from daemon.api.circles.routes import CIRCLE_ROUTES
+from daemon.api.enrolment import ENROLMENT_ROUTES
 from daemon.api.files import FILE_ROUTES
 from daemon.api.first_run import SETUP_ROUTES
 from daemon.api.folders import FOLDER_ROUTES
@@ -453,6 +454,7 @@ ROUTES: Final = (
     ),
     *SETUP_ROUTES,
     *FILE_ROUTES,
+    *ENROLMENT_ROUTES,
     *FOLDER_ROUTES,
     *NOTES_FOLDER_ROUTES,
     *CIRCLE_ROUTES,

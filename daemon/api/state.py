@@ -2,6 +2,7 @@
 
 import asyncio
 from collections import Counter
+from collections.abc import Sequence
 from http import HTTPStatus
 from importlib.metadata import version
 from typing import Any, Final
@@ -22,6 +23,7 @@ from daemon.api.folders import FolderDocument, folder_document
 from daemon.api.notes_folders import NotesFolderDocument, notes_folder_document
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response
+from daemon.devices.report import DeviceReport
 from daemon.home.config import ConfigError
 from daemon.interchange.timestamps import format_time
 from daemon.memory import resident_bytes
@@ -62,6 +64,13 @@ class EmbeddingStatus(msgspec.Struct, frozen=True):
     cause: str | None
 
 
+class RelayStatus(msgspec.Struct, frozen=True):
+    """Whether the space has a relay. `/v1/relays` says more."""
+
+    state: str
+    """`off` if it has none, `linked` if one is reached now, else `unlinked`."""
+
+
 class UsedModel(msgspec.Struct, frozen=True):
     """The model that makes new vectors."""
 
@@ -91,6 +100,9 @@ class Status(msgspec.Struct, frozen=True):
     notes_folders: list[NotesFolderDocument]
     backed_up_at: str | None
     """Time of the last backup of this device, null if there was none."""
+    relay: RelayStatus
+    after_upgrade: list[str]
+    """What the person still has to do after an upgrade, in sentences."""
 
 
 class Health(msgspec.Struct, frozen=True):
@@ -112,10 +124,10 @@ async def get_health(call: Call) -> web.Response:
 async def get_status(call: Call) -> web.Response:
     """Return the state of this device."""
     service = call.service
-    totals = service.owner.replica.totals
     identity = service.identity
     embedding = await service.meaning.status()
     backed_up = backed_up_ms(service.home)
+    circles = await circle_documents(call)
     return json_response(
         Status(
             person=NamedId(format_id(identity.person), identity.person_name),
@@ -123,23 +135,11 @@ async def get_status(call: Call) -> web.Response:
             version=VERSION,
             uptime_seconds=(service.wall_ms() - service.started_ms) / 1000,
             at_rest=AtRest(CIPHER, service.key_source),
-            spaces=[
-                SpaceStatus(
-                    id=service.space,
-                    name=identity.person_name,
-                    nodes=totals.nodes,
-                    edges=totals.edges,
-                    digest=format_digest(int.from_bytes(totals.digest)),
-                    state=service.devices.state(),
-                    devices=[
-                        device_document(each) for each in service.devices.others()
-                    ],
-                )
-            ],
+            spaces=[_space_status(call)],
             embeddings=EmbeddingStatus(
                 embedding.state, embedding.model, embedding.queued, embedding.cause
             ),
-            circles=await circle_documents(call),
+            circles=circles,
             folders=[
                 folder_document(each) for each in service.peering.folders.reports()
             ],
@@ -147,8 +147,31 @@ async def get_status(call: Call) -> web.Response:
                 notes_folder_document(each) for each in service.notes_folders.reports()
             ],
             backed_up_at=None if backed_up is None else format_time(backed_up),
+            relay=_relay_status(service.devices.relays()),
+            after_upgrade=service.devices.steps_after_upgrade(
+                [c.name for c in circles]
+            ),
         )
     )
+
+
+def _space_status(call: Call) -> SpaceStatus:
+    service = call.service
+    totals = service.owner.replica.totals
+    return SpaceStatus(
+        id=service.space,
+        name=service.identity.person_name,
+        nodes=totals.nodes,
+        edges=totals.edges,
+        digest=format_digest(int.from_bytes(totals.digest)),
+        state=service.devices.state(),
+        devices=[device_document(each) for each in service.devices.others()],
+    )
+
+
+def _relay_status(relays: Sequence[DeviceReport]) -> RelayStatus:
+    is_linked = any(each.link is not None for each in relays)
+    return RelayStatus("linked" if is_linked else "unlinked" if relays else "off")
 
 
 async def put_model(call: Call) -> web.Response:

@@ -165,6 +165,7 @@ class Mesh:
         self.view = SpaceView(
             deps.identity, start.keys, newer or start.holding, start.is_paused
         )
+        self.view.left_behind = start.left_behind
         for device, vector in start.acknowledged.items():
             heard_ms = start.heard_ms.get(device)
             self.view.records[device] = PeerRecord(dict(vector), heard_ms)

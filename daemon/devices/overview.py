@@ -1,22 +1,35 @@
 """Reports on the person's devices for the API, and carries out what the API asks."""
 
 from collections.abc import Callable, Collection, Sequence
+from typing import Final
 
 import msgspec
 
 from crdt.errors import NotFoundError
 from crdt.ids import DeviceId
+from crdt.keys.phrase import parse_phrase
 from crdt.replica.replica import Replica
 from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Member
+from crdt.store.settings import LeftBehind
 from crdt.vectors import count_missing, merged
 from daemon.devices.mesh import Mesh
 from daemon.devices.relays import is_relay
-from daemon.devices.report import DeviceReport, PeerReport, PlanReport, ReportedLinkKind
-from daemon.devices.roster_upkeep import remove_device, rename_device
+from daemon.devices.report import (
+    DeviceReport,
+    PeerReport,
+    PlanReport,
+    ReportedLinkKind,
+    unenrolled_report,
+)
+from daemon.devices.roster_upkeep import found_roster, remove_device, rename_device
 from daemon.devices.status import PeerStatus, SpaceState, explain, space_state
+from daemon.home.upgrade import steps_left
 from daemon.owner.owner import Owner
 from transport.dialing.reasons import explained
+
+_REMINDED_MS: Final = 30 * 24 * 3600 * 1000
+"""Who has not done it by then does not want that device or circle any more."""
 
 
 class Overview(msgspec.Struct, frozen=True):
@@ -49,10 +62,25 @@ class Overview(msgspec.Struct, frozen=True):
     def devices(self) -> list[DeviceReport]:
         """Return every device, this one first and removed ones last."""
         members = self.mesh.view.holding.roster.members.values()
+        if not members:
+            return [unenrolled_report(self.mesh.view.identity)]
         return sorted(
             map(self._report, members),
             key=lambda each: (each.is_removed, not each.is_this, each.name),
         )
+
+    def steps_after_upgrade(self, circles: Collection[str]) -> list[str]:
+        """Return what is still to do after an upgrade; `circles` are present names."""
+        view = self.mesh.view
+        left, members = view.left_behind, view.holding.roster.members.values()
+        if self.wall_ms() > left.time_ms + _REMINDED_MS:
+            return []
+        names = set(map(view.name, members))
+        missing = LeftBehind(
+            [name for name in left.devices if name not in names],
+            [name for name in left.circles if name not in circles],
+        )
+        return steps_left(missing, is_enrolled=bool(members))
 
     def relays(self) -> list[DeviceReport]:
         """Return every relay that belongs to the space."""
@@ -126,6 +154,14 @@ class Overview(msgspec.Struct, frozen=True):
         view = self.mesh.view
         vectors = {device: record.vector for device, record in view.records.items()}
         return view.holding.copies(envelopes, view.identity.device, vectors)
+
+    async def enrol(self, words: str) -> DeviceReport:
+        """Let an upgraded device sync, by the 24 words; raises a `RefusedError`."""
+        entropy = parse_phrase(words)
+        return await self._state(
+            self.mesh.view.identity.device,
+            lambda replica: found_roster(replica, entropy, self.wall_ms()),
+        )
 
     async def rename(self, device: DeviceId, name: str) -> DeviceReport:
         """Give a device another name; raises a `RefusedError`."""

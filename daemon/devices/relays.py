@@ -27,6 +27,7 @@ from crdt.roster.roster import Member, Role
 from crdt.roster.statement import Applicant
 from daemon.clocks import Clocks
 from daemon.devices.roster_upkeep import remove_device, rename_device
+from daemon.home.upgrade import check_enrolled
 from daemon.links.calling import Reached
 from daemon.owner.owner import Owner
 from transport.dialing.reasons import FIXES, FailedDial, FailureCause, RelayFailure
@@ -116,6 +117,7 @@ class RelayVisits(msgspec.Struct, frozen=True):
         changes of the roster. Raises `InvalidError` or `ConflictError`.
         """
         invitation = parse_relay_invitation(text)
+        check_enrolled(self.owner.replica.roster)
         await asyncio.to_thread(import_module, _VISITING)
         from transport.relay.visiting import join
 

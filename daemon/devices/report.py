@@ -6,6 +6,8 @@ from typing import Literal, TypeAlias
 import msgspec
 
 from crdt.ids import DeviceId
+from crdt.keys.identity import Identity
+from crdt.roster.roster import Role
 
 ReportedLinkKind: TypeAlias = Literal["webrtc", "relay"]
 
@@ -46,3 +48,22 @@ class PlanReport(msgspec.Struct, frozen=True):
     device: DeviceId
     name: str
     plan: str
+
+
+def unenrolled_report(identity: Identity) -> DeviceReport:
+    """Return this device while it is in no roster, as after an upgrade."""
+    return DeviceReport(
+        device=identity.device,
+        name=identity.device_name,
+        role=Role.ADMIN.value,
+        is_this=True,
+        is_removed=False,
+        link=None,
+        pending_out=0,
+        pending_in=0,
+        last_ack_ms=None,
+        is_safe=True,
+        is_digest_equal=True,
+        cause=None,
+        fix=None,
+    )

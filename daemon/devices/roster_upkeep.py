@@ -7,16 +7,27 @@ conflict.
 from collections.abc import Iterable, Sequence
 from typing import Final
 
+from msgspec.structs import replace
+
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.ids import DeviceId, has_control_characters
-from crdt.keys.crypto import KEY_BYTES, Randomness
-from crdt.keys.identity import MAX_NAME_BYTES
+from crdt.keys.crypto import KEY_BYTES, Randomness, person_keys
+from crdt.keys.identity import MAX_NAME_BYTES, Identity, enrol
+from crdt.keys.space_keys import SpaceKeys
 from crdt.replica.replica import Replica
-from crdt.roster.authoring import grant, make_statement, remove, rename, rotate
+from crdt.roster.authoring import (
+    found_space,
+    grant,
+    make_statement,
+    remove,
+    rename,
+    rotate,
+)
 from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Role, Roster
 from crdt.roster.statement_kinds import SplitDevice
 from crdt.vectors import EMPTY_CHAIN
+from daemon.home.upgrade import check_enrolled
 
 MAX_GRANTS: Final = 32
 """Grants of this device to one that reports that it lacks keys. If a hostile device
@@ -94,6 +105,25 @@ def _granted(replica: Replica, device: DeviceId, now_ms: int) -> RosterChange:
     )
 
 
+def found_roster(replica: Replica, entropy: bytes, now_ms: int) -> RosterChange:
+    """Begin the roster of an upgraded device, with the entropy of the 24 words.
+
+    Raises `InvalidError` if they are another person's, and `ConflictError` if there is
+    a roster.
+    """
+    person = person_keys(entropy)
+    if person.signing_key.public_key != replica.identity.person_public_key:
+        raise InvalidError("words", "must be yours; these are another person's")
+    if replica.roster.heads:
+        raise ConflictError("This device can sync already. Nothing was changed.")
+
+    def founding(_: Roster, identity: Identity, keys: SpaceKeys) -> bytes:
+        enrolment = enrol(person, identity.signing_key(), identity.hpke_key)
+        return found_space(replace(identity, enrolment=enrolment), keys)
+
+    return replica.make_statement(founding, now_ms)
+
+
 def remove_device(
     replica: Replica, device: DeviceId, randomness: Randomness, now_ms: int
 ) -> RosterChange:
@@ -135,6 +165,7 @@ def rename_device(
         raise InvalidError("name", detail)
     if len(name.encode()) > MAX_NAME_BYTES:
         raise InvalidError("name", f"must be at most {MAX_NAME_BYTES} bytes of UTF-8")
+    check_enrolled(replica.roster)
     member = replica.roster.member(device)
     if member is None or member.is_removed:
         message = "There is no such device; 'fractality devices' lists them."

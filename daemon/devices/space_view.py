@@ -16,7 +16,13 @@ from crdt.keys.space_keys import SpaceKeys
 from crdt.replica.replica import Replica
 from crdt.replica.results import ReplicaState
 from crdt.roster.roster import Member
-from crdt.store.settings import KnownAddresses, read_addresses, read_pause
+from crdt.store.settings import (
+    KnownAddresses,
+    LeftBehind,
+    read_addresses,
+    read_left_behind,
+    read_pause,
+)
 from crdt.vectors import VersionVector
 from daemon.devices.peer_record import PeerRecord, ThisDevice
 from daemon.devices.relays import is_relay
@@ -35,6 +41,7 @@ class StartState(msgspec.Struct, frozen=True):
     acknowledged: Mapping[DeviceId, VersionVector]
     heard_ms: Mapping[DeviceId, int]
     is_paused: bool
+    left_behind: LeftBehind
 
 
 def read_start_state(replica: Replica) -> StartState:
@@ -46,6 +53,7 @@ def read_start_state(replica: Replica) -> StartState:
         acknowledged=dict(replica.acknowledged),
         heard_ms=dict(replica.heard_ms),
         is_paused=replica.read_store(read_pause),
+        left_behind=replica.read_store(read_left_behind),
     )
 
 
@@ -58,6 +66,7 @@ class SpaceView(msgspec.Struct, eq=False):
     holding: ReplicaState
     is_paused: bool = False
     records: dict[DeviceId, PeerRecord] = {}
+    left_behind: LeftBehind = LeftBehind()
     is_disk_full: bool = False
     lacks_key: bool = False
     is_set_back: bool = False
@@ -74,7 +83,8 @@ class SpaceView(msgspec.Struct, eq=False):
             device=self.identity.device,
             vector=self.holding.vector,
             is_sealed=bool(self.holding.digest),
-            is_removed=own is None or own.is_removed,
+            # An upgraded device has no roster until it gets the 24 words.
+            is_removed=own.is_removed if own else bool(self.holding.roster.heads),
             is_paused=self.is_paused,
             is_disk_full=self.is_disk_full,
             lacks_key=self.lacks_key or self.holding.lacks_key,

@@ -27,6 +27,7 @@ from daemon.folders.file_carrier import FileCarrier
 from daemon.folders.mesh_port import MeshPort
 from daemon.folders.report import FolderReport, explain_folder
 from daemon.folders.sealed_folder import SealedFolder
+from daemon.home.upgrade import check_enrolled
 from daemon.owner.owner import Owner
 from transport.folder_sync.carried_files import FILES_FOLDER
 from transport.folder_sync.sealed_file import FolderKeys, folder_keys
@@ -101,6 +102,7 @@ class Folders:
             found = checked_folder(Path(text), self._home)
             return found, os.access(found.path, os.W_OK)
 
+        check_enrolled(self._owner.replica.roster)
         folder, is_writable = await FolderThread(self._clocks.awake_ms)(look)
         if folder.path in self._used:
             message = "This device uses that folder already; nothing was changed."

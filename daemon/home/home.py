@@ -18,6 +18,7 @@ given-backup           a backup that the browser sent, until a device is made fr
 backed-up              its time is that of the last complete backup
 unfinished             the store of a new device that is being made
 joined                 the complete store of a device that joined; replaces the store
+before-upgrade         the store as it was before each upgrade
 """
 
 import fcntl
@@ -47,6 +48,7 @@ LOCK_NAME: Final = "lock"
 UNFINISHED_NAME: Final = "unfinished"
 JOINED_NAME: Final = "joined"
 FORMER_NAME: Final = "former"
+BEFORE_UPGRADE_NAME: Final = "before-upgrade"
 BACKUP_NAME: Final = "backup"
 GIVEN_BACKUP_NAME: Final = "given-backup"
 FILES_NAME: Final = "files"

@@ -10,14 +10,18 @@ joined       complete; its files replace those in the home
 former/ID    the store of the device ID, which joined anew: what was written on it is
              still to be carried over
 former/files attachments that no key of this home opens
+before-upgrade/N
+             the store that an upgraded one has replaced
 """
 
 from collections.abc import Mapping, Sequence
+from itertools import count
 from pathlib import Path
 
 import msgspec
 
-from crdt.ids import DeviceId, SpaceId, format_id, parse_id
+from crdt.confidential import Confidential
+from crdt.ids import DeviceId, format_id, parse_id
 from crdt.roster.statement import Statement
 from crdt.store.database import (
     CHECK_NAME,
@@ -27,6 +31,7 @@ from crdt.store.database import (
     Database,
     store_errors,
 )
+from crdt.store.private_files import write_private
 from crdt.store.settings import (
     ALL_CARRIED,
     SharedFolder,
@@ -35,15 +40,21 @@ from crdt.store.settings import (
     write_folders,
 )
 from crdt.store.statements import write_statements
-from daemon.home.home import FORMER_NAME, JOINED_NAME, UNFINISHED_NAME
+from daemon.home.home import (
+    BEFORE_UPGRADE_NAME,
+    FORMER_NAME,
+    JOINED_NAME,
+    UNFINISHED_NAME,
+)
 from daemon.home.setup import Secrets, flush, store_secrets
 
 
-class FormerStore(msgspec.Struct, frozen=True):
+class FormerStore(Confidential, frozen=True):
     """What a device leaves to the one that takes its place in the same home."""
 
     device: DeviceId
-    space: SpaceId
+    shard_secret: bytes
+    """Equal for all stores of one graph, also for those that were upgraded apart."""
     files_key: bytes | None
     """The key of the attachments in the home, None if there are none."""
     carried: Mapping[DeviceId, int]
@@ -98,15 +109,27 @@ def mark_joined(home: Path) -> None:
     flush(home)
 
 
+def mark_upgraded(home: Path) -> None:
+    """Make the complete store in the folder `unfinished` this home's store."""
+    folder = home / UNFINISHED_NAME
+    free = (n for n in count(1) if not (home / BEFORE_UPGRADE_NAME / str(n)).exists())
+    write_private(folder / BEFORE_UPGRADE_NAME, str(next(free)).encode())
+    for path in (*folder.iterdir(), folder):
+        flush(path)
+    mark_joined(home)
+
+
 def install_joined_device(home: Path) -> None:
     """Move the files of a device that joined into the home, if there is one.
 
     The home must be locked and its store closed.
     """
     folder = home / JOINED_NAME
-    if (folder / FORMER_NAME).exists():
-        _set_aside(home, (folder / FORMER_NAME).read_text())
-        (folder / FORMER_NAME).unlink()
+    for name in (FORMER_NAME, BEFORE_UPGRADE_NAME):
+        if (folder / name).exists():
+            _set_aside(home, home / name / (folder / name).read_text())
+            (folder / name).unlink()
+            flush(folder)
     if (folder / DATABASE_NAME).exists():
         # SQLite would replay the write-ahead log of the old store into the new one.
         for ending in ("-wal", "-shm"):
@@ -120,16 +143,16 @@ def install_joined_device(home: Path) -> None:
         flush(home)
 
 
-def _set_aside(home: Path, device: str) -> None:
-    """Move the store of the former device to a folder of its own."""
-    folder = home / FORMER_NAME / device
-    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+def _set_aside(home: Path, folder: Path) -> None:
+    """Move the store of a home to a folder of its own."""
+    for each in (folder.parent, folder):
+        each.mkdir(mode=0o700, exist_ok=True)
     # The store itself comes last: once it is there, the home has none of its files.
     for name in (f"{DATABASE_NAME}-wal", CHECK_NAME, MARK_NAME, DATABASE_NAME):
         if (home / name).exists() and not (folder / DATABASE_NAME).is_file():
             (home / name).replace(folder / name)
-    flush(folder)
-    flush(home)
+    for each in (folder, folder.parent, home):
+        flush(each)
 
 
 def former_stores(home: Path) -> list[Path]:

@@ -3,6 +3,7 @@
 import os
 import secrets
 import socket
+import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
@@ -34,9 +35,18 @@ from crdt.keys.space_keys import (
     encode_space_keys,
     new_space_keys,
 )
+from crdt.read_model.stream_archive import unpack_backup
 from crdt.replica.backup import open_backup, read_record
 from crdt.replica.restore import create_store_from_backup
-from crdt.store.database import DATABASE_NAME, Connection, Database, store_errors
+from crdt.replica.upgrading import convert_legacy
+from crdt.store.database import (
+    DATABASE_NAME,
+    Connection,
+    Database,
+    is_legacy,
+    is_outdated,
+    store_errors,
+)
 from crdt.store.key_sources import (
     KeySource,
     StoreKey,
@@ -45,6 +55,7 @@ from crdt.store.key_sources import (
     has_store_key,
     set_passphrase,
 )
+from crdt.store.legacy_store import LegacyStore
 from daemon.home.config import speaks_english, write_model
 from daemon.home.home import (
     CONFIG_NAME,
@@ -144,16 +155,31 @@ def restore(
     """
     identity = new_device(parse_phrase(words), name)
     with open_backup(file, identity.backup_key()) as backup:
-        person_name = read_record(backup).person_name
-        identity = msgspec.structs.replace(identity, person_name=person_name)
+        legacy = LegacyStore(backup) if is_legacy(backup) else None
+        person = legacy.origin()[0] if legacy else read_record(backup).person_name
+        identity = msgspec.structs.replace(identity, person_name=person)
         make_private(home)
         with locked(home):
             refuse_existing(home)
             key = new_home_key(home, key_source, ask_passphrase, environment)
             with _moved_on_success(home) as folder:
-                create_store_from_backup(backup, folder, key.key, identity)
+                if legacy is None:
+                    create_store_from_backup(backup, folder, key.key, identity)
+                else:
+                    write_converted(legacy, folder, key.key, identity)
+                    unpack_backup(backup, folder)
             choose_model(home, environment)
     return InitResult.of("", identity, key.source)
+
+
+def write_converted(
+    legacy: LegacyStore, folder: Path, key: bytes, identity: Identity
+) -> None:
+    """Write the store of a device with all that a legacy store holds."""
+    now_ms = time.time_ns() // 1_000_000
+    convert_legacy(
+        legacy, folder, key, identity, randomness=secrets.token_bytes, now_ms=now_ms
+    )
 
 
 def open_key(
@@ -191,8 +217,9 @@ def change_passphrase(
         raise NotFoundError(f"There is no device in {home}; nothing was changed.")
     with locked(home):
         key = open_key(home, ask_present, environment=environment)
-        with Database(home, key.key) as database:
-            load_secrets(database.writer)
+        if not is_outdated(home, key.key):  # which checks the key, too
+            with Database(home, key.key) as database:
+                load_secrets(database.writer)
         set_passphrase(home, key, ask_new, secrets.token_bytes)
 
 

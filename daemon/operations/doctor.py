@@ -35,6 +35,7 @@ from daemon.home.home import (
 )
 from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import load_secrets, open_key
+from daemon.home.upgrade import upgrade_home
 from daemon.operations import service
 from daemon.operations.backups import backup_age
 from daemon.operations.finding import CheckFailedError, Finding, check
@@ -71,6 +72,7 @@ def rebuild(home: Path, *, environment: Mapping[str, str] = os.environ) -> Total
     with locked(home):
         install_joined_device(home)
         key = open_key(home, _passphrase_prompt(), environment=environment)
+        upgrade_home(home, key.key)
         with Database(home, key.key) as database:
             held = load_secrets(database.writer)
             return rebuild_read_model(database, held.identity, held.keys)

@@ -16,6 +16,7 @@ from crdt.store.database import (
     commit_number,
     connect,
     integrity_faults,
+    is_legacy,
     marked_commit,
     newest_schema,
     store_errors,
@@ -23,10 +24,12 @@ from crdt.store.database import (
     verify_store,
 )
 from crdt.store.key_sources import KEY_FILE_NAME, AskPassphrase, KeySource
+from crdt.store.legacy_store import LegacyStore
 from crdt.store.settings import read_carried
 from daemon.home.home import has_store
 from daemon.home.home_exchange import former_stores, waiting_stores
 from daemon.home.setup import load_secrets, open_key
+from daemon.home.upgrade import announcement
 from daemon.operations.finding import CheckFailedError, Finding, check
 
 _RESTORE: Final = (
@@ -90,6 +93,10 @@ def _examine_file(home: Path, key: bytes) -> Iterator[Finding]:
         yield Finding(ok=False, title="store", detail=str(error), fix=_RESTORE)
         return
     with closing(connection):
+        if _is_legacy(connection):
+            yield check("store", lambda: _legacy(connection, home), _RESTORE)
+            yield check("pages", lambda: _pages(connection), _RESTORE)
+            return
         schema = check("store", lambda: _schema(connection), _UPGRADE)
         yield schema
         if schema.ok:
@@ -101,6 +108,19 @@ def _examine_file(home: Path, key: bytes) -> Iterator[Finding]:
                 yield check(
                     "former device", lambda: _former(connection, home, key), _FORMER
                 )
+
+
+def _is_legacy(connection: Connection) -> bool:
+    try:
+        with store_errors():
+            return is_legacy(connection)
+    except StoreError:
+        return False  # the next check says what is wrong
+
+
+def _legacy(connection: Connection, home: Path) -> str:
+    with store_errors():
+        return announcement(home, LegacyStore(connection).left_behind(), " ")
 
 
 def _schema(connection: Connection) -> str:

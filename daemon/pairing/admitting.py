@@ -14,6 +14,7 @@ from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Role
 from crdt.roster.statement import Applicant
 from crdt.vectors import EMPTY_CHAIN
+from daemon.home.upgrade import check_enrolled
 from daemon.owner.owner import Owner
 from transport.pairing.messages import DeviceGift, Newcomer, Proposal
 
@@ -33,6 +34,7 @@ class RosterAdmission(msgspec.Struct, frozen=True):
 
     async def proposal(self) -> Proposal:
         """Return the space and the person that a device would join."""
+        check_enrolled(self.owner.replica.roster)
         return Proposal(
             space=self.space,
             person_public_key=self.identity.person_public_key,

@@ -17,7 +17,7 @@ import msgspec
 
 from crdt.errors import StoreError
 from crdt.ids import DeviceId, parse_id
-from crdt.replica.carrying_over import FormerDevice
+from crdt.replica.carrying_over import FormerDevice, UpgradedDevice
 from crdt.replica.replica import Replica
 from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
@@ -97,4 +97,6 @@ class CarryingOver(msgspec.Struct, frozen=True):
     def _open(self, folder: Path, stack: ExitStack) -> FormerDevice:
         database = stack.enter_context(Database(folder, self.key.key))
         held = load_secrets(database.writer)
-        return FormerDevice(database.writer, held.identity, held.keys)
+        is_member = held.keys.space == self.owner.replica.keys.space
+        kind = FormerDevice if is_member else UpgradedDevice
+        return kind(database.writer, held.identity, held.keys)

@@ -42,6 +42,7 @@ from daemon.home.setup import (
     open_key,
     refuse_existing,
 )
+from daemon.home.upgrade import upgrade_home
 from daemon.owner.owner import Owner
 from daemon.pairing.joining import JoinDeps, JoiningDevice, join
 from transport.addresses import Address
@@ -83,7 +84,7 @@ def new_device_of(joined: CheckedGift, former: FormerStore | None = None) -> New
     `former` is the store of this home if it joins anew. Raises `ConflictError` if that
     belongs to somebody else.
     """
-    if former is not None and former.space != joined.keys.space:
+    if former is not None and former.shard_secret != joined.keys.shard_secret:
         message = (
             "That code belongs to another person's devices. Only a device of the same"
             " person keeps what it holds. Nothing was changed."
@@ -100,7 +101,7 @@ def leave(replica: Replica) -> FormerStore:
     replica.freeze()
     return FormerStore(
         replica.identity.device,
-        replica.keys.space,
+        replica.keys.shard_secret,
         replica.read_store(read_files_key),
         replica.read_store(read_carried),
     )
@@ -143,6 +144,7 @@ async def join_home(
         install_joined_device(home)
         if has_store(home):
             key = open_key(home, ask_passphrase, environment=environment)
+            upgrade_home(home, key.key)
             former = _ask_store(home, key, leave if is_again else check_replaceable)
         else:
             former = None

@@ -1,6 +1,6 @@
-"""What earlier versions wrote is there in this one: every store, every backup.
+"""A store and a backup that lack migrations get them. `tests/compat` has the releases.
 
-`tests/vectors/store-0.1` was made with the commands and the API of version 0.1: Ada, a
+`tests/vectors/store-0.1` was made by commit 5e55c488, between two releases: Ada, a
 made-up person, has a laptop and a phone, and is in a circle with Ben. `home` is that of
 the laptop, `backup` was written by it and opens with `words`, and `graph.jsonl` is what
 it exported then.
@@ -11,7 +11,8 @@ import shutil
 from pathlib import Path
 from typing import Any, Final
 
-from tests.support.daemons.daemons import Api, serving
+from tests.compat.fixtures import trash
+from tests.support.daemons.daemons import Daemon, serving
 from tests.support.daemons.device_groups import QUIET, restore
 
 FROZEN: Final = Path(__file__).parents[1] / "vectors" / "store-0.1"
@@ -22,15 +23,15 @@ def lines(exported: bytes) -> list[Any]:
     return [json.loads(line) for line in exported.splitlines()]
 
 
-def check_all_is_there(api: Api, *devices: str) -> None:
+def check_all_is_there(daemon: Daemon, *devices: str) -> None:
     """Compare what a daemon answers with what was written."""
-    (flood,) = api.get("/v1/nodes", trash="true")["items"]
+    api = daemon.api
     (found,) = api.get("/v1/search", q="rye", mode="text")["items"]
     (circle,) = api.get("/v1/circles")["items"]
     told = api.get(f"/v1/circles/{circle['id']}/contributions", mine="false")["items"]
 
     assert lines(api.export()) == lines((FROZEN / "graph.jsonl").read_bytes())
-    assert (flood["label"], flood["metadata"]) == ("The flood of 1816", {"month": 7})
+    assert trash(daemon.home) == {"flood": "The flood of 1816"}
     assert found["node"]["key"] == "mill"
     assert {each["name"] for each in api.get("/v1/devices")["items"]} == {*devices}
     assert circle["name"] == "The old mill"
@@ -49,7 +50,7 @@ def test_a_store_of_version_0_1_opens_with_all_it_held(tmp_path: Path) -> None:
         file.chmod(0o600)
 
     with serving(home, *QUIET) as daemon:
-        check_all_is_there(daemon.api, "laptop", "phone")
+        check_all_is_there(daemon, "laptop", "phone")
 
 
 def test_a_backup_of_version_0_1_is_restored_with_all_it_held(tmp_path: Path) -> None:
@@ -58,4 +59,4 @@ def test_a_backup_of_version_0_1_is_restored_with_all_it_held(tmp_path: Path) ->
     restore(tmp_path / "desk", FROZEN / "backup", words)
 
     with serving(tmp_path / "desk", *QUIET) as daemon:
-        check_all_is_there(daemon.api, "laptop", "phone", "desk")
+        check_all_is_there(daemon, "laptop", "phone", "desk")

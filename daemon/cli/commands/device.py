@@ -98,14 +98,27 @@ def _print_words(words: str) -> None:
 
 @click.command("words", short_help="Check the 24 words that you wrote down.")
 @click.option("--check", "is_check", is_flag=True, help="Type them, and compare.")
+@click.option(
+    "--enrol",
+    "is_enrolment",
+    is_flag=True,
+    help="Type them, so that an upgraded device can sync again.",
+)
 @pass_session
-def check_words(session: Session, *, is_check: bool) -> None:
+def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None:
     """Say what your 24 words are for; with --check, say whether yours are right.
 
     The words are read from standard input. They cannot be shown again.
     """
     from daemon.home.words import WORDS_PURPOSE, are_words_of
 
+    if is_enrolment:
+        device = session.client().call("PUT", "/v1/enrolment", {"words": _read_words()})
+        if session.as_json:
+            print_json(device)
+            return
+        click.echo("This device can sync now. To invite the others: fractality pair")
+        return
     if not is_check:
         click.echo(f"Nobody can show your 24 words again.\n{WORDS_PURPOSE}")
         hint("To check what you wrote down: fractality words --check")
@@ -161,6 +174,7 @@ def passphrase(session: Session) -> None:
     default=None,
     help="Set a new home up in the browser.  [default: if there is a terminal]",
 )
+@click.option("--relay", metavar="URL", hidden=True)
 @click.option(
     "--config",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),

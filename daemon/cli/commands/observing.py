@@ -52,6 +52,8 @@ def status(session: Session) -> None:
     if embeddings:
         fields.append(("embeddings", _embeddings(embeddings)))
     print_fields(fields)
+    for step in answer.get("after_upgrade", ()):
+        click.echo(f"\n{safe_line(step)}")
     for space in answer["spaces"]:
         _print_space(space)
     if answer.get("folders"):
