@@ -13,7 +13,7 @@ import signal
 import socket
 import sys
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from enum import Enum, auto
 from pathlib import Path
@@ -44,8 +44,8 @@ from daemon.metrics import Metrics
 from daemon.operations.browser import open_address
 from daemon.operations.notify import writes_to_journal
 from daemon.pairing.nearby import nearby_deps
+from daemon.terminal import lines_heard
 
-_LINE_BYTES: Final = 4096
 _INVITATION: Final = """\
 There is no device in {home} yet.
 Choose in your browser how it gets one: {address}
@@ -131,14 +131,14 @@ async def choose_in_browser(home: Path, config: Config) -> FirstStart:
                 server.stop_accepting()
                 endings.put_nowait(FirstRunEnd.MADE)
 
-            def typed() -> None:
+            def typed(_: bytes) -> None:
                 if first_run.status().state is SetupState.EMPTY:
                     endings.put_nowait(FirstRunEnd.TYPED)
 
             first_run.on_made = made
             url = f"http://127.0.0.1:{server.port}"
             record = RunRecord(os.getpid(), server.port, peer_port=0, url=url)
-            with run_record_kept(home, record), _enter_heard(typed):
+            with run_record_kept(home, record), lines_heard(typed):
                 await _invite(home, url, served.access.browsers)
                 ending = await endings.get()
         key = None
@@ -177,34 +177,6 @@ def _closed_on_error(listening: socket.socket) -> Iterator[None]:
     except BaseException:
         listening.close()
         raise
-
-
-@contextmanager
-def _enter_heard(typed: Callable[[], None]) -> Iterator[None]:
-    """Call `typed` for each line that a person types, if there is a terminal."""
-    if not sys.stdin.isatty():
-        yield
-        return
-    loop, terminal = asyncio.get_running_loop(), sys.stdin.fileno()
-
-    def read() -> None:
-        try:
-            line = os.read(terminal, _LINE_BYTES)
-        except OSError:
-            line = b""  # This process is in the background.
-        if line:
-            typed()
-        else:
-            loop.remove_reader(terminal)
-
-    # Otherwise the system stops a process in the background that reads.
-    before = signal.signal(signal.SIGTTIN, signal.SIG_IGN)
-    loop.add_reader(terminal, read)
-    try:
-        yield
-    finally:
-        loop.remove_reader(terminal)
-        signal.signal(signal.SIGTTIN, before)
 
 
 def _wall_ms() -> int:

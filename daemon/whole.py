@@ -13,14 +13,16 @@ from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
 from contextlib import AsyncExitStack, ExitStack, asynccontextmanager
 from functools import cache, partial
 from pathlib import Path
-from typing import Final
+from typing import Final, TypeAlias
 
 import msgspec
 
+from consensus.embedding.published_models import ENGLISH
 from crdt.ids import NodeKey, format_id
 from crdt.read_model.graph_snapshot import GraphSnapshot
 from daemon.access.browsers import FIRST_CODE_MS
 from daemon.api.openapi import openapi_document
+from daemon.api.page import missing_page
 from daemon.api.routes import ROUTES
 from daemon.api.server import ApiServer
 from daemon.api.service import Service
@@ -31,13 +33,15 @@ from daemon.circles.publishing.thoughts import Thoughts
 from daemon.clocks import Clocks
 from daemon.files.attachments import Attachments
 from daemon.files.in_threads import AttachmentsInThreads
-from daemon.home.config import Config
+from daemon.home.config import Config, ConfigError
 from daemon.land import Land
 from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
 from daemon.live.room import BodyStore
 from daemon.meaning import Meaning
 from daemon.metrics import forget_stalls
+from daemon.model_downloads import ModelDownloads
+from daemon.model_offer import offer_model
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.open_store import OpenStore
 from daemon.operations.backups import ScheduledBackups
@@ -62,6 +66,7 @@ _COLLECT_AFTER: Final = (1_000, 200, 100)
 """Thresholds of the garbage collector. It looks at new objects often, since ten times
 as many take up to 5 ms. It looks at all rarely: after an import, that blocks the event
 loop for 30 ms."""
+_Settings: TypeAlias = Callable[[], Config]
 
 
 async def serve_all(
@@ -69,7 +74,7 @@ async def serve_all(
     server: ApiServer,
     for_peers: Sequence[socket.socket],
     *,
-    read_config: Callable[[], Config],
+    read_config: _Settings,
     announced: ExitStack,
     stop: asyncio.Event,
 ) -> bool:
@@ -98,7 +103,9 @@ async def _run(
     gc.set_threshold(*_COLLECT_AFTER)
     url = f"http://127.0.0.1:{port}"
     _print(f"Fractality {VERSION} serves {store.home} at {url}")
-    if sys.stdout.isatty():  # only a person can read it
+    if (why := missing_page()) is not None:
+        sys.stderr.write(f"{why}\n")
+    elif sys.stdout.isatty():  # only a person can read it
         code = store.access.browsers.issue_code(store.wall_ms(), FIRST_CODE_MS).code
         _print(f"Open it in your browser: {url}/#open={code}")
     notify(os.environ, READY)
@@ -123,6 +130,7 @@ def _background(
         _stop_when_joined(peering.joiner, stop),
         peering.pairing.keep_time(),
         _keep_backups(service, backup_folder),
+        offer_model(service.downloads),
     )
 
 
@@ -156,9 +164,7 @@ async def _stop_when_joined(joiner: HomeJoiner, stop: asyncio.Event) -> None:
 
 
 @asynccontextmanager
-async def _service(
-    store: OpenStore, read_config: Callable[[], Config]
-) -> AsyncIterator[Service]:
+async def _service(store: OpenStore, read_config: _Settings) -> AsyncIterator[Service]:
     """Put together everything that the API uses."""
     async with AsyncExitStack() as parts:
         live, peering = await _open_peering(parts, store)
@@ -175,6 +181,7 @@ async def _service(
             files=(files := await _open_files(parts, store, peering)),
             meaning=meaning,
             use_present_model=partial(_use_present_model, meaning, store, read_config),
+            downloads=_open_downloads(parts, meaning, store, read_config),
             land=await _open_land(parts, store, meaning),
             thoughts=thoughts,
             circles=peering.circles,
@@ -232,7 +239,7 @@ async def _open_meaning(
 
 
 async def _use_present_model(
-    meaning: Meaning, store: OpenStore, read_config: Callable[[], Config]
+    meaning: Meaning, store: OpenStore, read_config: _Settings
 ) -> str | None:
     """Let search use the model that the settings name now; return its name or folder.
 
@@ -241,6 +248,27 @@ async def _use_present_model(
     model = read_config().model
     await use_model_of(meaning, msgspec.structs.replace(store.config, model=model))
     return model
+
+
+def _open_downloads(
+    parts: AsyncExitStack,
+    meaning: Meaning,
+    store: OpenStore,
+    read_config: _Settings,
+) -> ModelDownloads:
+    """Return what downloads models when a person asks; `parts` ends it."""
+
+    def wanted() -> str | None:
+        try:
+            model = read_config().model
+        except ConfigError:
+            model = store.config.model
+        return (model or ENGLISH.name) if store.config.embeddings else None
+
+    use_model = partial(_use_present_model, meaning, store, read_config)
+    downloads = ModelDownloads(os.environ, wanted, use_model)
+    parts.push_async_callback(downloads.close)
+    return downloads
 
 
 async def _open_files(

@@ -5,14 +5,18 @@ Rules of this file:
 2. What was downloaded before a failure is not downloaded again.
 """
 
+import errno
+import fcntl
 import shutil
 import urllib.request
 from collections.abc import Callable, Mapping
 from http import HTTPStatus
-from http.client import HTTPException
+from http.client import HTTPException, HTTPResponse
 from pathlib import Path
 from typing import Final
+from urllib.error import HTTPError
 
+from consensus.embedding import model_folder
 from consensus.embedding.model_folder import is_whole, published_folder
 from consensus.embedding.published_models import PublishedFile, PublishedModel
 from crdt.errors import FractalityError
@@ -22,6 +26,7 @@ HUB_VARIABLE: Final = "HF_ENDPOINT"
 """This variable names another hub, as for other programs."""
 _CHUNK_BYTES: Final = 1024 * 1024
 _TIMEOUT_SECONDS: Final = 30
+_NOT_WRITABLE: Final = {errno.EACCES, errno.EDQUOT, errno.ENOSPC, errno.EROFS}
 
 
 class DownloadError(FractalityError):
@@ -32,33 +37,61 @@ def download_model(
     model: PublishedModel,
     environment: Mapping[str, str],
     progress: Callable[[int], None],
+    place: Path | None = None,
 ) -> Path:
     """Return the folder of a model, after downloading what is not there yet.
 
-    `progress` is told the number of new bytes. Raises `DownloadError`.
+    `progress` is told the number of further bytes that are there. `place` is a folder
+    for models, if it is not the person's. Raises `DownloadError`.
     """
-    hub = environment.get(HUB_VARIABLE) or HUB
-    folder = published_folder(model)
-    unfinished = folder.with_name(f"{folder.name}.unfinished")
+    hub = (environment.get(HUB_VARIABLE) or HUB).rstrip("/")
+    found = published_folder(model) if place is None else place / model.name
+    folder = (place or model_folder.MODELS) / model.name
     try:
-        if folder.exists():
-            if all(is_whole(folder / name, file) for name, file in model.files.items()):
-                return folder
-            shutil.rmtree(unfinished, ignore_errors=True)
-            folder.rename(unfinished)
-            _remove_damaged(unfinished, model)
-        for name, file in model.files.items():
-            url = f"{hub}/{model.repository}/resolve/{model.revision}/{name}"
-            _download(url, unfinished / name, file, progress)
-        unfinished.rename(folder)
-    except (OSError, HTTPException) as error:
+        if _is_complete(found, model):
+            return found
+        if not hub.startswith(("https://", "http://")):
+            raise DownloadError(f"{HUB_VARIABLE} must begin with https:// or http://.")
+        folder.parent.mkdir(parents=True, exist_ok=True)
+        with folder.with_name(f"{model.name}.lock").open("w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)  # a command and the daemon may both ask
+            if not _is_complete(folder, model):
+                _complete(folder, model, hub, progress)
+    except (OSError, HTTPException, ValueError) as error:
         message = (
             f"The model '{model.name}' could not be downloaded from {hub}: {error}."
-            " Search by meaning needs it; all else works. Try again when this machine"
-            f" is online: fractality model --download {model.name}"
+            f" Search by meaning needs it; all else works. {_advice(error, folder)}:"
+            f" fractality model --download {model.name}"
         )
         raise DownloadError(message) from error
     return folder
+
+
+def _advice(error: Exception, folder: Path) -> str:
+    if isinstance(error, HTTPError):
+        error.close()
+        return "The hub refuses it now, so try again later"
+    if isinstance(error, OSError) and error.errno in _NOT_WRITABLE:
+        return f"Try again when {folder.parent} can be written, and has room"
+    return "Try again when this machine is online"
+
+
+def _is_complete(folder: Path, model: PublishedModel) -> bool:
+    return all(is_whole(folder / name, file) for name, file in model.files.items())
+
+
+def _complete(
+    folder: Path, model: PublishedModel, hub: str, progress: Callable[[int], None]
+) -> None:
+    unfinished = folder.with_name(f"{folder.name}.unfinished")
+    if folder.exists():
+        shutil.rmtree(unfinished, ignore_errors=True)
+        folder.rename(unfinished)
+        _remove_damaged(unfinished, model)
+    for name, file in model.files.items():
+        url = f"{hub}/{model.repository}/resolve/{model.revision}/{name}"
+        _download(url, unfinished / name, file, progress)
+    unfinished.rename(folder)
 
 
 def _remove_damaged(folder: Path, model: PublishedModel) -> None:
@@ -73,6 +106,7 @@ def _download(
     """Download a file, or the rest of it. Raises `OSError` or `HTTPException`."""
     path.parent.mkdir(parents=True, exist_ok=True)
     size = path.stat().st_size if path.exists() else 0
+    progress(size)
     if size < file.size:
         request = urllib.request.Request(  # noqa: S310  # a person named this hub
             url, headers={"Range": f"bytes={size}-"}
@@ -80,7 +114,9 @@ def _download(
         with urllib.request.urlopen(  # noqa: S310  # see above
             request, timeout=_TIMEOUT_SECONDS
         ) as response:
+            _refuse_page(response)
             is_rest = response.status == HTTPStatus.PARTIAL_CONTENT
+            progress(0 if is_rest else -size)
             with path.open("ab" if is_rest else "wb") as written:
                 while written.tell() < file.size and (
                     chunk := response.read(_CHUNK_BYTES)
@@ -93,4 +129,11 @@ def _download(
     if not is_whole(path, file):
         path.unlink()
         message = f"{path.name} is not the file that was published"
+        raise OSError(message)
+
+
+def _refuse_page(response: HTTPResponse) -> None:
+    """Keep the login page of a network from replacing what has come so far."""
+    if response.headers.get_content_type() == "text/html":
+        message = "a web page came instead of the file"
         raise OSError(message)

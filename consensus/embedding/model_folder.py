@@ -1,10 +1,11 @@
 """Finds the folder of a model, and computes the tag of what is in it.
 
-Models with a name are kept beside the installed program. Nothing here downloads them:
-`model_download` does, when a person asks for it.
+Models with a name are kept in the person's data folder, where no upgrade removes them.
+Nothing here downloads them: `model_download` does, when a person asks for it.
 """
 
 import hashlib
+import os
 import sys
 import time
 from contextlib import suppress
@@ -23,13 +24,26 @@ from consensus.embedding.published_models import (
 )
 from consensus.model_tag import model_tag
 
-MODELS: Final = Path(sys.prefix) / "share" / "fractality" / "models"
+
+def _data_folder() -> Path:
+    """Return where a person's programs keep data (XDG base directories, 0.8)."""
+    given = Path(os.environ.get("XDG_DATA_HOME", ""))
+    # An account of a service may have no home folder; then `Path.home` raises.
+    usual = Path("/", os.path.expanduser("~"), ".local", "share")
+    return given if given.is_absolute() else usual
+
+
+MODELS: Final = _data_folder() / "fractality" / "models"
+BESIDE_PROGRAM: Final = Path(sys.prefix) / "share" / "fractality" / "models"
+"""Models for all who use this installation, such as the machine's service. Version 0.1
+put all models there."""
 _TRUSTED_SECONDS: Final = 7 * 24 * 3600
 
 
 def published_folder(model: PublishedModel) -> Path:
-    """Return where a published model is kept, whether it is there or not."""
-    return MODELS / model.name
+    """Return where a published model is, or else where it belongs."""
+    own, shared = MODELS / model.name, BESIDE_PROGRAM / model.name
+    return shared if os.path.isdir(shared) and not os.path.isdir(own) else own
 
 
 def find_model(named: str | None) -> Path | None:
@@ -42,7 +56,7 @@ def find_model(named: str | None) -> Path | None:
     if model is None:
         return Path(named or "").expanduser()
     folder = published_folder(model)
-    return folder if folder.is_dir() else None
+    return folder if os.path.isdir(folder) else None
 
 
 def file_digest(path: Path) -> bytes:
@@ -76,7 +90,7 @@ def _known_digest(path: Path) -> bytes:
         if is_same and 0 <= time.time() - known.computed_s < _TRUSTED_SECONDS:
             return known.digest
     digest = file_digest(path)
-    if path.parent.parent == MODELS:
+    if path.parent.parent in (MODELS, BESIDE_PROGRAM):
         known = _KnownDigest(digest, *told, time.time())
         with suppress(OSError):  # the program may be installed for reading only
             memory.write_bytes(msgspec.msgpack.encode(known))
@@ -108,9 +122,8 @@ def is_damaged(folder: Path, tag: bytes | None) -> bool:
 
     `tag` is what `folder_tag` returns, so large files are not read again.
     """
-    there = (each for each in PUBLISHED.values() if folder == published_folder(each))
-    model = next(there, None)
-    if model is None:
+    model = PUBLISHED.get(folder.name)
+    if model is None or folder.parent not in (MODELS, BESIDE_PROGRAM):
         return False
     return tag != model.tag or not all(
         is_whole(folder / name, file)

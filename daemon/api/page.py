@@ -4,6 +4,7 @@ The files hold no secret, so they need no token: the page gets its own by a code
 in `files/` contain a hash of the content, so a browser may keep them for ever.
 """
 
+import html
 from http import HTTPStatus
 from pathlib import Path
 from typing import Final
@@ -53,19 +54,31 @@ _NOT_BUILT: Final = """<!doctype html>
 <meta name="viewport" content="width=device-width">
 <title>Fractality</title>
 <h1>The page is not built</h1>
-<p>Everything else works: the command line, the API and your other devices.</p>
-<p>Run <code>make page</code> in the folder of the program, then load this again.</p>
+<p>{why}</p>
 </html>
 """
+
+
+def missing_page(site: Path = SITE) -> str | None:
+    """Return why there is no page and what to do, None if there is one."""
+    if (site / "index.html").is_file():
+        return None
+    from daemon.installation import install_command
+
+    return (
+        "This installation has no page for the browser: it was not built. Everything"
+        " else works: the command line, the API and your other devices. To get it,"
+        f" install Node.js 18 or newer with npm, and run: {install_command()}"
+    )
 
 
 def add_page(router: web.UrlDispatcher, site: Path = SITE) -> None:
     """Serve the files of the folder `site`, and its `index.html` at `/`."""
 
     async def get_index(_: web.Request) -> web.StreamResponse:
-        if not (site / "index.html").is_file():
+        if (why := missing_page(site)) is not None:
             return web.Response(
-                text=_NOT_BUILT,
+                text=_NOT_BUILT.format(why=html.escape(why)),
                 status=HTTPStatus.SERVICE_UNAVAILABLE,
                 headers={**_HEADERS, hdrs.CONTENT_TYPE: _TYPES[".html"]},
             )

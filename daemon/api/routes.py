@@ -31,6 +31,7 @@ from daemon.api.graph.history import HISTORY_ROUTES
 from daemon.api.graph.land_routes import LAND_ROUTES
 from daemon.api.graph.network_routes import NETWORK_ROUTES
 from daemon.api.graph.numbers import NUMBER_ROUTES
+from daemon.api.models import MODEL_ROUTES
 from daemon.api.notes_folders import NOTES_FOLDER_ROUTES
 from daemon.api.programs import PROGRAM_ROUTES
 from daemon.api.routing import Call, Route
@@ -453,6 +454,7 @@ ROUTES: Final = (
         body=devices.SyncWish,
     ),
     *SETUP_ROUTES,
+    *MODEL_ROUTES,
     *FILE_ROUTES,
     *ENROLMENT_ROUTES,
     *FOLDER_ROUTES,

@@ -37,6 +37,7 @@ if TYPE_CHECKING:  # the first answers do not wait for these
     from daemon.land import Land
     from daemon.live.bodies import LiveBodies
     from daemon.meaning import Meaning
+    from daemon.model_downloads import ModelDownloads
     from daemon.notes_folders.notes_folders import NotesFolders
     from daemon.wiring import Peering
 
@@ -107,6 +108,7 @@ class Service(ServedGraph, kw_only=True):
     meaning: "Meaning"
     use_present_model: Callable[[], Awaitable[str | None]]
     """Lets search use the model that the settings name now; returns that name."""
+    downloads: "ModelDownloads"
     land: "Land"
     thoughts: "Thoughts"
     circles: "Circles"

@@ -36,6 +36,7 @@ from daemon.home.home import (
 from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import load_secrets, open_key
 from daemon.home.upgrade import upgrade_home
+from daemon.installation import install_command
 from daemon.operations import service
 from daemon.operations.backups import backup_age
 from daemon.operations.finding import CheckFailedError, Finding, check
@@ -81,7 +82,7 @@ def rebuild(home: Path, *, environment: Mapping[str, str] = os.environ) -> Total
 def _examine(
     home: Path, environment: Mapping[str, str], machine: Machine | None
 ) -> Iterator[Finding]:
-    yield check("program", _program, "Install it again: make install")
+    yield check("program", _program, f"Install it again: {install_command()}")
     if not home.is_dir():
         fix = "Make one: fractality init; or restore one: fractality restore FILE"
         yield Finding(ok=False, title="home", detail=f"{home} is not there", fix=fix)

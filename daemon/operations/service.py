@@ -139,7 +139,7 @@ def _check_rights(machine: Machine) -> None:
 def _check_program(machine: Machine) -> None:
     """Raise `ServiceError` if the service could not start the program."""
     if not machine.program.exists() or not machine.template.exists():
-        msg = f"{machine.program} is not fully installed: run `make install` first."
+        msg = f"{machine.program} is not fully installed: install it again."
         raise ServiceError(msg)
     if not _UNSTARTABLE.isdisjoint(str(machine.program)):
         msg = f"Install the program elsewhere: systemd cannot start {machine.program}."

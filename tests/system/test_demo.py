@@ -127,7 +127,7 @@ def test_without_what_embeds_nothing_is_started(tmp_path: Path) -> None:
     """It says what to install."""
     without = (
         "from pathlib import Path; from consensus.embedding import model_folder;"
-        "model_folder.MODELS = Path('/nowhere');"
+        "model_folder.MODELS = model_folder.BESIDE_PROGRAM = Path('/nowhere');"
         "from daemon.cli import main; main()"
     )
     refused = subprocess.run(

@@ -4,15 +4,20 @@ Each imports its heavy libraries when it is called, so that other commands need 
 for them.
 """
 
-import sys
+import contextlib
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 import click
 
-from crdt.errors import FractalityError, InvalidError, WrongKeyError
-from daemon.cli.asking import ask_new_passphrase, ask_present_passphrase, confirm
+from crdt.errors import FractalityError, WrongKeyError
+from daemon.cli.asking import (
+    ask_new_passphrase,
+    ask_present_passphrase,
+    confirm,
+    read_words,
+)
 from daemon.cli.exits import Exit, start_command
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import hint, pasteable, print_fields, print_json
@@ -26,7 +31,6 @@ if TYPE_CHECKING:
     from daemon.home.setup import InitResult
     from daemon.operations.systemctl import Scope
 
-WORD_COUNT: Final = 24
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
 
@@ -113,7 +117,7 @@ def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None
     from daemon.home.words import WORDS_PURPOSE, are_words_of
 
     if is_enrolment:
-        device = session.client().call("PUT", "/v1/enrolment", {"words": _read_words()})
+        device = session.client().call("PUT", "/v1/enrolment", {"words": read_words()})
         if session.as_json:
             print_json(device)
             return
@@ -124,7 +128,7 @@ def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None
         hint("To check what you wrote down: fractality words --check")
         return
     person = session.client().get("/v1/status")["person"]
-    if not are_words_of(_read_words(), person["id"]):
+    if not are_words_of(read_words(), person["id"]):
         message = (
             "These are the words of somebody else, or of an earlier home. They do not"
             " open this one. Nothing was changed."
@@ -221,7 +225,7 @@ def restore(
     made = setup.restore(
         session.home,
         file,
-        _read_words(),
+        read_words(),
         name=name,
         key_source=key_source,
         ask_passphrase=ask_new_passphrase,
@@ -271,7 +275,7 @@ def recover(
     source = source_at(place, session.home)
     recovering = recover_home(
         session.home,
-        _read_words(),
+        read_words(),
         source,
         space=None if space is None else SpaceId(parse_id(space)),
         name=name,
@@ -286,18 +290,6 @@ def recover(
     text = "Remove the devices that you have lost: fractality revoke DEVICE\n"
     click.echo(pasteable(text))
     _print_made(session, made)
-
-
-def _read_words() -> str:
-    """Read the 24 words from standard input, from one line or several."""
-    if sys.stdin.isatty():
-        hint("Type your 24 words, on one line or on several:")
-    words: list[str] = []
-    while len(words) < WORD_COUNT and (line := sys.stdin.readline()):
-        words += line.lower().split()
-    if len(words) != WORD_COUNT:
-        raise InvalidError("words", f"must be {WORD_COUNT} words, not {len(words)}")
-    return " ".join(words)
 
 
 @click.command(short_help="Find problems and say how to solve them.")
@@ -357,6 +349,15 @@ def _shared_folders(home: Path) -> list[Path]:
         return []
 
 
+def _models_folder() -> Path:
+    """Return where the page downloads models to; systemd needs it to exist."""
+    from consensus.embedding.model_folder import MODELS
+
+    with contextlib.suppress(OSError):  # then a download says what is wrong
+        MODELS.mkdir(parents=True, exist_ok=True)
+    return MODELS
+
+
 @click.command(short_help="Start the daemon automatically, by systemd.")
 @click.argument("verb", type=click.Choice(["install", "remove", "status"]))
 @click.option(
@@ -374,7 +375,8 @@ def service(
     home = SYSTEM_HOME if system and session.home == default_home() else session.home
     scope: Scope = "system" if system else "user"
     if verb == "install":
-        text = install(scope, home, folders=_shared_folders(home))
+        models = [] if system else [_models_folder()]
+        text = install(scope, home, folders=[*_shared_folders(home), *models])
     else:
         text = {"remove": remove, "status": status}[verb](scope, home)
     if session.as_json:

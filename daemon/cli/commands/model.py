@@ -2,6 +2,7 @@
 
 import os
 from http import HTTPStatus
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import click
@@ -23,20 +24,23 @@ if TYPE_CHECKING:
 def model(session: Session, *, name: str | None, download: bool) -> None:
     """Show the models for search by meaning, or use the model NAME from now on.
 
-    If the model is not installed, it is downloaded from Hugging Face. No other command
-    downloads a model, and the daemon never does. It embeds all texts anew in the
-    background. Meanwhile, searches use the former model.
+    If the model is not installed, it is downloaded from Hugging Face. The daemon then
+    embeds all texts anew in the background. Meanwhile, searches use the former model.
+
+    --download without a NAME downloads the model that you use.
     """
     from consensus.embedding.published_models import ENGLISH, PUBLISHED
     from daemon.home.config import load_config, write_model
 
+    if name is None and download:
+        name = load_config(session.home, os.environ, {}).model or ENGLISH.name
     if name is None:
         _show(session)
         return
     if name not in PUBLISHED:
         text = f"there is no model {name!r}; choose {' or '.join(PUBLISHED)}"
         raise click.BadParameter(text, param_hint="NAME")
-    _download(PUBLISHED[name])
+    _download(PUBLISHED[name], session.home)
     if not download:
         write_model(session.home, name)
     config = load_config(session.home, os.environ, {})
@@ -124,8 +128,12 @@ def _embeddings(session: Session) -> dict[str, Any]:
     return embeddings
 
 
-def _download(wanted: "PublishedModel") -> None:
+def _download(wanted: "PublishedModel", home: Path) -> None:
     from consensus.embedding.model_download import download_model
+    from consensus.embedding.model_folder import BESIDE_PROGRAM
+    from daemon.operations.service import SYSTEM_HOME
 
+    # The machine's service cannot read the data folder of root.
+    place = BESIDE_PROGRAM if home == SYSTEM_HOME else None
     with progress(f"Downloading the model {wanted.name}", wanted.size) as bar:
-        download_model(wanted, os.environ, bar.add_bytes)
+        download_model(wanted, os.environ, bar.add_bytes, place)

@@ -52,6 +52,11 @@ def status(session: Session) -> None:
     if embeddings:
         fields.append(("embeddings", _embeddings(embeddings)))
     print_fields(fields)
+    _print_parts(answer)
+
+
+def _print_parts(answer: Document) -> None:
+    """Print what the status says about the graph, folders and circles."""
     for step in answer.get("after_upgrade", ()):
         click.echo(f"\n{safe_line(step)}")
     for space in answer["spaces"]:

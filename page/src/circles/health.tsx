@@ -1,6 +1,7 @@
 // What a person must know of a circle before trusting what it shows.
 
 import type { CircleDocument } from "../api/schema.ts";
+import { ModelOffer } from "../shell/model_offer.tsx";
 import { texts } from "../texts/texts.ts";
 
 /** Who can read the circle, whether all have the same, and whether it was checked. */
@@ -24,12 +25,12 @@ export function HealthLine({ circle }: { circle: CircleDocument }) {
       )}
       {isActive && !isAlone && !cause && !in_step && <p>{health.exchanging}</p>}
       {isActive && checks.state === "off" && (
-        <p>
-          {health.unchecked}{" "}
-          <span class="faint">
-            {checks.cause && texts.said(checks.cause)} {health.getModel(preset)}
-          </span>
-        </p>
+        <>
+          <p>
+            {health.unchecked} <span class="faint">{checks.cause && texts.said(checks.cause)}</span>
+          </p>
+          <ModelOffer name={preset === "multilingual" ? preset : "english"} />
+        </>
       )}
       {isActive && checks.state === "checking" && <p>{health.checking(checks.unchecked)}</p>}
       {checks.forged > 0 && <p class="error-line">{health.forged(checks.forged)}</p>}

@@ -8,6 +8,7 @@ import { Tell } from "../circles/tell.tsx";
 import { marked } from "../land/marked.ts";
 import { useFinding } from "../shell/finding.ts";
 import { takeTypedAhead } from "../shell/keys.ts";
+import { ModelOffer } from "../shell/model_offer.tsx";
 import { useAttempt } from "../shell/notice.tsx";
 import { Button, FromScript, ThoughtLine } from "../shell/pieces.tsx";
 import { nameOf, readable } from "../shell/reading.ts";
@@ -101,6 +102,7 @@ export function Say() {
           </Button>
         )}
       </div>
+      <ModelOffer />
       <FromScript>{`fractality add "…"\nfractality search "…"`}</FromScript>
       {told && circle && <Tell node={told} circle={circle} onClose={() => go("thought", told.key)} />}
     </section>

@@ -11,6 +11,7 @@ import { Lists } from "../lists/lists.tsx";
 import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
 import { Strip } from "../time/strip.tsx";
 import { followKeys } from "./keys.ts";
+import { ModelOffer } from "./model_offer.tsx";
 import { NoticeLine } from "./notice.tsx";
 import { ErrorLine } from "./pieces.tsx";
 import { addressTo, place } from "./route.ts";
@@ -56,6 +57,7 @@ function SignedIn() {
           <Land />
         </div>
         {screen && <Opened key={name} screen={screen} names={names} />}
+        {screen === undefined && <ModelOffer isCard />}
       </main>
       <NoticeLine />
       <Tabs current={name} />

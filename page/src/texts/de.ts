@@ -409,6 +409,16 @@ export const de: Texts = {
       done: "Fertig",
     },
   },
+  model: {
+    name: "Suche nach Sinn",
+    forSearch: (size) =>
+      `Die Suche geht nur nach Wörtern. Um Gedanken nach ihrem Sinn zu finden, braucht sie ein Modell: ${size} MB von huggingface.co. Deine Gedanken bleiben hier.`,
+    forCircle: (size) => `Dieser Kreis braucht ein Modell: ${size} MB von huggingface.co.`,
+    download: "Modell herunterladen",
+    notNow: "Jetzt nicht",
+    progress: (done, size) => `Das Modell wird geladen: ${done} von ${size} MB`,
+    installed: "Das Modell ist installiert.",
+  },
   circles: {
     name: "Kreise",
     another: "Noch ein Kreis",
@@ -439,8 +449,6 @@ export const de: Texts = {
       notInStep: (cause) => `Das ist vielleicht nicht das Neueste: ${cause}.`,
       exchanging: "Neue Gedanken kommen gerade an.",
       unchecked: "Dieses Gerät prüft nicht, ob die Gedanken der anderen bedeuten, was sie behaupten.",
-      getModel: (preset) =>
-        `Hol das Modell: fractality model --download${preset === "multilingual" ? " multilingual" : ""}`,
       checking: (count) => (count === 1 ? "Ein Gedanke wird noch geprüft." : `${count} Gedanken werden noch geprüft.`),
       forged: (count) =>
         `${count === 1 ? "Ein Gedanke zählt" : `${count} Gedanken zählen`} nicht, weil das Programm eines Mitglieds über die Bedeutung gelogen hat.`,

@@ -391,6 +391,16 @@ export const en = {
       done: "Done",
     },
   },
+  model: {
+    name: "Search by meaning",
+    forSearch: (size: number) =>
+      `Search goes by words alone. To find thoughts by their meaning, it needs a model: ${size} MB from huggingface.co. Your thoughts stay here.`,
+    forCircle: (size: number) => `This circle needs a model: ${size} MB from huggingface.co.`,
+    download: "Download the model",
+    notNow: "Not now",
+    progress: (done: number, size: number) => `Downloading the model: ${done} of ${size} MB`,
+    installed: "The model is installed.",
+  },
   circles: {
     name: "Circles",
     another: "Another circle",
@@ -421,8 +431,6 @@ export const en = {
       notInStep: (cause: string) => `This may not be the newest: ${cause}.`,
       exchanging: "New thoughts are still arriving.",
       unchecked: "This device does not check whether the others' thoughts mean what they claim.",
-      getModel: (preset: string) =>
-        `Get the model: fractality model --download${preset === "multilingual" ? " multilingual" : ""}`,
       checking: (count: number) =>
         count === 1 ? "One thought is still being checked." : `${count} thoughts are still being checked.`,
       forged: (count: number) =>

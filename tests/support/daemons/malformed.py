@@ -234,6 +234,8 @@ EXAMPLES: Final = {
     "PUT /v1/numbers": Example(document={"terminal": "1", "keys": ["a"]}),
     "GET /v1/numbers": Example(query={"terminal": "2", "number": "1"}, refusal=404),
     "PUT /v1/model": Example(),
+    "GET /v1/models": Example(),
+    "POST /v1/models/{name}/download": Example("absent", refusal=404),
     "GET /v1/undo": Example(),
     "POST /v1/undo": Example(document={"step": 0}, refusal=409),
     "GET /v1/path": Example(query={"from": "a", "to": "b"}),

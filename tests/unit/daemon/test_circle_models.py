@@ -84,6 +84,7 @@ async def test_a_model_that_is_not_installed_is_told(
 ) -> None:
     """The person learns how to get it; its texts stay unchecked until then."""
     monkeypatch.setattr(model_folder, "MODELS", tmp_path)
+    monkeypatch.setattr(model_folder, "BESIDE_PROGRAM", tmp_path / "beside")
     async with circle_models(ENGLISH.tag) as (_, models):
         with pytest.raises(NoModelError, match="--download multilingual"):
             await models.embedded(Preset.MULTILINGUAL, "bread", 30)

@@ -42,6 +42,8 @@ class Hub(ThreadingHTTPServer):
     content = CONTENT
     ends_after: int | None = None
     """So many bytes of a file are sent before the connection breaks."""
+    page_status: int | None = None
+    """If set, a web page with this status is the answer to everything."""
 
     def __init__(self) -> None:
         super().__init__(("127.0.0.1", 0), HubHandler)
@@ -59,7 +61,13 @@ class HubHandler(BaseHTTPRequestHandler):
 
     def do_GET(self) -> None:
         asked_range = self.headers["Range"]
-        self.server.asked.append((self.path, asked_range))
+        self.server.asked.append((self.requestline.split()[1], asked_range))
+        if self.server.page_status is not None:
+            self.send_response(self.server.page_status)
+            self.send_header("Content-Type", "text/html")
+            self.end_headers()
+            self.wfile.write(b"<p>Please sign in.")
+            return
         content = self.server.content[self.path.rpartition("/")[2]]
         rest = content[int(asked_range.removeprefix("bytes=").removesuffix("-")) :]
         self.send_response(206)
@@ -74,6 +82,7 @@ class HubHandler(BaseHTTPRequestHandler):
 @pytest.fixture
 def hub(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Hub]:
     monkeypatch.setattr(model_folder, "MODELS", tmp_path)
+    monkeypatch.setattr(model_folder, "BESIDE_PROGRAM", tmp_path / "beside")
     with Hub() as server:
         thread = Thread(target=server.serve_forever)
         thread.start()
@@ -131,3 +140,49 @@ def test_a_damaged_model_is_replaced(name: str, hub: Hub, tmp_path: Path) -> Non
 
     assert (tmp_path / "small" / name).read_bytes() == CONTENT[name]
     assert {path.rpartition("/")[2] for path, _ in hub.asked} == {name}
+
+
+def test_a_model_beside_the_program_is_found(hub, tmp_path):
+    """Nothing is downloaded for it; if it is damaged, the person gets their own."""
+    beside = download_model(MODEL, hub.environment, lambda _: None, tmp_path / "beside")
+    hub.asked.clear()
+
+    assert download_model(MODEL, hub.environment, lambda _: None) == beside
+    assert (model_folder.published_folder(MODEL), hub.asked) == (beside, [])
+
+    (beside / WEIGHTS).write_bytes(b"cut")
+    download_model(MODEL, hub.environment, lambda _: None)
+
+    assert model_folder.published_folder(MODEL) == tmp_path / "small"
+
+
+@pytest.mark.parametrize(
+    ("status", "said"), [(200, "a web page came"), (429, "try again later")]
+)
+def test_a_page_instead_of_the_file_spoils_nothing(hub, status, said):
+    """The next try goes on where the file ended, and its progress begins there."""
+    hub.ends_after = 1_000
+    with pytest.raises(DownloadError):
+        download_model(MODEL, hub.environment, lambda _: None)
+    hub.page_status = status
+    with pytest.raises(DownloadError, match=said):
+        download_model(MODEL, hub.environment, lambda _: None)
+    hub.page_status = hub.ends_after = None
+    hub.asked.clear()
+    told = []
+
+    download_model(MODEL, hub.environment, told.append)
+
+    assert hub.asked[0][1] == "bytes=1000-"
+    assert (told[0], sum(told)) == (1_000, MODEL.size)
+
+
+def test_the_address_of_another_hub_is_checked(hub):
+    """It needs a scheme, and may end in a slash."""
+    address = hub.environment["HF_ENDPOINT"]
+    with pytest.raises(DownloadError, match="HF_ENDPOINT must begin with"):
+        download_model(MODEL, {"HF_ENDPOINT": address[7:]}, lambda _: None)
+
+    download_model(MODEL, {"HF_ENDPOINT": f"{address}/"}, lambda _: None)
+
+    assert hub.asked[0][0].startswith("/someone/")

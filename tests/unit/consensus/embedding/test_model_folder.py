@@ -39,6 +39,7 @@ def test_a_model_that_was_not_downloaded_is_not_found(
 ) -> None:
     """Nothing else takes its place."""
     monkeypatch.setattr(model_folder, "MODELS", tmp_path)
+    monkeypatch.setattr(model_folder, "BESIDE_PROGRAM", tmp_path / "beside")
 
     assert find_model("multilingual") is None
     (tmp_path / "multilingual").mkdir()
@@ -53,6 +54,7 @@ def test_a_published_model_with_other_files_is_damaged(
     assert installed is not None
     shutil.copytree(installed, folder, copy_function=os.symlink)
     monkeypatch.setattr(model_folder, "MODELS", tmp_path)
+    monkeypatch.setattr(model_folder, "BESIDE_PROGRAM", tmp_path / "beside")
 
     assert not is_damaged(folder, ENGLISH.tag)
     assert is_damaged(folder, b"another!")
@@ -91,6 +93,7 @@ def test_weights_are_read_again_when_they_change_or_after_a_week(
 ) -> None:
     """Until then, opening the model does not read them only to compute its tag."""
     monkeypatch.setattr(model_folder, "MODELS", tmp_path)
+    monkeypatch.setattr(model_folder, "BESIDE_PROGRAM", tmp_path / "beside")
     folder = tmp_path / "english"
     folder.mkdir()
     (folder / TOKENIZER).write_bytes(b"a tokenizer")

@@ -240,7 +240,7 @@ def test_a_program_without_its_units_is_not_installed(
         replace(machine, program=tmp_path / "absent"),
         replace(machine, template=tmp_path / "absent"),
     ):
-        with pytest.raises(ServiceError, match="make install"):
+        with pytest.raises(ServiceError, match="install it again"):
             service.install("user", home, lacking)
 
 

@@ -74,6 +74,13 @@ def test_a_daemon_with_another_setting_keeps_its_model(
     assert "The model /mine is still used" in told
 
 
+def test_a_download_without_a_name_is_of_the_used_model(command_line) -> None:
+    """It does not only show the list."""
+    told = command_line.run("model", "--download").stdout
+
+    assert told == "The model english is installed.\n"
+
+
 def test_an_unknown_model_is_refused(command_line: CommandLine) -> None:
     """The names of those that there are stand in the answer."""
     refused = command_line.run("model", "latin")
@@ -88,6 +95,7 @@ def test_offline_nothing_changes(
     """The person is told what failed, what works, and how to try again."""
     command_line.home.mkdir(exist_ok=True)
     monkeypatch.setattr(model_folder, "MODELS", tmp_path / "models")
+    monkeypatch.setattr(model_folder, "BESIDE_PROGRAM", tmp_path / "beside")
     monkeypatch.setitem(os.environ, "HF_ENDPOINT", "http://127.0.0.1:9")
 
     refused = command_line.run("model", "multilingual")

@@ -1,0 +1,111 @@
+"""Downloads models for search by meaning while the daemon runs, when a person asks.
+
+Rule: nothing here asks the hub by itself.
+"""
+
+import asyncio
+import threading
+from collections.abc import Awaitable, Callable, Mapping
+from concurrent.futures import Future
+from typing import Literal
+
+import msgspec
+
+from consensus.embedding.model_folder import find_model
+from consensus.embedding.published_models import PUBLISHED, PublishedModel
+from crdt.errors import FractalityError, NotFoundError
+
+
+class ModelState(msgspec.Struct, frozen=True):
+    """A model for search by meaning, and how much of it is on this machine."""
+
+    name: str
+    languages: str
+    size: int
+    """In bytes."""
+    state: Literal["absent", "downloading", "installed"]
+    downloaded: int
+    """How many bytes are there, while it is being downloaded."""
+    is_wanted: bool
+    """Whether the settings say that search uses it."""
+    cause: str | None
+    """Why the last download failed."""
+
+
+class ModelDownloads:
+    """Begins downloads, and knows how far they are."""
+
+    def __init__(
+        self,
+        environment: Mapping[str, str],
+        wanted: Callable[[], str | None],
+        use: Callable[[], Awaitable[object]],
+    ) -> None:
+        """`wanted` returns the model of the settings; `use` lets search use it."""
+        self._environment = environment
+        self._wanted = wanted
+        self._use = use
+        self._running: dict[str, asyncio.Task[None]] = {}
+        self._downloaded: dict[str, int] = {}
+        self._causes: dict[str, str] = {}
+
+    def states(self) -> list[ModelState]:
+        """Return the state of each published model."""
+        return [self.state(name) for name in PUBLISHED]
+
+    def state(self, name: str) -> ModelState:
+        """Return the state of a model, or raise `NotFoundError`."""
+        if (model := PUBLISHED.get(name)) is None:
+            raise NotFoundError(f"There are only the models {' and '.join(PUBLISHED)}.")
+        is_there = find_model(name) is not None
+        is_running = name in self._running
+        return ModelState(
+            name,
+            model.languages,
+            model.size,
+            "downloading" if is_running else "installed" if is_there else "absent",
+            min(self._downloaded.get(name, 0), model.size) if is_running else 0,
+            self._wanted() == name,
+            self._causes.get(name),
+        )
+
+    def begin(self, name: str) -> ModelState:
+        """Begin a download unless it runs; return the state. Raises `NotFoundError`."""
+        if self.state(name).state != "downloading":
+            self._causes.pop(name, None)
+            self._downloaded[name] = 0
+            self._running[name] = asyncio.create_task(self._run(PUBLISHED[name]))
+        return self.state(name)
+
+    async def close(self) -> None:
+        """Wait for no download any more. A later one goes on with what has come."""
+        tasks = list(self._running.values())
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+
+    async def _run(self, model: PublishedModel) -> None:
+        done: Future[None] = Future()
+        done.set_running_or_notify_cancel()
+        # Not a thread of the loop: the daemon's end would wait for a silent hub.
+        threading.Thread(target=self._download, args=(model, done), daemon=True).start()
+        try:
+            await asyncio.wrap_future(done)
+            await self._use()
+        except FractalityError as error:
+            self._causes[model.name] = str(error)
+        finally:
+            del self._running[model.name]
+
+    def _download(self, model: PublishedModel, done: Future[None]) -> None:
+        from consensus.embedding.model_download import download_model
+
+        def count(more: int) -> None:
+            self._downloaded[model.name] += more
+
+        try:
+            download_model(model, self._environment, count)
+        except Exception as error:  # noqa: BLE001  # raised again in `_run`
+            done.set_exception(error)
+        else:
+            done.set_result(None)

@@ -1,0 +1,70 @@
+// Says that search by meaning lacks its model, and downloads it if the person wants that.
+
+import { useEffect, useRef, useState } from "preact/hooks";
+import { ask } from "../api/client.ts";
+import { useAnswer } from "../api/use_answer.ts";
+import { texts } from "../texts/texts.ts";
+import { tell } from "./notice.tsx";
+import { Button } from "./pieces.tsx";
+
+const ASK_MS = 400;
+const PUT_OFF = "fractality-model-put-off";
+
+interface OfferProps {
+  /** The model of a circle; without it, the one of search. */
+  name?: string;
+  /** Whether it lies over the land, where the person can put it off for good. */
+  isCard?: boolean;
+}
+
+export function ModelOffer({ name, isCard = false }: OfferProps) {
+  const { value, refresh } = useAnswer("GET /v1/models", {}, ({ type }) => type === "embedding.progress");
+  const [isPutOff, setPutOff] = useState(isCard && localStorage.getItem(PUT_OFF) !== null);
+  const model = value?.items.find((each) => (name === undefined ? each.is_wanted : each.name === name));
+  const before = useRef(model?.state);
+  useEffect(() => {
+    if (before.current === "downloading" && model?.state === "installed") {
+      tell(texts.model.installed);
+    }
+    before.current = model?.state;
+    const timer = model?.state === "downloading" ? setInterval(refresh, ASK_MS) : undefined;
+    return () => clearInterval(timer);
+  }, [model?.state]);
+  if (model === undefined || model.state === "installed" || isPutOff) {
+    return null;
+  }
+  const download = async () => {
+    await ask("POST /v1/models/{name}/download", { path: { name: model.name } });
+    refresh();
+  };
+  const putOff = () => {
+    localStorage.setItem(PUT_OFF, "");
+    setPutOff(true);
+  };
+  const size = megabytes(model.size);
+  return (
+    <section class={`model-offer ${isCard ? "model-card" : ""}`} aria-label={texts.model.name}>
+      {model.state === "downloading" ? (
+        <label>
+          {texts.model.progress(megabytes(model.downloaded), size)}
+          <progress value={model.downloaded} max={model.size} />
+        </label>
+      ) : (
+        <>
+          <p>{name === undefined ? texts.model.forSearch(size) : texts.model.forCircle(size)}</p>
+          {model.cause !== null && (
+            <p class="error-line" role="alert">
+              {model.cause}
+            </p>
+          )}
+          <Button onClick={download}>{texts.model.download}</Button>{" "}
+          {isCard && <Button onClick={putOff}>{texts.model.notNow}</Button>}
+        </>
+      )}
+    </section>
+  );
+}
+
+function megabytes(bytes: number): number {
+  return Math.round(bytes / 1e6);
+}
