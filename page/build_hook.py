@@ -1,36 +1,44 @@
 """Builds the page for a wheel or a source archive, so that who installs it has it.
 
-An editable installation is left alone: there `make page` builds the page.
+If it cannot be built, the build fails: pip and uv show no warning of a build that
+succeeds. An editable installation is left alone: there `make page` builds the page.
 """
 
-import shutil
+import os
 import subprocess
 from pathlib import Path
 from typing import Any
 
 from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
+WITHOUT = "WITHOUT_PAGE"
+
 
 class PageHook(BuildHookInterface):
     """Runs the build of the page before files are collected."""
 
     def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        """Build the page, or warn that the archive will be without it."""
+        """Build the page, or end the build and say why."""
         del build_data
-        if version == "editable":
+        root = Path(self.root)
+        is_built = (root / "daemon/page/site/index.html").exists()
+        is_archive = (root / "PKG-INFO").exists()
+        if (
+            version == "editable"
+            or (is_archive and is_built)
+            or os.environ.get(WITHOUT)
+        ):
             return
-        npm = shutil.which("npm")
         try:
-            for step in ("ci", "run build"):
-                subprocess.run(
-                    [npm or "npm", *step.split()],
-                    cwd=Path(self.root) / "page",
-                    check=True,
-                    stdout=subprocess.DEVNULL,
-                )
-        except (OSError, subprocess.CalledProcessError):
-            if not (Path(self.root) / "daemon/page/site/index.html").exists():
-                self.app.display_warning(
-                    "The page is not included, because npm is missing or failed."
-                    " Everything else works."
-                )
+            for step in ("ci --include=dev --no-audit --no-fund", "run build"):
+                subprocess.run(["npm", *step.split()], cwd=root / "page", check=True)
+        except (OSError, subprocess.CalledProcessError) as error:
+            is_missing = isinstance(error, OSError)
+            if is_missing and is_built:  # by `make page`, with a Node.js of its own
+                return
+            cause = "is missing" if is_missing else "failed (see above)"
+            raise SystemExit(
+                f"The page of Fractality cannot be built: npm {cause}.\n"
+                "Install Node.js 18 or newer with npm, or install from a wheel.\n"
+                f"To do without the page, set {WITHOUT}=1; everything else then works."
+            ) from None
