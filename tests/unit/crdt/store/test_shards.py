@@ -7,13 +7,14 @@ from copy import deepcopy
 from typing import Final, TypeAlias
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from crdt.errors import DamagedError, MalformedError
 from crdt.ids import ShardNumber
 from crdt.store.database import Connection, Database
 from crdt.store.shards import LOADED_COUNT, Shards, pack, unpack
+from crdt.yjs.document import ShardDocument
 from crdt.yjs.profile import EDGES, NODES
 from tests.support.replicas.replicas import STORE_KEY, scratch_folder
 
@@ -66,6 +67,11 @@ def write(
     return (shards.create if is_new else shards.write)(number, listed)
 
 
+def snapshot(shards: Shards, number: ShardNumber) -> bytes:
+    """Return a shard's whole state: a load may join the updates that it consists of."""
+    return ShardDocument(CLIENT, shards.updates(number)).snapshot()
+
+
 def freeze(shards: Shards) -> None:
     shards.begin()
     shards.freeze(shards.unfrozen)
@@ -74,6 +80,7 @@ def freeze(shards: Shards) -> None:
 
 @settings(max_examples=settings().max_examples // 2)
 @given(st.lists(steps, max_size=20))
+@example([(action, 2, {(NODES, "a"): ""}) for action in 3 * ["write"] + 2 * ["undo"]])
 def test_shards_hold_what_was_written(
     history: list[tuple[str, ShardNumber, dict[tuple[str, str], str]]],
 ) -> None:
@@ -87,10 +94,10 @@ def test_shards_hold_what_was_written(
                 case "write":
                     write(shards, number, wanted, model)
                 case "undo":
-                    before = list(shards.updates(number))
+                    before = snapshot(shards, number)
                     write(shards, number, wanted, deepcopy(model))
                     shards.undo()
-                    assert list(shards.updates(number)) == before
+                    assert snapshot(shards, number) == before
                 case "freeze":
                     freeze(shards)
                 case "compact":

@@ -3,18 +3,20 @@
 from typing import Final
 
 import msgspec
-from hypothesis import given
+import pytest
+from hypothesis import example, given
 from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from crdt.ids import DeviceId, NodeKey
 from daemon.devices.presences import presence_frame, presence_frames, show_presence
-from daemon.live.y_protocol import YPresences, encode_presences
+from daemon.live.y_protocol import YPresence, YPresences, encode_presences
 from tests.support.daemons.rooms import GONE, HERE, KEY, heard, joined, living, send
 from transport.space_sync.frames import MAX_PRESENCE_BYTES, Presence
 
 PEER: Final = DeviceId(b"phone".ljust(16))
 STATES: Final = encode_presences([HERE])
+SOUND: Final = (1, KEY, STATES)
 
 
 async def test_what_is_carried_is_shown_there() -> None:
@@ -37,28 +39,50 @@ async def test_what_is_carried_is_shown_there() -> None:
             assert await heard(bob, 1) == [YPresences((replace(GONE, client=client),))]
 
 
+async def shown_of(content: bytes) -> list[str | None]:
+    """Return the states that an editor is shown when another device sends `content`."""
+    last = YPresence(2, 0, '{"name":"Last"}')
+    closing = presence_frame(KEY, encode_presences([last]))
+    assert closing is not None
+    async with living() as here, joined(here) as (_, editor):
+        show_presence(here.live, PEER, Presence(content))
+        show_presence(here.live, PEER, closing)
+        shown: list[str | None] = []
+        while last.state not in shown:
+            (message,) = await heard(editor, 1)
+            assert isinstance(message, YPresences)
+            shown += [each.state for each in message.presences]
+    return shown[:-1]
+
+
 @given(
-    st.binary(max_size=200)
-    | st.builds(
-        lambda *parts: msgspec.msgpack.encode(parts),
+    st.tuples(
         st.integers(0, 2) | st.none(),
-        st.text(max_size=300) | st.integers(0, 2**64 - 1),
-        st.binary(max_size=50) | st.just(STATES),
+        st.text(max_size=300) | st.integers(0, 2**64 - 1) | st.just(KEY),
+        st.integers(0, len(STATES)).map(lambda length: STATES[:length]),
     )
 )
+@example(SOUND)
+@example((2, KEY, STATES))
+@example((1, KEY, STATES[:-1]))
+@example((1, "other", STATES))
+async def test_only_a_sound_message_is_shown(parts: tuple[object, ...]) -> None:
+    """A message with another version, another key or cut states is dropped."""
+    shown = await shown_of(msgspec.msgpack.encode(parts))
+
+    assert shown == ([HERE.state] if parts == SOUND else [])
+
+
+@given(st.binary(max_size=200))
 async def test_hostile_bytes_are_dropped(content: bytes) -> None:
-    """Whatever a device sends, nothing is raised."""
-    async with living() as here, joined(here):
-        show_presence(here.live, PEER, Presence(content))
+    """Of bytes that are no message, an editor is shown nothing."""
+    assert await shown_of(content) == []
 
 
-async def test_nested_bytes_are_dropped() -> None:
-    """Depth does not end the daemon."""
-    async with living() as here:
-        for opening in (b"\x91", b"\x81\xa1a", b"\xdd\xff\xff\xff\xff"):
-            show_presence(
-                here.live, PEER, Presence((opening * 30_000)[:MAX_PRESENCE_BYTES])
-            )
+@pytest.mark.parametrize("opening", [b"\x91", b"\x81\xa1a", b"\xdd\xff\xff\xff\xff"])
+async def test_nested_bytes_are_dropped(opening: bytes) -> None:
+    """Depth neither ends the daemon nor shows anything."""
+    assert await shown_of((opening * 30_000)[:MAX_PRESENCE_BYTES]) == []
 
 
 def test_too_much_is_not_carried() -> None:
