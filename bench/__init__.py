@@ -2,5 +2,6 @@
 
 `python -m bench [--sizes 10000,100000]` prints a JSON line per figure and a table at
 the end. `make compare`, `python -m bench.page` and `python -m bench.bad_line` measure
-more. These are no tests: a slow machine does not fail a build.
+more, and `make figures` writes the figures of the manual. These are no tests: a slow
+machine does not fail a build.
 """

@@ -23,7 +23,7 @@ _OFFLINE_EDITS: Final = 1_000
 _MESH: Final = 8
 _IDLE_LINKS: Final = 3
 _IDLE_SECONDS: Final = 30
-_TIMEOUT_SECONDS: Final = 180.0
+_TIMEOUT_SECONDS: Final = 600.0
 _MEGABYTE: Final = 1_000_000
 _FILE_MEGABYTES: Final = 200
 _READS_MEANWHILE: Final = (
@@ -35,19 +35,26 @@ SELDOM_SECONDS: Final = 0.05
 """How often to ask during long work: each time takes 1 ms from both devices."""
 
 
-def measure_devices(seed: int) -> Iterator[Figure]:
-    """Yield all figures of several devices."""
+def measure_devices(
+    seed: int, sizes: Sequence[int] = (10_000, 100_000)
+) -> Iterator[Figure]:
+    """Yield all figures of several devices, with a first sync of each size."""
     with TemporaryDirectory(prefix="fractality-bench-") as folder:
         yield from _live_and_apart(Path(folder), seed)
-    for nodes in (10_000, 100_000):
-        with TemporaryDirectory(prefix="fractality-bench-") as folder:
-            yield from _first_sync(Path(folder), nodes, seed)
+    for nodes in sizes:
+        yield from measure_first_sync(nodes, seed)
     with TemporaryDirectory(prefix="fractality-bench-") as folder:
         yield from _mesh(Path(folder), seed)
     with TemporaryDirectory(prefix="fractality-bench-") as folder:
         yield from _idle(Path(folder))
     with TemporaryDirectory(prefix="fractality-bench-") as folder:
         yield from _large_file(Path(folder))
+
+
+def measure_first_sync(nodes: int, seed: int) -> Iterator[Figure]:
+    """Yield the figures of a new device that gets a graph of `nodes` nodes."""
+    with TemporaryDirectory(prefix="fractality-bench-") as folder:
+        yield from _first_sync(Path(folder), nodes, seed)
 
 
 def pair(inviter: DaemonProcess, home: Path) -> None:

@@ -58,7 +58,7 @@ def _lines(nodes: int, rng: random.Random, vocabulary: Vocabulary) -> Iterator[s
         yield json.dumps(fields) + "\n"
     for number in range(nodes):
         for kind in ("child", "related"):
-            # Any node but this one: a link of a node to itself is refused.
+            # Any node but this one.
             target = key((number + rng.randrange(1, max(nodes, 2))) % nodes)
             yield (
                 f'{{"op":"put_edge","from":"{key(number)}","to":"{target}",'

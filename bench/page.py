@@ -118,13 +118,18 @@ def main() -> None:
     parser.add_argument("--sizes", default="100000,1000000")
     sizes = [int(each) for each in parser.parse_args().sizes.split(",") if each]
     sys.stdout.write(machine() + "\n")
+    for figure in measure_page(sizes):
+        sys.stdout.write(figure.line() + "\n")
+        sys.stdout.flush()
+
+
+def measure_page(sizes: list[int]) -> Iterator[Figure]:
+    """Yield the figures of the page, with a moving land of each size."""
     with (
         TemporaryDirectory(prefix="fractality-bench-") as folder,
         chromium() as browser,
     ):
-        for figure in _measured(Path(folder), browser, sizes):
-            sys.stdout.write(figure.line() + "\n")
-            sys.stdout.flush()
+        yield from _measured(Path(folder), browser, sizes)
 
 
 def _measured(folder: Path, browser: Browser, sizes: list[int]) -> Iterator[Figure]:

@@ -43,6 +43,11 @@ def spread(case: str, nodes: int, unit: str, values: Sequence[float]) -> Figure:
     return Figure(case, nodes, unit, median(ordered), p99, len(ordered))
 
 
+def rounded(value: float) -> str:
+    """Return a value as a page shows it: three digits, or all before the point."""
+    return f"{value:,.0f}" if value >= 100 else f"{value:.3g}"
+
+
 def machine() -> str:
     """Return one JSON line that describes the machine and the versions."""
     return json.dumps(

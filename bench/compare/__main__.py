@@ -18,7 +18,7 @@ from typing import Final, NamedTuple
 
 from bench.compare.ours import measure_ours
 from bench.generator import batch_lines
-from bench.report import machine
+from bench.report import machine, rounded
 
 NODES: Final = 10_000
 _HERE: Final = Path(__file__).parent
@@ -55,18 +55,22 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m bench.compare")
     parser.add_argument("--turns", type=int, default=3)
     arguments = parser.parse_args()
+    table = compare(arguments.turns)
+    load = " ".join(f"{each:.1f}" for each in os.getloadavg())
+    sys.stdout.write(f"{machine()}\nload at the end: {load}\n\n{table}\n")
+
+
+def compare(turns: int) -> str:
+    """Measure in turns, and return the table."""
     ours: _Values = defaultdict(list)
     theirs: _Values = defaultdict(list)
-    for turn in range(arguments.turns):
+    for turn in range(turns):
         lines = b"".join(batch_lines(NODES, turn)).decode().splitlines()
         with TemporaryDirectory(prefix="fractality-compare-") as folder:
             _add(theirs, _measure_theirs(Path(folder), lines))
             _add(ours, measure_ours(Path(folder), lines, turn))
-    load = " ".join(f"{each:.1f}" for each in os.getloadavg())
-    sys.stdout.write(f"{machine()}\nload at the end: {load}\n\n")
-    sys.stdout.write("| | Fractality | Yjs |\n|---|---|---|\n")
-    for case in CASES:
-        _print_row(case, ours[case.ours], theirs[case.theirs])
+    rows = (_row(case, ours[case.ours], theirs[case.theirs]) for case in CASES)
+    return "\n".join(("| | Fractality | Yjs |", "|---|---|---|", *rows))
 
 
 def _measure_theirs(folder: Path, lines: Sequence[str]) -> _Values:
@@ -84,20 +88,17 @@ def _add(all_values: _Values, values: _Values) -> None:
         all_values[name] += found
 
 
-def _print_row(case: Case, ours: Sequence[float], theirs: Sequence[float]) -> None:
+def _row(case: Case, ours: Sequence[float], theirs: Sequence[float]) -> str:
     cells = (_cell(case, each) for each in (ours, theirs))
-    sys.stdout.write(f"| {case.text} | {' | '.join(cells)} |\n")
+    return f"| {case.text} | {' | '.join(cells)} |"
 
 
 def _cell(case: Case, values: Sequence[float]) -> str:
     """Return the median with the least and the largest value, or with the p99."""
     if case.ours == "live":
         p99 = quantiles(values, n=100)[-1]
-        return f"{median(values):.3g} {case.unit} (p99 {p99:.3g})"
-    middle, least, most = (
-        f"{each:,.0f}" if each >= 100 else f"{each:.3g}"
-        for each in (median(values), min(values), max(values))
-    )
+        return f"{rounded(median(values))} {case.unit} (p99 {rounded(p99)})"
+    middle, least, most = map(rounded, (median(values), min(values), max(values)))
     return f"{middle} {case.unit} ({least} to {most})"
 
 
