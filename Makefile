@@ -17,7 +17,8 @@ COMPARED := bench/compare/node_modules/.package-lock.json
 SITE := daemon/page/site/index.html
 NODE_PACKAGES := page/node_modules/.package-lock.json
 API_TYPES := page/src/api/schema.ts
-LAST_RELEASE := 501b8976
+RELEASES := 52c76a9 501b8976
+PACKAGES := consensus crdt daemon fractality fractality_client relay transport
 UNITS := $(wildcard systemd/*/*.service)
 
 export PATH := $(CURDIR)/$(VENV)/nodejs/bin:$(PATH)
@@ -31,7 +32,7 @@ run: install ## Start the daemon; options go in ARGS="--port 0".
 	$(VENV)/bin/fractality run $(ARGS)
 
 .PHONY: demo
-demo: install ## Show four persons with six devices, and what resonates among them.
+demo: install $(ENGLISH) ## Show four persons with six devices, and what resonates among them.
 	$(VENV)/bin/fractality demo $(ARGS)
 
 .PHONY: relay
@@ -44,7 +45,6 @@ postgresql: $(RELAYING) ## Install what a relay needs, without starting it.
 
 .PHONY: install
 install: $(RUNNING) ## Install the program and what it needs into .venv.
-	@$(MAKE) --no-print-directory $(ENGLISH) || true # it has said what is missing
 	@$(MAKE) --no-print-directory page || \
 		echo "The page could not be built. Everything else works; try again: make page"
 
@@ -65,6 +65,18 @@ assistants: $(ASSISTING) ## Install what lets assistants use the graph (MCP).
 .PHONY: test
 test: format lint types layers unit ## Check everything that CI checks.
 
+.PHONY: quick
+quick: format lint ## Check in two minutes, with Python packages alone; ROOM=crdt/replica.
+	@$(MAKE) --no-print-directory --jobs 2 --keep-going --output-sync .quick-types .quick-tests
+
+.PHONY: .quick-types .quick-tests
+.quick-types:
+	$(VENV)/bin/mypy
+
+.quick-tests:
+	SWARM_SCHEDULES=4 PROCESSES=$$(nproc) scripts/tests $(PYTHON_HERE) -q --quick \
+		--hypothesis-profile=quick $(if $(ROOM),tests/unit/$(ROOM)) $(PYTEST)
+
 .PHONY: format
 format: $(DEVELOPING) ## Check that ruff would not format anything anew.
 	$(VENV)/bin/ruff format --check .
@@ -83,18 +95,26 @@ layers: $(DEVELOPING) ## Check who imports whom.
 	$(VENV)/bin/lint-imports --no-logo
 
 .PHONY: unit
-unit: $(DEVELOPING) $(ENGLISH) $(MULTILINGUAL) $(YJS) $(SITE) postgresql ## Run the tests; PYTEST="-k name" chooses among them.
+unit: $(DEVELOPING) $(ENGLISH) $(MULTILINGUAL) $(YJS) $(SITE) postgresql chromium releases ## Run the tests; PYTEST="-k name" chooses among them.
 	@command -v systemd-analyze > /dev/null || scripts/debian systemd
 	@command -v nginx /usr/sbin/nginx > /dev/null || scripts/debian nginx
-	@command -v chromium-headless-shell > /dev/null || scripts/debian chromium-headless-shell \
-		|| command -v chromium > /dev/null # which takes twice as long
+	@command -v zsh > /dev/null || scripts/debian zsh
+	@command -v fish > /dev/null || scripts/debian fish
 	cd page && npm test --silent
-	scripts/tests $(PYTHON_HERE) $(PYTEST)
+	PYTHONASYNCIODEBUG=1 scripts/tests $(PYTHON_HERE) --durations=20 $(PYTEST)
 
 .PHONY: compat
-compat: $(DEVELOPING) $(ENGLISH) postgresql ## Let the last release work with today's program.
-	scripts/release $(PYTHON_HERE) $(LAST_RELEASE)
-	$(PYTHON_HERE) -m pytest tests/compat $(PYTEST)
+compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Let the last release work with today's program.
+	scripts/tests $(PYTHON_HERE) tests/compat $(PYTEST)
+
+.PHONY: releases
+releases: $(DEVELOPING)
+	@for release in $(RELEASES); do scripts/release $(PYTHON_HERE) $$release || exit; done
+
+.PHONY: chromium
+chromium:
+	@command -v chromium-headless-shell > /dev/null || scripts/debian chromium-headless-shell \
+		|| command -v chromium > /dev/null # which takes twice as long
 
 .PHONY: reference
 reference: $(DEVELOPING) $(MEANING) $(ENGLISH) $(MULTILINGUAL) ## Compare embeddings with those of sentence-transformers.
@@ -124,12 +144,16 @@ kills: $(DEVELOPING) ## Kill devices that keep notes in step, ROUNDS times, and 
 		tests/system/test_notes_folders.py::test_kills_lose_and_double_nothing
 
 .PHONY: bench
-bench: install postgresql ## Measure; one line of JSON per case, then a table.
+bench: install $(ENGLISH) postgresql ## Measure; one line of JSON per case, then a table.
 	timeout 2h $(PYTHON_HERE) -m bench
 
 .PHONY: compare
-compare: install $(COMPARED) ## Do the same work with Yjs and its server; a table with both.
+compare: install $(ENGLISH) $(COMPARED) ## Do the same work with Yjs and its server; a table with both.
 	$(PYTHON_HERE) -m bench.compare
+
+.PHONY: figures
+figures: install $(ENGLISH) $(DEVELOPING) $(COMPARED) postgresql chromium ## Write the figures of the manual anew; ARGS="--million".
+	$(PYTHON_HERE) -m bench.figures $(ARGS)
 
 .PHONY: lock
 lock: ## Choose the newest versions that fit, for constraints.txt.
@@ -146,7 +170,7 @@ $(PYTHON_HERE):
 $(RUNNING): pyproject.toml constraints.txt $(UNITS) | $(PYTHON_HERE)
 	$(PIP) pip
 	$(PIP) --build-constraint constraints.txt --editable .
-	$(PYTHON_HERE) -m compileall -q consensus crdt daemon relay transport # else at the first start
+	$(PYTHON_HERE) -m compileall -q $(PACKAGES) # else at the first start
 	@touch $@
 
 $(MEANING): constraints-meaning.txt scripts/meaning $(RUNNING)
@@ -154,7 +178,7 @@ $(MEANING): constraints-meaning.txt scripts/meaning $(RUNNING)
 	@touch $@
 
 $(ENGLISH) $(MULTILINGUAL): | $(RUNNING)
-	$(VENV)/bin/fractality model --download $(notdir $@)
+	XDG_DATA_HOME="$(CURDIR)/$(VENV)/share" $(VENV)/bin/fractality model --download $(notdir $@)
 
 $(RELAYING): $(RUNNING)
 	$(PIP) --build-constraint constraints.txt --editable '.[relay]'
@@ -190,11 +214,11 @@ $(COMPARED): bench/compare/package-lock.json | $(PYTHON_HERE)
 	@touch $@
 
 .PHONY: real
-real: install ## Take real notes and statements in and out; DATA names their folder.
+real: install $(ENGLISH) ## Take real notes and statements in and out; DATA names their folder.
 	timeout 10m $(PYTHON_HERE) -m bench.real_input $(DATA)
 
 .PHONY: quality
-quality: install $(MULTILINGUAL) ## Measure search, the land and consensus on real texts; DATA names their folder.
+quality: install $(ENGLISH) $(MULTILINGUAL) ## Measure search, the land and consensus on real texts; DATA names their folder.
 	timeout 30m $(PYTHON_HERE) -m bench.quality $(DATA)
 	timeout 30m $(PYTHON_HERE) -m bench.land $(DATA)
 	timeout 60m $(PYTHON_HERE) -m bench.resonance $(DATA)

@@ -1,4 +1,4 @@
-"""How long properties are tried.
+"""What holds for all tests: which are slow, and how long properties are tried.
 
 Properties are tried with the same examples in each run, so that a change fails for what
 it does and not by chance. `make thorough` tries other ones, hundreds of times as many.
@@ -6,27 +6,79 @@ No example has a deadline: the machines that run the tests do other things as we
 """
 
 import gc
+import signal
+from collections.abc import Iterator
+from pathlib import Path
 from typing import Final
 
 import pytest
 from hypothesis import settings
+from hypothesis.internal.conjecture import providers
+from hypothesis.internal.constants_ast import Constants
 
-LONG: Final = ("swarm", "link")
-"""Parts of the names of the files that take longest among those that come last."""
+from tests.support.runs.slow_tests import is_slow
+
+pytest_plugins = ["tests.support.runs.second_try"]
+
+TESTS: Final = Path(__file__).parent
+LONG: Final = ("page", "system", "interop", "compat")
+"""Folders whose files can take a minute."""
 
 settings.register_profile(
     "project", deadline=None, max_examples=25, derandomize=True, database=None
 )
-settings.register_profile("thorough", deadline=None, max_examples=10_000)
+settings.register_profile("quick", settings.get_profile("project"), max_examples=8)
+settings.register_profile(
+    "thorough", deadline=None, max_examples=10_000, derandomize=False
+)
 settings.load_profile("project")
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
+def pytest_addoption(parser: pytest.Parser) -> None:
+    """Add the option of `make quick`."""
+    parser.addoption("--quick", action="store_true", help="leave out the slow tests")
+
+
+@pytest.hookimpl(trylast=True)  # after Hypothesis has loaded the profile
+def pytest_configure() -> None:
+    """Make a run the same, however it was started and whatever ran before a test."""
+    # A shell ignores SIGINT in the background. The programs that tests start would
+    # inherit that, and not hear Ctrl-C; a handler they do not inherit.
+    if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
+        signal.signal(signal.SIGINT, lambda *_: None)
+    # Hypothesis draws constants of the modules that happen to be imported by then, also
+    # if it is derandomized. It has no setting against that.
+    if settings().derandomize:
+        pytest.MonkeyPatch().setattr(providers, "_get_local_constants", Constants)
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Do not even import slow files in a quick run."""
+    if config.getoption("quick") and collection_path.match("test_*.py"):
+        return is_slow(collection_path.relative_to(TESTS).as_posix()) or None
+    return None
+
+
+def pytest_collection_modifyitems(
+    items: list[pytest.Item], config: pytest.Config
+) -> None:
     """Begin with long files, so that at the end no process is alone with one."""
-    items.sort(key=lambda item: not any(part in item.path.name for part in LONG))
+    items.sort(key=lambda item: item.path.relative_to(TESTS).parts[0] not in LONG)
+    if config.getoption("quick"):
+        slow = {each for each in items if is_slow(each.nodeid.removeprefix("tests/"))}
+        config.hook.pytest_deselected(items=list(slow))
+        items[:] = [each for each in items if each not in slow]
 
 
 def pytest_collection_finish() -> None:
     """Let the garbage collector pass over thousands of tests, again and again."""
     gc.collect()
     gc.freeze()
+
+
+@pytest.fixture(scope="session", autouse=True)
+def _own_data_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
+    """Neither use nor change the models of the person who runs the tests."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("data")))
+        yield

@@ -1,12 +1,15 @@
 """Files stay small enough to be read in one go, and tests say what they hold."""
 
 import ast
+import gc
 import re
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from itertools import chain
 from pathlib import Path
 from typing import Final
+
+import pytest
 
 REPOSITORY: Final = Path(__file__).parents[2]
 LINES_OF_A_MODULE: Final = 600
@@ -21,7 +24,15 @@ PUBLIC: Final = {"AnnouncedDevice"}
 """Structs with such a field that is not secret."""
 
 FUNCTION: Final = (ast.FunctionDef, ast.AsyncFunctionDef)
-PACKAGES: Final = ("consensus", "crdt", "daemon", "relay", "transport")
+PACKAGES: Final = (
+    "consensus",
+    "crdt",
+    "daemon",
+    "fractality",
+    "fractality_client",
+    "relay",
+    "transport",
+)
 
 
 def sources(*folders: str) -> list[Path]:
@@ -46,14 +57,31 @@ def tree(path: Path) -> ast.Module:
     return ast.parse(path.read_bytes())
 
 
+@pytest.fixture(scope="module", autouse=True)
+def _trees_uncollected() -> Iterator[None]:
+    """Keep the collector off the trees: it would take longer than to parse them."""
+    gc.disable()
+    yield
+    tree.cache_clear()
+    gc.enable()
+
+
+def statements(node: ast.AST) -> Iterator[ast.AST]:
+    """Yield all statements in a node; `ast.walk` would visit each expression, too."""
+    for field in ("body", "orelse", "finalbody", "handlers", "cases"):
+        for each in getattr(node, field, ()):
+            yield each
+            yield from statements(each)
+
+
 def functions(module: ast.Module) -> Iterator[ast.FunctionDef | ast.AsyncFunctionDef]:
     """Yield every function of a module."""
-    return (node for node in ast.walk(module) if isinstance(node, FUNCTION))
+    return (node for node in statements(module) if isinstance(node, FUNCTION))
 
 
 def classes(module: ast.Module) -> Iterator[ast.ClassDef]:
     """Yield every class of a module."""
-    return (node for node in ast.walk(module) if isinstance(node, ast.ClassDef))
+    return (node for node in statements(module) if isinstance(node, ast.ClassDef))
 
 
 def length(function: ast.FunctionDef | ast.AsyncFunctionDef) -> int:

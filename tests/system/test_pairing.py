@@ -2,6 +2,7 @@
 
 import json
 import os
+import signal
 import subprocess
 from collections.abc import Iterator
 from pathlib import Path
@@ -134,20 +135,21 @@ def test_a_wrong_code_leaves_a_fresh_home_empty(
 
 def test_ctrl_c_takes_the_invitation_back(inviter: Daemon) -> None:
     """Whoever stops waiting leaves no door open."""
-    waiting = subprocess.Popen(
+    with subprocess.Popen(
         [PROGRAM, "--home", inviter.home, "pair"],
         env=environment(),
         stdout=subprocess.DEVNULL,
         stderr=subprocess.PIPE,
         text=True,
-    )
-    assert waiting.stderr is not None
-    assert "Waiting" in waiting.stderr.readline()
+    ) as waiting:
+        try:
+            assert waiting.stderr is not None
+            assert "Waiting" in waiting.stderr.readline()
+            waiting.send_signal(signal.SIGINT)
+            assert waiting.wait(60) == 130
+        finally:
+            waiting.kill()  # else its remains would fail a later test
 
-    waiting.send_signal(2)
-
-    waiting.stderr.close()
-    assert waiting.wait(60) == 130
     standing = inviter.api.get("/v1/pairing")
     assert (standing["state"], standing["cause"]) == ("ended", "cancelled")
 
