@@ -9,6 +9,7 @@ from typing import IO, Final
 import click
 
 from crdt.errors import NotFoundError
+from crdt.graph.records import DEFAULT_EDGE_TYPE
 from crdt.ids import MAX_BODY_BYTES
 from daemon.cli import editing
 from daemon.cli.commands.completion import NODE_KEY, keys_beginning, several_keys
@@ -200,11 +201,20 @@ def link(
 ) -> None:
     """Make an edge from node A to node B.
 
-    If there is already an edge of this type, its weight is replaced.
+    If there is already an edge of this type, its weight is replaced, and its metadata
+    stay.
     """
     given = {"from": source, "to": target, "type": edge_type, "weight": weight}
     content = {name: value for name, value in given.items() if value is not None}
-    edge = session.client().call("PUT", "/v1/edges", content)
+    client = session.client()
+    query: Query = {
+        "from": source,
+        "to": target,
+        "type": edge_type or DEFAULT_EDGE_TYPE,
+    }
+    for present in items(client.get("/v1/edges", query)):
+        content |= {"metadata": present["metadata"]} if present["metadata"] else {}
+    edge = client.call("PUT", "/v1/edges", content)
     if session.as_json:
         print_json(edge)
         return

@@ -392,7 +392,7 @@ def test_link_leaves_defaults_to_the_daemon(
     assert command_line.run("link", "a", "b").stdout == "Linked a → b (child).\n"
     command_line.run("link", "a", "b", "--type", "about", "--weight", "0.5")
 
-    assert [request.document for request in daemon.requests] == [
+    assert [each.document for each in daemon.requests if each.method == "PUT"] == [
         {"from": "a", "to": "b"},
         {"from": "a", "to": "b", "type": "about", "weight": 0.5},
     ]
