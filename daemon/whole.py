@@ -26,7 +26,6 @@ from daemon.api.page import missing_page
 from daemon.api.routes import ROUTES
 from daemon.api.server import ApiServer
 from daemon.api.service import Service
-from daemon.api.state import VERSION
 from daemon.circle_models import CircleModels
 from daemon.circles.members.circles import Circles
 from daemon.circles.publishing.thoughts import Thoughts
@@ -49,6 +48,7 @@ from daemon.operations.notify import ALIVE, READY, STOPPING, notify, watchdog_in
 from daemon.owner.graph import Graph
 from daemon.owner.owner import Owner
 from daemon.pairing.joining_home import HomeJoiner
+from daemon.version import VERSION
 from daemon.wiring import (
     GraphSide,
     Peering,

@@ -11,7 +11,7 @@ Rules of this file:
 """
 
 from collections.abc import Collection
-from typing import Final, TypeVar
+from typing import Annotated, Final, TypeAlias, TypeVar
 
 import msgspec
 
@@ -25,6 +25,10 @@ _UINT8: Final = b"\xcc"
 _LAST_FIXED_INTEGER: Final = b"\x7f"
 
 Message = TypeVar("Message")
+VersionText: TypeAlias = Annotated[
+    str, msgspec.Meta(pattern=r"^[0-9A-Za-z.+!-]{0,32}\Z")
+]
+"""The version of a program, as people read it; empty if it does not say."""
 
 
 class UnknownVersionError(MalformedError):

@@ -37,6 +37,8 @@ class DeviceDocument(msgspec.Struct, frozen=True):
     """The reason why it is not in step, for people."""
     fix: str | None
     """What a person can do about it."""
+    version: str | None
+    """Of its Fractality; null if it has not said it since this device started."""
 
 
 class DeviceList(msgspec.Struct, frozen=True):
@@ -118,6 +120,7 @@ def device_document(report: DeviceReport) -> DeviceDocument:
         digest_equal=report.is_digest_equal,
         cause=report.cause,
         fix=report.fix,
+        version=report.version,
     )
 
 

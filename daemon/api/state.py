@@ -4,7 +4,6 @@ import asyncio
 from collections import Counter
 from collections.abc import Sequence
 from http import HTTPStatus
-from importlib.metadata import version
 from typing import Any, Final
 
 import msgspec
@@ -29,10 +28,10 @@ from daemon.interchange.timestamps import format_time
 from daemon.memory import resident_bytes
 from daemon.operations.backups import backed_up_ms
 from daemon.owner.event_log import EventsLost
+from daemon.version import VERSION
 
 _LAST_EVENT_ID: Final = "Last-Event-ID"
 _KEEP_ALIVE_SECONDS: Final = 60.0
-VERSION: Final = version("fractality")
 
 
 class AtRest(msgspec.Struct, frozen=True):

@@ -40,6 +40,7 @@ from daemon.links.calling import ENROL, SIGNAL, Reached, call
 from daemon.links.links import Links
 from daemon.owner.owner import Owner
 from daemon.owner.reading_ahead import ReadingAhead
+from daemon.version import VERSION
 from transport.addresses import Address, parse_address
 from transport.dialing.address_book import AddressBook
 from transport.dialing.endpoint import Handler, Stream
@@ -56,6 +57,7 @@ from transport.space_sync.frames import (
     FilePiece,
     Forward,
     Presence,
+    ProgramVersion,
     SideFrame,
 )
 
@@ -415,9 +417,10 @@ class Mesh:
                 self.links.set_wanted(self.view.others | self._sessions.peers)
 
     def _greet(self, peer: DeviceId) -> None:
-        """Send addresses, editors and circles to a peer that has said hello."""
+        """Send version, addresses, editors and circles to a peer after its hello."""
         if self.files is not None and not self.view.is_relay(peer):
             self.files.greeted(peer)
+        self._sessions.send(ProgramVersion(VERSION), peer)
         self._sessions.send(self.whereabouts.announcement(), peer)
         for presence in self._presences():
             self._sessions.send(presence, peer)
@@ -434,6 +437,8 @@ class Mesh:
         match frame:
             case Presence():
                 self._heard(peer, frame)
+            case ProgramVersion(version):
+                self.view.record(peer).version = version
             case Addresses():
                 self.whereabouts.receive(peer, frame)
             case Forward():

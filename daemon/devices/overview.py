@@ -26,6 +26,7 @@ from daemon.devices.roster_upkeep import found_roster, remove_device, rename_dev
 from daemon.devices.status import PeerStatus, SpaceState, explain, space_state
 from daemon.home.upgrade import steps_left
 from daemon.owner.owner import Owner
+from daemon.version import VERSION
 from transport.dialing.reasons import explained
 
 _REMINDED_MS: Final = 30 * 24 * 3600 * 1000
@@ -260,6 +261,9 @@ class Overview(msgspec.Struct, frozen=True):
             is_digest_equal=is_this or status.is_digest_equal,
             cause=cause,
             fix=fix,
+            version=VERSION
+            if is_this
+            else self.mesh.view.record(member.device).version,
         )
 
     def _plan(self, member: Member) -> str:

@@ -102,6 +102,8 @@ class PeerRecord(msgspec.Struct, eq=False):
     """A folder that it uses, as this device does, and that can be read now."""
     skew_ms: int | None = None
     """How far its clock was ahead of ours in its last refused offer."""
+    version: str | None = None
+    """That of its program, as it said in its last session. 0.1.0 does not say it."""
 
     def acknowledge(self, vector: VersionVector, now_ms: int) -> None:
         """Note what it holds durably: everything after a hello, else what grew."""
@@ -116,7 +118,7 @@ class PeerRecord(msgspec.Struct, eq=False):
         match news:
             case Greeted(condition=condition):
                 self.condition = condition
-                self.differs_at = None
+                self.differs_at = self.version = None
                 self.tells_all = True
                 if self.ended not in _FAULTS:
                     self.ended = None

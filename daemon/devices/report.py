@@ -8,6 +8,7 @@ import msgspec
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from crdt.roster.roster import Role
+from daemon.version import VERSION
 
 ReportedLinkKind: TypeAlias = Literal["webrtc", "relay"]
 
@@ -28,6 +29,7 @@ class DeviceReport(msgspec.Struct, frozen=True):
     is_digest_equal: bool
     cause: str | None
     fix: str | None
+    version: str | None = None
 
 
 class PeerReport(msgspec.Struct, frozen=True):
@@ -66,4 +68,5 @@ def unenrolled_report(identity: Identity) -> DeviceReport:
         is_digest_equal=True,
         cause=None,
         fix=None,
+        version=VERSION,
     )

@@ -16,6 +16,7 @@ from crdt.roster.statement import Applicant
 from crdt.vectors import EMPTY_CHAIN
 from daemon.home.upgrade import check_enrolled
 from daemon.owner.owner import Owner
+from daemon.version import VERSION
 from transport.pairing.messages import DeviceGift, Newcomer, Proposal
 
 
@@ -41,6 +42,7 @@ class RosterAdmission(msgspec.Struct, frozen=True):
             person_name=self.identity.person_name,
             device=self.identity.device,
             device_name=self.identity.device_name,
+            version=VERSION,
         )
 
     async def admit(self, newcomer: Newcomer) -> DeviceGift:

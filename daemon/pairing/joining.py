@@ -13,11 +13,17 @@ from typing import Final, Protocol, TypeAlias, TypeVar
 
 import msgspec
 
-from crdt.errors import FractalityError, InvalidError, NotFoundError, PeerError
+from crdt.errors import (
+    ConflictError,
+    FractalityError,
+    InvalidError,
+    NotFoundError,
+    PeerError,
+)
 from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError, post
-from transport.pairing.causes import PairingError
+from transport.pairing.causes import PairingError, too_old
 from transport.pairing.gift import (
     CheckedGift,
     check_gift,
@@ -33,7 +39,7 @@ from transport.pairing.joiner import (
     JoinFailed,
 )
 from transport.pairing.joiner import JoinedSpace as Finished
-from transport.pairing.messages import ATTEMPT_BYTES
+from transport.pairing.messages import ATTEMPT_BYTES, PairingFault, Proposal
 from transport.pairing.pairing_code import PairingLink
 from transport.pairing.password_agreement import load_spake2
 
@@ -142,7 +148,7 @@ class _Attempt(msgspec.Struct, frozen=True):
                 self.applicant.name,
             )
             introduction = self.joining.introduce(newcomer(proposal, identity))
-            given = await self._until(introduction, CheckGift)
+            given = await self._gift(introduction, proposal)
             try:
                 joined = check_gift(given.gift, proposal, identity)
                 await self.applicant.keep(joined)
@@ -154,6 +160,24 @@ class _Attempt(msgspec.Struct, frozen=True):
         except PeerError as error:
             raise PairingLostError(f"{error} {_AGAIN}") from None
         return joined
+
+    async def _gift(self, introduction: AskInviter, proposal: Proposal) -> CheckGift:
+        """Return the answer to the introduction.
+
+        The release 52c76a9 names no version, and drops an introduction of today. It
+        still answers a refusal, which a device that is gone does not.
+        """
+        try:
+            answer = await self._answer(introduction.message)
+        except PairingLostError:
+            refusal = self.joining.refuse(PairingFault.VERSION)
+            if proposal.version or not await self._tell(refusal):
+                raise
+            message = (
+                f"{too_old(proposal.device_name)} Nothing was kept on this device."
+            )
+            raise ConflictError(message) from None
+        return await self._until(self.joining.receive(answer), CheckGift)
 
     async def _until(self, action: JoinerAction, kind: type[_Expected]) -> _Expected:
         """Exchange messages until the joiner returns `kind`; raise if it fails."""
@@ -178,12 +202,16 @@ class _Attempt(msgspec.Struct, frozen=True):
                 await asyncio.sleep(self.applicant.deps.repeat_seconds)
         raise PairingLostError(f"{_SILENT} {_AGAIN}")
 
-    async def _tell(self, message: bytes) -> None:
-        """Send a last message; if it is lost, a timeout has the same effect."""
+    async def _tell(self, message: bytes) -> bool:
+        """Send a last message; return whether it was answered.
+
+        If it is lost, a timeout has the same effect.
+        """
         try:
             await self.applicant.deps.post(self.inviter, HANDLER_NAME, message)
         except PostError:
-            return
+            return False
+        return True
 
 
 def _nobody(link: PairingLink, address: Address | None, *, is_seeking: bool) -> str:

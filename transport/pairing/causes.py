@@ -67,12 +67,19 @@ _AT_THE_END: Final = {
 }
 
 
+def too_old(name: str) -> str:
+    """Return the sentence for a device whose program cannot pair with this one."""
+    return f"The other device is too old for this one: update Fractality on {name}."
+
+
 def describe_invitation(invitation: DeviceInvitation) -> str:
     """Return a sentence about the state of an invitation, for the inviting person."""
     cause = invitation.cause
     match invitation.state:
         case InvitationState.OPEN:
             happened = "" if cause is None else f"{_WHILE_OPEN.get(cause, '')} "
+            if invitation.outdated is not None:
+                happened = f"{too_old(invitation.outdated)} "
             left = invitation.tries_left
             if not left:
                 return _ALL_BEGUN

@@ -30,6 +30,7 @@ from transport.pairing.messages import (
     GrantGift,
     Introduce,
     JoinerMessage,
+    LegacyNewcomer,
     Newcomer,
     PairingFarewell,
     PairingFault,
@@ -140,6 +141,8 @@ class DeviceInvitation(msgspec.Struct):
     soon as another one begins."""
     newcomer: Newcomer | None = None
     """The device that is being admitted, or was."""
+    outdated: str | None = None
+    """The name of the device whose attempt failed last, if its program is too old."""
     _attempts: dict[bytes, _Attempt] = {}
     _shares: TokenBuckets[str] = msgspec.field(
         default_factory=lambda: TokenBuckets(MAX_TRIES_PER_ADDRESS, per_second=0)
@@ -240,7 +243,7 @@ class DeviceInvitation(msgspec.Struct):
         if not self.tries_left or not self._shares.take(source, now_ms):
             return Reply(encode(Refuse(hello.attempt, PairingFault.SPENT)))
         check_joiner_message(hello.agreement)
-        self.cause = None
+        self.cause = self.outdated = None
         transcript = PairingTranscript()
         # The try counts before the code is used, so no failure gives a free guess.
         attempt = self._attempts[hello.attempt] = _Attempt(
@@ -291,7 +294,11 @@ class DeviceInvitation(msgspec.Struct):
         self, attempt: _Attempt, request: Introduce, message: bytes
     ) -> InviterAction:
         plain = attempt.transcript.open("joiner", request.sealed)
-        newcomer = decode_content(plain, Newcomer)
+        try:
+            newcomer = decode_content(plain, Newcomer)
+        except MalformedError:
+            self.outdated = decode_content(plain, LegacyNewcomer).name
+            return self._refuse(request.attempt, message, PairingFault.VERSION)
         if self._admitting is not None:
             return self._refuse(request.attempt, message, PairingFault.TAKEN)
         attempt.transcript.add(message)

@@ -163,6 +163,10 @@ class Joiner:
         sealed = self._transcript.seal("joiner", encode_content(newcomer))
         return self._ask(Introduce(self._attempt, sealed), JoinerState.GRANT)
 
+    def refuse(self, cause: PairingFault) -> bytes:
+        """Return the message that ends the attempt before the device is added."""
+        return encode(Refuse(self._attempt, cause))
+
     def finish(self, *, is_kept: bool) -> AskInviter:
         """Return the message that tells whether the gift is complete and stored."""
         receipt = encode_content(Receipt(is_kept))

@@ -14,7 +14,7 @@ from crdt.decoding import Bytes16, Bytes32, Bytes64, read_msgpack
 from crdt.errors import MalformedError
 from crdt.ids import has_control_characters
 from crdt.keys.identity import MAX_NAME_BYTES
-from transport.frame_codec import decode_message, encode_message
+from transport.frame_codec import VersionText, decode_message, encode_message
 from transport.pairing.password_agreement import AGREEMENT_BYTES
 
 VERSION: Final = 1
@@ -155,6 +155,8 @@ class Proposal(msgspec.Struct, frozen=True, array_like=True):
     device: Bytes16
     """The inviting device."""
     device_name: _Name
+    version: VersionText = ""
+    """Of the inviter's program."""
 
 
 class Newcomer(msgspec.Struct, frozen=True, array_like=True):
@@ -165,6 +167,15 @@ class Newcomer(msgspec.Struct, frozen=True, array_like=True):
     name: _Name
     consent: Bytes64
     """The new device's signature under the roster statement that adds it."""
+
+
+class LegacyNewcomer(msgspec.Struct, frozen=True, array_like=True):
+    """What the release 52c76a9 sends in its place. No roster of today can add it."""
+
+    public_key: Bytes32
+    hpke_key: Bytes32
+    client_id: int
+    name: _Name
 
 
 class DeviceGift(Confidential, frozen=True, array_like=True):
@@ -188,7 +199,7 @@ class Receipt(msgspec.Struct, frozen=True, array_like=True):
     is_kept: bool
 
 
-_Content = TypeVar("_Content", Proposal, Newcomer, DeviceGift, Receipt)
+_Content = TypeVar("_Content", Proposal, Newcomer, LegacyNewcomer, DeviceGift, Receipt)
 
 
 def encode(message: AnyMessage) -> bytes:
@@ -223,7 +234,9 @@ def split_gift(sealed: bytes) -> list[bytes]:
 
 def encode_content(content: Proposal | Newcomer | DeviceGift | Receipt) -> bytes:
     """Return the bytes of a content, to be sealed."""
-    return msgspec.msgpack.encode(content)
+    fields = msgspec.structs.astuple(content)
+    is_left_out = isinstance(content, Proposal) and not content.version
+    return msgspec.msgpack.encode(fields[:-1] if is_left_out else fields)
 
 
 def decode_content(plain: bytes, kind: type[_Content]) -> _Content:

@@ -14,7 +14,7 @@ from crdt.envelopes.envelope import MAX_ENVELOPE_BYTES
 from crdt.ids import CircleId, DeviceId, SpaceId
 from crdt.roster.statement import MAX_STATEMENT_BYTES
 from crdt.vectors import MAX_SEQUENCE
-from transport.frame_codec import decode_frame, encode_message
+from transport.frame_codec import VersionText, decode_frame, encode_message
 from transport.link import MAX_FRAME_BYTES
 
 VERSION: Final = 1
@@ -304,8 +304,20 @@ class FilePiece(_Frame, frozen=True, tag=70):
     ]
 
 
+class ProgramVersion(_Frame, frozen=True, tag=71):
+    """The version of the sender's program. The session only passes it on."""
+
+    version: VersionText
+
+
 SideFrame: TypeAlias = (
-    Presence | Addresses | Forward | AnnouncedCircles | FileNews | FilePiece
+    Presence
+    | Addresses
+    | Forward
+    | AnnouncedCircles
+    | FileNews
+    | FilePiece
+    | ProgramVersion
 )
 SyncFrame: TypeAlias = (
     Hello
@@ -340,5 +352,5 @@ def decode(encoded: bytes) -> Frame | None:
     )
 
 
-_SIDE_KINDS: Final = frozenset({64, 65, 66, 67, 68, 69, 70})
+_SIDE_KINDS: Final = frozenset({64, 65, 66, 67, 68, 69, 70, 71})
 _DECODER: Final[msgspec.msgpack.Decoder[Frame]] = msgspec.msgpack.Decoder(Frame)

@@ -56,6 +56,7 @@ from transport.space_sync.frames import (
     Hello,
     PartialCheckpoint,
     Presence,
+    ProgramVersion,
     RefusalCode,
     RosterHashes,
     SideFrame,
@@ -220,7 +221,7 @@ class SyncSession:
             case Presence() | Addresses() | Forward() | AnnouncedCircles():
                 is_taken = self._rate_limit.admits_side_frame(now_ms)
                 return self._hand_over(frame) if is_taken else []
-            case FileNews() | FilePiece():
+            case FileNews() | FilePiece() | ProgramVersion():
                 return self._hand_over(frame)
             case CheckpointWanted():
                 self._is_checkpoint_wanted = True

@@ -104,8 +104,9 @@ def why(session: Session, device: str | None) -> None:
         return
     if not found:
         click.echo(pasteable(_ONLY))
+    version = next((each.get("version") for each in listed if each["is_this"]), None)
     for each in found:
-        _print_why(each)
+        _print_why(each, version)
     if device is None:
         status = client.get("/v1/status")
         for folder in status.get("folders", ()):
@@ -116,7 +117,7 @@ def why(session: Session, device: str | None) -> None:
             _print_why_circle(circle)
 
 
-def _print_why(device: Document) -> None:
+def _print_why(device: Document, own_version: str | None) -> None:
     click.echo(click.style(safe_line(device["name"]), bold=True))
     if device["is_this"]:
         click.echo("  This is the device that you are using.")
@@ -129,6 +130,10 @@ def _print_why(device: Document) -> None:
     if device["role"] != "relay":  # it cannot read the graph
         is_equal = device["digest_equal"]
         fields.append(("same graph", "yes" if is_equal else "not yet"))
+    if device.get("version") not in (None, own_version):
+        fields.append(
+            ("version", safe_line(f"{device['version']}; here {own_version}"))
+        )
     if device["pending_in"]:
         fields.append(("to get", many(device["pending_in"], "change")))
     if device["cause"]:
