@@ -1,0 +1,121 @@
+"""What the last release stored opens whole, and so do the exports of all releases."""
+
+import re
+from contextlib import ExitStack
+
+import pytest
+
+from tests.compat.fixtures import FIXTURES, answered, answers, copied, graph, trash
+from tests.compat.programs import LAST_RELEASE, TODAY, ask
+from tests.support.daemons.daemons import Api, wait_until
+from tests.support.daemons.device_groups import peer_port
+from tests.support.relay.backups import documented_commands, run_in_shell
+from tests.support.replicas.replicas import scratch_folder
+
+FIXTURE = FIXTURES / LAST_RELEASE
+WORDS = (FIXTURE / "words").read_text()
+NOT_KEPT = {
+    "laptop.jsonl": (),
+    "markdown": ("accumulators", "version"),
+    "export.graphml": ("accumulators", "version", "body"),
+}
+"""What each format left out in the first release."""
+
+
+def stored(name, commit=LAST_RELEASE):
+    return graph((FIXTURES / commit / f"{name}.jsonl").read_bytes())
+
+
+def check_whole(daemon, name):
+    said, now = answered(LAST_RELEASE, name), answers(daemon.api)
+    assert graph(daemon.api.export()) == stored(name)
+    for part in ("person", "stream", "circles"):
+        assert now[part] == said[part]
+    assert set(now["devices"]) >= set(said["devices"])
+    assert trash(daemon.home) == {each["key"]: each["label"] for each in said["trash"]}
+
+
+def test_homes_open_whole_and_go_on_syncing(tmp_path, ending):
+    """With attachment, program and circle; also the one that was killed."""
+    laptop = TODAY.serve(ending, copied(LAST_RELEASE, "laptop", tmp_path / "laptop"))
+    phone = TODAY.serve(ending, copied(LAST_RELEASE, "phone", tmp_path / "phone"))
+    check_whole(laptop, "laptop")
+    check_whole(phone, "phone")
+    (file,) = (each for each in stored("laptop") if each.get("type") == "file")
+    content = ask(laptop, "GET", f"/v1/files/{file['metadata']['file']['hash']}")
+    helper = Api(laptop.api.port, (laptop.home / "programs" / "helper").read_text())
+    told = laptop.api.get("/v1/circles/The%20old%20mill/contributions", mine="false")
+
+    assert content == b"A drawing of the wheel.\n"
+    assert [each["key"] for each in helper.get("/v1/nodes")["items"]] == ["mill"]
+    assert {each["alias"] for each in told["items"]} == {"Ada", "Ben"}
+    assert len(laptop.api.get("/v1/notes-folders")["items"]) == 1
+    ask(laptop, "POST", "/v1/peers", {"address": f"127.0.0.1:{peer_port(phone)}"})
+    for each in (laptop, phone):
+        wait_until(lambda each=each: graph(each.api.export()) == stored("merged"), 60)
+
+
+def test_a_backup_is_restored_whole(tmp_path, ending):
+    """The words that were given out then make another device of it now."""
+    home = tmp_path / "desk"
+    TODAY.run(home, "restore", FIXTURE / "backup", "--key-file", typed=WORDS)
+
+    check_whole(TODAY.serve(ending, home), "laptop")
+
+
+def test_a_shared_folder_gives_all_back(tmp_path, ending):
+    """With nothing but the 24 words."""
+    drop, home = copied(LAST_RELEASE, "drop", tmp_path / "drop"), tmp_path / "desk"
+    TODAY.run(home, "recover", drop, "--key-file", typed=WORDS)
+
+    desk = TODAY.serve(ending, home)
+
+    wait_until(lambda: graph(desk.api.export()) == stored("synced"), 60)
+
+
+def test_the_database_of_a_relay_gives_all_back(tmp_path):
+    """The graph to who has the 24 words, and an open circle to everybody."""
+    with scratch_folder() as folder, ExitStack() as ending:
+        relay = TODAY.relay(ending, folder / "relay", "--open-circles")
+        kept = copied(LAST_RELEASE, "relay", tmp_path / "kept")
+        dump = (kept / "database.sql").read_text()
+        # Older versions of PostgreSQL do not know these lines.
+        dump = re.sub(r"(?m)^(\\(un)?restrict|SET transaction_timeout) .*", "", dump)
+        (kept / "restore.sql").write_text(
+            f"DROP SCHEMA relay, open_circles CASCADE;{dump}"
+        )
+        commands = documented_commands(kept)
+        restore = f"psql -q -1 -v ON_ERROR_STOP=1 -o /dev/null -f {kept}/restore.sql\n"
+        run_in_shell(relay.folder, commands.connect + restore + commands.restore_keys)
+        relay.stop()
+        relay.start("--open-circles")
+
+        TODAY.run(tmp_path / "desk", "recover", relay.name, "--key-file", typed=WORDS)
+        desk = TODAY.serve(ending, tmp_path / "desk")
+        TODAY.run(desk.home, "relay", "add", relay.invitation)  # its port is another
+
+        wait_until(lambda: graph(desk.api.export()) == stored("synced"), 60)
+        circle = relay.sql("SELECT circle_id FROM open_circles.contribution").hex()
+        question = {"query": f'{{ circle(id: "{circle}") {{ name }} }}'}
+        json = {"Content-Type": "application/json"}
+        answer = Api(relay.port, "").request(
+            "POST", "/v1/graphql", question, headers=json
+        )
+        assert answer.document == {"data": {"circle": {"name": "The old mill"}}}
+
+
+@pytest.mark.parametrize("name", NOT_KEPT)
+@pytest.mark.parametrize("commit", ["52c76a9", LAST_RELEASE])
+def test_an_export_comes_back_with_all_that_its_format_keeps(
+    tmp_path, ending, commit, name
+):
+    """Nothing is left out, nothing is added, and nothing is changed."""
+    TODAY.init(tmp_path / "home")
+    daemon = TODAY.serve(ending, tmp_path / "home")
+
+    TODAY.run(daemon.home, "import", FIXTURES / commit / name)
+
+    def kept(lines):
+        return [{n: v for n, v in e.items() if n not in NOT_KEPT[name]} for e in lines]
+
+    assert kept(graph(daemon.api.export())) == kept(stored("laptop", commit))
