@@ -17,8 +17,10 @@ ENTROPY_BYTES: Final = 32
 WORD_COUNT: Final = 24
 _IDENTIFYING_LETTERS: Final = 4
 _LETTERS: Final = re.compile(r"[^\W\d_]+")
-_NUMBERED: Final = re.compile(r"\b([0-9]{1,2})[.):]?\s*(?!words\b)([^\W\d_]+)")
-"""A word after its number, but not the "24 words" of a sentence above them."""
+_NUMBERED: Final = re.compile(
+    r"\b([0-9]{1,2})[.):]?\s*(?!words\b)([a-z]+)(?=[^\w\n]*(?:[0-9\n]|$))"
+)
+"""One word after its number, but not the "24 words" of a sentence above them."""
 
 
 def word_list() -> Sequence[str]:

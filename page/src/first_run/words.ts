@@ -2,8 +2,8 @@
 
 export const WORD_COUNT = 24;
 
-/** A word after its number, but not the "24 words" of a sentence above them. */
-const NUMBERED = /\b([0-9]{1,2})[.):]?\s*(?!words\b|wörter)(\p{L}+)/gu;
+/** One word after its number, but not the "24 words" of a sentence above them. */
+const NUMBERED = /\b([0-9]{1,2})[.):]?\s*(?!words\b)([a-z]+)(?=[^\p{L}\d\n]*(?:[\d\n]|$))/gu;
 
 /** Returns the words in a text that a person typed or pasted. If all have their numbers, these give the order. */
 export function wordsIn(text: string): string[] {

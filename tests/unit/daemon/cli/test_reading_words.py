@@ -53,6 +53,14 @@ def test_a_slip_is_named_by_its_number(slip):
         parse_phrase(words_shown(" ".join(words)))
 
 
+def test_a_word_too_many_is_not_passed_over():
+    """Nobody knows which of the two is meant."""
+    typed = in_columns(new_phrase(bytes(32))).replace("24. ", "24. able ")
+
+    with pytest.raises(InvalidError, match="has 25 words"):
+        parse_phrase(typed)
+
+
 def test_the_three_answers_may_be_short_and_numbered():
     """They are read as all 24 are."""
     shown = ShownWords.of(new_phrase(bytes(range(32))), Random(1))
