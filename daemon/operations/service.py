@@ -50,7 +50,7 @@ def install(
 ) -> str:
     """Install and start the service of `home`, or restart it; return a report.
 
-    It may write only into its home, the folder for backups, and `folders`.
+    Its home, the folder for backups and `folders` stay writable in its sandbox.
     Raises `ServiceError`, `ConflictError` if the service runs another home, or
     `InvalidError` for a home that the service cannot use.
     """
