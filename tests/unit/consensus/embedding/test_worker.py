@@ -107,7 +107,7 @@ async def test_a_model_of_another_form_needs_the_library(tmp_path: Path) -> None
     (folder / "config.json").write_text(json.dumps({**config, "model_type": "t5"}))
 
     async with embedding(folder, command=WITHOUT_LIBRARY) as embedder:
-        with pytest.raises(NoModelError, match="its extra .meaning."):
+        with pytest.raises(NoModelError, match="its extra 'meaning'"):
             await embedder.embed(["bread"])
 
 
