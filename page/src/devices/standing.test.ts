@@ -14,6 +14,7 @@ function device(name: string, more: Partial<DeviceDocument> = {}): DeviceDocumen
     role: "admin",
     is_this: false,
     is_removed: false,
+    version: null,
     online: true,
     link: "webrtc",
     pending_out: 0,
