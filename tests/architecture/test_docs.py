@@ -27,6 +27,9 @@ COMMAND: Final = re.compile(
         \ ([a-z][a-z-]*)(?:[\ `'")]|$)""",
     re.MULTILINE | re.VERBOSE,
 )
+DIARY: Final = re.compile(
+    r"What helped|Since then|Our first (?:idea|plan|choice)|[|,] (?:before|after) \|"
+)
 LIMIT: Final = re.compile(r"^\| `([A-Z_]+)` \| (-?\d[\d,]*)\b", re.MULTILINE)
 
 
@@ -152,33 +155,31 @@ def constants_by_name() -> dict[str, list[str]]:
 
 
 def test_decisions_have_one_shape() -> None:
-    """A decision tells its context, what was decided and measured, what follows."""
+    """A decision tells its context, what was decided, and what follows.
+
+    It has a part for measurements only if something was measured.
+    """
     for page in (REPOSITORY / "docs" / "decisions").glob("*.md"):
         titles = re.findall(r"^## (.+)$", page.read_text(), re.MULTILINE)
-        assert titles == ["Context", "Decision", "Measured", "Consequences"], page
+        assert titles in (
+            ["Context", "Decision", "Consequences"],
+            ["Context", "Decision", "Measured", "Consequences"],
+        ), page
 
 
-def test_the_figures_are_those_of_the_bench() -> None:
-    """Every row of the README's tables is a case that `make bench` measures."""
-    cases = [
-        re.escape(str(node.value)) if isinstance(node, ast.Constant) else _pattern(node)
-        for file in (REPOSITORY / "bench").glob("*.py")
-        for node in ast.walk(ast.parse(file.read_text()))
-        if isinstance(node, ast.JoinedStr)
-        or (isinstance(node, ast.Constant) and isinstance(node.value, str))
-    ]
-    table = README.read_text().split("## How fast it is")[1]
+def test_the_tour_lists_every_decision() -> None:
+    """architecture.md links to each page of docs/decisions."""
+    linked = {path for path, _ in links(REPOSITORY / "docs" / "architecture.md")}
 
-    rows = re.findall(r"^\| (\w[^|]*\w) \|", table, re.MULTILINE)
-
-    assert rows
-    for row in rows:
-        assert any(re.fullmatch(case, row) for case in cases), row
+    assert set((REPOSITORY / "docs" / "decisions").glob("*.md")) <= linked
 
 
-def _pattern(text: ast.JoinedStr) -> str:
-    """Return what a string with figures in it may look like."""
-    return "".join(
-        re.escape(str(part.value)) if isinstance(part, ast.Constant) else r"\d+"
-        for part in text.values
-    )
+def test_the_readme_is_short() -> None:
+    """The README has at most 120 lines."""
+    assert len(README.read_text().splitlines()) <= 120
+
+
+@pytest.mark.parametrize("page", PAGES, ids=named)
+def test_a_page_keeps_no_diary(page: Path) -> None:
+    """No page compares figures with those of a former version."""
+    assert DIARY.findall(page.read_text()) == []

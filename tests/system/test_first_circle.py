@@ -1,4 +1,4 @@
-"""The README's walk through a circle is what really happens."""
+"""The walk of docs/first-circle.md is what really happens."""
 
 import os
 import re
@@ -14,7 +14,7 @@ from tests.support.daemons.daemons import PROGRAM as FRACTALITY
 from tests.support.daemons.daemons import Daemon, environment, make_home, wait_until
 from tests.support.daemons.device_groups import QUIET
 
-README: Final = (Path(__file__).parents[2] / "README.md").read_text()
+PAGE: Final = Path(__file__).parents[2] / "docs" / "first-circle.md"
 PEOPLE: Final = ("ada", "ben", "cleo")
 SAYS_AT_ONCE: Final = ("found", "invite", "join", "add", "publish", "vote", "withdraw")
 """Commands whose answer has to be right the first time."""
@@ -30,9 +30,9 @@ CHANCE: Final = (
 
 
 def steps() -> list[tuple[str, str]]:
-    """Return (command, output) of each command of the section."""
-    section = README.split("\n## Circles\n")[1].split("\n## ")[0]
-    shown = "".join(each.split("```")[0] for each in section.split("```console\n")[1:])
+    """Return (command, output) of each command of the page."""
+    _, *examples = PAGE.read_text().split("```console\n")
+    shown = "".join(each.split("```")[0] for each in examples)
     _, *typed = re.split(r"^\$ ", shown, flags=re.MULTILINE)
     parted = (each.partition("\n") for each in typed)
     return [(command, output) for command, _, output in parted]
@@ -80,7 +80,7 @@ class Shell:
         self._folder = folder
         self._variables = variables
         self.keys: dict[str, str] = {}
-        """Keys of the README, and what they are in this run."""
+        """Keys of the page, and what they are in this run."""
 
     def run(self, command: str) -> str:
         """Return what a command shows on a terminal."""
@@ -99,7 +99,7 @@ class Shell:
         ).stdout
 
     def follow(self, command: str, shown: str) -> None:
-        """Run a command until it shows what the README does, or fail."""
+        """Run a command until it shows what the page does, or fail."""
         if set(SAYS_AT_ONCE) & set(command.split()):
             assert comparable(self.run(command)) == comparable(shown), command
             return

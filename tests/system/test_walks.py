@@ -1,4 +1,4 @@
-"""The README's examples are what really happens."""
+"""The README's example and the walk with two devices are what really happens."""
 
 import re
 import shlex
@@ -14,7 +14,7 @@ import pytest
 from tests.support.daemons.daemons import PROGRAM, Daemon, environment, wait_until
 from tests.support.daemons.device_groups import peer_port, start
 
-README: Final = (Path(__file__).parents[2] / "README.md").read_text()
+REPOSITORY: Final = Path(__file__).parents[2]
 CHANCE: Final = (
     (r"/\S+/phone", "FOLDER/phone"),
     (r"\d+-[a-z]+-[a-z]+", "CODE"),
@@ -35,10 +35,10 @@ def steps(example: str) -> list[Step]:
     return [(arguments, output) for arguments, _, output in parted]
 
 
-def examples(title: str) -> list[list[Step]]:
-    """Return the examples of a section, each as its steps."""
-    section = f"\n{README}".split(f"\n{title}\n")[1].split("\n## ")[0]
-    return [steps(each.split("```")[0]) for each in section.split("```console\n")[1:]]
+def examples(page: str) -> list[list[Step]]:
+    """Return the examples of a page, each as its steps."""
+    _, *shown = (REPOSITORY / page).read_text().split("```console\n")
+    return [steps(each.split("```")[0]) for each in shown]
 
 
 def run(*arguments: str | Path, folder: Path) -> str:
@@ -64,7 +64,8 @@ def comparable(output: str) -> str:
 
 def test_the_example_is_real(daemon: Daemon) -> None:
     """Typed into a new home, each command prints exactly what the README shows."""
-    for arguments, shown in examples("# Fractality")[0]:
+    (example,) = examples("README.md")
+    for arguments, shown in example:
         words = shlex.split(arguments)
 
         assert run("--home", daemon.home, *words, folder=daemon.home) == shown
@@ -72,7 +73,7 @@ def test_the_example_is_real(daemon: Daemon) -> None:
 
 @contextmanager
 def inviting(step: Step, folder: Path) -> Iterator[str]:
-    """Run `pair` as the README shows it; yield its code, and see it end well."""
+    """Run `pair` as the page shows it; yield its code, and see it end well."""
     arguments, shown = step
     with subprocess.Popen(
         [PROGRAM, *shlex.split(arguments)],
@@ -93,7 +94,7 @@ def inviting(step: Step, folder: Path) -> Iterator[str]:
 
 
 def assert_comes_true(example: list[Step], folder: Path) -> None:
-    """Each command prints, a moment later at most, what the README shows."""
+    """Each command prints, a moment later at most, what the page shows."""
     for arguments, shown in example:
         words = shlex.split(arguments)
         prints = partial(has_output, words, comparable(shown), folder)
@@ -127,7 +128,7 @@ def test_the_walk_through_is_real(
 ) -> None:
     """Two devices are paired, part, come into step and are parted for good as shown."""
     laptop, phone = laptop_and_phone
-    (add, invite), join, linked, apart, again, removed = examples("## Two devices")
+    (add, invite), join, linked, apart, again, removed = examples("docs/devices.md")
     assert_comes_true([add], tmp_path)
     with inviting(invite, tmp_path) as code:
         arguments, shown = join[0]
