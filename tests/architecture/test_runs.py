@@ -84,6 +84,15 @@ def test_few_tests_are_unsteady_and_each_says_why() -> None:
     assert [test for test, why in listed.items() if len(why.split()) < 5] == []
 
 
+def test_every_folder_of_tests_is_run(pytestconfig: pytest.Config) -> None:
+    """No folder of tests is left out of `make test` unnoticed."""
+    tests = REPOSITORY / "tests"
+    folders = {each.relative_to(tests).parts[0] for each in tests.rglob("test_*.py")}
+    run = {Path(each).name for each in pytestconfig.getini("testpaths")}
+
+    assert folders - run == {"fuzz", "reference"}
+
+
 def test_slow_tests_exist() -> None:
     """A test that was renamed or deleted does not stay in tests/slow.txt."""
     listed = (each for each in entries() if not each.startswith("!"))
