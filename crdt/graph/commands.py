@@ -251,6 +251,8 @@ class TakeItem(ItemCommand, frozen=True, tag="take_item", kw_only=True):
     was never read."""
     written_text: str = ""
     """The tag of the text that the node had then."""
+    own: dict[str, Any] = {}
+    """Metadata of the program that the node gets if the item makes or changes it."""
 
 
 class TakeLinks(ItemCommand, frozen=True, tag="take_links", kw_only=True):

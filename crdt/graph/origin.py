@@ -6,6 +6,7 @@ Rules of this file:
 2. What another device wrote there may be anything. An invalid origin counts as none.
 """
 
+import hashlib
 from typing import Final
 
 import msgspec
@@ -20,6 +21,14 @@ _UNUSED: Final = ".fractality/unused"
 """Set while a node is in the trash only because nothing links to it."""
 _BECAME: Final = ".fractality/became"
 """Of a node in the trash whose content another one has: the key of that one."""
+_TIME: Final = ".fractality/time"
+"""[first digits of the SHA-256 of a file, when it got these bytes]."""
+_FORMER: Final = ".fractality/former"
+"""The `item_tag` of the last items that a node had before this one."""
+_MADE: Final = ".fractality/made/"
+"""Before the mark of a folder in which the file was new: the item that it has there."""
+_MOST_FORMER: Final = 16
+_DIGITS: Final = 8
 DELETED_BY_SOMEBODY: Final = f"instr(coalesce(metadata, ''), '\"{_UNUSED}\":') = 0"
 """The condition of SQL for all other nodes in the trash: their JSON lacks this name."""
 
@@ -66,7 +75,67 @@ def origin_of(node: Node) -> Origin | None:
 def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
     """Return the metadata with another origin; None removes it."""
     rest = {name: value for name, value in metadata.items() if name != _ORIGIN}
-    return rest if origin is None else {**rest, _ORIGIN: msgspec.to_builtins(origin)}
+    if origin is None:
+        return rest
+    before = metadata.get(_ORIGIN)
+    item = before.get("item") if isinstance(before, dict) else None
+    if isinstance(item, str) and item != origin.item:
+        rest[_FORMER] = [item_tag(item), *former_items(metadata)][:_MOST_FORMER]
+        made = _makers(metadata)
+        if len(made) == 1:  # else they have met under one name, and stay one
+            rest |= dict.fromkeys(made, item_tag(origin.item))
+    return {**rest, _ORIGIN: msgspec.to_builtins(origin)}
+
+
+def item_tag(item: str) -> str:
+    """Return a short name for an item."""
+    return hashlib.sha256(item.encode(errors="replace")).hexdigest()[:_DIGITS]
+
+
+def former_items(metadata: Metadata) -> list[str]:
+    """Return the `item_tag` of the items that a node had before, the last one first."""
+    tags = metadata.get(_FORMER)
+    return [e for e in tags if isinstance(e, str)] if isinstance(tags, list) else []
+
+
+def as_made(before: Metadata, folder: str, item: str) -> Metadata:
+    """Return what says that a file is new in a folder, for a node that had `before`."""
+    return {**dict.fromkeys(_makers(before), ""), f"{_MADE}{folder}": item_tag(item)}
+
+
+def is_made_in(node: Node, folder: str) -> bool:
+    """Whether the file of a node was new in the folder with this mark."""
+    return f"{_MADE}{folder}" in _makers(node.metadata)
+
+
+def is_mixture(node: Node) -> bool:
+    """Whether a node stands for files that had only their first name in common.
+
+    They were made apart, and had different names when the devices met.
+    """
+    return len({*_makers(node.metadata).values()}) > 1
+
+
+def _makers(metadata: Metadata) -> dict[str, str]:
+    return {
+        name: tag
+        for name, tag in metadata.items()
+        if name.startswith(_MADE) and tag and isinstance(tag, str)
+    }
+
+
+def as_dated(digest: bytes, time_ms: int) -> Metadata:
+    """Return what says since when a file has the bytes with this SHA-256."""
+    return {_TIME: [digest.hex()[:_DIGITS], time_ms]}
+
+
+def file_time(node: Node, digest: bytes) -> int:
+    """Return the time for a file of a node whose bytes have this SHA-256."""
+    match node.metadata.get(_TIME):
+        case [str(tag), int(time_ms)] if tag == digest.hex()[:_DIGITS]:
+            return time_ms
+        case _:
+            return node.updated_ms
 
 
 def is_unused(node: Node) -> bool:

@@ -41,7 +41,7 @@ from crdt.graph.items import (
     merged_fields,
 )
 from crdt.graph.origin import Origin, origin_of, shown_metadata, with_origin
-from crdt.graph.records import Node, is_same
+from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey, edge_id
 from crdt.replica.execution import (
     Outcome,
@@ -131,7 +131,7 @@ def made_by_item(batch: WriteBatch, command: TakeItem) -> Node | None:
         return None
     checked_node(node)
     limits.check_body(command.text)
-    own = None if command.origin is None else with_origin({}, command.origin)
+    own = None if command.origin is None else with_origin(command.own, command.origin)
     return made_node(node, batch.now_ms, own)
 
 
@@ -186,7 +186,7 @@ def _is_from(node: Node, source: str, item: str) -> bool:
 
 def _make(batch: WriteBatch, command: TakeItem) -> Outcome:
     if not command.is_trial:
-        _put(batch, command.node, command.origin)
+        _put(batch, command.node, command.origin, command.own)
         _put_text(batch, command)
     return Outcome(command.node.key, is_created=True)
 
@@ -224,6 +224,10 @@ def _change(
             else:  # a new note does not get the text of one that was deleted
                 write_given_text(*place, present_text)
         is_changed = (has_new_text and _put_text(batch, command)) or is_changed
+        after = batch.node(number) if is_changed and command.own else None
+        if after is not None:
+            own = _with_fields(command.node, _fields(after))
+            _put(batch, own, origin_of(after), command.own)
     return Outcome(
         node.key,
         is_created=node.deleted_ms is not None,
@@ -232,8 +236,13 @@ def _change(
     )
 
 
-def _put(batch: WriteBatch, node: PutNode | ImportNode, origin: Origin | None) -> None:
-    own = {} if origin is None else with_origin({}, origin)
+def _put(
+    batch: WriteBatch,
+    node: PutNode | ImportNode,
+    origin: Origin | None,
+    more: Metadata | None = None,
+) -> None:
+    own = {} if origin is None else with_origin(more or {}, origin)
     if isinstance(node, ImportNode):
         import_node(batch, node, own)
     else:

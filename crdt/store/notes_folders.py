@@ -32,6 +32,8 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     has_new_thoughts: bool = False
     """Whether thoughts without a source get a note here, too."""
     is_paused: bool = False
+    is_joining: bool = False
+    """Whether its files were never looked at, so that they may be an old copy."""
 
 
 class FileMark(msgspec.Struct, frozen=True, array_like=True):
@@ -41,6 +43,14 @@ class FileMark(msgspec.Struct, frozen=True, array_like=True):
     time_ns: int
     """When it was changed last, by the clock of its disk."""
     inode: int
+    touched_ns: int = 0
+    """When anything was done to it last. No program can set this back."""
+
+    def is_renamed(self, other: "FileMark | None") -> bool:
+        """Whether another mark is this one, but for what a new name changes."""
+        return other == FileMark(
+            self.size, self.time_ns, self.inode, other.touched_ns if other else 0
+        )
 
 
 UNMARKED: Final = FileMark(-1, 0, 0)

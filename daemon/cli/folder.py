@@ -4,6 +4,7 @@ Neither needs a temporary file.
 """
 
 import contextlib
+import errno
 import hashlib
 import os
 import shutil
@@ -18,6 +19,7 @@ import msgspec
 
 from crdt.errors import RefusedError
 from daemon.cli.text import safe_line
+from daemon.sources import foreign_files
 
 _BLOCK: Final = tarfile.BLOCKSIZE
 _CHUNK_BYTES: Final = 1024 * 1024
@@ -62,7 +64,7 @@ class Notes(msgspec.Struct):
     archive_bytes: int = 2 * _BLOCK
     """Expected size of the archive; files may still change until they are read."""
     left_out: int = 0
-    """Number of files that are hidden, symbolic links or devices."""
+    """Number of files that are hidden, links, devices, or only serve a program."""
     unreadable: dict[str, str] = {}
     """Files that could not be read, with the reason; filled while streaming."""
 
@@ -89,7 +91,12 @@ class Notes(msgspec.Struct):
     @contextlib.contextmanager
     def open(self, file: Path) -> Iterator[OpenedFile]:
         """Open a file; it or its `stream` raise `OSError` if it cannot be read."""
-        with open(os.path.join(self.folder, file), "rb") as stream:
+        path = os.path.join(self.folder, file)
+        if not os.path.lexists(path) and any(
+            map(os.path.lexists, foreign_files.placeholders_of(path))
+        ):
+            raise OSError(errno.ENOENT, foreign_files.PLACEHOLDER)
+        with open(path, "rb") as stream:
             state = os.fstat(stream.fileno())
             yield OpenedFile(stream, state.st_size, int(state.st_mtime))
 
@@ -153,10 +160,17 @@ def find_notes(folder: Path) -> Notes:
 
     notes = Notes(folder)
     hidden = folder / GRAPH_FILE
-    if hidden.is_file() and not hidden.is_symlink():
+    is_export = hidden.is_file() and not hidden.is_symlink()
+    if is_export:
         notes.add(hidden)
     others: list[tuple[Path, int]] = []
-    for place, folders, names in os.walk(folder):
+
+    def unread(error: OSError) -> None:
+        # To read it fails again. So it is named, and nothing in it counts as deleted.
+        if Path(error.filename).name != "lost+found":
+            others.append((Path(error.filename).relative_to(folder), 0))
+
+    for place, folders, names in os.walk(folder, onerror=unread):
         folders[:] = sorted(name for name in folders if not name.startswith("."))
         inner = Path(place).relative_to(folder)
         for name in sorted(names):
@@ -164,7 +178,11 @@ def find_notes(folder: Path) -> Notes:
                 state = os.lstat(f"{place}/{name}")
             except FileNotFoundError:
                 continue  # it was just removed
-            if name.startswith(".") or not stat.S_ISREG(state.st_mode):
+            meant = foreign_files.stands_for(name)
+            is_foreign = not is_export and foreign_files.is_foreign(f"{inner}/{name}")
+            if meant is not None and not os.path.lexists(f"{place}/{meant}"):
+                others.append((inner / meant, 0))  # as an unreadable one
+            elif name.startswith(".") or is_foreign or not stat.S_ISREG(state.st_mode):
                 notes.left_out += 1
             elif name.lower().endswith(NOTE):
                 notes.add_sized(inner / name, state.st_size)
@@ -176,11 +194,12 @@ def find_notes(folder: Path) -> Notes:
 
 
 def is_sent(file: Path) -> bool:
-    """Whether a file with this relative path is not hidden, or explains the notes."""
+    """Whether a file with this relative path is one of the person, or of an export."""
     from daemon.interchange.markdown.graph_file import GRAPH_FILE
 
     is_hidden = any(part.startswith(".") for part in file.parts)
-    return not is_hidden or file.as_posix() == GRAPH_FILE
+    is_own = not is_hidden and not foreign_files.is_foreign(file.as_posix())
+    return is_own or file.as_posix() == GRAPH_FILE
 
 
 class Readable(Protocol):

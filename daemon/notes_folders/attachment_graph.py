@@ -21,13 +21,14 @@ from crdt.graph.commands import (
     SetOrigin,
     TakeItem,
 )
-from crdt.graph.origin import Origin, origin_of, shown_metadata
+from crdt.graph.origin import Origin, as_dated, file_time, origin_of, shown_metadata
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
 from crdt.read_model.origins import read_origins
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
 from crdt.store.agreed_files import AgreedFile, read_agreed_files, write_agreed_files
+from crdt.store.notes_folders import FileMark, NotesFolder
 from daemon.files.described import FILE_FIELD, described_file
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import FILE_TYPE
@@ -46,18 +47,25 @@ class NodeFile(msgspec.Struct, frozen=True):
     hash: str
     before: tuple[str, ...] = ()
     """See `attachment_planning.todo`."""
+    time_ms: int = 0
+    """When the file became like this."""
 
 
 class AttachmentGraph:
     """The attachments of one source, for one folder. All methods block."""
 
     def __init__(
-        self, in_owner: InOwner, folder: int, source: str, wall_ms: Callable[[], int]
+        self,
+        in_owner: InOwner,
+        folder: int,
+        settings: NotesFolder,
+        wall_ms: Callable[[], int],
     ) -> None:
         """Read nothing yet; `folder` is the number of the folder in the store."""
         self._in_owner = in_owner
         self._folder = folder
-        self._source = source
+        self._settings = settings
+        self._source = settings.source
         self._wall_ms = wall_ms
 
     def agreed(self) -> list[AgreedFile]:
@@ -101,7 +109,9 @@ class AttachmentGraph:
                 )
             )
 
-    def take(self, item: str, key: NodeKey | None, metadata: Metadata) -> NodeKey:
+    def take(
+        self, item: str, key: NodeKey | None, metadata: Metadata, mark: FileMark
+    ) -> NodeKey:
         """Let a node describe a file, a new one without a key; return its key."""
 
         def take(replica: Replica) -> NodeKey:
@@ -109,7 +119,9 @@ class AttachmentGraph:
             keys = SourceKeys(replica, SourceIdentity(self._source))
             node = keys.of_item(ReadItem(put)) if key is None else key
             put = msgspec.structs.replace(put, key=node)
-            taking = list(self._taking(replica, item, put))
+            digest = bytes.fromhex(metadata[FILE_FIELD]["hash"])
+            own = as_dated(digest, mark.time_ns // 1_000_000)
+            taking = list(self._taking(replica, item, put, own))
             outcomes = replica.apply(taking, self._wall_ms())
             taken = self._file_of(visible_node(replica, node))
             if taken is None or taken.hash != metadata[FILE_FIELD]["hash"]:
@@ -156,10 +168,11 @@ class AttachmentGraph:
         file = described_file(node)
         if file is None or not is_kept_attachment(origin.item):
             return None
-        return NodeFile(node.key, origin.item, file.hash, file.before)
+        time_ms = file_time(node, bytes.fromhex(file.hash))
+        return NodeFile(node.key, origin.item, file.hash, file.before, time_ms)
 
     def _taking(
-        self, replica: Replica, item: str, put: PutNode
+        self, replica: Replica, item: str, put: PutNode, own: Metadata
     ) -> Iterator[Executable]:
         """Yield what changes the file of a node, and nothing else of it."""
         node = visible_node(replica, NodeKey(put.key))
@@ -178,7 +191,9 @@ class AttachmentGraph:
             put = msgspec.structs.replace(before, metadata=metadata)
         yield said
         origin = Origin(self._source, item)
-        yield TakeItem(source=self._source, item=item, node=put, text="", origin=origin)
+        yield TakeItem(
+            source=self._source, item=item, node=put, text="", origin=origin, own=own
+        )
         if node is None or known is None:
             yield from found_by_others(replica, item, NodeKey(put.key))
 

@@ -4,11 +4,12 @@ Rules of this file:
 
 1. A file is looked at when it has settled, and read only if its mark has changed.
 2. It appears under its name only when all of its bytes are here and checked.
-3. If many files are gone at once, nothing is done until the person has answered.
+3. If many files are gone or empty at once, none is passed on before the person answers.
 """
 
 import hashlib
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from typing import Final, Protocol
 
 import msgspec
@@ -27,13 +28,13 @@ from daemon.notes_folders.attachment_planning import (
     other_path,
     todo,
 )
-from daemon.notes_folders.changed_files import UNREADABLE, SeenFile
+from daemon.notes_folders.changed_files import SeenFile
 from daemon.notes_folders.note_paths import folded, item_at
 from daemon.notes_folders.notes_disk import (
+    BlockedFileError,
     NameRefusedError,
     NoteChangedError,
     NotesDisk,
-    UnreadableNoteError,
 )
 from daemon.notes_folders.vanishing import GoneNotes, RecentRemovals
 
@@ -73,7 +74,7 @@ class AttachmentMirror:
         self._graph = graph
         self._bytes = files
         self._awake_ms = awake_ms
-        self._is_begun = False
+        self._is_begun = self._must_look = False
         self._is_folding = False
         self._agreed: dict[NodeKey, AgreedFile] = {}
         self._paths: dict[str, NodeKey] = {}
@@ -85,6 +86,7 @@ class AttachmentMirror:
         self._leaving: dict[str, AgreedFile] = {}
         """Files that are not there any more, by their hashes."""
         self._removals: list[tuple[Todo, AgreedFile]] = []
+        """What is gone on one side; with `Todo.TAKE`, files that are empty now."""
         self._recent = RecentRemovals(awake_ms)
         self._are_deleted: bool | None = None
         self.gone: GoneNotes | None = None
@@ -108,14 +110,17 @@ class AttachmentMirror:
 
     def look_again(self) -> None:
         """Compare the marks of all files, in case that a change was not reported."""
+        self._must_look = True
+
+    def _look_at_all(self) -> None:
+        self._must_look = False
         marks = {each.path: each.mark for each in self._agreed.values()}
         found = self._disk.scan(is_kept_attachment)
         self.files_changed(
             path for path in {**found, **marks} if found.get(path) != marks.get(path)
         )
         # What was in the way of these names may be gone.
-        blocked = (_TAKEN, _REFUSED)
-        self.files_changed([e for e, why in self.left_out.items() if why in blocked])
+        self.files_changed(self.left_out)
 
     def step(self, is_ended: Callable[[], bool] = lambda: False) -> int | None:
         """Bring both sides into step, as far as files have settled.
@@ -128,6 +133,8 @@ class AttachmentMirror:
             self._disk.check()
             if not self._is_begun:
                 self._begin()
+            if self._must_look:
+                self._look_at_all()
             self._follow_nodes()
             self._removals = []
             for path, reason in self.left_out.items():
@@ -139,7 +146,7 @@ class AttachmentMirror:
                 del self._changed[path]
                 self._compare(path)
             self._remove()
-            self._save()
+            self.save()
             is_complete = True
         finally:
             self._is_begun = is_complete
@@ -155,7 +162,7 @@ class AttachmentMirror:
             self._agreed[each.node] = each
             self._paths[each.path] = each.node
         self._touched = {*self._graph.all_keys(), *self._agreed}
-        self.look_again()
+        self._must_look = True
 
     def _follow_nodes(self) -> None:
         """Learn how the nodes are that may have changed, and look at their files."""
@@ -165,8 +172,10 @@ class AttachmentMirror:
             before, now = self._nodes.pop(key, None), found.get(key)
             if before is not None and self._items.get(before.item) == key:
                 del self._items[before.item]
-            if before is not None and before.item in self.left_out:
-                self._changed.setdefault(before.item, None)
+            if before is not None and self.left_out:
+                self.files_changed(
+                    self.left_out.keys() & {self._disk.spelt(before.item)}
+                )
             if now is not None:
                 self._nodes[key] = now
                 # Two devices may have given an item to two nodes while apart.
@@ -175,7 +184,7 @@ class AttachmentMirror:
             if agreed is not None and (now is None or _differ(agreed, now)):
                 self._changed.setdefault(agreed.path, None)
             elif agreed is None and now is not None:
-                self._changed.setdefault(now.item, None)
+                self._changed.setdefault(self._disk.spelt(now.item), None)
 
     def _settled(self) -> list[str]:
         """Return the files that nobody writes any more."""
@@ -230,7 +239,9 @@ class AttachmentMirror:
         if key is None or key not in self._nodes:
             key = self._items.get(item_at(path))
         node = None if key is None else self._nodes[key]
-        try:
+        with self._alone(path):
+            if mark is None and (agreed or node):
+                self._disk.check_reachable(path, is_new=agreed is None)
             if mark is None and (agreed or node) and self._disk.has(path):
                 self.left_out[path] = _TAKEN
             elif agreed is None and key in self._agreed:
@@ -243,12 +254,20 @@ class AttachmentMirror:
                 self._do(path, mark, agreed, node)
             elif mark is not None:
                 self._do(*self._follow_item(agreed, node, mark), agreed, node)
-            elif node.item in self._paths or self._disk.mark(node.item) is None:
+            elif (to := self._disk.spelt(node.item)) in self._paths or (
+                self._disk.mark(to) is None
+            ):
                 self._do(path, None, agreed, node)
             else:
-                self.files_changed([node.item])  # it has its new name already
-        except UnreadableNoteError:
-            self.left_out[path] = UNREADABLE
+                self.files_changed([to])  # it has its new name already
+
+    @contextmanager
+    def _alone(self, path: str) -> Iterator[None]:
+        """Let what goes wrong with a file cost only that file."""
+        try:
+            yield
+        except BlockedFileError as error:
+            self.left_out[path] = str(error)
         except NoteChangedError:
             self._changed[path] = None
         except NameRefusedError:
@@ -301,21 +320,26 @@ class AttachmentMirror:
                 self._agree(AgreedFile(node.key, path, mark, node.hash))
             case Todo.FORGET if agreed:
                 self._forget(agreed)
+            case Todo.TAKE if mark and agreed and node and mark.size == 0:
+                self._removals.append((Todo.TAKE, agreed))
             case Todo.TAKE if mark:
                 self._take(path, mark, node)
             case Todo.WRITE if node:
                 self._write(path, mark, node)
             case Todo.KEEP_BOTH if mark and file:
                 self._keep_both(path, mark, file)
-            case Todo.REMOVE_FILE | Todo.REMOVE_NODE as what if agreed:
-                self._removals.append((what, agreed))
+            case Todo.REMOVE_FILE if agreed and mark:
+                self._agree(msgspec.structs.replace(agreed, path=path, mark=mark))
+                self._removals.append((Todo.REMOVE_FILE, self._agreed[agreed.node]))
+            case Todo.REMOVE_NODE if agreed:
+                self._removals.append((Todo.REMOVE_NODE, agreed))
             case _:
                 pass
 
     def _take(self, path: str, mark: FileMark, node: NodeFile | None) -> None:
         metadata = self._bytes.add(self._disk.chunks(path, mark), media_type_of(path))
         item = item_at(path) if node is None else node.item
-        key = self._graph.take(item, None if node is None else node.key, metadata)
+        key = self._graph.take(item, None if node is None else node.key, metadata, mark)
         self._touched.add(key)
         self._agree(AgreedFile(key, path, mark, metadata["file"]["hash"]))
 
@@ -326,6 +350,7 @@ class AttachmentMirror:
         if hashed.hexdigest() != node.hash:  # any program may write such a node
             self._disk.discard(temporary)
             raise InvalidError("file", "its thought does not describe it rightly")
+        self._disk.date(temporary, path, node.time_ms)
         try:
             placed = self._disk.place(temporary, path, mark)
         except BaseException:
@@ -370,18 +395,21 @@ class AttachmentMirror:
         path = agreed.path
         if item_at(path) == node.item or self._items.get(node.item) != node.key:
             return path, mark
-        if self._disk.has(node.item) and node.item.casefold() != path.casefold():
+        to = self._disk.spelt(node.item)
+        if self._disk.has(to) and folded(to) != folded(path):
             self.left_out[path] = _TAKEN
             return path, mark
         try:
-            self._disk.move(path, node.item, mark)
+            self._disk.move(path, to, mark)
+        except BlockedFileError:
+            raise
         except (NameRefusedError, NoteChangedError):
             self.left_out[path] = _TAKEN
             return path, mark
-        moved = self._disk.mark(node.item) or mark
-        if agreed.mark == mark:
-            self._agree(AgreedFile(node.key, node.item, moved, agreed.hash))
-        return node.item, moved
+        moved = self._disk.mark(to) or mark
+        known = moved if agreed.mark == mark and mark.is_renamed(moved) else UNMARKED
+        self._agree(AgreedFile(node.key, to, known, agreed.hash))
+        return to, moved
 
     def _remove(self) -> None:
         """Remove what is gone on the other side, unless it may be an accident."""
@@ -395,8 +423,8 @@ class AttachmentMirror:
         elif not are_deleted and self._recent.is_accident(count, known):
             is_in_graph = self._removals[0][0] is Todo.REMOVE_FILE
             self.gone = GoneNotes(count, known, is_in_graph=is_in_graph)
-            for what, each in self._removals:
-                mark = each.mark if what is Todo.REMOVE_FILE else None
+            for _, each in self._removals:
+                mark = self._disk.mark(each.path)
                 self._changed[each.path] = SeenFile(mark, now_ms - GONE_MS)
         else:
             self._remove_all()
@@ -418,7 +446,7 @@ class AttachmentMirror:
         certain: list[tuple[Todo, AgreedFile]] = []
         for what, each in removals:
             had = deleted.get(each.node, ())
-            if what is Todo.REMOVE_NODE:
+            if what is not Todo.REMOVE_FILE:
                 certain.append((what, each))
             elif each.node not in deleted:
                 self.left_out[each.path] = _NO_FILE
@@ -435,12 +463,12 @@ class AttachmentMirror:
             if what is Todo.REMOVE_NODE:
                 nodes[agreed.node] = self._nodes[agreed.node].item
                 continue
-            try:
-                self._disk.remove(agreed.path, agreed.mark)
-            except NoteChangedError:
-                self._changed[agreed.path] = None
-                continue
-            self._forget(agreed)
+            with self._alone(agreed.path):
+                if what is Todo.REMOVE_FILE:
+                    self._disk.remove(agreed.path, agreed.mark)
+                    self._forget(agreed)
+                elif (mark := self._empty(agreed.path)) is not None:
+                    self._take(agreed.path, mark, self._nodes[agreed.node])
         if nodes:
             self._graph.remove(nodes)
             self._touched.update(nodes)
@@ -456,6 +484,17 @@ class AttachmentMirror:
             if what is Todo.REMOVE_NODE:
                 self._forget(agreed)
                 self._changed[agreed.path] = None
+            elif what is Todo.TAKE and (mark := self._empty(agreed.path)) is not None:
+                with self._alone(agreed.path):
+                    self._write(agreed.path, mark, self._nodes[agreed.node])
+
+    def _empty(self, path: str) -> FileMark | None:
+        """Return the mark of a file if it is still empty; else look at it again."""
+        mark = self._disk.mark(path)
+        if mark is not None and mark.size == 0:
+            return mark
+        self._changed[path] = None
+        return None
 
     def _agree(self, agreed: AgreedFile) -> None:
         other = self._paths.get(agreed.path, agreed.node)
@@ -471,7 +510,8 @@ class AttachmentMirror:
         del self._agreed[agreed.node], self._paths[agreed.path]
         self._unsaved[agreed.node] = None
 
-    def _save(self) -> None:
+    def save(self) -> None:
+        """Store what is only in memory."""
         unsaved, self._unsaved = self._unsaved, {}
         files = [each for each in unsaved.values() if each is not None]
         self._graph.save(files, [key for key, each in unsaved.items() if each is None])

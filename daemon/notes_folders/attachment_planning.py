@@ -6,21 +6,17 @@ sides have a file of their own, both are kept, one of them under another name.
 """
 
 import posixpath
-import re
 from collections.abc import Collection
 from enum import Enum, auto
 from typing import Final
 
 from daemon.interchange.markdown.notes import is_note
 from daemon.notes_folders.note_paths import is_safe_path
+from daemon.sources.foreign_files import is_foreign
 
 _MAX_BEFORE: Final = 16
 _DIGITS: Final = 16
 _MARK_DIGITS: Final = 6
-_UNFINISHED: Final = re.compile(
-    r"(^|/)~\$[^/]*$|~$|\.(tmp|part|partial|crdownload|download)$", re.IGNORECASE
-)
-"""What editors and browsers call files that they are still writing."""
 
 
 class Todo(Enum):
@@ -83,5 +79,5 @@ def is_kept_attachment(path: str) -> bool:
         not is_note(path)
         and is_safe_path(path)
         and not any(part.startswith(".") for part in path.split("/"))
-        and _UNFINISHED.search(path) is None
+        and not is_foreign(path)
     )

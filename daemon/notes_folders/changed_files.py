@@ -10,9 +10,9 @@ from crdt.store.notes_folders import FileMark, content_digest
 from daemon.interchange.markdown.note_text import check_whole
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.notes_disk import (
+    BlockedFileError,
     NoteChangedError,
     NotesDisk,
-    UnreadableNoteError,
 )
 from daemon.notes_folders.notes_graph import ReadNote
 from daemon.notes_folders.planning import FileNow
@@ -22,10 +22,7 @@ SETTLED_MS: Final = 60
 EMPTIED_MS: Final = 1_000
 """Some editors empty a file before they write it, or remove it and write a new one."""
 
-UNREADABLE: Final = "this device may not read it"
 _MOVED_MS: Final = 10_000
-_UNREADABLE_MS: Final = 60_000
-"""After this time it is tried again to read a file that this device may not read."""
 
 
 class SeenFile(msgspec.Struct, frozen=True):
@@ -93,6 +90,9 @@ class ChangedFiles:
                 # The system also reports what this program has written.
                 del self._seen[path]
                 continue
+            if mark is None and path in known and self._is_hidden(path):
+                del self._seen[path]
+                continue
             is_same = seen is not None and seen.mark == mark
             since_ms = seen.since_ms if seen is not None and is_same else now_ms
             self._seen[path] = SeenFile(mark, since_ms)
@@ -131,13 +131,22 @@ class ChangedFiles:
             if found is not None:
                 check_whole(found[1])
                 return ReadNote(path, *found)
-        except InvalidError as error:
+        except (InvalidError, BlockedFileError) as error:
             self.left_out[path] = str(error)
             return None
         except NoteChangedError:
             pass
         self.add([path])
         return None
+
+    def _is_hidden(self, path: str) -> bool:
+        """Whether a file that cannot be seen may still be there; then it is named."""
+        try:
+            self._disk.check_reachable(path)
+        except BlockedFileError as error:
+            self.left_out[path] = str(error)
+            return True
+        return False
 
     def _inode(self, path: str) -> int | None:
         """Return the inode that a file had when somebody last looked."""
@@ -157,10 +166,11 @@ class ChangedFiles:
             self.left_out.pop(path, None)
             try:
                 read = self._disk.read(path, MAX_NOTE_BYTES)
-            except UnreadableNoteError:
-                self.left_out[path] = UNREADABLE
-                later_ms = self._awake_ms() + _UNREADABLE_MS
-                self._seen[path] = SeenFile(self._disk.mark(path), later_ms)
+                if read is None and path in known:
+                    self._disk.check_reachable(path)
+            except BlockedFileError as error:
+                self.left_out[path] = str(error)
+                del self._seen[path]
                 continue
             except NoteChangedError:
                 self._seen[path] = None

@@ -11,12 +11,8 @@ from typing import Final
 
 from crdt.ids import NodeKey
 from daemon.interchange.markdown.notes import SUFFIX, is_note
+from daemon.sources.foreign_files import is_foreign
 
-_CONFLICT_COPY: Final = re.compile(
-    r"\.sync-conflict-\d{8}-\d{6}(-\w+)?\.md$|\((\w+ )?conflicted copy\b[^/]*\)\.md$",
-    re.IGNORECASE,
-)
-"""What Syncthing, Dropbox and Nextcloud call the loser of two versions."""
 _FORBIDDEN: Final = re.compile(r'[<>:"\\|?*\x00-\x1f]|[. ]+(?=/|\.md$)')
 """What Windows does not allow in a name, and so many disks that it has formatted."""
 _PORTABLE_CHARACTERS: Final = 40
@@ -26,12 +22,7 @@ _MAX_PATH_BYTES: Final = 3_000
 
 def is_kept_note(path: str) -> bool:
     """Whether the file at a path in the folder is a note that is kept in step."""
-    return is_note(path) and not is_conflict_copy(path)
-
-
-def is_conflict_copy(path: str) -> bool:
-    """Whether another program put a second version of a note there."""
-    return _CONFLICT_COPY.search(path) is not None
+    return is_note(path) and not is_foreign(path)
 
 
 def second_version(path: str, digest: bytes) -> str:

@@ -7,12 +7,14 @@ Rules of this file:
    was changed since, it stays, and `NoteChangedError` says so. What took its place is
    compared once more: another program may have saved it in between.
 3. Nothing is read or written through a symbolic link.
+4. What is wrong with one file or subfolder is no fault of the folder.
 """
 
 import errno
 import os
 import secrets
 import stat
+import unicodedata
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path, PurePosixPath
@@ -29,12 +31,25 @@ from crdt.store.notes_folders import (
 from daemon.folders.careful_renames import exchange, rename_if_free
 from daemon.folders.disk import FolderFault, FolderFaultError
 from daemon.interchange.markdown.notes import is_note
-from daemon.notes_folders.note_paths import folded, second_version
+from daemon.notes_folders.note_paths import folded, item_at, second_version
+from daemon.sources import foreign_files
 
 MAX_NOTES: Final = 200_000
 _CHUNK_BYTES: Final = 1024 * 1024
 _CHANGED: Final = "A note was changed since it was read. It is read again."
 _REFUSED_NAMES: Final = (errno.EINVAL, errno.EILSEQ, errno.ENAMETOOLONG)
+_REFUSED: Final = "The disk does not allow the name of a note."
+_UNREADABLE: Final = "this device may not read it"
+_LINKED: Final = "a symbolic link is in its place, or in that of its folder"
+_BLOCKS: Final = {
+    errno.EACCES: "this device may not write there",
+    errno.EPERM: "this device may not write there",
+    errno.EROFS: "this device may not write there",
+    errno.EFBIG: "it is too large for the disk",
+    errno.EIO: "the disk reports an error for it",
+    errno.EBUSY: "another program holds it",
+    errno.ETXTBSY: "another program holds it",
+}
 _FAULTS: Final = {
     errno.ENODEV: FolderFault.ABSENT,
     errno.ENOTCONN: FolderFault.ABSENT,
@@ -50,8 +65,8 @@ class NoteChangedError(FractalityError):
     """A file is not as it was read; nothing was done to it."""
 
 
-class UnreadableNoteError(NoteChangedError):
-    """A file may not be read by this device, until somebody changes its rights."""
+class BlockedFileError(NoteChangedError):
+    """One file cannot be read or written now; the text says why, for the person."""
 
 
 class NameRefusedError(FractalityError):
@@ -87,35 +102,101 @@ class NotesDisk:
 
     def is_folding(self) -> bool:
         """Whether the disk takes names for one that differ only in case."""
-        temporary = self.prepare(f"{self._prefix}probe", b"")
+        try:
+            temporary = self.prepare(f"{self._prefix}probe", b"")
+        except BlockedFileError as error:
+            raise FolderFaultError(FolderFault.FAILING) from error
         try:
             return self.has(temporary.upper())
         finally:
             self.discard(temporary)
 
-    def scan(self, is_wanted: Callable[[str], bool] = is_note) -> dict[str, FileMark]:
-        """Return the mark of each note, or other file, by its path in the folder."""
+    def scan(
+        self,
+        is_wanted: Callable[[str], bool] = is_note,
+        passed: dict[str, str] | None = None,
+    ) -> dict[str, FileMark]:
+        """Return the mark of each note, or other file, by its path in the folder.
+
+        `passed` gets the files and folders that the person would miss, with reasons.
+        """
         found: dict[str, FileMark] = {}
+        passed = {} if passed is None else passed
         with _faults():
-            for path, entry in _files(self._root, ""):
-                if not is_wanted(path) or has_control_characters(path):
+            for path, entry in _files(self._root, passed):
+                if (meant := foreign_files.stands_for(path)) is not None:
+                    passed[meant] = foreign_files.PLACEHOLDER
+                elif entry.name.startswith("."):
                     continue
-                if len(found) == MAX_NOTES:
-                    raise FolderFaultError(FolderFault.CROWDED)
-                with suppress(FileNotFoundError):
-                    found[path] = _mark(entry.stat(follow_symlinks=False))
+                elif is_wanted(path):
+                    if len(found) == MAX_NOTES:
+                        raise FolderFaultError(FolderFault.CROWDED)
+                    try:
+                        found[path] = _mark(entry.stat(follow_symlinks=False))
+                    except FileNotFoundError:
+                        continue
+                    except OSError:
+                        passed[path] = _UNREADABLE
+                elif foreign_files.is_conflict_copy(path):
+                    passed[path] = foreign_files.CONFLICT_COPY
         return found
 
     def mark(self, path: str) -> FileMark | None:
-        """Return the mark of the note at a path, None if there is none."""
+        """Return the mark of the note at a path, None if there is none to be seen."""
         if self._meets_link(path):
             return None
-        with _faults():
-            try:
-                found = os.lstat(f"{self._root}/{path}")
-            except (FileNotFoundError, NotADirectoryError):
-                return None
+        try:
+            found = os.lstat(f"{self._root}/{path}")
+        except OSError as error:
+            if _FAULTS.get(error.errno or 0) is FolderFault.ABSENT:
+                raise FolderFaultError(FolderFault.ABSENT) from error
+            return None
         return _mark(found) if stat.S_ISREG(found.st_mode) else None
+
+    def check_reachable(self, path: str, *, is_new: bool = False) -> None:
+        """Raise `BlockedFileError` if a file that cannot be seen may still be there.
+
+        A link is no reason for one that `is_new`: that gets another name.
+        """
+        whole = f"{self._root}/{path}"
+        if not is_new and (self._meets_link(path) or os.path.islink(whole)):
+            raise BlockedFileError(_LINKED)
+        try:
+            os.lstat(whole)
+        except (FileNotFoundError, NotADirectoryError):
+            if any(map(self.has, foreign_files.placeholders_of(path))):
+                raise BlockedFileError(foreign_files.PLACEHOLDER) from None
+        except OSError as error:
+            if error.errno not in _REFUSED_NAMES:
+                raise BlockedFileError(_UNREADABLE) from error
+
+    def spelt(self, path: str) -> str:
+        """Return a path in the Unicode form that its folders and its file have here."""
+        if path.isascii() or self.has(path):
+            return path
+        *folders, name = path.split("/")
+        found = ""
+        for part in folders:
+            same: list[str] = []
+            if not self.has(found + part):
+                with suppress(OSError):
+                    names = os.listdir(self._root / found)
+                    same = [each for each in names if item_at(each) == item_at(part)]
+            found += f"{min(same, default=part)}/"
+        of_a_mac = found + unicodedata.normalize("NFD", name)
+        is_other = self.has(of_a_mac) and not self.has(found + name)
+        return of_a_mac if is_other else found + name
+
+    def date(self, temporary: str, path: str, time_ms: int) -> None:
+        """Give a temporary file the time at which its content was made.
+
+        That of the file at `path` never goes back: other programs would miss a change.
+        """
+        before, own = self.mark(path), self.mark(temporary)
+        time_ns = time_ms * 1_000_000
+        if own and (before.time_ns if before else 0) < time_ns < own.time_ns:
+            with suppress(OSError):  # not all disks can
+                os.utime(self._root / temporary, ns=(own.time_ns, time_ns))
 
     def read(self, path: str, max_bytes: int) -> tuple[FileMark, bytes] | None:
         """Return a note as it is, None if it is gone.
@@ -125,7 +206,7 @@ class NotesDisk:
         before = self.mark(path)
         if before is None:
             return None
-        with _faults():
+        with self._faults():
             try:
                 with self._open(path) as file:
                     # For more, Python would take that much memory each time.
@@ -151,7 +232,7 @@ class NotesDisk:
 
         Raises `NoteChangedError` at the end if it has another one now.
         """
-        with _faults():
+        with self._faults():
             if self.mark(path) == mark:
                 with self._open(path) as file:
                     while chunk := file.read(_CHUNK_BYTES):
@@ -166,8 +247,8 @@ class NotesDisk:
         """Write a temporary file like `prepare`, never whole in memory."""
         temporary, folder = self.aside(path), PurePosixPath(path).parent
         self._check_way(path)
-        with _faults():
-            (self._root / folder).mkdir(parents=True, exist_ok=True)
+        with self._faults():
+            self._make_folder(folder)
             try:
                 with (self._root / temporary).open("xb") as file:
                     self._keep_rights(path, file.fileno())
@@ -194,19 +275,20 @@ class NotesDisk:
             message = "A note is gone since it was written. The folder is read again."
             raise NoteChangedError(message)
         here, there = f"{self._root}/{temporary}", f"{self._root}/{path}"
-        with _faults(), _changes():
+        with self._faults(), _changes():
             if before is None:
-                rename_if_free(here, there)
+                _rename_to_new(here, there)
             elif not exchange(here, there):
                 os.replace(here, there)
-            elif self.mark(temporary) == before:
+            elif before.is_renamed(self.mark(temporary)):
                 self.discard(temporary)
             else:
                 exchange(here, there)
-                if self.mark(temporary) != found:  # it was saved once more meanwhile
+                if not found.is_renamed(self.mark(temporary)):  # saved once more
                     exchange(here, there)
                 raise NoteChangedError(_CHANGED)
-        return found
+        placed = self.mark(path)
+        return placed if placed and found.is_renamed(placed) else found
 
     def is_done(self, planned: PlannedWrite, path: str, replaced: bytes) -> bool:
         """Whether the file at `path` was replaced or removed before a kill.
@@ -220,7 +302,7 @@ class NotesDisk:
             is_removal = not aside and not planned.digest
             return not self.has(path) if is_removal else aside != planned.digest
         here, there = f"{self._root}/{planned.temporary}", f"{self._root}/{path}"
-        with _faults():
+        with self._faults():
             if planned.digest:
                 if self._digest(path) == planned.digest and exchange(here, there):
                     return False
@@ -239,19 +321,18 @@ class NotesDisk:
 
     def has(self, path: str) -> bool:
         """Whether there is anything at a path."""
-        with _faults():
-            return os.path.lexists(self._root / path)
+        return os.path.lexists(f"{self._root}/{path}")
 
     def move(self, path: str, to: str, expected: bytes | FileMark) -> None:
         """Give a file another name that is free."""
         self._check_same(path, expected)
         self._check_way(to)
         before, after = f"{self._root}/{path}", f"{self._root}/{to}"
-        with _faults():
-            (self._root / to).parent.mkdir(parents=True, exist_ok=True)
+        with self._faults():
+            self._make_folder(PurePosixPath(to).parent)
             with _changes():
                 is_same = folded(to) == folded(path) and _are_one(before, after)
-                (os.rename if is_same else rename_if_free)(before, after)
+                (os.rename if is_same else _rename_to_new)(before, after)
             self._tidy(path)
 
     def remove(
@@ -265,9 +346,9 @@ class NotesDisk:
         if not self.has(path):
             return
         before, leaving = self._check_same(path, expected), leaving or self.aside(path)
-        with _faults(), _changes():
+        with self._faults(), _changes():
             os.rename(self._root / path, self._root / leaving)
-            if self.mark(leaving) != before:
+            if before is None or not before.is_renamed(self.mark(leaving)):
                 with suppress(FileExistsError):  # it was saved once more meanwhile
                     rename_if_free(f"{self._root}/{leaving}", f"{self._root}/{path}")
                 raise NoteChangedError(_CHANGED)
@@ -277,7 +358,7 @@ class NotesDisk:
     def remove_leftovers(self) -> None:
         """Remove temporary files that a kill left."""
         with _faults():
-            for path, entry in _files(self._root, "", self._prefix):
+            for path, entry in _files(self._root, {}):
                 if entry.name.startswith(self._prefix):
                     self.discard(path)
 
@@ -286,8 +367,26 @@ class NotesDisk:
         try:
             return open(os.open(f"{self._root}/{path}", flags), "rb")
         except PermissionError as error:
-            message = "This device may not read a note. The others are kept in step."
-            raise UnreadableNoteError(message) from error
+            raise BlockedFileError(_UNREADABLE) from error
+
+    def _make_folder(self, folder: PurePosixPath) -> None:
+        try:
+            (self._root / folder).mkdir(parents=True, exist_ok=True)
+        except FileNotFoundError as error:  # see `_rename_to_new`
+            raise NameRefusedError(_REFUSED) from error
+
+    @contextmanager
+    def _faults(self) -> Iterator[None]:
+        """Raise errors for one file, unless the whole folder has the fault."""
+        with _faults():
+            try:
+                yield
+            except OSError as error:
+                reason = _BLOCKS.get(error.errno or 0)
+                rights = os.R_OK | os.W_OK | os.X_OK
+                if reason and os.access(self._root, rights, effective_ids=True):
+                    raise BlockedFileError(reason) from error
+                raise
 
     def _digest(self, path: str) -> bytes:
         """Return the digest of a file, an empty one if there is none."""
@@ -339,7 +438,7 @@ class NotesDisk:
         folders = list(PurePosixPath(path).parents)[:-1]
         kinds = {path: stat.S_ISREG, **{str(each): stat.S_ISDIR for each in folders}}
         for each, is_right in kinds.items():
-            with _faults(), suppress(FileNotFoundError, NotADirectoryError):
+            with self._faults(), suppress(FileNotFoundError, NotADirectoryError):
                 if not is_right(os.lstat(self._root / each).st_mode):
                     message = "Something else has the name of a note, or of its folder."
                     raise NameRefusedError(message)
@@ -355,24 +454,44 @@ class NotesDisk:
 
 
 def _files(
-    root: Path, folder: str, hidden: str = "\0"
+    root: Path, passed: dict[str, str]
 ) -> Iterator[tuple[str, os.DirEntry[str]]]:
-    """Yield the files below a folder; hidden ones only if they begin with `hidden`."""
-    inner: list[str] = []
-    with os.scandir(root / folder) as entries:
+    """Yield the files below a folder, but none in hidden folders.
+
+    `passed` gets what cannot be read. Nothing counts as gone because of that: each
+    known file is looked at by its path.
+    """
+    waiting = [""]
+    while waiting:
+        folder = waiting.pop()
+        try:
+            with os.scandir(root / folder) as listing:
+                entries = list(listing)
+        except OSError as error:
+            if not folder:
+                raise
+            if not isinstance(error, FileNotFoundError) and folder != "lost+found/":
+                passed[folder] = _UNREADABLE
+            continue
         for entry in entries:
-            path = f"{folder}{entry.name}"
-            if entry.name.startswith(".") and not entry.name.startswith(hidden):
-                continue
-            if entry.is_dir(follow_symlinks=False):
-                inner.append(f"{path}/")
+            path, is_hidden = f"{folder}{entry.name}", entry.name.startswith(".")
+            if has_control_characters(entry.name):
+                if not is_hidden and entry.name != "Icon\r":  # that is Finder's
+                    passed[foreign_files.shown_name(path)] = foreign_files.ODD_NAME
             elif entry.is_file(follow_symlinks=False):
                 yield path, entry
-    for each in inner:
-        # A disk has folders of the system, such as `lost+found`. Nothing counts as gone
-        # because of this: each known file is looked at by its path.
-        with suppress(FileNotFoundError, PermissionError):
-            yield from _files(root, each, hidden)
+            elif not is_hidden and entry.is_dir(follow_symlinks=False):
+                waiting.append(f"{path}/")
+
+
+def _rename_to_new(path: str, to: str) -> None:
+    """Give a file a free name. exfat-fuse refuses one by saying "no such file"."""
+    try:
+        rename_if_free(path, to)
+    except FileNotFoundError as error:
+        if os.path.lexists(path) and os.path.isdir(os.path.dirname(to)):
+            raise NameRefusedError(_REFUSED) from error
+        raise
 
 
 def _are_one(path: str, other: str) -> bool:
@@ -381,7 +500,7 @@ def _are_one(path: str, other: str) -> bool:
 
 
 def _mark(found: os.stat_result) -> FileMark:
-    return FileMark(found.st_size, found.st_mtime_ns, found.st_ino)
+    return FileMark(found.st_size, found.st_mtime_ns, found.st_ino, found.st_ctime_ns)
 
 
 @contextmanager
@@ -400,7 +519,6 @@ def _faults() -> Iterator[None]:
         yield
     except OSError as error:
         if error.errno in _REFUSED_NAMES:
-            message = "The disk does not allow the name of a note."
-            raise NameRefusedError(message) from error
+            raise NameRefusedError(_REFUSED) from error
         fault = _FAULTS.get(error.errno or 0, FolderFault.FAILING)
         raise FolderFaultError(fault) from error

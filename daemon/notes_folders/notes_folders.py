@@ -113,6 +113,7 @@ class NotesFolders:
             mark=self._clocks.randomness(_MARK_BYTES).hex(),
             mount=found.mount,
             has_new_thoughts=has_new_thoughts,
+            is_joining=True,
         )
         if folder.path in self._used:
             message = "This device keeps that folder in step already."

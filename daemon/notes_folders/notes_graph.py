@@ -23,7 +23,8 @@ from crdt.graph.commands import (
     TakeItem,
     text_tag,
 )
-from crdt.graph.origin import Origin, became, origin_of
+from crdt.graph.origin import Origin, as_dated, became, file_time, origin_of
+from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.read_model.rows import read_node
 from crdt.replica.execution import Outcome
@@ -59,6 +60,8 @@ from daemon.sources.stand_ins import needed_again, unneeded
 Answer = TypeVar("Answer")
 Item = TypeVar("Item")
 _GROUP: Final = 100
+_LATE_MS: Final = 2_000
+"""If a change is taken sooner, the time of its node is that of the file."""
 
 
 class InOwner(Protocol):
@@ -85,6 +88,8 @@ class NodeAsNote(msgspec.Struct, frozen=True):
 
     now: NodeNow
     content: bytes
+    time_ms: int
+    """When the note became like this."""
 
 
 class NotesGraph:
@@ -184,11 +189,14 @@ class NotesGraph:
             if files:
                 replica.apply(files, self._wall_ms())
                 self._shown.forget_names()
-            return [
-                NodeAsNote(now, self._shown.content(replica, key))
-                for key in keys
-                if (now := self._shown.now(replica, key)) is not None
-            ]
+            notes: list[NodeAsNote] = []
+            for key in keys:
+                now, node = self._shown.now(replica, key), visible_node(replica, key)
+                if now is not None and node is not None:
+                    content = self._shown.content(replica, key)
+                    time_ms = file_time(node, content_digest(content))
+                    notes.append(NodeAsNote(now, content, time_ms))
+            return notes
 
         return self._in_owner(write)
 
@@ -239,7 +247,7 @@ class NotesGraph:
         return self._in_owner(take)
 
     def take_many(
-        self, files: Iterator[ArchivedFile], name: str
+        self, read: Iterator[ReadNote], name: str
     ) -> Iterator[tuple[str, str]]:
         """Take many new files of a folder called `name`; links may lead to any of them.
 
@@ -250,7 +258,13 @@ class NotesGraph:
         )
         request = b"folder %d %d" % (self._folder, self._wall_ms())
         reading = SourceReading(options, self._wall_ms, request)
-        for step in reading.steps(reader.commands(files, reading.known)):
+
+        def files() -> Iterator[ArchivedFile]:
+            for each in read:
+                reading.own[item_at(each.path)] = _dated(each)
+                yield ArchivedFile(item_at(each.path), each.content)
+
+        for step in reading.steps(reader.commands(files(), reading.known)):
             for refusal in self._in_owner(step).refusals:
                 yield refusal.item, str(refusal.error)
         self._notes = None  # it knows none of these
@@ -505,7 +519,9 @@ class NotesGraph:
                 base = text_before(read.content, before, former)
                 is_alone = is_alone and base == before
                 said = notes.said(ArchivedFile(item, base))
-        taken = notes.take(ArchivedFile(item, read.content))
+        is_late = abs(self._wall_ms() - read.mark.time_ns // 1_000_000) > _LATE_MS
+        own = _dated(read) if agreed is None or is_late else {}
+        taken = notes.take(ArchivedFile(item, read.content), own)
         digest = content_digest(read.content)
         found = AgreedNote(taken.key, item, read.path, read.mark, digest, b"")
         contents = [(taken.key, read.content)]
@@ -553,6 +569,10 @@ class NotesGraph:
         if self._notes is None:
             self._notes = SourceNotes(replica, self._source)
         return self._notes
+
+
+def _dated(read: ReadNote) -> Metadata:
+    return as_dated(content_digest(read.content), read.mark.time_ns // 1_000_000)
 
 
 def _name_of(item: str) -> str:

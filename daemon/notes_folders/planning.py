@@ -189,7 +189,7 @@ class _Planner:
         self._known = known
         self._files = files
         self._moved = moved
-        self._fold = folded if known.is_folding else str
+        self._fold = folded if known.is_folding else item_at
         self._taken = {self._fold(path) for path in known.paths} | {
             self._fold(path) for path, file in files.items() if file is not None
         }
@@ -233,11 +233,11 @@ class _Planner:
     def _better_path(self, node: NodeNow, present: str) -> str | None:
         """Return a path that is nearer to the one of a node than the present one."""
         wanted = self._path_of(node)
-        if wanted == present or not is_safe_item(node.item):
+        if item_at(wanted) == item_at(present) or not is_safe_item(node.item):
             return None
         self._taken.discard(self._fold(present))
         path = self._take_path(wanted, node)
-        return None if path == present else path
+        return None if item_at(path) == item_at(present) else path
 
     def _path_of(self, node: NodeNow) -> str:
         """Return the path that a node has on each device whose disk allows it.
@@ -246,7 +246,7 @@ class _Planner:
         """
         is_first = self._first_keys[self._fold(node.item)] == node.key
         path = node.item if is_first else marked_path(node.item, node.key)
-        return portable_path(path) if path in self._known.refused else path
+        return portable_path(path) if item_at(path) in self._known.refused else path
 
     @cached_property
     def _first_keys(self) -> Mapping[str, NodeKey]:

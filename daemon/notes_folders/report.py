@@ -36,6 +36,13 @@ _FAILING: Final = (
     "the disk of the folder reports errors",
     "Check it. What was read before is safe in the graph.",
 )
+_UNWATCHED: Final = (
+    "the system does not report changes of the files; they are found seconds later",
+    (
+        "Raise its limits fs.inotify.max_user_watches and max_user_instances with"
+        " sysctl; the rest follows by itself."
+    ),
+)
 
 
 class NotesFolderReport(msgspec.Struct, frozen=True):
@@ -63,7 +70,7 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
         path=folder.path,
         source=folder.source,
         notes=0 if kept is None else kept.notes,
-        is_in_step=kept is not None and cause is None and _is_in_step(kept),
+        is_in_step=kept is not None and cause is None and kept.is_in_step,
         is_paused=folder.is_paused,
         has_new_thoughts=folder.has_new_thoughts,
         gone=0 if kept is None or kept.gone is None else kept.gone.gone,
@@ -73,19 +80,15 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
     )
 
 
-def _is_in_step(kept: "KeptFolder") -> bool:
-    return kept.is_in_step and kept.attachments.is_in_step
-
-
 def _trouble(
     folder: NotesFolder, kept: "KeptFolder | None"
 ) -> tuple[str | None, str | None]:
     if kept is None:
         return "paused on this device", "'fractality folder resume' goes on."
-    fault = kept.fault or kept.attachments.fault
+    fault = kept.fault
     if fault is not None:
         return _FAULTS.get(fault, _FAILING)
-    if kept.is_failing or kept.attachments.is_failing:
+    if kept.is_failing:
         return (
             "this device could not store what is in the folder",
             "It is tried again. See 'fractality status' and the log of the daemon.",
@@ -104,12 +107,12 @@ def _trouble(
     if kept.gone is not None:
         return (
             (
-                f"{kept.gone.gone} of {kept.gone.known} notes are gone from the folder;"
-                " all are safe in the graph"
+                f"{kept.gone.gone} of {kept.gone.known} notes are gone from the folder,"
+                " or empty; all are safe in the graph"
             ),
             (
                 "If you deleted them: 'fractality folder resume --deleted'. To get them"
                 " back: 'fractality folder resume --restore'."
             ),
         )
-    return None, None
+    return _UNWATCHED if kept.is_unwatched else (None, None)

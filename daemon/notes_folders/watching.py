@@ -1,15 +1,24 @@
-"""Tells which files of a folder change, as the operating system reports it."""
+"""Tells which files of a folder change, as the operating system reports it.
+
+Rule: whenever a report may be missing, the watches are set anew, and then all files are
+looked at. The library does not say so itself: it ends at a name that is not UTF-8, and
+it is silent when the system's queue overflows or a disk is unmounted.
+"""
 
 import logging
 import os
+import select
 import threading
-from collections.abc import Callable, Collection
+import time
+from collections.abc import Callable, Collection, Iterator
+from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import Final
 
 from watchfiles import Change, watch
 
-from daemon.notes_folders.note_paths import is_kept_note
+from crdt.ids import has_control_characters
+from daemon.sources.foreign_files import stands_for
 
 logger = logging.getLogger(__name__)
 logging.getLogger("watchfiles").setLevel(logging.WARNING)  # it tells each change
@@ -21,6 +30,15 @@ _TOGETHER_MS: Final = 400
 _LOOK_MS: Final = 60_000
 _BEGIN_SECONDS: Final = 10.0
 """On a slow disk, nobody waits longer for the first changes to be seen."""
+_CHECK_SECONDS: Final = 1.0
+_PAUSE_SECONDS: Final = 0.3
+_STALL_SECONDS: Final = 2.0
+_MANY: Final = 1_000
+"""After standing still so long, or so many changes, the queue may have overflowed."""
+UNWATCHED_SECONDS: Final = 5.0
+"""If the system refuses to watch, all files are looked at so often,"""
+_UNWATCHED_LOOKS: Final = 6
+"""and after so many looks it is asked again."""
 
 
 class Watcher:
@@ -30,10 +48,17 @@ class Watcher:
         self, root: Path, tell: Callable[[Collection[str] | None], None]
     ) -> None:
         """Begin at once. `tell` gets the paths that changed; None: look at all."""
-        self._root = root
+        self._root = str(root)
         self._tell = tell
         self._begun, self._ended = threading.Event(), threading.Event()
         self._is_late = False
+        self._folders: dict[str, tuple[int, int]] = {}
+        self._mounts = select.poll()
+        self._asked = self._checked = 0.0
+        self.is_watching = False
+        """Whether all changes are told now."""
+        self.is_refused = False
+        """Whether the system does not watch the folder, as at its limit of watches."""
         threading.Thread(target=self._run, name="watch", daemon=True).start()
 
     def wait(self) -> None:
@@ -41,50 +66,125 @@ class Watcher:
 
         If that takes too long, `tell` is asked to look at all as soon as it is so.
         """
-        self._is_late = not self._begun.wait(_BEGIN_SECONDS)
+        if not self._begun.wait(_BEGIN_SECONDS):
+            self._is_late = True
 
     def is_set(self) -> bool:
         """Whether to stop. The library asks this again and again while it watches."""
-        if not self._begun.is_set():
-            self._begun.set()
-            if self._is_late:
+        if not self.is_watching:
+            if self._folders != dict(_folders(self._root)):
+                return True
+            if self._is_late or self._begun.is_set():
                 self._tell(None)
-        return self._ended.is_set()
+            self.is_watching, self.is_refused = True, False
+            self._asked = time.monotonic()
+            self._begun.set()
+        return self._ended.is_set() or self._may_have_missed()
 
     def end(self) -> None:
         """Stop soon."""
         self._ended.set()
 
+    def _may_have_missed(self) -> bool:
+        before, self._asked = self._asked, time.monotonic()
+        if self._asked - before > _STALL_SECONDS:
+            return True
+        if self._asked - self._checked < _CHECK_SECONDS:
+            return False
+        self._checked = self._asked
+        is_same = _identity(self._root) == self._folders.get(self._root)
+        return not is_same or bool(self._mounts.poll(0))
+
     def _run(self) -> None:
+        with ExitStack() as stack:
+            with suppress(OSError):  # Linux signals each mount and unmount there
+                mounts = stack.enter_context(open("/proc/self/mounts", "rb"))
+                self._mounts.register(mounts, select.POLLPRI)
+            while not self._ended.is_set():
+                began = time.monotonic()
+                self._folders = dict(_folders(self._root))
+                if not self._folders:
+                    self._look_instead(1, _CHECK_SECONDS)
+                elif not self._watch():
+                    self._look_instead(_UNWATCHED_LOOKS, UNWATCHED_SECONDS)
+                self._ended.wait(began + _PAUSE_SECONDS - time.monotonic())
+
+    def _look_instead(self, looks: int, seconds: float) -> None:
+        self._begun.set()
+        for _ in range(looks):
+            self._tell(None)
+            if self._ended.wait(seconds):
+                return
+
+    def _watch(self) -> bool:
+        """Watch until a change may be missed; return False if the system refuses."""
         try:
+            # Not recursive: the library would give up at a folder that it may not read,
+            # follow links, and spend watches on `.git`.
             for changes in watch(
-                self._root,
-                watch_filter=_is_no_hidden(self._root),
+                *self._folders,
+                watch_filter=None,
                 debounce=_TOGETHER_MS,
                 step=_STEP_MS,
                 stop_event=self,
                 rust_timeout=_LOOK_MS,
                 raise_interrupt=False,
-                ignore_permission_denied=True,
+                recursive=False,
+                ignore_permission_denied=False,
             ):
-                self._tell(self._files(changes))
-        except Exception as error:  # noqa: BLE001  # files are still looked at, but rarely
-            logger.warning("a notes folder cannot be watched: %s", type(error).__name__)
+                files = self._files(changes)
+                if files is None:
+                    break
+                if files:
+                    self._tell(files)
+        except Exception as error:  # noqa: BLE001  # it begins anew, or files are looked at
+            if not self.is_watching and self._folders == dict(_folders(self._root)):
+                if not self.is_refused:
+                    kind = type(error).__name__
+                    logger.warning("a notes folder cannot be watched: %s", kind)
+                self.is_refused = True
+                return False
         finally:
-            self._begun.set()
+            self.is_watching = False
+        return True
 
     def _files(self, changes: Collection[tuple[Change, str]]) -> list[str] | None:
         """Return the files that changed, None if a whole folder may have."""
-        files: list[str] = []
-        for change, text in changes:
-            path = os.path.relpath(text, self._root)
-            is_gone = change is Change.deleted
-            if not is_kept_note(path) and (is_gone or os.path.isdir(text)):
+        if len(changes) >= _MANY:
+            return None
+        files = set[str]()
+        for _, text in changes:
+            if text in self._folders:
                 return None
-            files.append(path)
-        return files
+            path = os.path.relpath(text, self._root)
+            path = stands_for(path) or path
+            if "/." not in f"/{path}":
+                if os.path.isdir(text):
+                    return None
+                files.add(path)
+        return sorted(files)
 
 
-def _is_no_hidden(root: Path) -> Callable[[Change, str], bool]:
-    start = len(str(root))
-    return lambda _, path: "/." not in path[start:]
+def _identity(path: str) -> tuple[int, int] | None:
+    try:
+        found = os.stat(path)
+    except OSError:
+        return None
+    return found.st_dev, found.st_ino
+
+
+def _folders(root: str) -> Iterator[tuple[str, tuple[int, int]]]:
+    """Yield a folder and those in it whose files are read, each with its identity."""
+    waiting = [root]
+    while waiting:
+        folder = waiting.pop()
+        with suppress(OSError), os.scandir(folder) as entries:
+            waiting += [
+                each.path
+                for each in entries
+                if each.is_dir(follow_symlinks=False)
+                and not each.name.startswith(".")
+                and not has_control_characters(each.name)
+            ]
+            if (identity := _identity(folder)) is not None:
+                yield folder, identity

@@ -25,7 +25,7 @@ from crdt.graph.commands import (
 )
 from crdt.graph.items import ItemFields
 from crdt.graph.origin import Origin, origin_of, shown_metadata
-from crdt.graph.records import Node, is_same
+from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey
 from crdt.read_model.origins import item_keys, read_origins
 from crdt.replica.replica import Replica
@@ -75,7 +75,7 @@ class SourceNotes:
         self._known: dict[NodeKey, tuple[str, tuple[str, ...]]] = {}
         """The item and the other names of each note."""
 
-    def take(self, file: ArchivedFile) -> TakenNote:
+    def take(self, file: ArchivedFile, own: Metadata | None = None) -> TakenNote:
         """Return what a new or changed note changes; its path is the name of the item.
 
         If the daemon wrote the file itself, this changes nothing, but it is noted what
@@ -104,6 +104,7 @@ class SourceNotes:
             text=item.text,
             origin=origin,
             content=place.digest,
+            own=own or {},
         )
         pointers = msgspec.structs.replace(note.pointers, source=key)
         links = self._links(item.name, key, pointers)

@@ -130,6 +130,8 @@ class SourceReading:
         """What need not be read again. It is filled by the first step."""
         self.unlinked = 0
         """How many pictures and other files of the source no thought links to."""
+        self.own: dict[str, dict[str, object]] = {}
+        """Metadata of the program for the nodes of some items, see `TakeItem.own`."""
         self._files: list[NodeKey] = []
         self._affected: set[str] = set()
         self._added: list[str] = []
@@ -358,6 +360,7 @@ class SourceReading:
                     content=b"" if item.place is None else item.place.digest,
                     written=item.written.node if item.written else None,
                     written_text=item.written.text if item.written else "",
+                    own=self.own.pop(item.name, {}),
                 )
             )
         self.items += len(items)

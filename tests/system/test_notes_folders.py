@@ -153,6 +153,40 @@ def test_a_disk_may_be_full_or_gone(disk: Disk, tmp_path: Path) -> None:
         daemon.kill()
 
 
+def test_a_disk_that_is_mounted_again_is_watched(disk: Disk, tmp_path: Path) -> None:
+    """The system drops its watches without a word."""
+    make_home(tmp_path / "home")
+    daemon = Daemon(tmp_path / "home", disk=disk).start(*QUIET)
+    try:
+        add(daemon, disk.root)
+        wait_until(lambda: told(daemon)["in_step"])
+        again = 'umount --lazy "$0" && mount -t tmpfs tmpfs "$0"'
+        subprocess.run([*disk.prefix, "sh", "-c", again, str(disk.root)], check=True)
+        for count, name in enumerate(("tea.md", "milk.md"), start=1):
+            (disk.seen(disk.root) / name).write_text(name)
+            wait_until(lambda: told(daemon)["notes"] == count)  # noqa: B023  # used at once
+            wait_until(lambda: told(daemon)["in_step"])
+    finally:
+        daemon.kill()
+
+
+def test_a_folder_is_not_in_step_while_a_file_is_left_out(
+    daemon: Daemon, tmp_path: Path
+) -> None:
+    """The file is named, and the others go on."""
+    notes = tmp_path / "notes"
+    add(daemon, notes)
+    wait_until(lambda: told(daemon)["in_step"])
+    odd = notes / os.fsdecode(b"Caf\xe9.md")
+    odd.write_text("Old.\n")
+    wait_until(lambda: list(told(daemon)["left_out"]) == ["Caf\\xe9.md"])
+    (notes / "tea.md").write_text("Green.\n")
+    wait_until(lambda: told(daemon)["notes"] == 1)
+    assert not told(daemon)["in_step"]
+    odd.rename(notes / "Café.md")
+    wait_until(lambda: told(daemon)["in_step"] and told(daemon)["notes"] == 2)
+
+
 class Author:
     """Writes words that nobody else writes, in files and in the graph."""
 

@@ -141,6 +141,8 @@ def resume(session: Session, path: Path | None, *, deleted: bool | None) -> None
 def notes_folder_row(found: Document) -> tuple[str, ...]:
     """Return the cells of `NOTES_FOLDER_COLUMNS`."""
     state = "in step" if found["in_step"] else "being compared"
+    if found["left_out"] and not found["in_step"]:
+        state = f"{many(len(found['left_out']), 'file')} left out"
     return (
         safe_line(found["path"]),
         safe_line(found["source"]),

@@ -1,26 +1,37 @@
 """Devices that keep a folder of notes in step, on a real disk, and may be killed."""
 
-from collections.abc import Callable
+import hashlib
+import os
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path, PurePath
 from typing import TypeVar
 
+from crdt.errors import NotFoundError
 from crdt.graph.commands import Executable
+from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from crdt.store.notes_folders import FileMark, NotesFolder
+from daemon.files.described import file_metadata
+from daemon.notes_folders.attachment_graph import AttachmentGraph
+from daemon.notes_folders.attachment_mirror import AttachmentMirror
 from daemon.notes_folders.changed_files import EMPTIED_MS
 from daemon.notes_folders.mirror import Mirror
 from daemon.notes_folders.notes_disk import NameRefusedError, NotesDisk
 from daemon.notes_folders.notes_graph import NotesGraph
-from tests.support.replicas.exchanging import give
+from tests.support.replicas.exchanging import give, running
 from tests.support.replicas.replicas import Device
+from transport.file_sync.fetching import WantedFile
+from transport.file_sync.frames import FileHash
 
 Answer = TypeVar("Answer")
 _ROUNDS = 40
+_NOBODY = 65534
 
 
 class KilledError(BaseException):
@@ -210,6 +221,87 @@ class Mirrored:
             self.intruder = None if ticks == 0 else (ticks - 1, act)
             if ticks == 0:
                 act()
+
+
+class Bytes:
+    """The files of all devices."""
+
+    def __init__(self) -> None:
+        self.files: dict[str, bytes] = {}
+        self.is_connected = True
+
+    def add(self, chunks: Iterable[bytes], media_type: str) -> Metadata:
+        """Keep a small file."""
+        content = b"".join(chunks)
+        digest = hashlib.sha256(content).digest()
+        self.files[digest.hex()] = content
+        return file_metadata(
+            WantedFile(FileHash(digest), len(content), digest), media_type
+        )
+
+    def read(self, hash_: str) -> Iterator[bytes]:
+        """Yield the first half of a file, and the second one if it can be had."""
+        content = self.files[hash_]
+        yield content[: len(content) // 2]
+        if not self.is_connected:
+            raise NotFoundError("no device has it")
+        yield content[len(content) // 2 :]
+
+
+class WithPictures(Mirrored):
+    """A device whose folder has pictures beside the notes."""
+
+    files: Bytes
+    is_sure = False
+    """Whether the person says at once that files were deleted on purpose."""
+
+    def begin(self) -> None:
+        """Start anew, as after a kill."""
+        super().begin()
+        settings = NotesFolder(str(self.folder), "notes", f"{self.device.number:04}a")
+        self.pictures = AttachmentMirror(
+            MortalDisk(settings, self._tick, self.refused),
+            AttachmentGraph(self._in_owner, 1, settings, lambda: self.device.now_ms),
+            self.files,
+            lambda: self.device.monotonic_ms,
+        )
+
+    def look(self) -> bool:
+        """Do what can be done now; return whether something is left to do."""
+        numbers = range(1, len(self.replica.index.keys) + 1)
+        self.pictures.nodes_changed(map(self.replica.index.keys.key, numbers))
+        self.pictures.look_again()
+        is_waiting = self.pictures.step() is not None
+        if self.pictures.gone is not None and self.is_sure:
+            self.pictures.answer(are_deleted=True)
+        is_asked = (
+            self.pictures.gone is not None and not self.is_sure
+        ) or not self.files.is_connected
+        return super().look() or (is_waiting and not is_asked)
+
+
+@contextmanager
+def with_pictures(count: int) -> Iterator[list[WithPictures]]:
+    """Run some devices of one person, each with an empty folder."""
+    with running(count) as devices:
+        WithPictures.files = Bytes()
+        yield [
+            WithPictures(each, each.home.parent / f"notes {number}")
+            for number, each in enumerate(devices)
+        ]
+
+
+@contextmanager
+def unprivileged() -> Iterator[None]:
+    """Be nobody for a while if this is root, who may read everything."""
+    is_root = os.geteuid() == 0
+    try:
+        if is_root:
+            os.seteuid(_NOBODY)
+        yield
+    finally:
+        if is_root:
+            os.seteuid(0)
 
 
 def exchange(*devices: Mirrored) -> None:

@@ -1,95 +1,27 @@
 """Two devices, each with a folder of the same pictures."""
 
-import hashlib
 import random
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 
-from crdt.errors import NotFoundError
 from crdt.graph.commands import DeleteNode, PatchNode, PutBody, PutEdge, PutNode
-from crdt.graph.records import Metadata
 from crdt.index.adjacency import PRESENT
-from crdt.store.notes_folders import NotesFolder
 from daemon.files.described import file_metadata
-from daemon.notes_folders.attachment_graph import AttachmentGraph
-from daemon.notes_folders.attachment_mirror import AttachmentMirror
-from tests.support.replicas.exchanging import give, running
-from tests.support.replicas.mirrored import Mirrored, MortalDisk, exchange
+from tests.support.replicas.exchanging import give
+from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
 
 SEEDS = 30
 
 
-class Bytes:
-    """The files of all devices."""
-
-    def __init__(self) -> None:
-        self.files: dict[str, bytes] = {}
-        self.is_connected = True
-
-    def add(self, chunks: Iterable[bytes], media_type: str) -> Metadata:
-        """Keep a small file."""
-        content = b"".join(chunks)
-        digest = hashlib.sha256(content).digest()
-        self.files[digest.hex()] = content
-        return file_metadata(
-            WantedFile(FileHash(digest), len(content), digest), media_type
-        )
-
-    def read(self, hash_: str) -> Iterator[bytes]:
-        """Yield the first half of a file, and the second one if it can be had."""
-        content = self.files[hash_]
-        yield content[: len(content) // 2]
-        if not self.is_connected:
-            raise NotFoundError("no device has it")
-        yield content[len(content) // 2 :]
-
-
-class WithPictures(Mirrored):
-    """A device whose folder has pictures beside the notes."""
-
-    files: Bytes
-    is_sure = False
-    """Whether the person says at once that files were deleted on purpose."""
-
-    def begin(self) -> None:
-        """Start anew, as after a kill."""
-        super().begin()
-        settings = NotesFolder(str(self.folder), "notes", f"{self.device.number:04}a")
-        self.pictures = AttachmentMirror(
-            MortalDisk(settings, self._tick, self.refused),
-            AttachmentGraph(self._in_owner, 1, "notes", lambda: self.device.now_ms),
-            self.files,
-            lambda: self.device.monotonic_ms,
-        )
-
-    def look(self) -> bool:
-        """Do what can be done now; return whether something is left to do."""
-        numbers = range(1, len(self.replica.index.keys) + 1)
-        self.pictures.nodes_changed(map(self.replica.index.keys.key, numbers))
-        self.pictures.look_again()
-        is_waiting = self.pictures.step() is not None
-        if self.pictures.gone is not None and self.is_sure:
-            self.pictures.answer(are_deleted=True)
-        is_asked = (
-            self.pictures.gone is not None and not self.is_sure
-        ) or not self.files.is_connected
-        return super().look() or (is_waiting and not is_asked)
-
-
 @pytest.fixture
-def two() -> Iterator[tuple[WithPictures, WithPictures]]:
+def two() -> Iterator[list[WithPictures]]:
     """Run two devices of one person, each with an empty folder."""
-    with running(2) as devices:
-        WithPictures.files = Bytes()
-        laptop, phone = (
-            WithPictures(each, each.home.parent / f"notes {number}")
-            for number, each in enumerate(devices)
-        )
-        yield laptop, phone
+    with with_pictures(2) as devices:
+        yield devices
 
 
 def test_a_text_that_shows_a_picture_leads_to_it(

@@ -18,7 +18,7 @@ from crdt.graph.commands import (
     RenameNode,
     RestoreNode,
 )
-from daemon.notes_folders.note_paths import is_conflict_copy
+from daemon.sources.foreign_files import is_conflict_copy
 from tests.support.replicas.exchanging import give, running
 from tests.support.replicas.mirrored import Mirrored, exchange
 

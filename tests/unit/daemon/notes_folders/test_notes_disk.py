@@ -1,10 +1,9 @@
 """The files of a folder, while another program writes them as well."""
 
-import os
 import random
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import suppress
 from pathlib import Path
 from threading import Event
 from typing import Final
@@ -14,13 +13,13 @@ import pytest
 from crdt.store.notes_folders import NotesFolder, PlannedWrite, content_digest
 from daemon.folders.careful_renames import exchange
 from daemon.notes_folders.changed_files import ChangedFiles
-from daemon.notes_folders.note_paths import is_conflict_copy
 from daemon.notes_folders.notes_disk import NoteChangedError, NotesDisk
+from daemon.sources.foreign_files import is_conflict_copy
+from tests.support.replicas.mirrored import unprivileged
 from tests.support.replicas.replicas import scratch_folder
 
 _SAVES: Final = 300
 _PATH: Final = "tea.md"
-_NOBODY: Final = 65534
 
 
 def write(disk: NotesDisk, digest: bytes) -> None:
@@ -85,19 +84,6 @@ def test_a_new_name_replaces_no_note_that_differs_only_in_case(folder: Path) -> 
             disk.move(_PATH, "Tea.md", content_digest(b"one"))
         assert (folder / "Tea.md").read_bytes() == b"other"
     assert (folder / _PATH).read_bytes() == b"one"
-
-
-@contextmanager
-def unprivileged() -> Iterator[None]:
-    """Be nobody for a while if this is root, who may read everything."""
-    is_root = os.geteuid() == 0
-    try:
-        if is_root:
-            os.seteuid(_NOBODY)
-        yield
-    finally:
-        if is_root:
-            os.seteuid(0)
 
 
 def test_what_may_not_be_read_stops_no_other_note(folder: Path) -> None:

@@ -1,13 +1,17 @@
 """Changes of files are told by the operating system."""
 
+import os
 import queue
 import sys
 from collections.abc import Iterator
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
+from daemon.notes_folders import mirror_thread, watching
 from daemon.notes_folders.watching import Watcher
+from tests.support.daemons.daemons import wait_until
 
 
 @pytest.fixture
@@ -31,3 +35,97 @@ def test_a_watcher_that_has_begun_misses_no_change(tmp_path: Path) -> None:
         (folder / "tea.md").touch()
         assert told.get(timeout=10) == ["tea.md"]
         watcher.end()
+
+
+class Told:
+    """Follows a folder as a mirror does: by what a watcher tells, and nothing else."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder
+        self.calls = queue.SimpleQueue[object]()
+        self.watcher = Watcher(folder, self.calls.put)
+        self.watcher.wait()
+
+    def until(self, wanted: object) -> None:
+        """Wait until this is told."""
+        while self.calls.get(timeout=10) != wanted:
+            pass
+
+    def check_watched(self, path: str) -> None:
+        """Wait for a look at all files; a change after it must be told by its path."""
+        self.until(None)
+        wait_until(lambda: self.watcher.is_watching)
+        (self.folder / path).write_text("Green.\n")
+        self.until([path])
+
+
+@pytest.fixture
+def told(tmp_path: Path) -> Iterator[Told]:
+    """Watch a folder with another one in it."""
+    (tmp_path / "notes" / "a").mkdir(parents=True)
+    found = Told(tmp_path / "notes")
+    yield found
+    found.watcher.end()
+
+
+def test_the_watcher_comes_back_after_a_name_that_is_no_text(told: Told) -> None:
+    """The library ends there."""
+    (told.folder / os.fsdecode(b"Caf\xe9.md")).touch()
+    told.check_watched("a/tea.md")
+
+
+def test_new_folders_are_watched(told: Told) -> None:
+    """Also one that takes the place of the whole folder, as a disk does."""
+    (told.folder / "b").mkdir()
+    told.check_watched("b/tea.md")
+    told.folder.rename(told.folder.with_name("away"))
+    told.until(None)
+    (told.folder / "c").mkdir(parents=True)
+    told.check_watched("c/tea.md")
+
+
+def test_all_is_looked_at_after_the_daemon_stood_still(told: Told) -> None:
+    """The queue of the system may have overflowed meanwhile, and nobody says so."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(watching, "_STALL_SECONDS", 0)
+        told.until(None)
+    wait_until(lambda: told.watcher.is_watching)
+
+
+def test_files_are_looked_at_while_the_system_refuses_to_watch(
+    told: Told, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """That is said, and watching begins again by itself."""
+
+    def refuse(*_paths: str, **_options: object) -> None:
+        raise OSError("OS file watch limit reached")
+
+    monkeypatch.setattr(watching, "UNWATCHED_SECONDS", 0.05)
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(watching, "watch", refuse)
+        (told.folder / "b").mkdir()
+        for _ in range(3):
+            told.until(None)
+        assert told.watcher.is_refused
+        assert not told.watcher.is_watching
+    wait_until(lambda: not told.watcher.is_refused)
+    told.check_watched("b/tea.md")
+
+
+def test_news_do_not_put_off_the_look_at_all_files(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """Else a change on a network disk is never found while somebody works."""
+    monkeypatch.setattr(mirror_thread, "LOOK_SECONDS", 0.2)
+    mirror = Mock(gone=None, left_out={}, **{"step.return_value": None})
+    thread = mirror_thread.MirrorThread("notes", mirror)
+    thread.begin(lambda: None)
+
+    def has_looked() -> bool:
+        thread.nodes_changed([])
+        return mirror.look_again.call_count > 1
+
+    try:
+        wait_until(has_looked)
+    finally:
+        thread.end(1)

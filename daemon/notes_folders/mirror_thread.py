@@ -1,0 +1,167 @@
+"""Runs one mirror in a thread of its own, and wakes it when something changes.
+
+A folder can be on a network that hangs. So nobody waits for these threads, neither the
+event loop nor the end of the daemon.
+"""
+
+import logging
+import queue
+import threading
+import time
+from collections.abc import Callable, Collection, Iterable, Mapping
+from contextlib import suppress
+from typing import Final, Protocol
+
+from crdt.ids import NodeKey
+from daemon.faults import logged
+from daemon.folders.disk import FolderFault, FolderFaultError
+from daemon.notes_folders.vanishing import GoneNotes
+
+logger = logging.getLogger(__name__)
+
+LOOK_SECONDS: Final = 600.0
+"""A change that the system did not report is found within this time."""
+_RETRY_SECONDS: Final = 3.0
+_SAVE_SECONDS: Final = 2.0
+"""What is only in memory is stored when nothing has changed for so long."""
+
+
+class AnyMirror(Protocol):
+    """What the mirrors of notes and of attachments have in common."""
+
+    gone: GoneNotes | None
+
+    @property
+    def left_out(self) -> Mapping[str, str]:
+        """Files that are not in step, with the reasons."""
+
+    def files_changed(self, paths: Iterable[str]) -> None:
+        """Look at some files in the next step."""
+
+    def nodes_changed(self, keys: Iterable[NodeKey]) -> None:
+        """Look at some nodes in the next step."""
+
+    def look_again(self) -> None:
+        """Look at all files in the next step."""
+
+    def answer(self, *, are_deleted: bool) -> None:
+        """Say what `gone` means."""
+
+    def step(self, is_ended: Callable[[], bool]) -> int | None:
+        """Do what can be done; return in how many milliseconds there is more."""
+
+    def save(self) -> None:
+        """Store what is only in memory."""
+
+
+class MirrorThread:
+    """A mirror that works from `begin` until `end`."""
+
+    def __init__(self, name: str, mirror: AnyMirror) -> None:
+        """Do nothing yet; `name` says what it keeps in step."""
+        self._name = name
+        self._mirror = mirror
+        self._work: queue.SimpleQueue[Callable[[], None]] = queue.SimpleQueue()
+        self._ended, self._stopped = threading.Event(), threading.Event()
+        self._is_idle = False
+        self.fault: FolderFault | None = None
+        """Why the folder cannot be used now."""
+        self.is_failing = False
+        """Whether this device could not store what is in the folder."""
+        self.gone: GoneNotes | None = None
+        """Files that are gone, if the person must say what that means."""
+        self.left_out: Mapping[str, str] = {}
+        """Files that are not in step, with the reasons."""
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether all is done that it was told of."""
+        return self._work.empty() and self._is_idle
+
+    def begin(self, wait: Callable[[], None]) -> None:
+        """Begin to work when `wait` has returned."""
+        threading.Thread(
+            target=self._run, args=(wait,), name=self._name, daemon=True
+        ).start()
+
+    def nodes_changed(self, keys: Collection[NodeKey]) -> None:
+        """Look at some nodes again."""
+        self._work.put(lambda: self._mirror.nodes_changed(keys))
+
+    def files_changed(self, paths: Collection[str] | None) -> None:
+        """Look at some files again, or at all."""
+        if paths is None:
+            self._work.put(self._mirror.look_again)
+        else:
+            self._work.put(lambda: self._mirror.files_changed(paths))
+
+    def answer(self, *, are_deleted: bool) -> None:
+        """Say what `gone` means: the files were deleted, or they shall come back."""
+        self._work.put(lambda: self._mirror.answer(are_deleted=are_deleted))
+
+    def end(self, seconds: float) -> None:
+        """Stop, and wait at most so long for what is just being written."""
+        self._ended.set()
+        self._work.put(lambda: None)
+        self._stopped.wait(seconds)
+
+    def _run(self, wait: Callable[[], None]) -> None:
+        wait()
+        deadline = time.monotonic() + LOOK_SECONDS
+        while not self._ended.is_set():
+            if time.monotonic() >= deadline:
+                self._mirror.look_again()
+                deadline = time.monotonic() + LOOK_SECONDS
+            seconds = self._step()
+            if seconds is not None:
+                self._hear(seconds)
+            elif not self._hear(_SAVE_SECONDS):
+                is_saved = self._guarded(self._mirror.save)
+                self._hear(deadline - time.monotonic() if is_saved else _RETRY_SECONDS)
+        self._guarded(self._mirror.save)
+        self._stopped.set()
+
+    def _hear(self, seconds: float) -> bool:
+        """Wait for news at most so long, and take all; return if there were any."""
+        try:
+            work = self._work.get(timeout=max(0, seconds))
+        except queue.Empty:
+            return False
+        self._is_idle = False
+        with suppress(queue.Empty):
+            while True:
+                work()
+                work = self._work.get_nowait()
+        return True
+
+    def _step(self) -> float | None:
+        """Bring both sides into step; return in how many seconds to go on."""
+        next_ms: int | None = None
+
+        def step() -> None:
+            nonlocal next_ms
+            next_ms = self._mirror.step(self._ended.is_set)
+
+        is_done = self._guarded(step)
+        self.gone, self.left_out = self._mirror.gone, dict(self._mirror.left_out)
+        self._is_idle = is_done and next_ms is None and self.gone is None
+        if not is_done or self.gone is not None:
+            self._mirror.look_again()
+            return _RETRY_SECONDS
+        return None if next_ms is None else next_ms / 1000
+
+    def _guarded(self, job: Callable[[], None]) -> bool:
+        """Do a job, and keep the reason if it fails; return whether it was done."""
+        try:
+            job()
+        except FolderFaultError as error:
+            self.fault = error.fault
+            return False
+        except Exception as error:  # noqa: BLE001  # it is tried again
+            if not self.is_failing and not self._ended.is_set():
+                what = logged(error)
+                logger.warning("the %s of a folder were left: %s", self._name, what)
+            self.is_failing = True
+            return False
+        self.fault, self.is_failing = None, False
+        return True

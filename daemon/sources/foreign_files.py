@@ -1,0 +1,97 @@
+"""Tells the files that other programs keep in a folder from those of the person.
+
+An import and a folder that is kept in step both ask here, so they judge alike.
+"""
+
+import re
+from typing import Final
+
+from crdt.ids import has_control_characters
+
+CONFLICT_COPY: Final = (
+    "another program put this second version there; compare the two, then delete it"
+)
+PLACEHOLDER: Final = "it is only in the cloud; let that program download it"
+ODD_NAME: Final = "its name is not UTF-8 text; rename it"
+
+_COPY_WORDS: Final = (
+    "conflicted copy",  # Dropbox, Nextcloud, Obsidian Sync; then Dropbox's languages
+    "in konflikt stehende kopie",
+    "copie en conflit",
+    "copia en conflicto",
+    "copia in conflitto",
+    "pia em conflito",
+    "conflicterende kopie",
+    "競合コピー",
+    "冲突副本",
+    "SFConflict ",  # Seafile
+    "conflict_on_",  # Unison
+    "# edit conflict ",  # Proton Drive
+)
+_COPY_MARKS: Final = (
+    rf"(?:{'|'.join(_COPY_WORDS)})(?:[^/]{{0,120}}\d[^/]{{0,40}}| [0-9a-f]{{6}})?\)",
+    r"\.sync-conflict-\d{8}-\d{6}(?:-\w+)?",  # Syncthing
+    r"_conflict-\d{8}-\d{6}",  # ownCloud
+    r"-\d{6}-\d{4}_(?:case|upload|download)?conflict(?:_\d+)?",  # Synology Drive
+    r" [(\[]conflicted(?: \d+)?[)\]]",  # pCloud
+    r" \[conflict(?: \d+)?\]",  # Google Drive
+    r"\.conflict\d+|\.\.path[12]",  # rclone bisync
+    r"(?-i:\.Conflict)",  # Resilio Sync
+    r"(?-i:-(?:DESKTOP|LAPTOP)-[A-Z0-9]{7,8}(?:-\d+)?)",  # OneDrive
+)
+_COPY: Final = re.compile(
+    rf"(?:{'|'.join(_COPY_MARKS)})(?: \(\d+\))?(?:\.\w+){{0,2}}$", re.IGNORECASE
+)
+_COPY_HINTS: Final = ("onfl", "..path", "top-", "競合", "冲突")
+"""Each such name has one of these, which are much quicker to look for."""
+_BACKUP: Final = re.compile(r"(?:^|/)logseq/(?:bak|version-files)/")
+_UNFINISHED: Final = (
+    *("~", ".tmp", ".part", ".partial", ".crdownload", ".download", ".crswap"),
+    *("___jb_tmp___", "___jb_old___", "___jb_bak___"),
+)
+_ICLOUD: Final = ".icloud"
+_SUFFIXES: Final = (".nextcloud", ".owncloud")
+
+
+def is_foreign(path: str) -> bool:
+    """Whether a file only serves another program, and so is no thought."""
+    name = path.rpartition("/")[2]
+    return (
+        name.lower().endswith(_UNFINISHED)
+        or name.startswith("~$")
+        or name.endswith(_SUFFIXES)
+        or ("logseq/" in path and _BACKUP.search(path) is not None)
+        or is_conflict_copy(name)
+    )
+
+
+def is_conflict_copy(path: str) -> bool:
+    """Whether a program that syncs files put the loser of two versions there."""
+    name = path.rpartition("/")[2]
+    small = name.lower()
+    return any(each in small for each in _COPY_HINTS) and bool(_COPY.search(name))
+
+
+def stands_for(path: str) -> str | None:
+    """Return the file for which a cloud put this placeholder there, None if none."""
+    folder, slash, name = path.rpartition("/")
+    if name.startswith(".") and name.endswith(_ICLOUD):
+        name = name[1 : -len(_ICLOUD)]
+    elif name.endswith(_SUFFIXES):
+        name = name.rpartition(".")[0]
+    else:
+        return None
+    return f"{folder}{slash}{name}" if name and not name.startswith(".") else None
+
+
+def placeholders_of(path: str) -> list[str]:
+    """Return where clouds put their placeholders for a file."""
+    folder, slash, name = path.rpartition("/")
+    return [f"{folder}{slash}.{name}{_ICLOUD}", *(path + each for each in _SUFFIXES)]
+
+
+def shown_name(path: str) -> str:
+    """Return a path as text that can be sent and printed, whatever its bytes are."""
+    if not has_control_characters(path):
+        return path
+    return path.encode(errors="surrogateescape").decode(errors="backslashreplace")
