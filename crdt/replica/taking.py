@@ -217,23 +217,34 @@ def _change(
             execute(batch, RestoreNode(node.key))
         _put(batch, wanted, command.origin)
         if given is None:
-            place = batch.connection, command.source, number
-            present_text = batch.bodies.load(number).text()
-            if node.deleted_ms is None:
-                guess_given_text(*place, command.text, present_text)
-            else:  # a new note does not get the text of one that was deleted
-                write_given_text(*place, present_text)
+            _note_first_text(batch, command, node)
         is_changed = (has_new_text and _put_text(batch, command)) or is_changed
-        after = batch.node(number) if is_changed and command.own else None
-        if after is not None:
-            own = _with_fields(command.node, _fields(after))
-            _put(batch, own, origin_of(after), command.own)
+        if is_changed and command.own:
+            _put_own(batch, command, number)
     return Outcome(
         node.key,
         is_created=node.deleted_ms is not None,
         is_changed=is_changed,
         is_merged=is_changed and is_merged,
     )
+
+
+def _note_first_text(batch: WriteBatch, command: TakeItem, node: Node) -> None:
+    """Note from which text an item was made that was never read."""
+    number = batch.index.keys.number(node.key)
+    place = batch.connection, command.source, number
+    present_text = batch.bodies.load(number).text()
+    if node.deleted_ms is None:
+        guess_given_text(*place, command.text, present_text)
+    else:  # a new note does not get the text of one that was deleted
+        write_given_text(*place, present_text)
+
+
+def _put_own(batch: WriteBatch, command: TakeItem, number: int) -> None:
+    node = batch.node(number)
+    if node is not None:
+        same = _with_fields(command.node, _fields(node))
+        _put(batch, same, origin_of(node), command.own)
 
 
 def _put(

@@ -36,7 +36,7 @@ from daemon.notes_folders.notes_disk import (
     NoteChangedError,
     NotesDisk,
 )
-from daemon.notes_folders.vanishing import GoneNotes, RecentRemovals
+from daemon.sources.vanishing import GoneNotes, Question
 
 SETTLED_MS: Final = 300
 """A file that is the same for so long is not being written any more."""
@@ -87,12 +87,14 @@ class AttachmentMirror:
         """Files that are not there any more, by their hashes."""
         self._removals: list[tuple[Todo, AgreedFile]] = []
         """What is gone on one side; with `Todo.TAKE`, files that are empty now."""
-        self._recent = RecentRemovals(awake_ms)
-        self._are_deleted: bool | None = None
-        self.gone: GoneNotes | None = None
-        """Files that are gone, if the person must say what that means."""
+        self._question = Question(awake_ms)
         self.left_out: dict[str, str] = {}
         """Files that are only on one side, with the reasons."""
+
+    @property
+    def gone(self) -> GoneNotes | None:
+        """What is gone on one side, if the person must say what that means."""
+        return self._question.gone
 
     def files_changed(self, paths: Iterable[str]) -> None:
         """Look at some files again; notes and hidden files do not matter."""
@@ -105,8 +107,7 @@ class AttachmentMirror:
 
     def answer(self, *, are_deleted: bool) -> None:
         """Say what `gone` means: the files were deleted, or they shall come back."""
-        if self.gone is not None:
-            self._are_deleted = are_deleted
+        self._question.answer(are_deleted=are_deleted)
 
     def look_again(self) -> None:
         """Compare the marks of all files, in case that a change was not reported."""
@@ -414,21 +415,18 @@ class AttachmentMirror:
     def _remove(self) -> None:
         """Remove what is gone on the other side, unless it may be an accident."""
         now_ms = self._awake_ms()
-        are_deleted, self._are_deleted = self._are_deleted, None
-        self.gone = None
         self._removals = self._certain_removals()
-        count, known = len(self._removals), len(self._agreed)
+        is_in_graph = any(what is Todo.REMOVE_FILE for what, _ in self._removals[:1])
+        gone = GoneNotes(len(self._removals), len(self._agreed), is_in_graph)
+        are_deleted = self._question.are_deleted(gone)
         if are_deleted is False:
             self._bring_back()
-        elif not are_deleted and self._recent.is_accident(count, known):
-            is_in_graph = self._removals[0][0] is Todo.REMOVE_FILE
-            self.gone = GoneNotes(count, known, is_in_graph=is_in_graph)
+        elif are_deleted is None:
             for _, each in self._removals:
                 mark = self._disk.mark(each.path)
                 self._changed[each.path] = SeenFile(mark, now_ms - GONE_MS)
         else:
             self._remove_all()
-            self._recent.add(count)
 
     def _certain_removals(self) -> list[tuple[Todo, AgreedFile]]:
         """Return the removals that nothing speaks against.

@@ -19,9 +19,9 @@ from daemon.notes_folders.mirror import Mirror
 from daemon.notes_folders.mirror_thread import MirrorThread
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.notes_graph import InOwner, NotesGraph
-from daemon.notes_folders.vanishing import GoneNotes
 from daemon.notes_folders.watching import Watcher
 from daemon.sources.foreign_files import CONFLICT_COPY, is_conflict_copy
+from daemon.sources.vanishing import GoneNotes
 
 _END_SECONDS: Final = 3.0
 _END_LARGE_SECONDS: Final = 1.0

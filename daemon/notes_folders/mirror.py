@@ -60,7 +60,7 @@ from daemon.notes_folders.planning import (
     plan,
 )
 from daemon.notes_folders.renamed_files import RenamedFiles
-from daemon.notes_folders.vanishing import GoneNotes, RecentRemovals
+from daemon.sources.vanishing import GoneNotes, Question
 
 _FREEING: Final = (MoveFile, NoteMoved, RemoveFile, Forget)
 """After these actions another note may get the path."""
@@ -91,10 +91,7 @@ class Mirror:
         self._files = ChangedFiles(disk, self._agreed.mark_at, awake_ms)
         self._writes = FileWrites(disk, graph, self._agreed, self._files)
         self._renames = RenamedFiles(disk, graph)
-        self._recent = RecentRemovals(awake_ms)
-        self._are_deleted: bool | None = None
-        self.gone: GoneNotes | None = None
-        """Notes whose files are gone, if the person must say what that means."""
+        self._question = Question(awake_ms)
         self._untaken: dict[str, str] = {}
         """Files that cannot be taken into the graph, with the reasons."""
         self._passed: dict[str, str] = {}
@@ -110,6 +107,11 @@ class Mirror:
         """How many notes both sides have."""
         return len(self._agreed.notes)
 
+    @property
+    def gone(self) -> GoneNotes | None:
+        """What is gone on one side, if the person must say what that means."""
+        return self._question.gone
+
     def files_changed(self, paths: Iterable[str]) -> None:
         """Look at some files again; other paths than those of notes do not matter."""
         for path in filter(self._is_kept, paths):
@@ -122,7 +124,7 @@ class Mirror:
 
     def answer(self, *, are_deleted: bool) -> None:
         """Say what `gone` means: the notes were deleted, or they shall come back."""
-        self._are_deleted = are_deleted
+        self._question.answer(are_deleted=are_deleted)
 
     def step(self, is_ended: Callable[[], bool] = lambda: False) -> int | None:
         """Bring both sides into step, as far as they have settled.
@@ -166,7 +168,7 @@ class Mirror:
     def _begin(self) -> None:
         """Learn what was agreed, and compare everything with it."""
         self._agreed.clear()
-        self.gone = None
+        self._question.gone = None
         for each in self._graph.agreed():
             known = self._writes.after_kill(each)
             if known is not None:
@@ -222,28 +224,14 @@ class Mirror:
             self._agreed.touched |= touched
             self._files.add_again(files)
             return True
-        known = Known(
-            self._agreed.notes,
-            self._nodes,
-            self._agreed.paths,
-            self._is_folding,
-            self._writes.refused,
-            self._renames.likely(files, self._agreed.notes, self._agreed.paths),
-            self._renames.heirs(self._agreed.notes, self._nodes, (files, self._files)),
-        )
-        actions = plan(known, files, touched)
+        actions = plan(self._known(files), files, touched)
         renamed = [e for e in actions if isinstance(e, NodeRenamed | GiveItem)]
         emptied = self._emptied(actions, files)
-        if renamed or self._must_ask(actions, emptied):
+        if renamed or not self._may_remove(actions, emptied):
             self._nodes_renamed(renamed)
-            if self._are_deleted is False:
-                self._bring_back(actions, emptied)
-                self.gone = None
             self._agreed.touched |= touched
             self._files.add_again(files)
-            self._are_deleted = None
             return self.gone is None
-        self._are_deleted = None
         self._untaken = {at: e for at, e in self._untaken.items() if at not in files}
         for key in (
             *touched,
@@ -252,6 +240,17 @@ class Mirror:
             self._writes.blocked.pop(key, None)
         self._carry_out(actions)
         return True
+
+    def _known(self, files: Mapping[str, FileNow | None]) -> Known:
+        return Known(
+            self._agreed.notes,
+            self._nodes,
+            self._agreed.paths,
+            self._is_folding,
+            self._writes.refused,
+            self._renames.likely(files, self._agreed.notes, self._agreed.paths),
+            self._renames.heirs(self._agreed.notes, self._nodes, (files, self._files)),
+        )
 
     def _follow_displaced(self, files: Mapping[str, FileNow | None]) -> bool:
         """Follow notes whose old names other files have; return if there are any."""
@@ -304,24 +303,24 @@ class Mirror:
             and file.digest == _EMPTY
         ]
 
-    def _must_ask(
+    def _may_remove(
         self, actions: Sequence[NoteAction], emptied: Collection[NodeKey]
     ) -> bool:
-        """Whether so many notes are gone on a side that the person must say why."""
+        """Whether what is gone on a side was deleted; it may be brought back now."""
         removed = [
             each
             for each in actions
             if isinstance(each, RemoveNode | RemoveFile)
             and each.node not in self._writes.blocked
         ]
-        count, known = len(removed) + len(emptied), len(self._agreed.notes)
-        self.gone = None
-        if self._recent.is_accident(count, known) and not self._are_deleted:
-            is_in_graph = not emptied and isinstance(removed[0], RemoveFile)
-            self.gone = GoneNotes(count, known, is_in_graph=is_in_graph)
-            return True
-        self._recent.add(count)
-        return False
+        is_in_graph = not emptied and any(
+            isinstance(e, RemoveFile) for e in removed[:1]
+        )
+        gone = GoneNotes(len(removed) + len(emptied), self.notes, is_in_graph)
+        are_deleted = self._question.are_deleted(gone)
+        if are_deleted is False:
+            self._bring_back(actions, emptied)
+        return bool(are_deleted)
 
     def _bring_back(
         self, actions: Sequence[NoteAction], emptied: Collection[NodeKey]

@@ -15,7 +15,7 @@ from typing import Final, Protocol
 from crdt.ids import NodeKey
 from daemon.faults import logged
 from daemon.folders.disk import FolderFault, FolderFaultError
-from daemon.notes_folders.vanishing import GoneNotes
+from daemon.sources.vanishing import GoneNotes
 
 logger = logging.getLogger(__name__)
 
@@ -29,7 +29,9 @@ _SAVE_SECONDS: Final = 2.0
 class AnyMirror(Protocol):
     """What the mirrors of notes and of attachments have in common."""
 
-    gone: GoneNotes | None
+    @property
+    def gone(self) -> GoneNotes | None:
+        """What is gone on one side, if the person must say what that means."""
 
     @property
     def left_out(self) -> Mapping[str, str]:

@@ -506,19 +506,7 @@ class NotesGraph:
             self._write(replica, commands=[RestoreNode(agreed.node)])
             if notes.keys().get(item) != agreed.node:
                 agreed = None
-        said = SaidItem(source=self._source, item=item)
-        is_alone = agreed is None
-        if agreed is not None:
-            before = replica.read_store(
-                partial(read_content, folder=self._folder, note=agreed)
-            )
-            now = self._shown.now(replica, agreed.node)
-            is_alone = now is not None and now.state == agreed.state
-            if before is not None:
-                former = self._former.known(agreed.node, self._wall_ms())
-                base = text_before(read.content, before, former)
-                is_alone = is_alone and base == before
-                said = notes.said(ArchivedFile(item, base))
+        said, is_alone = self._said(replica, item, read.content, agreed)
         is_late = abs(self._wall_ms() - read.mark.time_ns // 1_000_000) > _LATE_MS
         own = _dated(read) if agreed is None or is_late else {}
         taken = notes.take(ArchivedFile(item, read.content), own)
@@ -536,6 +524,23 @@ class NotesGraph:
         if not is_alone or agreed is None:
             is_alone = self._shown.content(replica, taken.key) == read.content
         return msgspec.structs.replace(found, state=state.state if is_alone else b"")
+
+    def _said(
+        self, replica: Replica, item: str, content: bytes, agreed: AgreedNote | None
+    ) -> tuple[SaidItem, bool]:
+        """Return what a file said before, and whether its node is still like that."""
+        said = SaidItem(source=self._source, item=item)
+        if agreed is None:
+            return said, True
+        read = partial(read_content, folder=self._folder, note=agreed)
+        before, now = replica.read_store(read), self._shown.now(replica, agreed.node)
+        is_alone = now is not None and now.state == agreed.state
+        if before is None:
+            return said, is_alone
+        former = self._former.known(agreed.node, self._wall_ms())
+        base = text_before(content, before, former)
+        said = self._source_notes(replica).said(ArchivedFile(item, base))
+        return said, is_alone and base == before
 
     def _item_of(self, replica: Replica, read: ReadNote) -> str:
         """Return the item of a file: that of its node, if it has one."""
