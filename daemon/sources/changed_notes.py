@@ -24,7 +24,7 @@ from crdt.graph.commands import (
     text_tag,
 )
 from crdt.graph.items import ItemFields
-from crdt.graph.origin import Origin, origin_of, shown_metadata
+from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey
 from crdt.read_model.origins import item_keys, read_origins
@@ -42,7 +42,7 @@ from daemon.interchange.markdown.relabelling import (
 )
 from daemon.interchange.records import IfAbsent, RecordFailure
 from daemon.interchange.tar import ArchivedFile
-from daemon.owner.importing import fitting_node
+from daemon.sources.items import link_taking, taking
 from daemon.sources.known_notes import found_by_others, known_note
 from daemon.sources.parts import ReadItem, parts
 from daemon.sources.source_keys import (
@@ -95,17 +95,7 @@ class SourceNotes:
         self._index.add(path, key, note.pointers.names)
         if note.pointers.day is not None:
             self._index.add_day(note.pointers.day, key)
-        node, _ = fitting_node(item.node)
-        origin = Origin(self.source, item.name, place.front or None, place.form)
-        take = TakeItem(
-            source=self.source,
-            item=item.name,
-            node=msgspec.structs.replace(node, key=key),
-            text=item.text,
-            origin=origin,
-            content=place.digest,
-            own=own or {},
-        )
+        take, _ = taking(self.source, item, key, own or {})
         pointers = msgspec.structs.replace(note.pointers, source=key)
         links = self._links(item.name, key, pointers)
         found = found_by_others(self._replica, item.name, key) if is_new else ()
@@ -253,14 +243,7 @@ class SourceNotes:
             else link
             for link in links
         ]
-        return TakeLinks(
-            source=self.source,
-            item=item,
-            key=key,
-            links=mapped,
-            missing=[*needs.missing.values()],
-            beyond=needs.beyond,
-        )
+        return link_taking(self.source, item, key, mapped, needs)
 
     def _types(self, key: NodeKey) -> list[str]:
         """Return the types of the edges that begin at a node."""

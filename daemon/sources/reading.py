@@ -22,9 +22,7 @@ from crdt.graph.commands import (
     MoveItem,
     SourceCommand,
     TakeItem,
-    TakeLinks,
 )
-from crdt.graph.origin import Origin
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
 from crdt.replica.execution import Outcome
@@ -54,9 +52,9 @@ from daemon.owner.importing import (
     Meanwhile,
     PassedOverError,
     Vanished,
-    fitting_node,
 )
 from daemon.sources.held_links import HeldLinks
+from daemon.sources.items import effect_of, link_taking, taking
 from daemon.sources.known_notes import found_by_others, known_notes
 from daemon.sources.naming import source_name
 from daemon.sources.parts import HeldPart, Part, ReadItem, WholeDigest, parts
@@ -74,6 +72,7 @@ from daemon.sources.stand_ins import (
     needed_again,
     unneeded,
 )
+from daemon.sources.vanishing import IN_IMPORTS
 
 _RULES: Final = 4
 """Grows when files are understood in another way, so that all are read again."""
@@ -85,8 +84,6 @@ _LINKS: Final = 5_000
 """So many links are written together."""
 _MOST_HELD: Final = 64_000_000
 """Characters of new items that wait, in case they are old ones with other names."""
-_LEAST_LEFT: Final = 2
-"""Unless one in so many items is left, nothing is taken for deleted."""
 
 
 class ReadingOptions(msgspec.Struct, frozen=True):
@@ -104,7 +101,7 @@ class ReadingOptions(msgspec.Struct, frozen=True):
     may_delete: bool = False
     """Whether all items that are gone were deleted, however many."""
     has_only_notes: bool = False
-    """Whether pictures and other files are read elsewhere, so they are not gone."""
+    """Whether these are only some notes. All else is read elsewhere, and not gone."""
 
 
 class SourceReading:
@@ -117,9 +114,7 @@ class SourceReading:
         request: bytes | None = None,
     ) -> None:
         """Read nothing yet; `request` names the import, which is undone as a whole."""
-        self._options = options
-        self._wall_ms = wall_ms
-        self._request = request
+        self._options, self._wall_ms, self._request = options, wall_ms, request
         self.source = options.source
         self.vanished: Vanished | None = None
         self.effects: Counter[str] = Counter()
@@ -263,6 +258,7 @@ class SourceReading:
             self.known.files = [i for i in self._keys.by_item if not is_note(i)]
             for item in self.known.files:
                 self._nodes[attachment_key(item)] = item, self._keys.by_item[item]
+            self._know_notes(replica)
             return ImportProgress(0, 0)
         read = replica.read_store(partial(read_source_at, place=options.place))
         if read is None or not read.digest.startswith(f"{_RULES} "):
@@ -272,16 +268,21 @@ class SourceReading:
         self._begin(replica, ())
         digests = replica.read_store(partial(given_contents, source=self.source))
         self.known.digests = digests
-        self.known.notes = [
-            msgspec.structs.replace(note, key=key_of(note.path))
-            for note in (known_notes(replica, self.source) if digests else ())
-        ]
+        if digests:
+            self._know_notes(replica)
         for item, key in self._keys.by_item.items() if digests else ():
             if item in digests:
                 self._nodes[key_of(item[: -len(SUFFIX)])] = item, key
             elif (node := visible_node(replica, key)) is not None:
                 self.known.hashes[item] = told_by(node)
         return ImportProgress(0, 0)
+
+    def _know_notes(self, replica: Replica) -> None:
+        """Let links lead to notes that are not read now."""
+        notes = {key_of(each.path): each for each in known_notes(replica, self.source)}
+        self.known.notes = [msgspec.structs.replace(e, key=k) for k, e in notes.items()]
+        if self._options.has_only_notes:
+            self._nodes |= {k: (e.path + SUFFIX, e.key) for k, e in notes.items()}
 
     def _take(
         self,
@@ -341,41 +342,21 @@ class SourceReading:
         commands: list[SourceCommand] = []
         refused = [*refusals]
         for item in items:
-            node, odd = fitting_node(item.node)
-            refused += odd
             key = self._keys.of_item(item)
             self._nodes[item.node.key] = item.name, key
             self._taken_keys.add(item.node.key)
             self._seen.add(item.name)
             if item.node.type == FILE_TYPE:
                 self._files.append(key)
-            commands.append(
-                TakeItem(
-                    source=self.source,
-                    item=item.name,
-                    is_trial=self._options.is_trial,
-                    node=msgspec.structs.replace(node, key=key),
-                    text=item.text,
-                    origin=self._origin(item),
-                    content=b"" if item.place is None else item.place.digest,
-                    written=item.written.node if item.written else None,
-                    written_text=item.written.text if item.written else "",
-                    own=self.own.pop(item.name, {}),
-                )
-            )
+            own, is_trial = self.own.pop(item.name, {}), self._options.is_trial
+            take, odd = taking(self.source, item, key, own, is_trial=is_trial)
+            commands.append(take)
+            refused += odd
         self.items += len(items)
         progress = self._apply(replica, commands)
         return msgspec.structs.replace(
             progress, refusals=[*refused, *progress.refusals]
         )
-
-    def _origin(self, item: ReadItem) -> Origin | None:
-        if item.is_exported:
-            return None
-        if item.place is None:
-            return Origin(self.source, item.name)
-        place = item.place
-        return Origin(self.source, item.name, place.front or None, place.form)
 
     def _take_new(self, replica: Replica) -> ImportProgress:
         """Take new items; what has the text of one that is gone is the same one."""
@@ -413,7 +394,7 @@ class SourceReading:
         return [
             item
             for item in self._given
-            if (is_note(item) or not self._options.has_only_notes)
+            if not self._options.has_only_notes
             and item not in self._seen
             and item not in self._unread
             and item in self._keys.by_item
@@ -440,16 +421,12 @@ class SourceReading:
                 continue
             kept = [each for each in mapped if isinstance(each, ImportEdge)]
             written = [*kept, *self._gone_links[source]]
+            take = link_taking(self.source, item, key, mapped, needs)
             commands.append(
-                TakeLinks(
-                    source=self.source,
-                    item=item,
+                msgspec.structs.replace(
+                    take,
                     is_trial=self._options.is_trial,
-                    key=key,
-                    links=mapped,
                     written=written if key in self._exported else (),
-                    missing=[*needs.missing.values()],
-                    beyond=needs.beyond,
                 )
             )
         progress = self._apply(replica, commands)
@@ -510,7 +487,8 @@ class SourceReading:
 
     def _link_others(self, replica: Replica) -> ImportProgress:
         """Let notes that were skipped link to new ones that they named before."""
-        if self.known.unchanged and not self._options.is_trial:
+        is_part = self._options.has_only_notes and self.known.notes
+        if (self.known.unchanged or is_part) and not self._options.is_trial:
             for item in self._added:
                 commands = [*found_by_others(replica, item, self._keys.by_item[item])]
                 if commands:
@@ -524,8 +502,7 @@ class SourceReading:
             self.unlinked = sum(not _is_linked(replica, key) for key in self._files)
         names = self._given.keys() | self._seen
         is_whole = self._unread <= names
-        is_accident = (known - len(gone)) * _LEAST_LEFT < known
-        if gone and is_accident and not self._options.may_delete:
+        if IN_IMPORTS.is_accident(len(gone), known) and not self._options.may_delete:
             self.vanished = Vanished(len(gone), known)
         drops = [
             DropItem(source=self.source, item=item, is_trial=self._options.is_trial)
@@ -571,7 +548,7 @@ class SourceReading:
             is_exported = isinstance(command, TakeItem) and command.written is not None
             if is_exported and not outcome.is_created:
                 self._exported.add(outcome.key)
-            effect = _effect(command, outcome)
+            effect = effect_of(command, outcome)
             name = command.to if isinstance(command, MoveItem) else command.item
             if effect and name not in self._affected:
                 self._affected.add(name)
@@ -585,18 +562,3 @@ class SourceReading:
 def _is_linked(replica: Replica, key: NodeKey) -> bool:
     index = replica.index
     return bool(index.edges.linked(index.keys.number(key), index.states, VISIBLE))
-
-
-def _effect(command: SourceCommand, outcome: Outcome) -> str | None:
-    match command:
-        case DropItem():
-            gone = "removed" if outcome.is_changed else None
-            return "kept" if outcome.is_merged else gone
-        case _ if not outcome.is_changed:
-            return None
-        case MoveItem():
-            return "renamed"
-        case _ if outcome.is_created:
-            return "new"
-        case _:
-            return "merged" if outcome.is_merged else "changed"

@@ -242,3 +242,16 @@ def test_files_that_lie_together_stay_together(two: list[WithPictures]) -> None:
     assert {path.name for path in laptop.folder.iterdir()} == {kitchen, "b", "c"}
     found = [(unicodedata.normalize("NFC", at), e) for at, e in laptop.read().items()]
     assert sorted(found) == sorted(phone.read().items())
+
+
+def test_many_new_notes_are_only_more_notes(two: list[WithPictures]) -> None:
+    """Those that were there stay, and links between old and new ones are found."""
+    laptop, phone = two
+    laptop.write("b/tea.md", "[[7]]\n")
+    exchange(*two)
+    for number in range(110):
+        laptop.write(f"new/{number}.md", f"{number} [[a/tea]]\n")
+    wanted = laptop.read()
+    exchange(*two)
+    assert laptop.read() == wanted == phone.read()
+    assert (phone.linked("b/tea"), phone.linked("new/7")) == ({"new/7"}, {"a/tea"})
