@@ -26,7 +26,10 @@ _TIME: Final = ".fractality/time"
 _FORMER: Final = ".fractality/former"
 """The `item_tag` of the last items that a node had before this one."""
 _MADE: Final = ".fractality/made/"
-"""Before the mark of a folder in which the file was new: the item that it has there."""
+"""Before the mark of a folder in which the file was new: the `item_tag` of the key and
+that of the item which it has there. With the key, a node that gets all of another one
+does not get its makers."""
+_APART: Final = f"{_MADE}apart"
 _MOST_FORMER: Final = 16
 _DIGITS: Final = 8
 DELETED_BY_SOMEBODY: Final = f"instr(coalesce(metadata, ''), '\"{_UNUSED}\":') = 0"
@@ -81,9 +84,12 @@ def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
     item = before.get("item") if isinstance(before, dict) else None
     if isinstance(item, str) and item != origin.item:
         rest[_FORMER] = [item_tag(item), *former_items(metadata)][:_MOST_FORMER]
-        made = _makers(metadata)
-        if len(made) == 1:  # else they have met under one name, and stay one
-            rest |= dict.fromkeys(made, item_tag(origin.item))
+    made = _makers(metadata)
+    keys = {tag[:_DIGITS] for tag in made.values()}
+    if len(made) == 1:  # else they have met under one name, and stay one
+        rest |= dict.fromkeys(made, keys.pop() + item_tag(origin.item))
+    elif len(keys) == 1 and len({*made.values()}) > 1:
+        rest[_APART] = keys.pop()
     return {**rest, _ORIGIN: msgspec.to_builtins(origin)}
 
 
@@ -98,14 +104,16 @@ def former_items(metadata: Metadata) -> list[str]:
     return [e for e in tags if isinstance(e, str)] if isinstance(tags, list) else []
 
 
-def as_made(before: Metadata, folder: str, item: str) -> Metadata:
+def as_made(before: Metadata, folder: str, key: NodeKey, item: str) -> Metadata:
     """Return what says that a file is new in a folder, for a node that had `before`."""
-    return {**dict.fromkeys(_makers(before), ""), f"{_MADE}{folder}": item_tag(item)}
+    own = {f"{_MADE}{folder}": item_tag(key) + item_tag(item)}
+    return dict.fromkeys(_makers(before), "") | own
 
 
-def is_made_in(node: Node, folder: str) -> bool:
-    """Whether the file of a node was new in the folder with this mark."""
-    return f"{_MADE}{folder}" in _makers(node.metadata)
+def is_made_in(node: Node, folder: str = "") -> bool:
+    """Whether a node began as a file in the folder with this mark, or in any."""
+    made = _own_makers(node)
+    return f"{_MADE}{folder}" in made if folder else bool(made)
 
 
 def is_mixture(node: Node) -> bool:
@@ -113,7 +121,12 @@ def is_mixture(node: Node) -> bool:
 
     They were made apart, and had different names when the devices met.
     """
-    return len({*_makers(node.metadata).values()}) > 1
+    return len({*_own_makers(node).values()}) > 1
+
+
+def _own_makers(node: Node) -> dict[str, str]:
+    made = _makers(node.metadata).items()
+    return {name: tag for name, tag in made if tag.startswith(item_tag(node.key))}
 
 
 def _makers(metadata: Metadata) -> dict[str, str]:

@@ -108,6 +108,14 @@ def write_notes_folder(
     return number or int(connection.last_insert_rowid())
 
 
+def note_joined(connection: apsw.Connection, number: int) -> None:
+    """Store that the files of a folder were looked at."""
+    folder = read_notes_folders(connection).get(number)
+    if folder is not None:
+        joined = msgspec.structs.replace(folder, is_joining=False)
+        write_notes_folder(connection, joined, number)
+
+
 def delete_notes_folder(connection: apsw.Connection, number: int) -> None:
     """Forget a folder, with all that was agreed there."""
     connection.execute("DELETE FROM notes_folder WHERE id = ?", (number,))

@@ -25,18 +25,23 @@ from crdt.graph.origin import Origin, as_dated, file_time, origin_of, shown_meta
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
 from crdt.read_model.origins import read_origins
-from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
 from crdt.store.agreed_files import AgreedFile, read_agreed_files, write_agreed_files
 from crdt.store.notes_folders import FileMark, NotesFolder
 from daemon.files.described import FILE_FIELD, described_file
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.notes_folders import first_meetings, old_copies
 from daemon.notes_folders.attachment_planning import is_kept_attachment, with_replaced
-from daemon.notes_folders.notes_graph import InOwner
-from daemon.sources.known_notes import found_by_others
+from daemon.notes_folders.in_owner import InOwner
+from daemon.sources.known_notes import found_by_others, moved_attachment
 from daemon.sources.parts import ReadItem
-from daemon.sources.source_keys import SourceIdentity, SourceKeys, visible_node
+from daemon.sources.source_keys import (
+    SourceIdentity,
+    SourceKeys,
+    any_node,
+    visible_node,
+)
 
 
 class NodeFile(msgspec.Struct, frozen=True):
@@ -67,6 +72,8 @@ class AttachmentGraph:
         self._settings = settings
         self._source = settings.source
         self._wall_ms = wall_ms
+        self._left: dict[str, NodeKey] = {}
+        """The mixture that the file of an item has left."""
 
     def agreed(self) -> list[AgreedFile]:
         """Return what was last agreed on each attachment."""
@@ -83,10 +90,42 @@ class AttachmentGraph:
         """Return those of some nodes that are attachments of the source."""
 
         def find(replica: Replica) -> dict[NodeKey, NodeFile]:
+            first_meetings.set_apart(replica, self._source, keys, self._wall_ms())
             found = (self._file_of(visible_node(replica, key)) for key in keys)
             return {each.key: each for each in found if each is not None}
 
         return self._in_owner(find)
+
+    def mixtures(self, items: Mapping[NodeKey, str]) -> list[NodeKey]:
+        """Return the nodes whose files must become new ones, see `first_meetings`."""
+
+        def find(replica: Replica) -> list[NodeKey]:
+            return [key for key in items if first_meetings.has_mixture(replica, key)]
+
+        keys = self._in_owner(find) if items else []
+        self._left |= {items[key]: key for key in keys}
+        return keys
+
+    def former_files(
+        self, paths: Callable[[], Collection[str]]
+    ) -> dict[str, dict[NodeKey, tuple[str, ...]]]:
+        """Return which nodes the files of a new folder may be old versions of.
+
+        Each has the files that it had.
+        """
+        if not self._settings.is_joining:
+            return {}
+        nodes = old_copies.possible_nodes(self._in_owner, self._source, paths())
+        return self._in_owner(
+            lambda replica: {
+                path: {key: _had(replica, key) for key in keys}
+                for path, keys in nodes.items()
+            }
+        )
+
+    def joined(self) -> None:
+        """Note that the files of the folder were looked at."""
+        self._settings = msgspec.structs.replace(self._settings, is_joining=False)
 
     def deleted(self, keys: Collection[NodeKey]) -> dict[NodeKey, tuple[str, ...]]:
         """Return those of some nodes that are not visible, with the files they had.
@@ -117,11 +156,18 @@ class AttachmentGraph:
         def take(replica: Replica) -> NodeKey:
             put = PutNode(item, _label(item), FILE_TYPE, metadata)
             keys = SourceKeys(replica, SourceIdentity(self._source))
-            node = keys.of_item(ReadItem(put)) if key is None else key
+            known = key or keys.by_item.get(item)
+            mixed = [known] if known else []
+            first_meetings.set_apart(replica, self._source, mixed, self._wall_ms())
+            is_own = key is not None and not first_meetings.has_mixture(replica, key)
+            node = key if key and is_own else keys.of_item(ReadItem(put))
             put = msgspec.structs.replace(put, key=node)
             digest = bytes.fromhex(metadata[FILE_FIELD]["hash"])
             own = as_dated(digest, mark.time_ns // 1_000_000)
+            own |= first_meetings.birth_marks(replica, self._settings, node, item)
             taking = list(self._taking(replica, item, put, own))
+            if (left := self._left.pop(item, None)) is not None:
+                taking += moved_attachment(replica, left, node)
             outcomes = replica.apply(taking, self._wall_ms())
             taken = self._file_of(visible_node(replica, node))
             if taken is None or taken.hash != metadata[FILE_FIELD]["hash"]:
@@ -199,8 +245,7 @@ class AttachmentGraph:
 
 
 def _had(replica: Replica, key: NodeKey) -> tuple[str, ...]:
-    number = replica.index.keys.number(key)
-    node = replica.read_store(partial(read_node, number=number))
+    node = any_node(replica, key)
     file = None if node is None else described_file(node)
     return () if file is None else with_replaced(file.hash, file.before)
 

@@ -9,7 +9,7 @@ Rules of this file:
 
 import hashlib
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from typing import Final, Protocol
 
 import msgspec
@@ -162,13 +162,35 @@ class AttachmentMirror:
         for each in self._graph.agreed():
             self._agreed[each.node] = each
             self._paths[each.path] = each.node
+        if not self._agreed:
+            self._join()
+        self._graph.joined()
         self._touched = {*self._graph.all_keys(), *self._agreed}
         self._must_look = True
+
+    def _join(self) -> None:
+        """Agree on the files of an old copy, so that each follows its node."""
+        former = self._graph.former_files(lambda: self._disk.scan(is_kept_attachment))
+        for path, nodes in former.items():
+            with suppress(NoteChangedError):
+                if (mark := self._disk.mark(path)) is not None:
+                    file = self._hash(path, mark, None)
+                    for key, had in nodes.items():
+                        if key not in self._agreed and is_known(file, had):
+                            self._agree(AgreedFile(key, path, mark, file))
+                            break
+        self.save()
 
     def _follow_nodes(self) -> None:
         """Learn how the nodes are that may have changed, and look at their files."""
         touched, self._touched = self._touched, set()
         found = self._graph.nodes(touched) if touched else {}
+        lost = (touched - found.keys()) & self._agreed.keys()
+        for key in self._graph.mixtures(
+            {e: item_at(self._agreed[e].path) for e in lost}
+        ):
+            self._changed.setdefault(self._agreed[key].path, None)
+            self._forget(self._agreed[key])
         for key in touched:
             before, now = self._nodes.pop(key, None), found.get(key)
             if before is not None and self._items.get(before.item) == key:

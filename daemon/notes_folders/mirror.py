@@ -31,16 +31,18 @@ from crdt.store.notes_folders import (
     FileMark,
     content_digest,
 )
+from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.file_writes import FileWrites
+from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.note_paths import (
     is_kept_note,
 )
 from daemon.notes_folders.notes_disk import (
     NotesDisk,
 )
-from daemon.notes_folders.notes_graph import NotesGraph, ReadNote, in_groups
+from daemon.notes_folders.notes_graph import NotesGraph, ReadNote
 from daemon.notes_folders.planning import (
     FileNow,
     Forget,
@@ -169,6 +171,10 @@ class Mirror:
         """Learn what was agreed, and compare everything with it."""
         self._agreed.clear()
         self._question.gone = None
+        self._graph.join(
+            lambda: self._disk.scan(is_kept_note),
+            lambda paths: self._disk.contents(paths, MAX_NOTE_BYTES),
+        )
         for each in self._graph.agreed():
             known = self._writes.after_kill(each)
             if known is not None:
@@ -210,11 +216,11 @@ class Mirror:
         """Do the next thing for each note; return whether there was anything to do."""
         if self._must_look or self._writes.is_surprised:
             self._look_at_all()
+        touched, self._agreed.touched = self._agreed.touched, set()
+        self._learn(touched)
         files = self._files.take(self._agreed.paths)
         self._untaken |= self._files.left_out
         self._files.left_out.clear()
-        touched, self._agreed.touched = self._agreed.touched, set()
-        self._learn(touched)
         waiting = {key for key in touched if self._place_of(key) in self._files}
         self._agreed.touched |= waiting
         touched -= waiting
@@ -268,7 +274,7 @@ class Mirror:
             return self._agreed.notes[key].path
         return self._nodes[key].item if key in self._nodes else None
 
-    def _learn(self, touched: Collection[NodeKey]) -> None:
+    def _learn(self, touched: set[NodeKey]) -> None:
         """Ask the graph how some nodes are now."""
         gone, renamed = set[NodeKey](), set[NodeKey]()
         for keys in in_groups(list(touched)):  # others need the graph meanwhile
@@ -280,6 +286,11 @@ class Mirror:
                     self._nodes[key] = now[key]
                 elif self._nodes.pop(key, None) is not None:
                     gone.add(key)
+        lost = (touched - self._nodes.keys()) & self._agreed.notes.keys()
+        for key in self._graph.own_mixtures([self._agreed.notes[e] for e in lost]):
+            self._files.add([self._agreed.notes[key].path])
+            self._agreed.forget(key)
+            self.save()
         # Notes do not name what is in the trash.
         self._agreed.touched |= self._graph.linking(gone) & self._nodes.keys()
         self._name_anew(renamed)
@@ -382,6 +393,7 @@ class Mirror:
     def _files_moved(self, actions: Sequence[NoteMoved]) -> None:
         """Note new names of files; what their nodes follow is durable at once."""
         followed: list[AgreedNote] = []
+        left = {self._agreed.notes[each.node].item: each.node for each in actions}
         for each in actions:
             agreed = changed(
                 self._agreed.notes[each.node], path=each.path, file=UNMARKED
@@ -395,12 +407,15 @@ class Mirror:
             self._files.add_settled({each.path: self._disk.mark(each.path)})
             self._agreed.touched.add(each.node)
         if followed:
-            self._graph.rename(followed)
+            self._graph.rename(followed, left)
+            self._graph.follow_names([e.node for e in followed], self._agreed.notes)
 
     def _nodes_renamed(self, actions: Sequence[NodeRenamed | GiveItem]) -> None:
-        items = {e.node: e.item for e in actions if isinstance(e, GiveItem)}
-        self._graph.give_items(items)
-        self._agreed.touched |= items.keys()
+        given = [each for each in actions if isinstance(each, GiveItem)]
+        self._graph.give_items(given)
+        self._agreed.touched |= {
+            e for each in given for e in (each.node, each.first) if e
+        }
         renamed_nodes = [e for e in actions if isinstance(e, NodeRenamed)]
         for each in renamed_nodes:
             agreed = self._agreed.notes[each.node]
@@ -425,6 +440,7 @@ class Mirror:
                     else free_item(each.path, self._agreed.notes, self._nodes)
                 )
                 read.append(msgspec.structs.replace(found, agreed=agreed, item=item))
+        new: list[NodeKey] = []
         for file, taken in zip(read, self._graph.take(read), strict=True):
             if isinstance(taken, RefusedError):
                 self._untaken[file.path] = str(taken)
@@ -440,11 +456,14 @@ class Mirror:
                 continue
             if file.agreed is not None and file.agreed.node != taken.node:
                 self._agreed.forget(file.agreed.node)
+            if taken.node not in self._agreed.notes:
+                new.append(taken.node)
             self._agreed.unsaved.pop(taken.node, None)
             self._agreed.agree(taken)
             if taken.state:
                 self._agreed.unsaved[taken.node] = taken
             self._agreed.touched.add(taken.node)
+        self._graph.follow_names(new, self._agreed.notes)
 
     def _take_many(self, actions: Sequence[TakeFile]) -> None:
         """Take a folder that is new here, then see what has changed meanwhile."""

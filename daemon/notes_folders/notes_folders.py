@@ -141,7 +141,8 @@ class NotesFolders:
         used = await self._find(path)
         if used.folder.is_paused != is_paused:
             await self._end(used)
-            folder = msgspec.structs.replace(used.folder, is_paused=is_paused)
+            stored = await self._owner.run(lambda e: e.read_store(read_notes_folders))
+            folder = msgspec.structs.replace(stored[used.number], is_paused=is_paused)
             used.folder = folder
             await self._owner.run(
                 lambda each: each.write_store(

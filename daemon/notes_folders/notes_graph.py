@@ -6,8 +6,7 @@ kill nothing is read twice, and no text is merged with itself.
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from functools import partial
-from posixpath import basename
-from typing import Any, Final, Protocol, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -15,18 +14,15 @@ from crdt.errors import RefusedError
 from crdt.graph.commands import (
     DeleteNode,
     Executable,
-    PatchNode,
-    PutBody,
+    MergeNode,
     RestoreNode,
     SaidItem,
     SetOrigin,
     TakeItem,
-    text_tag,
 )
-from crdt.graph.origin import Origin, as_dated, became, file_time, origin_of
+from crdt.graph.origin import as_dated, became, file_time, origin_of
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
-from crdt.read_model.rows import read_node
 from crdt.replica.execution import Outcome
 from crdt.replica.replica import Replica
 from crdt.store.given_items import read_given
@@ -36,39 +32,28 @@ from crdt.store.notes_folders import (
     NotesFolder,
     content_digest,
     forget_agreed,
+    note_joined,
     read_agreed,
     read_content,
     write_agreed,
 )
-from daemon.interchange.labels import label_of
 from daemon.interchange.markdown import reader
-from daemon.interchange.markdown.note_bytes import TITLE, told_label
-from daemon.interchange.markdown.note_paths import note_origin
-from daemon.interchange.markdown.notes import SUFFIX
-from daemon.interchange.markdown.relabelling import relabelling
 from daemon.interchange.tar import ArchivedFile
+from daemon.notes_folders import first_meetings, old_copies
 from daemon.notes_folders.adopting import adopted
 from daemon.notes_folders.former_texts import FormerText, FormerTexts, text_before
+from daemon.notes_folders.in_owner import InOwner, in_groups
+from daemon.notes_folders.note_names import NewNames
 from daemon.notes_folders.note_paths import item_at
-from daemon.notes_folders.planning import NodeNow
+from daemon.notes_folders.planning import GiveItem, NodeNow
 from daemon.notes_folders.shown_notes import ShownNotes
 from daemon.sources.changed_notes import SourceNotes, is_as_read
 from daemon.sources.reading import ReadingOptions, SourceReading
-from daemon.sources.source_keys import visible_node
+from daemon.sources.source_keys import any_node, visible_node
 from daemon.sources.stand_ins import needed_again, unneeded
 
-Answer = TypeVar("Answer")
-Item = TypeVar("Item")
-_GROUP: Final = 100
 _LATE_MS: Final = 2_000
 """If a change is taken sooner, the time of its node is that of the file."""
-
-
-class InOwner(Protocol):
-    """Runs a task in the thread that owns the replica."""
-
-    def __call__(self, task: Callable[[Replica], Answer], /) -> Answer:
-        """Return what the task returns, or raise its error."""
 
 
 class ReadNote(msgspec.Struct, frozen=True):
@@ -106,16 +91,42 @@ class NotesGraph:
         source = settings.source
         self._in_owner = in_owner
         self._folder = folder
+        self._settings = settings
         self._source = source
         self._wall_ms = wall_ms
         self._shown = ShownNotes(source, has_new_thoughts=settings.has_new_thoughts)
         self._notes: SourceNotes | None = None
         self._former = FormerTexts()
+        self._left: dict[str, NodeKey] = {}
+        """Which node had a name last; links by this name may still lead to it."""
 
     def agreed(self) -> list[AgreedNote]:
         """Return what was last agreed on each note."""
         read = partial(read_agreed, folder=self._folder)
         return self._in_owner(lambda replica: replica.read_store(read))
+
+    def join(
+        self,
+        paths: Callable[[], Collection[str]],
+        read: Callable[[Collection[str]], dict[str, bytes]],
+    ) -> None:
+        """Agree on those files of a new folder that are old versions of nodes."""
+        if not self._settings.is_joining:
+            return
+        if not self.agreed():
+            nodes = old_copies.possible_nodes(self._in_owner, self._source, paths())
+            old_copies.agree_on_old_notes(self._in_owner, self._folder, nodes, read)
+        note = partial(note_joined, number=self._folder)
+        self._in_owner(lambda replica: replica.write_store(note))
+        self._settings = msgspec.structs.replace(self._settings, is_joining=False)
+
+    def own_mixtures(self, notes: Sequence[AgreedNote]) -> list[NodeKey]:
+        """Return the notes whose files must become new nodes, see `first_meetings`."""
+        items = {each.node: item_at(each.path) for each in notes}
+        find = partial(first_meetings.own_mixtures, folder=self._settings, keys=items)
+        keys = self._in_owner(find) if notes else []
+        self._left |= {items[key]: key for key in keys}
+        return keys
 
     def all_nodes(self) -> list[NodeNow]:
         """Return all visible nodes of the source."""
@@ -133,9 +144,11 @@ class NotesGraph:
             again = needed_again(replica, keys)
             if again:
                 replica.apply(again, self._wall_ms())
+            found = {key: self._shown.now(replica, key) for key in keys}
+            others = (key for key, each in found.items() if each is None)
+            first_meetings.set_apart(replica, self._source, others, self._wall_ms())
             self._source_notes(replica).follow(keys)
-            found = ((key, self._shown.now(replica, key)) for key in keys)
-            return {key: each for key, each in found if each is not None}
+            return {key: each for key, each in found.items() if each is not None}
 
         return self._in_owner(find)
 
@@ -151,8 +164,7 @@ class NotesGraph:
                     passed.add(heir)
                     if visible_node(replica, heir) is not None:
                         heirs[heir] = key
-                    number = replica.index.keys.number(heir)
-                    node = replica.read_store(partial(read_node, number=number))
+                    node = any_node(replica, heir)
                     heir = None if node is None else became(node)
             return heirs
 
@@ -184,7 +196,7 @@ class NotesGraph:
         def write(replica: Replica) -> list[NodeAsNote]:
             for key in keys:
                 if key in agreed:
-                    self._relabel(replica, agreed[key])
+                    self._names(replica).relabel(agreed[key], self._folder)
             files = adopted(replica, self._source, keys)
             if files:
                 replica.apply(files, self._wall_ms())
@@ -343,21 +355,22 @@ class NotesGraph:
         if keys:
             self._apply([RestoreNode(key) for key in keys])
 
-    def rename(self, notes: Sequence[AgreedNote]) -> None:
-        """Give nodes the items that are agreed on now."""
+    def rename(self, notes: Sequence[AgreedNote], left: Mapping[str, NodeKey]) -> None:
+        """Give nodes the items that are agreed on now; `left` has their former ones."""
+        self._left |= left
         items = {each.node: each.item for each in notes}
         self._in_owner(
             lambda replica: self._write(
-                replica, notes, commands=self._renaming(replica, items)
+                replica, notes, commands=self._names(replica).renaming(items)
             )
         )
 
-    def give_items(self, items: Mapping[NodeKey, str]) -> None:
+    def give_items(self, actions: Sequence[GiveItem]) -> None:
         """Give nodes other items, or their first ones."""
-        if items:
+        if actions:
             self._in_owner(
                 lambda replica: self._write(
-                    replica, commands=self._renaming(replica, items)
+                    replica, commands=self._names(replica).giving(actions)
                 )
             )
 
@@ -380,76 +393,49 @@ class NotesGraph:
                 [renamed],
                 [(key, content)] if content is not None else [],
                 gone=[agreed.node],
-                commands=self._moving(replica, key, item, agreed.item) if item else (),
+                commands=self._names(replica).moving(key, item, agreed.item)
+                if item
+                else (),
             )
 
         self._in_owner(rename)
         return renamed
 
-    def _renaming(
-        self, replica: Replica, items: Mapping[NodeKey, str]
-    ) -> Iterator[Executable]:
-        for key, item in items.items():
-            node = visible_node(replica, key)
-            if node is not None:
-                origin = origin_of(node) or Origin(self._source, item)
-                moved = msgspec.structs.replace(origin, item=item)
-                yield SetOrigin(key=key, origin=moved)
-                label = self._shown.label_at(replica, key, item)
-                if label != node.label:
-                    yield PatchNode(key, label=label)
-
     def mend_links(self, notes: Sequence[tuple[AgreedNote, str]]) -> None:
         """Let links follow notes that got other names elsewhere: (note, new item)."""
-
-        def mend(replica: Replica) -> None:
-            known = self._source_notes(replica)
-            for agreed, item in notes:
-                name, former = _name_of(item), _name_of(agreed.item)
-                if name != former and known.is_free(name, agreed.node):
-                    commands = [*known.mend_links(agreed.node, name, former)]
-                    if commands:
-                        replica.apply(commands, self._wall_ms())
-
         if notes:
-            self._in_owner(mend)
+            self._in_owner(lambda replica: self._names(replica).mend_links(notes))
 
-    def _moving(
-        self, replica: Replica, key: NodeKey, item: str, former: str
-    ) -> Iterator[Executable]:
-        """Yield what gives a note another item, and its name to the links to it."""
-        notes, name = self._source_notes(replica), _name_of(item)
-        if notes.is_free(name, key):
-            yield from notes.relink(key, name, _name_of(former))
-        yield from self._renaming(replica, {key: item})
+    def follow_names(
+        self, keys: Collection[NodeKey], agreed: Mapping[NodeKey, AgreedNote]
+    ) -> None:
+        """Let links lead to what they name, now that some files are new or renamed."""
+        if not keys:
+            return
+        items = {key: agreed[key].item for key in keys}
+        named = self._in_owner(lambda replica: self._names(replica).named_like(items))
+        left = {self._left[item] for item in items.values() if item in self._left}
+        linking = sorted(self.linking({*named, *left}) & agreed.keys())
+        for group in in_groups([agreed[key] for key in linking]):
+            self._in_owner(partial(self._link_anew, notes=group))
 
-    def _relabel(self, replica: Replica, agreed: AgreedNote) -> None:
-        """Bring the label of a node and the place where its note has it into step."""
-        key = agreed.node
-        node = self._shown.exported(replica, key)
-        origin = None if node is None else note_origin(node)
-        if node is None or origin is None or origin.source != self._source:
-            return
-        path = origin.item[: -len(SUFFIX)]
-        if told_label(node, path) == label_of(node.node.label):
-            return
-        read = partial(read_content, folder=self._folder, note=agreed)
-        content = replica.read_store(read)
-        if content is None:
-            return
-        found = relabelling(node, path, ArchivedFile(agreed.item, content))
-        notes, commands = self._source_notes(replica), list[Executable]()
-        if found.label is not None:
-            commands.append(PatchNode(key, label=found.label))
-        elif found.title is not None:
-            commands.append(PatchNode(key, metadata={TITLE: found.title}))
-        elif found.text is not None:
-            commands.append(PutBody(key, found.text, text_tag(node.body or "")))
-        elif found.path is not None and notes.is_free(basename(found.path), key):
-            item = f"{found.path}{SUFFIX}"
-            commands += self._moving(replica, key, item, origin.item)
-        if commands:
-            replica.apply(commands, self._wall_ms())
+    def _link_anew(self, replica: Replica, notes: Sequence[AgreedNote]) -> None:
+        known = self._source_notes(replica)
+        for each in notes:
+            read = partial(read_content, folder=self._folder, note=each)
+            content, now = replica.read_store(read), self._shown.now(replica, each.node)
+            if content and now and known.keys().get(now.item) == each.node:
+                file = ArchivedFile(now.item, content)
+                said, taken = known.said(file), known.take(file)
+                former = known.with_former_links(said, taken)
+                if former is not said:
+                    self._write(replica, commands=[former, taken.commands[1]])
+                    known.follow([each.node])
+
+    def _names(self, replica: Replica) -> NewNames:
+        return NewNames(
+            replica, self._source_notes(replica), self._shown, self._wall_ms
+        )
 
     def _apply(
         self, commands: Sequence[Executable], gone: Sequence[NodeKey] = ()
@@ -485,6 +471,10 @@ class NotesGraph:
             replica.write_store(agree)
             return
         outcomes = replica.apply(asked, self._wall_ms(), beside=agree)
+        renamed = (
+            e for e in asked if isinstance(e, SetOrigin | DeleteNode | MergeNode)
+        )
+        self._source_notes(replica).follow([NodeKey(each.key) for each in renamed])
         unlinked = [
             key
             for each in outcomes
@@ -498,6 +488,10 @@ class NotesGraph:
     def _take(self, replica: Replica, read: ReadNote) -> AgreedNote | NodeKey:
         notes, agreed = self._source_notes(replica), read.agreed
         item = self._item_of(replica, read)
+        if agreed is not None and first_meetings.has_mixture(replica, agreed.node):
+            agreed, item = None, item_at(read.path)
+        if agreed is None and (known := notes.keys().get(item)) is not None:
+            first_meetings.set_apart(replica, self._source, [known], self._wall_ms())
         if agreed is not None and notes.keys().get(item) != agreed.node:
             owner = notes.keys().get(item, agreed.node)
             if visible_node(replica, owner) is not None:
@@ -507,14 +501,13 @@ class NotesGraph:
             if notes.keys().get(item) != agreed.node:
                 agreed = None
         said, is_alone = self._said(replica, item, read.content, agreed)
-        is_late = abs(self._wall_ms() - read.mark.time_ns // 1_000_000) > _LATE_MS
-        own = _dated(read) if agreed is None or is_late else {}
+        own = partial(self._own, replica, read, item, is_new=agreed is None)
         taken = notes.take(ArchivedFile(item, read.content), own)
         digest = content_digest(read.content)
         found = AgreedNote(taken.key, item, read.path, read.mark, digest, b"")
         contents = [(taken.key, read.content)]
         gone = [] if read.agreed is None else [read.agreed.node]
-        commands = [said, *taken.commands]
+        commands = [notes.with_former_links(said, taken), *taken.commands]
         self._write(replica, [found], contents, gone=gone, commands=commands)
         self._former.forget(taken.key)
         notes.follow([taken.key])
@@ -524,6 +517,16 @@ class NotesGraph:
         if not is_alone or agreed is None:
             is_alone = self._shown.content(replica, taken.key) == read.content
         return msgspec.structs.replace(found, state=state.state if is_alone else b"")
+
+    def _own(
+        self, replica: Replica, read: ReadNote, item: str, key: NodeKey, *, is_new: bool
+    ) -> Metadata:
+        """Return what the node of a file learns about it, beside what it says."""
+        if is_new:
+            made = first_meetings.birth_marks(replica, self._settings, key, item)
+            return _dated(read) | made
+        is_late = abs(self._wall_ms() - read.mark.time_ns // 1_000_000) > _LATE_MS
+        return _dated(read) if is_late else {}
 
     def _said(
         self, replica: Replica, item: str, content: bytes, agreed: AgreedNote | None
@@ -546,8 +549,7 @@ class NotesGraph:
         """Return the item of a file: that of its node, if it has one."""
         if read.agreed is None:
             return read.item or item_at(read.path)
-        number = replica.index.keys.number(read.agreed.node)
-        node = replica.read_store(partial(read_node, number=number))
+        node = any_node(replica, read.agreed.node)
         origin = None if node is None else origin_of(node)
         return read.agreed.item if origin is None else origin.item
 
@@ -578,14 +580,3 @@ class NotesGraph:
 
 def _dated(read: ReadNote) -> Metadata:
     return as_dated(content_digest(read.content), read.mark.time_ns // 1_000_000)
-
-
-def _name_of(item: str) -> str:
-    """Return the name by which links mean a note."""
-    return basename(item)[: -len(SUFFIX)]
-
-
-def in_groups(items: Sequence[Item], size: int = _GROUP) -> Iterator[Sequence[Item]]:
-    """Yield items in groups, as others need the graph meanwhile."""
-    for start in range(0, len(items), size):
-        yield items[start : start + size]

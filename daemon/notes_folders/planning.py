@@ -44,6 +44,8 @@ class NodeNow(msgspec.Struct, frozen=True):
     """The digest of all of the node that its file shows."""
     is_new: bool = False
     """Whether the node does not belong to the source yet."""
+    is_born_as_file: bool = False
+    """Whether its key only follows from a file, so that no file follows the key."""
 
 
 class TakeFile(msgspec.Struct, frozen=True):
@@ -103,6 +105,8 @@ class GiveItem(msgspec.Struct, frozen=True):
 
     node: NodeKey
     item: str
+    first: NodeKey | None = None
+    """The node that keeps the item. If their notes are equal, they become one."""
 
 
 class NoteSame(msgspec.Struct, frozen=True):
@@ -316,6 +320,7 @@ def _renamed(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRenamed]:
             continue
         item = f"{key}{SUFFIX}"
         is_named = agreed.item == f"{agreed.node}{SUFFIX}" and is_safe_item(item)
+        is_named = is_named and not node.is_born_as_file
         if node.item != agreed.item:
             yield NodeRenamed(agreed.node, key, None)
         else:
@@ -338,7 +343,7 @@ def _clashes(known: Known, touched: Iterable[NodeKey]) -> Iterator[GiveItem]:
         if is_new:
             yield GiveItem(first, item)
         for _, key in others:
-            yield GiveItem(key, marked_path(item, key))
+            yield GiveItem(key, marked_path(item, key), first)
 
 
 def _moved(

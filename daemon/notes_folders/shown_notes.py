@@ -8,7 +8,7 @@ from typing import Final
 
 import msgspec
 
-from crdt.graph.origin import Origin, origin_of, shown_metadata
+from crdt.graph.origin import Origin, is_made_in, is_mixture, origin_of, shown_metadata
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
@@ -60,12 +60,23 @@ class ShownNotes:
             is_named,
         )
         digest = hashlib.sha256(_encode(shown)).digest()[:_DIGEST_BYTES]
-        return NodeNow(key, origin.item, digest, is_new=origin_of(node) is None)
+        return NodeNow(
+            key,
+            origin.item,
+            digest,
+            is_new=origin_of(node) is None,
+            is_born_as_file=is_made_in(node),
+        )
 
     def _learn_item(self, key: NodeKey, node: Node | None) -> Origin | None:
         """Return where a node has its note or file, None if it has none here."""
         origin = None if node is None else origin_of(node) or self._place_of(node)
-        if origin is None or origin.source != self._source:
+        if (
+            node is None
+            or not origin
+            or origin.source != self._source
+            or is_mixture(node)
+        ):
             if self._items.pop(key, None) is not None:
                 self._names = None
             return None

@@ -27,11 +27,14 @@ from crdt.graph.items import ItemFields
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey
+from crdt.index.adjacency import PRESENT
+from crdt.index.graph_index import VISIBLE
 from crdt.read_model.origins import item_keys, read_origins
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
 from crdt.store.given_items import read_given
 from daemon.interchange.markdown import notes, properties
+from daemon.interchange.markdown.attachments import ATTACHED
 from daemon.interchange.markdown.links import MarkdownLink
 from daemon.interchange.markdown.note_index import NoteIndex
 from daemon.interchange.markdown.reader import edges_of, place_of
@@ -75,11 +78,14 @@ class SourceNotes:
         self._known: dict[NodeKey, tuple[str, tuple[str, ...]]] = {}
         """The item and the other names of each note."""
 
-    def take(self, file: ArchivedFile, own: Metadata | None = None) -> TakenNote:
+    def take(
+        self, file: ArchivedFile, own: Callable[[NodeKey], Metadata] = lambda _: {}
+    ) -> TakenNote:
         """Return what a new or changed note changes; its path is the name of the item.
 
         If the daemon wrote the file itself, this changes nothing, but it is noted what
-        the file says. Raises `InvalidError` if it cannot be a node.
+        the file says. `own` returns metadata of the program for its node. Raises
+        `InvalidError` if it cannot be a node.
         """
         self._refresh()
         note = notes.parse(file)
@@ -89,13 +95,14 @@ class SourceNotes:
             raise InvalidError("note", detail)
         read = parts([place, *note.commands])
         (item,) = (part for part in read if isinstance(part, ReadItem))
-        is_new = item.name not in self._keys.by_item
+        known = self._keys.by_item.get(item.name)
         key = self._keys.of_item(item)
+        is_new = key != known
         path = note.pointers.path
         self._index.add(path, key, note.pointers.names)
         if note.pointers.day is not None:
             self._index.add_day(note.pointers.day, key)
-        take, _ = taking(self.source, item, key, own or {})
+        take, _ = taking(self.source, item, key, own(key))
         pointers = msgspec.structs.replace(note.pointers, source=key)
         links = self._links(item.name, key, pointers)
         found = found_by_others(self._replica, item.name, key) if is_new else ()
@@ -109,6 +116,40 @@ class SourceNotes:
             item=file.path,
             take=take if isinstance(take, TakeItem) else None,
             links=links if isinstance(links, TakeLinks) else None,
+        )
+
+    def with_former_links(self, said: SaidItem, now: TakenNote) -> SaidItem:
+        """Return what a note said, with the edges that its links gave at that time.
+
+        `said` has what they mean by the names that notes have now. So the edges follow
+        when the note is taken. A link that only lost its note keeps its edge.
+        """
+        if said.links is None:
+            return said
+        index, key = self._replica.index, said.links.key
+        edges = index.edges
+        present = {
+            (index.edge_types[edges.types[at]], str(index.keys.key(edges.targets[at])))
+            for at in edges.outgoing(index.keys.number(key))
+            if edges.states[at] == PRESENT
+        }
+        links = {(each.type, each.target): each for each in said.links.links}
+        unsaid = {
+            at for at in present - links.keys() if at[0] in (notes.LINK, ATTACHED)
+        }
+        new = now.commands[1].links if isinstance(now.commands[1], TakeLinks) else ()
+        wanted = {(each.type, each.target) for each in new}
+        stale = {
+            at
+            for at in links.keys() - present
+            if at not in wanted or index.states[index.keys.number(at[1])] == VISIBLE
+        }
+        if not unsaid or not stale:
+            return said
+        former = [link for at, link in links.items() if at not in stale]
+        former += [PutEdge(key, target, kind) for kind, target in sorted(unsaid)]
+        return msgspec.structs.replace(
+            said, links=msgspec.structs.replace(said.links, links=former)
         )
 
     def follow(self, keys: Iterable[NodeKey]) -> None:

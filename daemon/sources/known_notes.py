@@ -66,6 +66,17 @@ def found_by_others(replica: Replica, item: str, key: NodeKey) -> Iterator[Execu
             yield SetAside(name)
 
 
+def moved_attachment(
+    replica: Replica, old: NodeKey, new: NodeKey
+) -> Iterator[Executable]:
+    """Yield what lets the notes that were read here show another node of a file."""
+    index = replica.index
+    edges = index.edges.incoming(index.keys.number(old))
+    for end in sorted({index.keys.key(index.edges.sources[at]) for at in edges}):
+        if moved := _with_target(replica, end, _Found(old, new, ATTACHED)):
+            yield moved
+
+
 class _Found(msgspec.Struct, frozen=True):
     """A new note or file, which links named before it was there."""
 

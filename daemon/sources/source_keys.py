@@ -9,10 +9,10 @@ from functools import partial
 
 import msgspec
 
-from crdt.graph.origin import origin_of
+from crdt.graph.origin import is_mixture, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
-from crdt.index.graph_index import UNLISTED_STATE, VISIBLE
+from crdt.index.graph_index import TRASHED, UNLISTED_STATE, VISIBLE
 from crdt.read_model.origins import item_keys, source_names
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
@@ -48,7 +48,7 @@ class SourceKeys:
         if item.is_exported:
             return key_of(item.node.key)
         key = self.by_item.get(item.name)
-        if key is None:
+        if key is None or self._is_mixture(key):
             key = free_key(self.source, item.wanted_key, self._is_free)
             self.by_item[item.name] = key
             self._made.add(key)
@@ -75,7 +75,15 @@ class SourceKeys:
         return origin is not None and origin.source != self.source
 
     def _is_unused(self, key: NodeKey) -> bool:
-        return key not in self._made and self._node(key) is None
+        is_free = key not in self._made and self._node(key) is None
+        return is_free and not self._is_mixture(key)
+
+    def _is_mixture(self, key: NodeKey) -> bool:
+        """Whether a key must stay in the trash: other devices learn of it there."""
+        index = self._replica.index
+        is_trashed = index.states[index.keys.number(key)] == TRASHED
+        node = any_node(self._replica, key) if is_trashed else None
+        return node is not None and is_mixture(node)
 
     def _is_free(self, key: NodeKey) -> bool:
         if key in self._made:
@@ -83,7 +91,7 @@ class SourceKeys:
         index = self._replica.index
         state = index.states[index.keys.number(key)]
         if state not in (VISIBLE, UNLISTED_STATE):
-            return True
+            return not self._is_mixture(key)
         node = self._node(key)
         if node is None or origin_of(node) is not None:
             return False
@@ -100,6 +108,11 @@ def visible_node(replica: Replica, key: NodeKey) -> Node | None:
     if replica.index.states[number] != VISIBLE:
         return None
     return replica.read_store(partial(read_node, number=number))
+
+
+def any_node(replica: Replica, key: NodeKey) -> Node | None:
+    """Return a node, also one in the trash."""
+    return replica.read_store(partial(read_node, number=replica.index.keys.number(key)))
 
 
 def body_text(replica: Replica, key: NodeKey) -> str:

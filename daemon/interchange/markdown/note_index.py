@@ -35,11 +35,15 @@ class NoteIndex:
         self._by_name: dict[str, list[str]] = {}
         self._by_alias: dict[str, NodeKey] = {}
         self._by_day: dict[date, NodeKey] = {}
+        self._by_key: NoteIndex | None = None
+        """A key is often a former path. It counts only if no file has the name now."""
 
     def add(self, path: str, key: NodeKey, names: Iterable[str] = ()) -> None:
         """Add a note by its path without `.md`, its key and its other names."""
-        for name in {path, key}:
-            self._add_file(name + _NOTE, key)
+        self._add_file(path + _NOTE, key)
+        if key != path:
+            self._by_key = self._by_key or NoteIndex()
+            self._by_key.add(key, key)
         for name in map(_folded, names):
             # Of several notes, it is the same one in whatever order they are read.
             self._by_alias[name] = min(key, self._by_alias.get(name, key))
@@ -70,6 +74,8 @@ class NoteIndex:
         for ending in ("", _NOTE) if has_ending else (_NOTE,):
             if (key := self._find(link, target + ending, ending, path)) is not None:
                 return key
+        if self._by_key and (key := self._by_key.resolve(link, path)) is not None:
+            return key
         if (key := self._by_alias.get(target)) is not None or not self._by_day:
             return key
         day = read_day(link.target)

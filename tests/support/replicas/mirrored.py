@@ -94,6 +94,8 @@ class Mirrored:
     folder: Path
     mirror: Mirror = field(init=False)
     has_new_thoughts: bool = False
+    is_joining: bool = False
+    """Whether the folder is just being added."""
     refused: str = ""
     """Characters that the disk does not allow in names."""
     ticks: int | None = None
@@ -118,6 +120,7 @@ class Mirrored:
             "notes",
             f"{self.device.number:04}",
             has_new_thoughts=self.has_new_thoughts,
+            is_joining=self.is_joining,
         )
         graph = NotesGraph(self._in_owner, 1, settings, lambda: self.device.now_ms)
         disk = MortalDisk(settings, self._tick, self.refused)
@@ -258,7 +261,12 @@ class WithPictures(Mirrored):
     def begin(self) -> None:
         """Start anew, as after a kill."""
         super().begin()
-        settings = NotesFolder(str(self.folder), "notes", f"{self.device.number:04}a")
+        settings = NotesFolder(
+            str(self.folder),
+            "notes",
+            f"{self.device.number:04}a",
+            is_joining=self.is_joining,
+        )
         self.pictures = AttachmentMirror(
             MortalDisk(settings, self._tick, self.refused),
             AttachmentGraph(self._in_owner, 1, settings, lambda: self.device.now_ms),
@@ -302,6 +310,14 @@ def unprivileged() -> Iterator[None]:
     finally:
         if is_root:
             os.seteuid(0)
+
+
+def join(one: Mirrored) -> None:
+    """Add a folder with the files that it has, and let it come to rest."""
+    one.is_joining = True
+    one.begin()
+    one.settle()
+    one.is_joining = False
 
 
 def exchange(*devices: Mirrored) -> None:

@@ -1,0 +1,179 @@
+"""Finds out who a file is when it meets the notes of other devices for the first time.
+
+The key of a node follows from the first name of its file, so that two devices which
+write the note of one day make one node. Rules of this file:
+
+1. Files that had only their first name in common are two. Their node is a mixture: it
+   goes to the trash for good, and each device takes its own file as a new one.
+2. A file of an old copy is the node that was once like it, and changes nothing.
+
+Only the thread that owns the replica uses this.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator
+from functools import partial
+
+import msgspec
+
+from crdt.errors import InvalidError
+from crdt.graph.commands import (
+    DeleteNode,
+    Executable,
+    ImportNode,
+    PutBody,
+    PutNode,
+    SetOrigin,
+)
+from crdt.graph.origin import (
+    as_made,
+    former_items,
+    is_made_in,
+    is_mixture,
+    item_tag,
+    origin_of,
+    shown_metadata,
+)
+from crdt.graph.records import Metadata, Node, is_same
+from crdt.ids import NodeKey
+from crdt.read_model.node_past import NodeChange, changes_of
+from crdt.replica.replica import Replica
+from crdt.store.devices import OWN_DEVICE
+from crdt.store.notes_folders import NotesFolder
+from daemon.interchange.markdown import notes
+from daemon.interchange.tar import ArchivedFile
+from daemon.sources.source_keys import any_node, body_text, visible_node
+
+
+def birth_marks(
+    replica: Replica, folder: NotesFolder, key: NodeKey, item: str
+) -> Metadata:
+    """Return what the node of a new file gets; nothing if it has a file elsewhere."""
+    node = any_node(replica, key)
+    if node is not None and node.deleted_ms is None and origin_of(node) is not None:
+        return {}
+    return as_made({} if node is None else node.metadata, folder.mark, key, item)
+
+
+def set_apart(
+    replica: Replica, source: str, keys: Iterable[NodeKey], now_ms: int
+) -> None:
+    """Move those of some nodes to the trash that are mixtures."""
+    commands: list[Executable] = []
+    for key in keys:
+        node = visible_node(replica, key)
+        origin = origin_of(node) if node is not None and is_mixture(node) else None
+        if origin is not None and origin.source == source:
+            # By this it stays a mixture, whatever names are still on their way.
+            commands += SetOrigin(key=key, origin=origin), DeleteNode(key)
+    if commands:
+        replica.apply(commands, now_ms)
+
+
+def has_mixture(replica: Replica, key: NodeKey) -> bool:
+    """Whether a key is that of a mixture."""
+    node = any_node(replica, key)
+    return node is not None and is_mixture(node)
+
+
+def own_mixtures(
+    replica: Replica, folder: NotesFolder, keys: Iterable[NodeKey]
+) -> list[NodeKey]:
+    """Return those of some nodes that are mixtures with something of this device.
+
+    Of the others it has only copies, which come again from those who wrote them.
+    """
+    nodes = (any_node(replica, key) for key in keys)
+    return [
+        node.key
+        for node in nodes
+        if node is not None
+        and is_mixture(node)
+        and (
+            is_made_in(node, folder.mark)
+            or any(map(_is_own_edit, _past(replica, node.key)))
+        )
+    ]
+
+
+def _is_own_edit(change: NodeChange) -> bool:
+    return change.device == OWN_DEVICE and change.before.text is not None
+
+
+def former_owners(
+    replica: Replica, keys: Collection[NodeKey]
+) -> dict[str, list[NodeKey]]:
+    """Return those of some nodes that ever changed, by the `item_tag` of each name."""
+    owners = defaultdict[str, list[NodeKey]](list)
+    for key in keys:
+        node = any_node(replica, key)
+        origin = None if node is None else origin_of(node)
+        if node is None or origin is None or is_mixture(node):
+            continue
+        past, tags = _past(replica, key), {*former_items(node.metadata)}
+        if past or tags or node.deleted_ms is not None:
+            origins = (origin_of(each) for each in _versions(node, past))
+            for tag in tags | {item_tag(each.item) for each in origins if each}:
+                owners[tag].append(key)
+    return owners
+
+
+class FormerSelf(msgspec.Struct, frozen=True):
+    """What a file of an old copy was made from."""
+
+    item: str
+    """The item that its node has now."""
+    base: bytes
+    """The part of the file that its node had once; all of it if nobody edited it."""
+
+
+def former_self(
+    replica: Replica, key: NodeKey, file: ArchivedFile
+) -> FormerSelf | None:
+    """Return how a file comes from a version of a node, None if it does not."""
+    node = any_node(replica, key)
+    origin = None if node is None else origin_of(node)
+    try:
+        put, body = notes.parse(file).commands
+    except InvalidError:
+        return None
+    if node is None or origin is None or not isinstance(put, PutNode | ImportNode):
+        return None
+    text, past = body.text if isinstance(body, PutBody) else "", _past(replica, key)
+    texts = [body_text(replica, key), *(e.before.text for e in past if e.before.text)]
+    has_old_fields = any(
+        is_same(put.metadata, shown_metadata(each.metadata))
+        for each in _versions(node, past)
+    )
+    is_in_place = node.deleted_ms is None and origin.item == file.path
+    if has_old_fields and text in texts:
+        is_known = is_in_place or bool(text.strip() or put.metadata)
+        return FormerSelf(origin.item, file.content) if is_known else None
+    if not is_in_place or not file.content.endswith(text.encode()):
+        return None
+    front = file.content[: len(file.content) - len(text.encode())]
+    common = max((_common(each, text) for each in texts), key=len)
+    return FormerSelf(origin.item, (front if has_old_fields else b"") + common.encode())
+
+
+def _common(version: str, text: str) -> str:
+    """Return the lines of a version that a text has as well."""
+    left = Counter(text.splitlines(keepends=True))
+    common: list[str] = []
+    for line in version.splitlines(keepends=True):
+        if left[line]:
+            left[line] -= 1
+            common.append(line)
+    return "".join(common)
+
+
+def _versions(node: Node, past: Iterable[NodeChange]) -> Iterator[Node]:
+    """Yield a node with the metadata that it has, and with those that it had."""
+    yield node
+    for each in past:
+        if each.before.fields is not None:
+            yield msgspec.structs.replace(node, metadata=each.before.fields.metadata)
+
+
+def _past(replica: Replica, key: NodeKey) -> list[NodeChange]:
+    return replica.read_store(partial(changes_of, node=replica.index.keys.number(key)))

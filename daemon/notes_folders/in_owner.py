@@ -1,0 +1,23 @@
+"""How the threads of a folder reach the replica: in turns, as others need it, too."""
+
+from collections.abc import Callable, Iterator, Sequence
+from typing import Final, Protocol, TypeVar
+
+from crdt.replica.replica import Replica
+
+Answer = TypeVar("Answer")
+Item = TypeVar("Item")
+_GROUP: Final = 100
+
+
+class InOwner(Protocol):
+    """Runs a task in the thread that owns the replica."""
+
+    def __call__(self, task: Callable[[Replica], Answer], /) -> Answer:
+        """Return what the task returns, or raise its error."""
+
+
+def in_groups(items: Sequence[Item], size: int = _GROUP) -> Iterator[Sequence[Item]]:
+    """Yield items in groups, as others need the graph meanwhile."""
+    for start in range(0, len(items), size):
+        yield items[start : start + size]

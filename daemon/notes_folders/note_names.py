@@ -1,0 +1,145 @@
+"""Gives notes other names in the graph, and lets labels and links follow."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from posixpath import basename
+
+import msgspec
+
+from crdt.graph.commands import (
+    Executable,
+    MergeNode,
+    PatchNode,
+    PutBody,
+    SetOrigin,
+    text_tag,
+)
+from crdt.graph.origin import Origin, former_items, item_tag, origin_of
+from crdt.ids import NodeKey
+from crdt.replica.replica import Replica
+from crdt.store.notes_folders import AgreedNote, read_content
+from daemon.interchange.labels import label_of
+from daemon.interchange.markdown.note_bytes import TITLE, told_label
+from daemon.interchange.markdown.note_paths import note_origin
+from daemon.interchange.markdown.notes import SUFFIX, key_of
+from daemon.interchange.markdown.relabelling import relabelling
+from daemon.interchange.tar import ArchivedFile
+from daemon.notes_folders.planning import GiveItem
+from daemon.notes_folders.shown_notes import ShownNotes
+from daemon.sources.changed_notes import SourceNotes
+from daemon.sources.source_keys import visible_node
+
+
+class NewNames:
+    """Renames the notes of one source, for the thread that owns the replica."""
+
+    def __init__(
+        self,
+        replica: Replica,
+        notes: SourceNotes,
+        shown: ShownNotes,
+        wall_ms: Callable[[], int],
+    ) -> None:
+        """Change nothing yet."""
+        self._replica = replica
+        self._notes = notes
+        self._shown = shown
+        self._wall_ms = wall_ms
+
+    def renaming(self, items: Mapping[NodeKey, str]) -> Iterator[Executable]:
+        """Yield what gives nodes other items."""
+        for key, item in items.items():
+            node = visible_node(self._replica, key)
+            if node is not None:
+                origin = origin_of(node) or Origin(self._notes.source, item)
+                moved = msgspec.structs.replace(origin, item=item)
+                yield SetOrigin(key=key, origin=moved)
+                label = self._shown.label_at(self._replica, key, item)
+                if label != node.label:
+                    yield PatchNode(key, label=label)
+
+    def giving(self, actions: Sequence[GiveItem]) -> Iterator[Executable]:
+        """Yield what gives nodes items of their own.
+
+        Equal notes with one name are one: another program has carried the file.
+        """
+        for each in actions:
+            if (
+                each.first
+                and self._content(each.first) == self._content(each.node) != b""
+            ):
+                yield MergeNode(each.node, each.first)
+            else:
+                yield from self.renaming({each.node: each.item})
+
+    def _content(self, key: NodeKey) -> bytes:
+        now = self._shown.now(self._replica, key)
+        return (
+            b""
+            if now is None or now.is_new
+            else self._shown.content(self._replica, key)
+        )
+
+    def named_like(self, items: Mapping[NodeKey, str]) -> set[NodeKey]:
+        """Return the nodes to which links by the names of some notes may lead."""
+        found = {key for key, item in items.items() if item != f"{key}{SUFFIX}"}
+        for key, item in items.items():
+            parts = item[: -len(SUFFIX)].split("/")
+            names = {key_of("/".join(parts[at:])) for at in range(len(parts))} - {key}
+            found |= {each for each in names if self._replica.index.keys.number(each)}
+        return found
+
+    def mend_links(self, notes: Sequence[tuple[AgreedNote, str]]) -> None:
+        """Let links follow notes whose names lost against others: (note, new item).
+
+        Whoever knew the name here has done with the links what they wanted.
+        """
+        for agreed, item in notes:
+            name, former = _name_of(item), _name_of(agreed.item)
+            node = visible_node(self._replica, agreed.node)
+            if node is None or item_tag(agreed.item) in former_items(node.metadata):
+                continue
+            if name != former and self._notes.is_free(name, agreed.node):
+                commands = [*self._notes.mend_links(agreed.node, name, former)]
+                if commands:
+                    self._replica.apply(commands, self._wall_ms())
+
+    def moving(self, key: NodeKey, item: str, former: str) -> Iterator[Executable]:
+        """Yield what gives a note another item, and its name to the links to it."""
+        notes, name = self._notes, _name_of(item)
+        if notes.is_free(name, key):
+            yield from notes.relink(key, name, _name_of(former))
+        yield from self.renaming({key: item})
+
+    def relabel(self, agreed: AgreedNote, folder: int) -> None:
+        """Bring the label of a node and the place where its note has it into step."""
+        key = agreed.node
+        node = self._shown.exported(self._replica, key)
+        origin = None if node is None else note_origin(node)
+        if node is None or origin is None or origin.source != self._notes.source:
+            return
+        path = origin.item[: -len(SUFFIX)]
+        if told_label(node, path) == label_of(node.node.label):
+            return
+        read = partial(read_content, folder=folder, note=agreed)
+        content = self._replica.read_store(read)
+        if content is None:
+            return
+        found = relabelling(node, path, ArchivedFile(agreed.item, content))
+        notes, commands = self._notes, list[Executable]()
+        if found.label is not None:
+            commands.append(PatchNode(key, label=found.label))
+        elif found.title is not None:
+            commands.append(PatchNode(key, metadata={TITLE: found.title}))
+        elif found.text is not None:
+            commands.append(PutBody(key, found.text, text_tag(node.body or "")))
+        elif found.path is not None and notes.is_free(basename(found.path), key):
+            item = f"{found.path}{SUFFIX}"
+            commands += self.moving(key, item, origin.item)
+        if commands:
+            self._replica.apply(commands, self._wall_ms())
+
+
+def _name_of(item: str) -> str:
+    """Return the name by which links mean a note."""
+    return basename(item)[: -len(SUFFIX)]
