@@ -11,8 +11,9 @@ now, and what the node is now. Rules of this file:
 
 from collections import defaultdict
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping
-from functools import cached_property, partial
-from typing import TypeAlias
+from functools import cached_property
+from itertools import islice
+from typing import Final, TypeAlias
 
 import msgspec
 
@@ -26,6 +27,8 @@ from daemon.notes_folders.note_paths import (
     marked_path,
     portable_path,
 )
+
+_COMPARED: Final = 100
 
 
 class FileNow(msgspec.Struct, frozen=True):
@@ -176,7 +179,8 @@ def plan(
         return renamed
     planner = _Planner(known, files, moved)
     actions = [each for node in concerned for each in planner.known_note(node)]
-    new = {path: file for path, file in found.items() if path not in moved.values()}
+    reached = {*moved.values()}
+    new = {path: file for path, file in found.items() if path not in reached}
     actions += planner.new_notes(new, concerned)
     return sorted(actions, key=lambda each: isinstance(each, WriteFile | TakeFile))
 
@@ -225,13 +229,12 @@ class _Planner:
         fresh = (key for key in touched if key not in self._known.agreed)
         nodes = [self._known.nodes[key] for key in fresh if key in self._known.nodes]
         waiting = {node.item: node for node in reversed(nodes)}
-        for path in found:
-            met = waiting.pop(item_at(path), None)
-            if met is not None:
-                nodes.remove(met)
-            yield TakeFile(path, None if met is None else met.key)
+        met = {path: waiting.pop(item_at(path), None) for path in found}
+        for path, node in met.items():
+            yield TakeFile(path, None if node is None else node.key)
+        with_files = {node.key for node in met.values() if node is not None}
         for node in nodes:
-            if is_safe_item(node.item):
+            if node.key not in with_files and is_safe_item(node.item):
                 yield WriteFile(node.key, self._take_path(self._path_of(node), node))
 
     def _better_path(self, node: NodeNow, present: str) -> str | None:
@@ -354,16 +357,17 @@ def _moved(
     It can be the former name of a note that was renamed as well, and so on.
     """
     gone: list[AgreedNote] = []
-    same = defaultdict[bytes, list[str]](list)
+    same = defaultdict[bytes, dict[str, None]](dict)
     passed_on = defaultdict[bytes, list[str]](list)
     for path, file in files.items():
         if path not in known.paths:
             if file is not None:
-                same[file.digest].append(path)
+                same[file.digest][path] = None
         elif file is None:
             gone.append(known.agreed[known.paths[path]])
         elif file.digest != known.agreed[known.paths[path]].digest:
             passed_on[file.digest].append(path)
+    inodes = {file.mark.inode: path for path, file in found.items()}
     moved: dict[NodeKey, str] = {}
     chains: dict[NodeKey, dict[NodeKey, str]] = {}
     for each in gone:
@@ -373,21 +377,23 @@ def _moved(
             note = known.agreed[known.paths[path]]
         paths = same[note.digest]
         if paths:
-            best = max(paths, key=partial(_likeness, note, found))
-            paths.remove(best)
+            best = _best(note, paths, inodes)
+            del paths[best]
             moved |= others
             moved[note.node] = best
         else:
             chains[note.node] = others
+    reached = {*moved.values()}
     for path, key in known.likely.items():
-        if path in found and key not in moved and path not in moved.values():
+        if path in found and key not in moved and path not in reached:
             moved |= chains.get(key, {}) | {key: path}
     return moved
 
 
-def _likeness(
-    agreed: AgreedNote, found: Mapping[str, FileNow], path: str
-) -> tuple[bool, bool]:
-    """Return by how much a file at a path could be that of a note; more is larger."""
-    is_same_file = found[path].mark.inode == agreed.file.inode
-    return is_same_file, path.rpartition("/")[2] == agreed.path.rpartition("/")[2]
+def _best(agreed: AgreedNote, paths: Collection[str], inodes: Mapping[int, str]) -> str:
+    """Return which of some files with the bytes of a note is most likely its own."""
+    same_file = inodes.get(agreed.file.inode, "")
+    if same_file in paths:
+        return same_file
+    name = agreed.path.rpartition("/")[2]
+    return max(islice(paths, _COMPARED), key=lambda e: e.rpartition("/")[2] == name)

@@ -1,16 +1,56 @@
-"""Finds items that only have another name, by their texts."""
+"""Finds items that only have another name, by their texts.
 
+An import compares words, and a kept folder lines: it sees a rename at once, together
+with little else. Rule: the work grows no faster than the texts.
+"""
+
+import heapq
 import re
-from collections import Counter, defaultdict
-from collections.abc import Mapping
-from typing import Final
+import zlib
+from collections import Counter, defaultdict, deque
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from itertools import pairwise
+from typing import Final, TypeVar
 
+import msgspec
+
+Gone = TypeVar("Gone", bound=str)
 _WORD: Final = re.compile(r"\w+")
-_LEAST: Final = 0.8
-"""The part of their words that two texts have in common if they are the same note."""
-_LEAST_WORDS: Final = 8
-"""Shorter texts are often alike by chance."""
-_MOST_PAIRS: Final = 250_000
+_FEW_PAIRS: Final = 400
+"""Up to so many, all pairs are compared. Else only those with common samples."""
+_SAMPLES: Final = 64
+_MOST_WITH_SAMPLE: Final = 16
+_CANDIDATES: Final = 4
+
+
+class Sameness(msgspec.Struct, frozen=True):
+    """When two texts are the same note."""
+
+    parts: Callable[[str], list[str]]
+    share: float
+    """How many of the parts they have in common,"""
+    of: Callable[[int, int], int]
+    """of the longer text or the shorter one."""
+    least_parts: int = 1
+    """Shorter texts are often alike by chance."""
+
+    def holds(self, text: str, other: str) -> bool:
+        """Whether two texts are the same note."""
+        return self.of_parts(self.parts(text), self.parts(other)) >= self.share
+
+    def of_parts(self, left: list[str], right: list[str]) -> float:
+        """Return how much two texts have in common, from 0 to 1."""
+        if min(len(left), len(right)) < self.least_parts:
+            return 0.0
+        return (Counter(left) & Counter(right)).total() / self.of(len(left), len(right))
+
+
+def _lines(text: str) -> list[str]:
+    return [line for line in text.splitlines() if line.strip()]
+
+
+BY_WORDS: Final = Sameness(_WORD.findall, 0.8, max, least_parts=8)
+BY_LINES: Final = Sameness(_lines, 0.5, min)
 
 
 def renamed(gone: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:
@@ -19,43 +59,69 @@ def renamed(gone: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:
     Both arguments have texts by item. An item with an empty text has only its name.
     """
     found: dict[str, str] = {}
-    equal = defaultdict[str, list[str]](list)
-    for item, text in new.items():
-        if text.strip():
-            equal[text].append(item)
-    for item, text in gone.items():
-        if names := equal.get(text):
-            best = max(names, key=lambda each: _base(each) == _base(item))
-            names.remove(best)
-            found[item] = best
-    taken = set(found.values())
+    taken = set[str]()
+    # Of equal texts, first those that were only moved to another folder.
+    for name_of in (_base, lambda _: ""):
+        equal = defaultdict[tuple[str, str], deque[str]](deque)
+        for item, text in new.items():
+            if text.strip() and item not in taken:
+                equal[text, name_of(item)].append(item)
+        for item, text in gone.items():
+            if item not in found and (names := equal.get((text, name_of(item)))):
+                found[item] = names.popleft()
+                taken.add(found[item])
     rest = {item: text for item, text in gone.items() if item not in found}
     others = {item: text for item, text in new.items() if item not in taken}
-    return found | _similar(rest, others)
+    return found | similar(rest, others, BY_WORDS)
 
 
-def _similar(gone: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:
-    if len(gone) * len(new) > _MOST_PAIRS:
-        return {}
-    words = {item: Counter(_WORD.findall(text)) for item, text in new.items()}
-    pairs: list[tuple[float, str, str]] = []
-    for item, text in gone.items():
-        own = Counter(_WORD.findall(text))
-        pairs += ((_likeness(own, words[each]), item, each) for each in new)
-    found: dict[str, str] = {}
-    for likeness, item, each in sorted(pairs, reverse=True):
-        if likeness < _LEAST:
-            break
-        if item not in found and each not in found.values():
-            found[item] = each
+def similar(
+    gone: Mapping[Gone, str], new: Mapping[str, str], same: Sameness
+) -> dict[Gone, str]:
+    """Return which new texts are those that are gone; the most alike pairs first."""
+    pairs: list[tuple[float, Gone, str]] = []
+    for item, names in _candidates(gone, new, same) if new else ():
+        own = same.parts(gone[item])
+        pairs += ((same.of_parts(own, same.parts(new[e])), item, e) for e in names)
+    found: dict[Gone, str] = {}
+    taken = set[str]()
+    for likeness, item, name in sorted(pairs, key=lambda each: -each[0]):
+        if likeness >= same.share and item not in found and name not in taken:
+            found[item] = name
+            taken.add(name)
     return found
 
 
-def _likeness(left: Counter[str], right: Counter[str]) -> float:
-    size, other = left.total(), right.total()
-    if min(size, other) < _LEAST_WORDS or min(size, other) < _LEAST * max(size, other):
-        return 0.0
-    return (left & right).total() / max(size, other)
+def _candidates(
+    gone: Mapping[Gone, str], new: Mapping[str, str], same: Sameness
+) -> Iterator[tuple[Gone, Iterable[str]]]:
+    """Yield each item that is gone with the few new ones that it may be."""
+    if len(gone) * len(new) <= _FEW_PAIRS:
+        yield from ((item, new) for item in gone)
+        return
+    having = defaultdict[int, list[str]](list)
+    for name, text in new.items():
+        for sample in _samples(text, same):
+            having[sample].append(name)
+    for item, text in gone.items():
+        votes = Counter[str]()
+        for sample in _samples(text, same):
+            # What many have, as the lines of a template, tells none of them apart.
+            if len(names := having.get(sample, ())) <= _MOST_WITH_SAMPLE:
+                votes.update(names)
+        yield item, [name for name, _ in votes.most_common(_CANDIDATES)]
+
+
+def _samples(text: str, same: Sameness) -> list[int]:
+    """Return some hashes of a text, most of which a similar one has as well.
+
+    They are the least ones of its lines or pairs of words (MinHash).
+    """
+    pieces = same.parts(text)
+    if same.parts is BY_WORDS.parts:
+        pieces = [*map(" ".join, pairwise(pieces))]
+    hashes = {zlib.crc32(each.encode(errors="replace")) for each in pieces}
+    return heapq.nsmallest(_SAMPLES, hashes)
 
 
 def _base(item: str) -> str:

@@ -134,3 +134,19 @@ def test_a_new_file_with_the_name_that_a_note_got_elsewhere_is_another_note(
 
     texts = ["Green.\nBlack.\n", "White.\n"]
     assert sorted(laptop.read().values()) == texts == sorted(phone.read().values())
+
+
+def test_many_notes_are_renamed_and_edited_at_once(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """Each stays the thought that it was, as when a script tidies a folder."""
+    laptop, _ = two
+    for number in range(120):
+        laptop.write(f"{number}.md", f"Day\nwalk {number}\ntea {number}\n")
+    laptop.settle()
+    before = laptop.texts()
+    for path, text in laptop.read().items():
+        (laptop.folder / path).unlink()
+        laptop.write(f"day {path}", f"{text}More.\n")
+    laptop.settle()
+    assert laptop.texts() == {key: f"{text}More.\n" for key, text in before.items()}
