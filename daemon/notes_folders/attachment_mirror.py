@@ -28,7 +28,6 @@ from daemon.notes_folders.attachment_planning import (
     other_path,
     todo,
 )
-from daemon.notes_folders.changed_files import SeenFile
 from daemon.notes_folders.note_paths import folded, item_at
 from daemon.notes_folders.notes_disk import (
     BlockedFileError,
@@ -36,12 +35,11 @@ from daemon.notes_folders.notes_disk import (
     NoteChangedError,
     NotesDisk,
 )
+from daemon.notes_folders.settling import SettlingFiles
 from daemon.sources.vanishing import GoneNotes, Question
 
 SETTLED_MS: Final = 300
 """A file that is the same for so long is not being written any more."""
-GONE_MS: Final = 1_000
-"""Some programs remove a file and write a new one; or it comes under another name."""
 _RETRY_MS: Final = 3_000
 _ELSEWHERE: Final = "no device that is connected now has this file; it follows later"
 _REFUSED: Final = "the disk does not allow its name"
@@ -81,7 +79,7 @@ class AttachmentMirror:
         self._nodes: dict[NodeKey, NodeFile] = {}
         self._items: dict[str, NodeKey] = {}
         self._touched: set[NodeKey] = set()
-        self._changed: dict[str, SeenFile | None] = {}
+        self._files = SettlingFiles(disk, self._agreed_mark, awake_ms, SETTLED_MS)
         self._unsaved: dict[NodeKey, AgreedFile | None] = {}
         self._leaving: dict[str, AgreedFile] = {}
         """Files that are not there any more, by their hashes."""
@@ -98,8 +96,7 @@ class AttachmentMirror:
 
     def files_changed(self, paths: Iterable[str]) -> None:
         """Look at some files again; notes and hidden files do not matter."""
-        for path in filter(is_kept_attachment, paths):
-            self._changed.setdefault(path, None)
+        self._files.add(filter(is_kept_attachment, paths))
 
     def nodes_changed(self, keys: Iterable[NodeKey]) -> None:
         """Look at some nodes again."""
@@ -140,11 +137,11 @@ class AttachmentMirror:
             self._removals = []
             for path, reason in self.left_out.items():
                 if reason == _ELSEWHERE:
-                    self._changed.setdefault(path, None)
+                    self._files.add([path])
             for path in self._settled():
                 if is_ended():
                     break
-                del self._changed[path]
+                del self._files.seen[path]
                 self._compare(path)
             self._remove()
             self.save()
@@ -157,7 +154,7 @@ class AttachmentMirror:
         """Learn what was agreed, and compare everything with it."""
         self._disk.remove_leftovers()
         self._agreed, self._paths, self._unsaved = {}, {}, {}
-        self._nodes, self._items, self._changed = {}, {}, {}
+        self._nodes, self._items, self._files.seen = {}, {}, {}
         self._is_folding = self._disk.is_folding()
         for each in self._graph.agreed():
             self._agreed[each.node] = each
@@ -189,7 +186,7 @@ class AttachmentMirror:
         for key in self._graph.mixtures(
             {e: item_at(self._agreed[e].path) for e in lost}
         ):
-            self._changed.setdefault(self._agreed[key].path, None)
+            self._files.add([self._agreed[key].path])
             self._forget(self._agreed[key])
         for key in touched:
             before, now = self._nodes.pop(key, None), found.get(key)
@@ -205,53 +202,35 @@ class AttachmentMirror:
                 self._items[now.item] = min(key, self._items.get(now.item, key))
             agreed = self._agreed.get(key)
             if agreed is not None and (now is None or _differ(agreed, now)):
-                self._changed.setdefault(agreed.path, None)
+                self._files.add([agreed.path])
             elif agreed is None and now is not None:
-                self._changed.setdefault(self._disk.spelt(now.item), None)
+                self._files.add([self._disk.spelt(now.item)])
 
     def _settled(self) -> list[str]:
         """Return the files that nobody writes any more."""
         now_ms = self._awake_ms()
-        seen_now: dict[str, SeenFile] = {}
-        self._leaving = {}
-        for path, seen in self._changed.items():
-            mark, key = self._disk.mark(path), self._paths.get(path)
-            is_same = seen is not None and seen.mark == mark
-            since_ms = seen.since_ms if seen is not None and is_same else now_ms
-            seen_now[path] = SeenFile(mark, since_ms)
-            if mark is None and key is not None:
-                self._leaving[self._agreed[key].hash] = self._agreed[key]
-        self._changed = {**seen_now}
+        found = {path: self._files.look(path, now_ms) for path in [*self._files.seen]}
+        gone = (self._paths.get(path) for path, (mark, _) in found.items() if not mark)
+        self._leaving = {self._agreed[e].hash: self._agreed[e] for e in gone if e}
         # A disk may spell a name in another way than the graph.
-        coming = {item_at(path) for path, seen in seen_now.items() if seen.mark}
+        coming = {item_at(path) for path, (mark, _) in found.items() if mark}
         return [
             path
-            for path, seen in seen_now.items()
-            if now_ms - seen.since_ms >= self._patience_ms(path, seen.mark)
-            and (seen.mark is not None or path in self._paths or path not in coming)
+            for path, (mark, is_settled) in found.items()
+            if is_settled and (mark or path in self._paths or path not in coming)
         ]
 
-    def _patience_ms(self, path: str, mark: FileMark | None) -> int:
+    def _agreed_mark(self, path: str) -> FileMark | None:
         key = self._paths.get(path)
-        if mark is None:
-            return 0 if key is None else GONE_MS
-        return 0 if key and self._agreed[key].mark == mark else SETTLED_MS
+        return None if key is None else self._agreed[key].mark
 
     def _next_ms(self) -> int | None:
         if self.gone is not None:
             return _RETRY_MS
         if self._touched:
             return 1
-        now_ms = self._awake_ms()
-        waits = [
-            SETTLED_MS
-            if seen is None
-            else seen.since_ms + self._patience_ms(path, seen.mark) - now_ms
-            for path, seen in self._changed.items()
-        ]
-        if _ELSEWHERE in self.left_out.values():
-            waits.append(_RETRY_MS)
-        return max(1, min(waits)) if waits else None
+        next_ms = self._files.next_ms()
+        return next_ms or (_RETRY_MS if _ELSEWHERE in self.left_out.values() else None)
 
     def _compare(self, path: str) -> None:
         """Do what follows from the three states of a file."""
@@ -292,7 +271,7 @@ class AttachmentMirror:
         except BlockedFileError as error:
             self.left_out[path] = str(error)
         except NoteChangedError:
-            self._changed[path] = None
+            self._files.seen[path] = None
         except NameRefusedError:
             self.left_out[path] = _REFUSED
         except NotFoundError:
@@ -317,7 +296,7 @@ class AttachmentMirror:
             self.files_changed([known.path])
             return
         self._agree(msgspec.structs.replace(known, path=path, mark=UNMARKED))
-        self._changed[path] = None
+        self._files.seen[path] = None
 
     def _hash(self, path: str, mark: FileMark, agreed: AgreedFile | None) -> str:
         if agreed is not None and agreed.mark == mark:
@@ -436,7 +415,6 @@ class AttachmentMirror:
 
     def _remove(self) -> None:
         """Remove what is gone on the other side, unless it may be an accident."""
-        now_ms = self._awake_ms()
         self._removals = self._certain_removals()
         is_in_graph = any(what is Todo.REMOVE_FILE for what, _ in self._removals[:1])
         gone = GoneNotes(len(self._removals), len(self._agreed), is_in_graph)
@@ -444,9 +422,8 @@ class AttachmentMirror:
         if are_deleted is False:
             self._bring_back()
         elif are_deleted is None:
-            for _, each in self._removals:
-                mark = self._disk.mark(each.path)
-                self._changed[each.path] = SeenFile(mark, now_ms - GONE_MS)
+            paths = (each.path for _, each in self._removals)
+            self._files.add_settled({path: self._disk.mark(path) for path in paths})
         else:
             self._remove_all()
 
@@ -472,7 +449,7 @@ class AttachmentMirror:
                 self.left_out[each.path] = _NO_FILE
             elif had and not is_known(each.hash, had):
                 self._forget(each)
-                self._changed[each.path] = None
+                self._files.seen[each.path] = None
             else:
                 certain.append((what, each))
         return certain
@@ -503,7 +480,7 @@ class AttachmentMirror:
         for what, agreed in self._removals:
             if what is Todo.REMOVE_NODE:
                 self._forget(agreed)
-                self._changed[agreed.path] = None
+                self._files.seen[agreed.path] = None
             elif what is Todo.TAKE and (mark := self._empty(agreed.path)) is not None:
                 with self._alone(agreed.path):
                     self._write(agreed.path, mark, self._nodes[agreed.node])
@@ -513,7 +490,7 @@ class AttachmentMirror:
         mark = self._disk.mark(path)
         if mark is not None and mark.size == 0:
             return mark
-        self._changed[path] = None
+        self._files.seen[path] = None
         return None
 
     def _agree(self, agreed: AgreedFile) -> None:

@@ -1,9 +1,7 @@
-"""Knows which files have changed, and waits until nobody writes them any more."""
+"""Reads the notes that have changed, those together that may be one renamed note."""
 
-from collections.abc import Callable, Collection, Container, Iterable, Mapping
+from collections.abc import Callable, Collection, Container, Mapping
 from typing import Final
-
-import msgspec
 
 from crdt.errors import InvalidError
 from crdt.store.notes_folders import FileMark, content_digest
@@ -16,23 +14,14 @@ from daemon.notes_folders.notes_disk import (
 )
 from daemon.notes_folders.notes_graph import ReadNote
 from daemon.notes_folders.planning import FileNow
+from daemon.notes_folders.settling import SettlingFiles
 
 SETTLED_MS: Final = 60
 """A file that is the same for so long is not being written any more."""
-EMPTIED_MS: Final = 1_000
-"""Some editors empty a file before they write it, or remove it and write a new one."""
-
 _MOVED_MS: Final = 10_000
 
 
-class SeenFile(msgspec.Struct, frozen=True):
-    """How a file was when somebody last looked."""
-
-    mark: FileMark | None
-    since_ms: int
-
-
-class ChangedFiles:
+class ChangedFiles(SettlingFiles):
     """The files of a folder that may have changed."""
 
     def __init__(
@@ -42,36 +31,15 @@ class ChangedFiles:
         awake_ms: Callable[[], int],
     ) -> None:
         """Know of none; `agreed_mark` returns the mark that a known file had last."""
-        self._disk = disk
-        self._agreed_mark = agreed_mark
-        self._awake_ms = awake_ms
-        self._seen: dict[str, SeenFile | None] = {}
+        super().__init__(disk, agreed_mark, awake_ms, SETTLED_MS)
         self.left_out: dict[str, str] = {}
         """Files that cannot be read, or not whole, with the reasons for the person."""
-
-    def __contains__(self, path: object) -> bool:
-        """Whether a file may have changed."""
-        return path in self._seen
-
-    def add(self, paths: Iterable[str]) -> None:
-        """Look at some files when they have settled."""
-        for path in paths:
-            self._seen.setdefault(path, None)
-
-    def add_settled(self, marks: Mapping[str, FileMark | None]) -> None:
-        """Look at some files at once, if they still have these marks."""
-        since_ms = self._awake_ms() - EMPTIED_MS
-        self._seen |= {path: SeenFile(mark, since_ms) for path, mark in marks.items()}
 
     def add_again(self, files: Mapping[str, FileNow | None]) -> None:
         """Look once more at files that were just taken."""
         self.add_settled(
             {path: None if file is None else file.mark for path, file in files.items()}
         )
-
-    def clear(self) -> None:
-        """Forget all."""
-        self._seen.clear()
 
     def take(self, known: Container[str]) -> dict[str, FileNow | None]:
         """Return how the files are that have settled; `known` has those of notes.
@@ -84,19 +52,16 @@ class ChangedFiles:
         displaced = set[int]()
         """Inodes of notes whose paths have files that are still being written."""
         is_leaving = is_coming = False
-        for path, seen in list(self._seen.items()):
-            mark = self._disk.mark(path)
+        for path, seen in list(self.seen.items()):
+            mark, is_settled = self.look(path, now_ms)
             if seen is None and mark is not None and mark == self._agreed_mark(path):
                 # The system also reports what this program has written.
-                del self._seen[path]
+                del self.seen[path]
                 continue
             if mark is None and path in known and self._is_hidden(path):
-                del self._seen[path]
+                del self.seen[path]
                 continue
-            is_same = seen is not None and seen.mark == mark
-            since_ms = seen.since_ms if seen is not None and is_same else now_ms
-            self._seen[path] = SeenFile(mark, since_ms)
-            if now_ms - since_ms >= _patience_ms(mark, is_known=path in known):
+            if is_settled:
                 ready.append(path)
             elif mark is None:
                 is_leaving = True
@@ -108,11 +73,11 @@ class ChangedFiles:
         gone = [path for path in ready if self._inode(path) is None]
         # What has to wait is still to come for those that have left.
         is_coming = is_coming or (is_leaving and len(gone) < len(ready))
-        moving = [
+        moving = {
             path
             for path in gone
             if is_coming and path in known and self._may_move(path, now_ms)
-        ]
+        }
         if is_leaving or moving:
             ready = [path for path in gone if path not in moving]
         ready = [path for path in ready if self._inode(path) not in displaced]
@@ -150,12 +115,12 @@ class ChangedFiles:
 
     def _inode(self, path: str) -> int | None:
         """Return the inode that a file had when somebody last looked."""
-        seen = self._seen[path]
+        seen = self.seen[path]
         return None if seen is None or seen.mark is None else seen.mark.inode
 
     def _may_move(self, path: str, now_ms: int) -> bool:
         """Whether a file left so lately that it may come under another name."""
-        seen = self._seen[path]
+        seen = self.seen[path]
         return seen is not None and now_ms - seen.since_ms < _MOVED_MS
 
     def _read(
@@ -170,33 +135,14 @@ class ChangedFiles:
                     self._disk.check_reachable(path)
             except BlockedFileError as error:
                 self.left_out[path] = str(error)
-                del self._seen[path]
+                del self.seen[path]
                 continue
             except NoteChangedError:
-                self._seen[path] = None
+                self.seen[path] = None
                 continue
-            del self._seen[path]
+            del self.seen[path]
             if read is not None:
                 files[path] = FileNow(read[0], content_digest(read[1]))
             elif path in known:
                 files[path] = None
         return files
-
-    def next_ms(self, known: Container[str]) -> int | None:
-        """Return in how many milliseconds the first file has settled, None if none."""
-        now_ms = self._awake_ms()
-        waits = [
-            SETTLED_MS
-            if seen is None
-            else seen.since_ms
-            + _patience_ms(seen.mark, is_known=path in known)
-            - now_ms
-            for path, seen in self._seen.items()
-        ]
-        return max(1, min(waits)) if waits else None
-
-
-def _patience_ms(mark: FileMark | None, *, is_known: bool) -> int:
-    if mark is None:
-        return EMPTIED_MS if is_known else 0
-    return EMPTIED_MS if is_known and mark.size == 0 else SETTLED_MS

@@ -195,7 +195,7 @@ class Mirror:
         paths = [
             path for path in {**found, **marks} if found.get(path) != marks.get(path)
         ]
-        self._files.clear()
+        self._files.seen.clear()
         self._must_look = False
         self._files.add_settled({path: found.get(path) for path in paths})
 
@@ -354,7 +354,7 @@ class Mirror:
         """Return when the first file that waits will have settled."""
         if self.gone is not None:
             return None
-        next_ms = self._files.next_ms(self._agreed.paths)
+        next_ms = self._files.next_ms()
         return 1 if next_ms is None and self._agreed.touched else next_ms
 
     def _carry_out(self, actions: Sequence[NoteAction]) -> None:

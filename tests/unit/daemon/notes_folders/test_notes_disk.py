@@ -10,7 +10,7 @@ from typing import Final
 
 import pytest
 
-from crdt.store.notes_folders import NotesFolder, PlannedWrite, content_digest
+from crdt.store.notes_folders import UNMARKED, NotesFolder, PlannedWrite, content_digest
 from daemon.folders.careful_renames import exchange
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.notes_disk import NoteChangedError, NotesDisk
@@ -112,10 +112,11 @@ def test_a_file_that_left_before_the_start_waits_for_its_new_name(
     """That waits as another note is just leaving, too."""
     (folder / "new.md").write_bytes(b"")
     disk = on(folder)
-    files = ChangedFiles(disk, lambda _: None, lambda: 0)
+    known = {"old.md": UNMARKED, "leaving.md": UNMARKED}
+    files = ChangedFiles(disk, known.get, lambda: 0)
     files.add_settled({"old.md": None, "new.md": disk.mark("new.md")})
     files.add(["leaving.md"])
-    assert files.take({"old.md", "leaving.md"}) == {}
+    assert files.take(known) == {}
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,78 @@
+"""Waits until nobody writes a file any more."""
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Final
+
+import msgspec
+
+from crdt.store.notes_folders import FileMark
+from daemon.notes_folders.notes_disk import NotesDisk
+
+EMPTIED_MS: Final = 1_000
+"""Some editors empty a file before they write it, or remove it and write a new one."""
+
+
+class SeenFile(msgspec.Struct, frozen=True):
+    """How a file was when somebody last looked."""
+
+    mark: FileMark | None
+    since_ms: int
+
+
+class SettlingFiles:
+    """Files that may have changed, and since when each is as it is."""
+
+    def __init__(
+        self,
+        disk: NotesDisk,
+        agreed_mark: Callable[[str], FileMark | None],
+        awake_ms: Callable[[], int],
+        settled_ms: int,
+    ) -> None:
+        """Know of none. A file that is the same for `settled_ms` is whole.
+
+        `agreed_mark` returns the mark that a known file had last.
+        """
+        self._disk = disk
+        self._agreed_mark = agreed_mark
+        self._awake_ms = awake_ms
+        self._settled_ms = settled_ms
+        self.seen: dict[str, SeenFile | None] = {}
+        """The files that wait; None if nobody has looked yet."""
+
+    def __contains__(self, path: object) -> bool:
+        """Whether a file may have changed."""
+        return path in self.seen
+
+    def add(self, paths: Iterable[str]) -> None:
+        """Look at some files when they have settled."""
+        for path in paths:
+            self.seen.setdefault(path, None)
+
+    def add_settled(self, marks: Mapping[str, FileMark | None]) -> None:
+        """Look at some files at once, if they still have these marks."""
+        since_ms = self._awake_ms() - EMPTIED_MS
+        self.seen |= {path: SeenFile(mark, since_ms) for path, mark in marks.items()}
+
+    def look(self, path: str, now_ms: int) -> tuple[FileMark | None, bool]:
+        """Return the mark of a file that waits, and whether it has settled."""
+        mark, seen = self._disk.mark(path), self.seen[path]
+        if seen is None or seen.mark != mark:
+            seen = self.seen[path] = SeenFile(mark, now_ms)
+        return mark, now_ms >= self._due_ms(path, seen)
+
+    def next_ms(self) -> int | None:
+        """Return in how many milliseconds the first file has settled, None if none."""
+        now_ms = self._awake_ms()
+        waits = [
+            self._settled_ms if seen is None else self._due_ms(path, seen) - now_ms
+            for path, seen in self.seen.items()
+        ]
+        return max(1, min(waits)) if waits else None
+
+    def _due_ms(self, path: str, seen: SeenFile) -> int:
+        mark, agreed = seen.mark, self._agreed_mark(path)
+        if mark == agreed:
+            return seen.since_ms
+        is_emptied = agreed is not None and (mark is None or mark.size == 0)
+        return seen.since_ms + (EMPTIED_MS if is_emptied else self._settled_ms)
