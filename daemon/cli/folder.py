@@ -13,13 +13,17 @@ import tarfile
 from collections.abc import Iterable, Iterator
 from functools import partial
 from pathlib import Path, PurePosixPath
-from typing import IO, Final, NamedTuple, Protocol, cast
+from typing import IO, TYPE_CHECKING, Final, NamedTuple, Protocol, cast
 
 import msgspec
 
 from crdt.errors import RefusedError
 from daemon.cli.text import safe_line
 from daemon.sources import foreign_files
+
+if TYPE_CHECKING:
+    from daemon.interchange.records import RecordFailure
+    from daemon.interchange.tar import ArchivedFile, StreamedFile
 
 _BLOCK: Final = tarfile.BLOCKSIZE
 _CHUNK_BYTES: Final = 1024 * 1024
@@ -105,7 +109,16 @@ class Notes(msgspec.Struct):
 
         Raises `RefusedError` if a large file cannot be read to its end.
         """
+        from daemon.interchange import tar
+
+        return tar.write(self._read())
+
+    def _read(self) -> Iterator["ArchivedFile | StreamedFile | RecordFailure"]:
+        from daemon.interchange.records import RecordFailure
+        from daemon.interchange.tar import ArchivedFile, StreamedFile
+
         for file in self.files:
+            path = file.as_posix()
             with contextlib.ExitStack() as stack:
                 try:
                     opened = stack.enter_context(self.open(file))
@@ -113,28 +126,22 @@ class Notes(msgspec.Struct):
                     asked = min(_CHUNK_BYTES, opened.size + _BLOCK)
                     first = opened.stream.read(asked)
                 except OSError as error:
-                    reason = error.strerror or "it is unreadable"
-                    self.unreadable[file.as_posix()] = reason
+                    self.unreadable[path] = error.strerror or "it is unreadable"
                     # The daemon must know of it, or it would take it for deleted.
-                    absent = tarfile.TarInfo(file.as_posix())
-                    absent.type = tarfile.SYMTYPE
-                    yield absent.tobuf(tarfile.PAX_FORMAT, "utf-8", "surrogateescape")
+                    yield RecordFailure(path, self.unreadable[path])
                     continue
-                is_whole = len(first) < asked
-                yield from _packed(file, opened, first, is_whole=is_whole)
-        yield bytes(2 * _BLOCK)
+                size, changed_ms = max(opened.size, len(first)), opened.changed * 1000
+                if len(first) < asked:
+                    yield ArchivedFile(path, first, changed_ms)
+                else:
+                    chunks = _chunks(file, opened, first, size)
+                    yield StreamedFile(path, size, chunks, changed_ms)
 
 
-def _packed(
-    file: Path, opened: OpenedFile, first: bytes, *, is_whole: bool
-) -> Iterator[bytes]:
-    """Yield a file of an archive; `first` was read from it, and may be all of it."""
-    entry = tarfile.TarInfo(file.as_posix())
-    entry.size = len(first) if is_whole else max(opened.size, len(first))
-    entry.mtime = opened.changed
-    yield entry.tobuf(tarfile.PAX_FORMAT, "utf-8", "surrogateescape")
+def _chunks(file: Path, opened: OpenedFile, first: bytes, size: int) -> Iterator[bytes]:
+    """Yield so many bytes of a large file; `first` was read from it."""
     yield first
-    left = entry.size - len(first)
+    left = size - len(first)
     while left:
         chunk = b""
         with contextlib.suppress(OSError):
@@ -147,7 +154,6 @@ def _packed(
             raise RefusedError(message)
         left -= len(chunk)
         yield chunk
-    yield bytes(-entry.size % _BLOCK)
 
 
 def find_notes(folder: Path) -> Notes:

@@ -49,9 +49,19 @@ class StreamedFile(msgspec.Struct, frozen=True):
     modified_ms: int = 0
 
 
-def write(files: Iterable[ArchivedFile | StreamedFile]) -> Iterator[bytes]:
-    """Yield one archive of `files`; unpacked, only their owner can read them."""
+def write(
+    files: Iterable[ArchivedFile | StreamedFile | RecordFailure],
+) -> Iterator[bytes]:
+    """Yield one archive of `files`; unpacked, only their owner can read them.
+
+    A file that could not be read becomes a link, which a reader takes for a failure.
+    """
     for file in files:
+        if isinstance(file, RecordFailure):
+            absent = tarfile.TarInfo(file.place)
+            absent.type = tarfile.SYMTYPE
+            yield absent.tobuf(tarfile.PAX_FORMAT)
+            continue
         if isinstance(file, ArchivedFile):
             chunks, size = iter((file.content,)), len(file.content)
         else:
