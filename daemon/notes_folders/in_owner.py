@@ -1,4 +1,4 @@
-"""How the threads of a folder reach the replica: in turns, as others need it, too."""
+"""Lets the threads of a folder use the replica, in turns with all others."""
 
 from collections.abc import Callable, Iterator, Sequence
 from typing import Final, Protocol, TypeVar
