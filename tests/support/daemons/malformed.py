@@ -271,6 +271,7 @@ EXAMPLES: Final = {
     ),
     "DELETE /v1/devices/{id}": Example(ABSENT_DEVICE, refusal=404),
     "GET /v1/devices/{id}/missing": Example(ABSENT_DEVICE, refusal=404),
+    "PUT /v1/enrolment": Example(document={"words": "none"}, refusal=422),
     "GET /v1/relays": Example(),
     "POST /v1/relays": Example(document={"address": "127.0.0.1:1"}, refusal=409),
     "DELETE /v1/relays/{id}": Example(ABSENT_DEVICE, refusal=404),
