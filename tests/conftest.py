@@ -7,7 +7,7 @@ No example has a deadline: the machines that run the tests do other things as we
 
 import gc
 import signal
-from collections.abc import Iterator
+from collections.abc import Generator, Iterable, Iterator
 from pathlib import Path
 from typing import Final
 
@@ -62,18 +62,37 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 def pytest_collection_modifyitems(
     items: list[pytest.Item], config: pytest.Config
 ) -> None:
-    """Begin with long files, so that at the end no process is alone with one."""
-    items.sort(key=lambda item: item.path.relative_to(TESTS).parts[0] not in LONG)
+    """Order the files, and leave out slow tests in a quick run."""
+    places = _places(dict.fromkeys(each.path for each in items))
+    items.sort(key=lambda item: places[item.path])
     if config.getoption("quick"):
         slow = {each for each in items if is_slow(each.nodeid.removeprefix("tests/"))}
         config.hook.pytest_deselected(items=list(slow))
         items[:] = [each for each in items if each not in slow]
 
 
-def pytest_collection_finish() -> None:
-    """Let the garbage collector pass over thousands of tests, again and again."""
-    gc.collect()
-    gc.freeze()
+def _places(files: Iterable[Path]) -> dict[Path, float]:
+    """Mix long files, which wait much, with those that compute.
+
+    The long ones are through early, so that at the end no process is alone with one.
+    """
+    long, short = [], []
+    for each in files:
+        (long if each.relative_to(TESTS).parts[0] in LONG else short).append(each)
+    places = {each: number / len(short) for number, each in enumerate(short)}
+    return places | {each: 0.7 * number / len(long) for number, each in enumerate(long)}
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Generator[None, object, object]:
+    """Keep the garbage collector from passing over all tests again and again."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.enable()
+        gc.collect()
+        gc.freeze()
 
 
 @pytest.fixture(scope="session", autouse=True)
