@@ -75,7 +75,7 @@ quick: format lint ## Check in two minutes, with Python packages alone; ROOM=crd
 
 .quick-tests:
 	SWARM_SCHEDULES=4 PROCESSES=$$(nproc) scripts/tests $(PYTHON_HERE) -q --quick \
-		--hypothesis-profile=quick $(if $(ROOM),tests/unit/$(ROOM)) $(PYTEST)
+		--hypothesis-profile=quick $(if $(ROOM),--with-long tests/unit/$(ROOM)) $(PYTEST)
 
 .PHONY: format
 format: $(DEVELOPING) ## Check that ruff would not format anything anew.

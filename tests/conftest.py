@@ -35,8 +35,9 @@ settings.load_profile("project")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Add the option of `make quick`."""
+    """Add the options of `make quick`."""
     parser.addoption("--quick", action="store_true", help="leave out the slow tests")
+    parser.addoption("--with-long", action="store_true", help="but not the long ones")
 
 
 @pytest.hookimpl(trylast=True)  # after Hypothesis has loaded the profile
@@ -55,7 +56,9 @@ def pytest_configure() -> None:
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
     """Do not even import slow files in a quick run."""
     if config.getoption("quick") and collection_path.match("test_*.py"):
-        return is_slow(collection_path.relative_to(TESTS).as_posix()) or None
+        return (
+            _is_left_out(collection_path.relative_to(TESTS).as_posix(), config) or None
+        )
     return None
 
 
@@ -66,9 +69,13 @@ def pytest_collection_modifyitems(
     places = _places(dict.fromkeys(each.path for each in items))
     items.sort(key=lambda item: places[item.path])
     if config.getoption("quick"):
-        slow = {each for each in items if is_slow(each.nodeid.removeprefix("tests/"))}
+        slow = {each for each in items if _is_left_out(each.nodeid, config)}
         config.hook.pytest_deselected(items=list(slow))
         items[:] = [each for each in items if each not in slow]
+
+
+def _is_left_out(test: str, config: pytest.Config) -> bool:
+    return is_slow(test.removeprefix("tests/"), with_long=config.getoption("with_long"))
 
 
 def _places(files: Iterable[Path]) -> dict[Path, float]:

@@ -113,3 +113,12 @@ def test_slow_tests_exist() -> None:
 def test_the_guards_of_releases_are_quick(test: str, *, expected: bool) -> None:
     """A folder is slow as a whole, but for its exceptions."""
     assert is_slow(test) == expected
+
+
+def test_a_room_has_its_long_tests() -> None:
+    """For one room, only what needs more than Python packages is left out."""
+    long = entries()[-1]
+
+    assert is_slow(long)
+    assert not is_slow(long, with_long=True)
+    assert is_slow("unit/relay/test_any.py", with_long=True)
