@@ -4,14 +4,13 @@ import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Problem } from "../api/client.ts";
 import { session } from "../api/session.ts";
-import { Resting } from "../api/use_answer.ts";
+import { Resting, useAnswer } from "../api/use_answer.ts";
 import { isReady, setup } from "../first_run/setup.ts";
 import { Land } from "../land/land.tsx";
 import { Lists } from "../lists/lists.tsx";
 import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
 import { Strip } from "../time/strip.tsx";
 import { followKeys } from "./keys.ts";
-import { ModelOffer } from "./model_offer.tsx";
 import { NoticeLine } from "./notice.tsx";
 import { ErrorLine } from "./pieces.tsx";
 import { addressTo, place } from "./route.ts";
@@ -57,12 +56,28 @@ function SignedIn() {
           <Land />
         </div>
         {screen && <Opened key={name} screen={screen} names={names} />}
-        {screen === undefined && <ModelOffer isCard />}
+        {screen === undefined && <ModelCard />}
       </main>
       <NoticeLine />
       <Tabs current={name} />
     </>
   );
+}
+
+/** Loads the offer of a model only where one is missing; it stays to tell that the model has come. */
+function ModelCard() {
+  const { value } = useAnswer("GET /v1/models", {}, ({ type }) => type === "embedding.progress");
+  const isMissing = value?.items.some((each) => each.is_wanted && each.state !== "installed");
+  const [Offer, setOffer] = useState<ComponentType<{ isCard: boolean }> | null>(null);
+  useEffect(() => {
+    if (isMissing) {
+      import("./model_offer.tsx").then(
+        (loaded) => setOffer(() => loaded.ModelOffer),
+        () => {}, // the field for search offers it, too
+      );
+    }
+  }, [isMissing]);
+  return Offer && <Offer isCard />;
 }
 
 /** Who closes a thought goes on by keyboard at the link to it. */
