@@ -30,7 +30,12 @@ _MADE: Final = ".fractality/made/"
 that of the item which it has there. With the key, a node that gets all of another one
 does not get its makers."""
 _APART: Final = f"{_MADE}apart"
+_REPLACED: Final = ".fractality/replaced"
+"""The first digits of the SHA-256 of former files of a note, the last one first. By
+them a device that has no past knows an old copy."""
 _MOST_FORMER: Final = 16
+_FIRST_REPLACED: Final = 8
+_MOST_REPLACED: Final = 32
 _DIGITS: Final = 8
 DELETED_BY_SOMEBODY: Final = f"instr(coalesce(metadata, ''), '\"{_UNUSED}\":') = 0"
 """The condition of SQL for all other nodes in the trash: their JSON lacks this name."""
@@ -100,7 +105,11 @@ def item_tag(item: str) -> str:
 
 def former_items(metadata: Metadata) -> list[str]:
     """Return the `item_tag` of the items that a node had before, the last one first."""
-    tags = metadata.get(_FORMER)
+    return _tags(metadata, _FORMER)
+
+
+def _tags(metadata: Metadata, name: str) -> list[str]:
+    tags = metadata.get(name)
     return [e for e in tags if isinstance(e, str)] if isinstance(tags, list) else []
 
 
@@ -140,6 +149,23 @@ def _makers(metadata: Metadata) -> dict[str, str]:
 def as_dated(digest: bytes, time_ms: int) -> Metadata:
     """Return what says since when a file has the bytes with this SHA-256."""
     return {_TIME: [digest.hex()[:_DIGITS], time_ms]}
+
+
+def as_replaced(before: Metadata, digest: bytes, *, has_lasted: bool) -> Metadata:
+    """Return what says that the file of a node had the bytes with this SHA-256.
+
+    Editors save every few seconds. So later versions count only if they have lasted.
+    """
+    tags, tag = _tags(before, _REPLACED), digest.hex()[:_DIGITS]
+    if tag in tags or not (has_lasted or len(tags) < _FIRST_REPLACED):
+        return {}
+    return {_REPLACED: [tag, *tags][:_MOST_REPLACED]}
+
+
+def was_replaced(node: Node, digest: bytes | None = None) -> bool:
+    """Whether the file of a node once had the bytes with this SHA-256, or any other."""
+    tags = _tags(node.metadata, _REPLACED)
+    return bool(tags) if digest is None else digest.hex()[:_DIGITS] in tags
 
 
 def file_time(node: Node, digest: bytes) -> int:

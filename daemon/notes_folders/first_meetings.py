@@ -13,6 +13,7 @@ Only the thread that owns the replica uses this.
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator
 from functools import partial
+from typing import Final
 
 import msgspec
 
@@ -27,22 +28,26 @@ from crdt.graph.commands import (
 )
 from crdt.graph.origin import (
     as_made,
+    as_replaced,
     former_items,
     is_made_in,
     is_mixture,
     item_tag,
     origin_of,
     shown_metadata,
+    was_replaced,
 )
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey
 from crdt.read_model.node_past import NodeChange, changes_of
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.notes_folders import NotesFolder
+from crdt.store.notes_folders import AgreedNote, FileMark, NotesFolder, content_digest
 from daemon.interchange.markdown import notes
 from daemon.interchange.tar import ArchivedFile
 from daemon.sources.source_keys import any_node, body_text, visible_node
+
+_LASTING_NS: Final = 600 * 10**9
 
 
 def birth_marks(
@@ -53,6 +58,14 @@ def birth_marks(
     if node is not None and node.deleted_ms is None and origin_of(node) is not None:
         return {}
     return as_made({} if node is None else node.metadata, folder.mark, key, item)
+
+
+def edit_marks(replica: Replica, agreed: AgreedNote, mark: FileMark) -> Metadata:
+    """Return what a node gets whose file was edited, so that old copies are known."""
+    node = any_node(replica, agreed.node)
+    has_lasted = mark.time_ns - agreed.file.time_ns >= _LASTING_NS
+    before = {} if node is None else node.metadata
+    return as_replaced(before, agreed.digest, has_lasted=has_lasted)
 
 
 def set_apart(
@@ -111,7 +124,7 @@ def former_owners(
         if node is None or origin is None or is_mixture(node):
             continue
         past, tags = _past(replica, key), {*former_items(node.metadata)}
-        if past or tags or node.deleted_ms is not None:
+        if past or tags or node.deleted_ms is not None or was_replaced(node):
             origins = (origin_of(each) for each in _versions(node, past))
             for tag in tags | {item_tag(each.item) for each in origins if each}:
                 owners[tag].append(key)
@@ -146,7 +159,8 @@ def former_self(
         for each in _versions(node, past)
     )
     is_in_place = node.deleted_ms is None and origin.item == file.path
-    if has_old_fields and text in texts:
+    is_old = has_old_fields and text in texts
+    if is_old or was_replaced(node, content_digest(file.content)):
         is_known = is_in_place or bool(text.strip() or put.metadata)
         return FormerSelf(origin.item, file.content) if is_known else None
     if not is_in_place or not file.content.endswith(text.encode()):

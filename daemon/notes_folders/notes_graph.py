@@ -522,11 +522,12 @@ class NotesGraph:
         self, replica: Replica, read: ReadNote, item: str, key: NodeKey, *, is_new: bool
     ) -> Metadata:
         """Return what the node of a file learns about it, beside what it says."""
-        if is_new:
+        if is_new or read.agreed is None:
             made = first_meetings.birth_marks(replica, self._settings, key, item)
             return _dated(read) | made
         is_late = abs(self._wall_ms() - read.mark.time_ns // 1_000_000) > _LATE_MS
-        return _dated(read) if is_late else {}
+        edited = first_meetings.edit_marks(replica, read.agreed, read.mark)
+        return edited | (_dated(read) if is_late else {})
 
     def _said(
         self, replica: Replica, item: str, content: bytes, agreed: AgreedNote | None

@@ -158,3 +158,25 @@ def test_an_old_copy_brings_nothing_back_and_reverts_nothing(
     join(phone)
     exchange(laptop, phone)
     assert laptop.read() == wanted == phone.read()
+
+
+def test_a_device_without_history_knows_an_old_copy(
+    three: list[WithPictures], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A device that is just paired gets only how all is now."""
+    monkeypatch.setattr("daemon.notes_folders.first_meetings._past", lambda *_: [])
+    laptop, phone, _ = three
+    for number in range(3):
+        for name in ("edited", "renamed", "deleted"):
+            laptop.write(f"{name}.md", f"---\nv: {number}\n---\n{name} {number}\n")
+        laptop.settle()
+        for path, text in laptop.read().items() if number == 1 else ():
+            phone.write(path, text)
+    rename(laptop, "renamed.md", "other.md")
+    (laptop.folder / "deleted.md").unlink()
+    laptop.settle()
+    wanted = laptop.read()
+    give(laptop.device, phone.device)
+    join(phone)
+    exchange(laptop, phone)
+    assert laptop.read() == wanted == phone.read()
