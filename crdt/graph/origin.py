@@ -26,13 +26,14 @@ _TIME: Final = ".fractality/time"
 _FORMER: Final = ".fractality/former"
 """The `item_tag` of the last items that a node had before this one."""
 _MADE: Final = ".fractality/made/"
-"""Before the mark of a folder in which the file was new: the `item_tag` of the key and
-that of the item which it has there. With the key, a node that gets all of another one
-does not get its makers."""
+"""Before the mark of a folder in which the file was new, and a count: the `item_tag` of
+the key and that of the item which it has there. With the key, a node that gets all of
+another one does not get its makers."""
 _APART: Final = f"{_MADE}apart"
 _REPLACED: Final = ".fractality/replaced"
 """The first digits of the SHA-256 of former files of a note, the last one first. By
 them a device that has no past knows an old copy."""
+_BIRTHS: Final = 8
 _MOST_FORMER: Final = 16
 _FIRST_REPLACED: Final = 8
 _MOST_REPLACED: Final = 32
@@ -115,14 +116,17 @@ def _tags(metadata: Metadata, name: str) -> list[str]:
 
 def as_made(before: Metadata, folder: str, key: NodeKey, item: str) -> Metadata:
     """Return what says that a file is new in a folder, for a node that had `before`."""
-    own = {f"{_MADE}{folder}": item_tag(key) + item_tag(item)}
-    return dict.fromkeys(_makers(before), "") | own
+    made, start = _makers(before), f"{_MADE}{folder}/"
+    # Another device may be clearing the last name of this folder just now.
+    last = next((n for n in range(_BIRTHS) if f"{start}{n}" in made), -1)
+    own = {f"{start}{(last + 1) % _BIRTHS}": item_tag(key) + item_tag(item)}
+    return dict.fromkeys(made, "") | own
 
 
 def is_made_in(node: Node, folder: str = "") -> bool:
     """Whether a node began as a file in the folder with this mark, or in any."""
-    made = _own_makers(node)
-    return f"{_MADE}{folder}" in made if folder else bool(made)
+    start = f"{_MADE}{folder}/" if folder else _MADE
+    return any(name.startswith(start) for name in _own_makers(node))
 
 
 def is_mixture(node: Node) -> bool:
@@ -131,6 +135,11 @@ def is_mixture(node: Node) -> bool:
     They were made apart, and had different names when the devices met.
     """
     return len({*_own_makers(node).values()}) > 1
+
+
+def has_more_makers(before: Metadata, after: Metadata) -> bool:
+    """Whether a change says that the file of a node was new in another folder."""
+    return bool(_makers(after).keys() - _makers(before).keys() - {_APART})
 
 
 def _own_makers(node: Node) -> dict[str, str]:

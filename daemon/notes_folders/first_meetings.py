@@ -4,7 +4,7 @@ The key of a node follows from the first name of its file, so that two devices w
 write the note of one day make one node. Rules of this file:
 
 1. Files that had only their first name in common are two. Their node is a mixture: it
-   goes to the trash for good, and each device takes its own file as a new one.
+   goes to the trash for good, and each device takes its own part as a new one.
 2. A file of an old copy is the node that was once like it, and changes nothing.
 
 Only the thread that owns the replica uses this.
@@ -25,11 +25,13 @@ from crdt.graph.commands import (
     PutBody,
     PutNode,
     SetOrigin,
+    TakeItem,
 )
 from crdt.graph.origin import (
     as_made,
     as_replaced,
     former_items,
+    has_more_makers,
     is_made_in,
     is_mixture,
     item_tag,
@@ -42,9 +44,16 @@ from crdt.ids import NodeKey
 from crdt.read_model.node_past import NodeChange, changes_of
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.notes_folders import AgreedNote, FileMark, NotesFolder, content_digest
+from crdt.store.notes_folders import (
+    AgreedNote,
+    FileMark,
+    NotesFolder,
+    content_digest,
+    read_content,
+)
 from daemon.interchange.markdown import notes
 from daemon.interchange.tar import ArchivedFile
+from daemon.sources.changed_notes import TakenNote
 from daemon.sources.source_keys import any_node, body_text, visible_node
 
 _LASTING_NS: Final = 600 * 10**9
@@ -111,6 +120,70 @@ def own_mixtures(
 
 def _is_own_edit(change: NodeChange) -> bool:
     return change.device == OWN_DEVICE and change.before.text is not None
+
+
+def parting(
+    replica: Replica, folder: int, mixed: AgreedNote, taken: TakenNote
+) -> Iterator[Executable]:
+    """Yield what follows when the file of a mixture is taken as a new note."""
+    take = taken.commands[0]
+    content = replica.read_store(partial(read_content, folder=folder, note=mixed))
+    if isinstance(take, TakeItem):
+        agreed = (content or b"").decode(errors="replace")
+        text = _own_text(replica, mixed.node, take.text, agreed)
+        if text != take.text:
+            yield PutBody(taken.key, text, source=take.source)
+
+
+def _own_text(replica: Replica, key: NodeKey, text: str, agreed: str) -> str:
+    """Return the text of a file of a mixture as this device alone has made it.
+
+    The file may have got lines of the other notes before their new names came. And it
+    may lack what was just written into the node here. It had `agreed` last.
+    """
+    node = any_node(replica, key)
+    present = now = _counted(body_text(replica, key))
+    metadata, makers = {} if node is None else node.metadata, set[int]()
+    added = defaultdict[int, Counter[str]](Counter)
+    merged = set[str]()  # what was written here since the notes met
+    for each in _past(replica, key):
+        if each.before.text is not None:
+            before = _counted(each.before.text)
+            added[each.device] += now - before
+            now = before
+        if each.before.fields is not None:
+            if has_more_makers(each.before.fields.metadata, metadata):
+                makers.add(each.device)
+                merged = merged if each.device == OWN_DEVICE else {*added[OWN_DEVICE]}
+            metadata = each.before.fields.metadata
+    others = makers - {OWN_DEVICE}
+    foreign = sum((added[each] for each in others), Counter[str]())
+    has, had = _counted(text), _counted(agreed)
+    own = sum((added[each] for each in added.keys() - others), now + (has - had))
+    kept: list[str] = []
+    for line in text.splitlines(keepends=True):
+        own[name := line.rstrip("\r\n")] -= 1
+        if name not in foreign or own[name] >= 0:
+            kept.append(line)
+    came = (line for each in added.keys() - {OWN_DEVICE} for line in added[each])
+    known = "\n".join([*has, *had, *came])
+    more = [
+        f"{line}\n"
+        for line in present
+        if line in added[OWN_DEVICE] and line not in has and line not in had
+        # A line of known words only is what a merge has made.
+        if line not in merged or any(word not in known for word in line.split())
+    ]
+    return _with_lines(kept, more)
+
+
+def _with_lines(kept: list[str], more: list[str]) -> str:
+    is_open = more and kept and not kept[-1].endswith("\n")
+    return "".join([*kept, "\n" if is_open else "", *more])
+
+
+def _counted(text: str) -> Counter[str]:
+    return Counter(text.splitlines())
 
 
 def former_owners(

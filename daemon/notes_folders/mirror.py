@@ -90,6 +90,7 @@ class Mirror:
         self._is_begun = self._must_look = self._is_folding = False
         self._agreed = Agreements(graph)
         self._nodes: dict[NodeKey, NodeNow] = {}
+        self._parting: set[NodeKey] = set()
         self._files = ChangedFiles(disk, self._agreed.mark_at, awake_ms)
         self._writes = FileWrites(disk, graph, self._agreed, self._files)
         self._renames = RenamedFiles(disk, graph)
@@ -256,6 +257,7 @@ class Mirror:
             self._writes.refused,
             self._renames.likely(files, self._agreed.notes, self._agreed.paths),
             self._renames.heirs(self._agreed.notes, self._nodes, (files, self._files)),
+            self._parting,
         )
 
     def _follow_displaced(self, files: Mapping[str, FileNow | None]) -> bool:
@@ -287,10 +289,8 @@ class Mirror:
                 elif self._nodes.pop(key, None) is not None:
                     gone.add(key)
         lost = (touched - self._nodes.keys()) & self._agreed.notes.keys()
-        for key in self._graph.own_mixtures([self._agreed.notes[e] for e in lost]):
-            self._files.add([self._agreed.notes[key].path])
-            self._agreed.forget(key)
-            self.save()
+        self._parting &= self._agreed.notes.keys()
+        self._parting.update(self._graph.own_mixtures(lost))
         # Notes do not name what is in the trash.
         self._agreed.touched |= self._graph.linking(gone) & self._nodes.keys()
         self._name_anew(renamed)
@@ -310,6 +310,7 @@ class Mirror:
             for each in actions
             if isinstance(each, TakeFile)
             and each.path in self._agreed.paths
+            and each.node not in self._parting
             and (file := files.get(each.path)) is not None
             and file.digest == _EMPTY
         ]
@@ -434,11 +435,7 @@ class Mirror:
                 agreed = (
                     None if each.node is None else self._agreed.notes.get(each.node)
                 )
-                item = (
-                    ""
-                    if agreed
-                    else free_item(each.path, self._agreed.notes, self._nodes)
-                )
+                item = "" if agreed and agreed.node in self._nodes else self._item(each)
                 read.append(msgspec.structs.replace(found, agreed=agreed, item=item))
         new: list[NodeKey] = []
         for file, taken in zip(read, self._graph.take(read), strict=True):
@@ -464,6 +461,11 @@ class Mirror:
                 self._agreed.unsaved[taken.node] = taken
             self._agreed.touched.add(taken.node)
         self._graph.follow_names(new, self._agreed.notes)
+
+    def _item(self, action: TakeFile) -> str:
+        """Return the item for a file if it becomes a new node."""
+        others = {k: e for k, e in self._agreed.notes.items() if k != action.node}
+        return free_item(action.path, others, self._nodes)
 
     def _take_many(self, actions: Sequence[TakeFile]) -> None:
         """Take a folder that is new here, then see what has changed meanwhile."""

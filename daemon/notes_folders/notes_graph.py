@@ -120,13 +120,10 @@ class NotesGraph:
         self._in_owner(lambda replica: replica.write_store(note))
         self._settings = msgspec.structs.replace(self._settings, is_joining=False)
 
-    def own_mixtures(self, notes: Sequence[AgreedNote]) -> list[NodeKey]:
+    def own_mixtures(self, keys: Collection[NodeKey]) -> list[NodeKey]:
         """Return the notes whose files must become new nodes, see `first_meetings`."""
-        items = {each.node: item_at(each.path) for each in notes}
-        find = partial(first_meetings.own_mixtures, folder=self._settings, keys=items)
-        keys = self._in_owner(find) if notes else []
-        self._left |= {items[key]: key for key in keys}
-        return keys
+        find = partial(first_meetings.own_mixtures, folder=self._settings, keys=keys)
+        return self._in_owner(find) if keys else []
 
     def all_nodes(self) -> list[NodeNow]:
         """Return all visible nodes of the source."""
@@ -487,9 +484,10 @@ class NotesGraph:
 
     def _take(self, replica: Replica, read: ReadNote) -> AgreedNote | NodeKey:
         notes, agreed = self._source_notes(replica), read.agreed
-        item = self._item_of(replica, read)
+        item, mixed = _item_of(replica, read), None
         if agreed is not None and first_meetings.has_mixture(replica, agreed.node):
-            agreed, item = None, item_at(read.path)
+            mixed, agreed, item = agreed, None, read.item or item_at(read.path)
+            self._left[item] = mixed.node
         if agreed is None and (known := notes.keys().get(item)) is not None:
             first_meetings.set_apart(replica, self._source, [known], self._wall_ms())
         if agreed is not None and notes.keys().get(item) != agreed.node:
@@ -508,15 +506,16 @@ class NotesGraph:
         contents = [(taken.key, read.content)]
         gone = [] if read.agreed is None else [read.agreed.node]
         commands = [notes.with_former_links(said, taken), *taken.commands]
+        if mixed is not None:
+            commands += first_meetings.parting(replica, self._folder, mixed, taken)
         self._write(replica, [found], contents, gone=gone, commands=commands)
         self._former.forget(taken.key)
         notes.follow([taken.key])
-        state = self._shown.now(replica, taken.key)
-        if state is None:
-            return found
-        if not is_alone or agreed is None:
-            is_alone = self._shown.content(replica, taken.key) == read.content
-        return msgspec.structs.replace(found, state=state.state if is_alone else b"")
+        now = self._shown.now(replica, taken.key)
+        is_alone = is_alone and agreed is not None
+        if now and (is_alone or self._shown.content(replica, now.key) == read.content):
+            return msgspec.structs.replace(found, state=now.state)
+        return found
 
     def _own(
         self, replica: Replica, read: ReadNote, item: str, key: NodeKey, *, is_new: bool
@@ -546,14 +545,6 @@ class NotesGraph:
         said = self._source_notes(replica).said(ArchivedFile(item, base))
         return said, is_alone and base == before
 
-    def _item_of(self, replica: Replica, read: ReadNote) -> str:
-        """Return the item of a file: that of its node, if it has one."""
-        if read.agreed is None:
-            return read.item or item_at(read.path)
-        node = any_node(replica, read.agreed.node)
-        origin = None if node is None else origin_of(node)
-        return read.agreed.item if origin is None else origin.item
-
     def _agreed(
         self, replica: Replica, read: ReadNote, key: NodeKey
     ) -> tuple[AgreedNote, NodeNow | None]:
@@ -577,6 +568,15 @@ class NotesGraph:
         if self._notes is None:
             self._notes = SourceNotes(replica, self._source)
         return self._notes
+
+
+def _item_of(replica: Replica, read: ReadNote) -> str:
+    """Return the item of a file: that of its node, if it has one."""
+    if read.agreed is None:
+        return read.item or item_at(read.path)
+    node = any_node(replica, read.agreed.node)
+    origin = None if node is None else origin_of(node)
+    return read.agreed.item if origin is None else origin.item
 
 
 def _dated(read: ReadNote) -> Metadata:

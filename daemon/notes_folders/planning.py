@@ -154,6 +154,8 @@ class Known(msgspec.Struct, frozen=True):
     """New files that seem to be known notes under other names, with other text."""
     heirs: Mapping[NodeKey, NodeKey] = {}
     """Nodes that have all of a known note whose own node is gone, with that node."""
+    parting: Container[NodeKey] = ()
+    """Known notes whose files must become new nodes, see `first_meetings`."""
 
 
 def plan(
@@ -211,7 +213,7 @@ class _Planner:
         file = self._files.get(agreed.path)
         if key in self._moved or (is_touched and file is None):
             yield self._without_file(agreed, node)
-        elif file is not None and file.digest != agreed.digest:
+        elif key in self._known.parting or (file and file.digest != agreed.digest):
             yield TakeFile(agreed.path, key)
         elif node is None:
             yield RemoveFile(key)
@@ -311,7 +313,7 @@ def _renamed(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRenamed]:
     left = {
         each.item: each
         for each in known.agreed.values()
-        if each.node not in known.nodes
+        if each.node not in known.nodes and each.node not in known.parting
     }
     for key in touched:
         node = known.nodes.get(key)

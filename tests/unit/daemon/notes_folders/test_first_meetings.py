@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from crdt.graph.commands import MergeNode
+from crdt.graph.commands import MergeNode, PutBody
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import WithPictures, exchange, join, with_pictures
 
@@ -60,6 +60,28 @@ def test_files_that_were_made_apart_and_have_different_names_are_two(
         (key,) = three[0].linked(f"index {number}") & three[0].labels().keys()
         name = first if number == seed % 4 else f"note {number}.{ending}"
         assert three[0].labels()[key] == name.removesuffix(".md")
+
+
+def test_a_note_keeps_only_its_own_lines_if_the_other_name_comes_late(
+    three: list[WithPictures],
+) -> None:
+    """Also one that was just written into its thought, and is not in the file yet."""
+    laptop, phone, _ = three
+    for one, line in ((laptop, "Nine.\n"), (phone, "Leeks.\n")):
+        one.write("Untitled.md", f"Log\n\n{line}")
+        one.settle()
+    give(laptop.device, phone.device)
+    phone.settle()
+    assert "Nine." in phone.read()["Untitled.md"]
+    rename(laptop, "Untitled.md", "Dentist.md")
+    laptop.do(PutBody("Untitled", "Log\n\nNine.\nTuesday.\n"))
+    give(phone.device, laptop.device)
+    exchange(*three)
+    wanted = {
+        "Dentist.md": "Log\n\nNine.\nTuesday.\n",
+        "Untitled.md": "Log\n\nLeeks.\n",
+    }
+    assert [one.read() for one in three] == [wanted] * 3
 
 
 def test_notes_that_met_under_one_name_stay_one(three: list[WithPictures]) -> None:
