@@ -10,7 +10,7 @@ Rules of this file:
 
 import re
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import cache
 from itertools import accumulate, groupby
 from typing import TYPE_CHECKING, Final
@@ -30,6 +30,8 @@ _UNSPACED: Final = (
 )
 _WORD: Final = rf"[\w--[{_UNSPACED}]]+"
 _LINE: Final = re.compile(r"[^\n]*\n|[^\n]+")
+_DEEPEST: Final = 64
+"""Levels of the comparison. Real paragraphs need more than the library's ten."""
 _MAX_REFINED: Final = 256 * 1024
 """Changed lines with more characters than this are replaced as a whole."""
 
@@ -87,11 +89,21 @@ def applied(text: str, changes: Sequence[TextChange]) -> str:
     return "".join((*parts, text[at:]))
 
 
+def lines_of(text: str) -> list[str]:
+    """Return the lines of a text, with their ends. Only a line feed ends one."""
+    return _LINE.findall(text)
+
+
+def words_of(text: str) -> list[str]:
+    """Return a text in words, and in single characters where it has none."""
+    return _token().findall(text)
+
+
 def _line_changes(old: str, new: str) -> Iterator[TextChange]:
     """Yield the changes of whole lines. As many changed lines are compared in pairs."""
-    before, after = _LINE.findall(old), _LINE.findall(new)
+    before, after = lines_of(old), lines_of(new)
     places = list(accumulate(map(len, before), initial=0))
-    for first, end, new_first, new_end in _different(before, after):
+    for first, end, new_first, new_end in different(before, after):
         if end - first == new_end - new_first:
             for line, changed in zip(
                 range(first, end), after[new_first:new_end], strict=True
@@ -106,10 +118,10 @@ def _word_changes(old: str, change: TextChange) -> Iterator[TextChange]:
     """Yield the changes of words and characters within a change of lines."""
     whole = old[change.start : change.end]
     start, end = _common_words(whole, change.text)
-    before = _token().findall(whole[start : len(whole) - end])
-    after = _token().findall(change.text[start : len(change.text) - end])
+    before = words_of(whole[start : len(whole) - end])
+    after = words_of(change.text[start : len(change.text) - end])
     places = list(accumulate(map(len, before), initial=change.start + start))
-    for first, last, new_first, new_last in _different(before, after):
+    for first, last, new_first, new_last in different(before, after):
         place = places[first]
         pairs = _pairs(before[first:last], after[new_first:new_last])
         for part, text in pairs:
@@ -192,14 +204,23 @@ def _common_start(left: str, right: str) -> int:
     return low
 
 
-def _different(
-    before: list[str], after: list[str]
+def different(
+    before: Sequence[Hashable], after: Sequence[Hashable]
 ) -> Iterator[tuple[int, int, int, int]]:
     """Yield (first, end, first after, end after) of all that differs."""
-    matcher = patiencediff.PatienceSequenceMatcher(None, before, after)
-    for kind, *place in matcher.get_opcodes():
-        if kind != "equal":
-            yield place[0], place[1], place[2], place[3]
+    equal: list[tuple[int, int]] = []
+    try:
+        ends = len(before), len(after)
+        patiencediff.recurse_matches(before, after, 0, 0, *ends, equal, _DEEPEST)
+    except BaseException as error:
+        if type(error).__name__ != "PanicException":  # so it says that it is too deep
+            raise
+        equal.clear()
+    first = new_first = 0
+    for at, new_at in (*equal, (len(before), len(after))):
+        if at > first or new_at > new_first:
+            yield first, at, new_first, new_at
+        first, new_first = at + 1, new_at + 1
 
 
 def _joined(changes: Iterable[TextChange]) -> list[TextChange]:

@@ -122,3 +122,12 @@ def test_many_changes_on_both_sides_take_no_long_time() -> None:
     assert len(merged) == len(one) + 10_000
     assert common_lines(one, two) == "".join(lines[1::2])
     assert time.process_time() - began < 10
+
+
+def test_changes_that_are_nested_deeply_are_found() -> None:
+    """Each word is unique only between its neighbours: the library gives up there."""
+    old = new = ""
+    for level in range(100):
+        old = f"a{level}\n{old}u{level}\nu{level - 1}\nc{level}\n"
+        new = f"b{level}\n{new}u{level}\nu{level - 1}\nd{level}\n"
+    assert applied(old, difference(old, new)) == new

@@ -1,0 +1,53 @@
+"""Divides three versions of a list into regions, as a three-way merge sees them."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from crdt.yjs.line_difference import Hunk, hunks
+
+
+class Region(NamedTuple):
+    """A part of the base, and what became of it on both sides."""
+
+    base: range
+    sides: tuple[range, range]
+    hunks: tuple[Sequence[Hunk], Sequence[Hunk]]
+    """What each side changed in it."""
+
+
+def regions(base: Sequence[str], sides: Sequence[Sequence[str]]) -> Iterator[Region]:
+    """Yield the regions in order. Changes of the two sides that touch are in one."""
+    changes = sorted(
+        (hunk, side) for side, lines in enumerate(sides) for hunk in hunks(base, lines)
+    )
+    at, shifts, taken = 0, [0, 0], 0
+
+    def region(end: int, found: tuple[list[Hunk], list[Hunk]]) -> Region:
+        starts = [at + shift for shift in shifts]
+        for side, own in enumerate(found):
+            shifts[side] = own[-1].new_end - own[-1].end if own else shifts[side]
+        one, two = (range(starts[side], end + shifts[side]) for side in (0, 1))
+        return Region(range(at, end), (one, two), found)
+
+    while taken < len(changes):
+        start = end = changes[taken][0].start
+        yield region(start, ([], []))
+        at, found = start, (list[Hunk](), list[Hunk]())
+        while taken < len(changes) and changes[taken][0].start <= end:
+            hunk, side = changes[taken]
+            found[side].append(hunk)
+            end, taken = max(end, hunk.end), taken + 1
+        yield region(end, found)
+        at = end
+    yield region(len(base), ([], []))
+
+
+def settled(region: Region, sides: Sequence[Sequence[str]]) -> Sequence[str] | None:
+    """Return what a region is after the merge, None if the two sides conflict."""
+    one, two = (
+        lines[span.start : span.stop]
+        for lines, span in zip(sides, region.sides, strict=True)
+    )
+    if not region.hunks[0]:
+        return two
+    return one if not region.hunks[1] or one == two else None

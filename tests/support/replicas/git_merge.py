@@ -1,0 +1,25 @@
+"""`git merge-file`, the oracle of merges."""
+
+import os
+import subprocess
+
+
+def git_merge(base: str, one: str, two: str) -> str | None:
+    """Return what git merges, None if it has a conflict."""
+    files = [os.memfd_create("text") for _ in range(3)]
+    try:
+        for file, text in zip(files, (one, base, two), strict=True):
+            os.write(file, text.encode())
+        done = subprocess.run(
+            ["git", "merge-file", "-p", *(f"/proc/self/fd/{each}" for each in files)],
+            pass_fds=files,
+            env={"PATH": os.environ["PATH"], "GIT_CONFIG_NOSYSTEM": "1"},
+            cwd="/",
+            capture_output=True,
+            check=False,
+        )
+    finally:
+        for file in files:
+            os.close(file)
+    assert 0 <= done.returncode < 128, done.stderr
+    return None if done.returncode else done.stdout.decode()
