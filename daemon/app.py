@@ -37,7 +37,7 @@ from daemon.home.config import Config, load_config
 from daemon.home.home import RunRecord, has_store, locked, run_record_kept
 from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import open_key
-from daemon.home.upgrade import upgrade_home
+from daemon.home.upgrade import announce_in_terminal, upgrade_home
 from daemon.memory import uncollected
 from daemon.metrics import run_measured
 from daemon.open_store import OpenStore, open_store
@@ -58,6 +58,7 @@ for each packet that it receives or sends. So while another thread works on some
 long, Python's 5 ms would add up until an answer goes out."""
 
 _FIRST_ANSWER_SECONDS: Final = 0.03
+_PATIENCE: Final = f"EXTEND_TIMEOUT_USEC={6 * 3600 * 1_000_000}"
 
 
 def run(home: Path, flags: Mapping[str, object]) -> int:
@@ -88,7 +89,7 @@ def run(home: Path, flags: Mapping[str, object]) -> int:
             install_joined_device(home)
             key = None if first is None else first.key
             key = key or open_key(home, ask_passphrase)
-            upgrade_home(home, key.key)
+            upgrade_home(home, key.key, _announce_upgrade)
             begin: _Start | None = _Start(config, read_config)
             if first is not None:
                 begin = _Start(config, read_config, first.browsers, first.listening)
@@ -102,6 +103,12 @@ def run(home: Path, flags: Mapping[str, object]) -> int:
         notify(os.environ, status(str(cause)))
         raise cause from None
     return STOPPED
+
+
+def _announce_upgrade(text: str, has_steps: bool) -> None:  # noqa: FBT001  # a callback
+    """Tell the person, and systemd: it would end a long upgrade again and again."""
+    announce_in_terminal(text, has_steps)
+    notify(os.environ, status("Upgrading the store"), _PATIENCE)
 
 
 def _only(error: BaseException) -> BaseException:

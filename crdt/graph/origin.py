@@ -16,7 +16,7 @@ from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey, check_key
 
 PROGRAM: Final = ".fractality/"
-_ORIGIN: Final = ".fractality/origin"
+ORIGIN: Final = ".fractality/origin"
 _UNUSED: Final = ".fractality/unused"
 """Set while a node is in the trash only because nothing links to it."""
 _BECAME: Final = ".fractality/became"
@@ -72,7 +72,7 @@ def program_metadata(metadata: Metadata) -> Metadata:
 
 def origin_of(node: Node) -> Origin | None:
     """Return where a node comes from, None if it was made in the graph."""
-    value = node.metadata.get(_ORIGIN)
+    value = node.metadata.get(ORIGIN)
     if value is None:
         return None
     try:
@@ -83,10 +83,10 @@ def origin_of(node: Node) -> Origin | None:
 
 def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
     """Return the metadata with another origin; None removes it."""
-    rest = {name: value for name, value in metadata.items() if name != _ORIGIN}
+    rest = {name: value for name, value in metadata.items() if name != ORIGIN}
     if origin is None:
         return rest
-    before = metadata.get(_ORIGIN)
+    before = metadata.get(ORIGIN)
     item = before.get("item") if isinstance(before, dict) else None
     if isinstance(item, str) and item != origin.item:
         rest[_FORMER] = [item_tag(item), *former_items(metadata)][:_MOST_FORMER]
@@ -96,7 +96,7 @@ def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
         rest |= dict.fromkeys(made, keys.pop() + item_tag(origin.item))
     elif len(keys) == 1 and len({*made.values()}) > 1:
         rest[_APART] = keys.pop()
-    return {**rest, _ORIGIN: msgspec.to_builtins(origin)}
+    return {**rest, ORIGIN: msgspec.to_builtins(origin)}
 
 
 def item_tag(item: str) -> str:

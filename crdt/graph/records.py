@@ -17,6 +17,8 @@ Metadata: TypeAlias = dict[str, Any]
 
 DEFAULT_NODE_TYPE = "thought"
 DEFAULT_NETWORK = "default"
+OTHER_VERSION = "other-version"
+"""The type of a node with what could not be merged into another one."""
 DEFAULT_EDGE_TYPE = "child"
 LAND_KEY: Final = NodeKey(".fractality/land")
 """The key of the node with the plan of the land."""

@@ -29,13 +29,10 @@ from crdt.envelope_log.chains import ChainStore
 from crdt.envelopes.envelope import Envelope, decode, envelope_hash, open_payload
 from crdt.envelopes.payload import BodyChange
 from crdt.errors import InvalidError
-from crdt.graph.commands import PutEdge, PutNode, text_tag
+from crdt.graph.commands import PutNode
 from crdt.graph.schema import edge_prefix, fold_edge, is_later, node_prefix
 from crdt.graph.shard_content import AllEntries, shard_content
 from crdt.ids import (
-    MAX_BODY_BYTES,
-    MAX_KEY_BYTES,
-    MAX_LABEL_BYTES,
     SHARD_COUNT,
     DeviceId,
     NodeKey,
@@ -45,10 +42,11 @@ from crdt.ids import (
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.read_model.node_past import UNDO_REQUEST
-from crdt.replica.execution import execute, made_node
+from crdt.replica.execution import made_node
 from crdt.replica.histories import former_client
 from crdt.replica.merge import difference, stage_content
-from crdt.replica.text_merging import common_lines, merged_texts
+from crdt.replica.other_versions import write_other_version
+from crdt.replica.text_merging import checked_merge, common_lines, merged_texts
 from crdt.replica.write_batch import WriteBatch
 from crdt.store.bodies import load_body
 from crdt.store.database import Connection
@@ -67,7 +65,6 @@ from crdt.yjs.update import parse
 _FIRST_ENERGY: Final = 2**40
 """From here on, each number stands for the energy of some nodes."""
 _ENERGY_NODES: Final = 64
-_MARK_DIGITS: Final = 6
 
 
 IsOver: TypeAlias = Callable[[], bool]
@@ -372,51 +369,14 @@ def _carry_body(
     _bring_node(batch, former, key)
     number = batch.ensure_number(key)
     try:
-        text = merged_texts(*versions)
+        text, other = checked_merge(*versions)
     except InvalidError:  # they are too long together
-        _write_beside(batch, number, versions.written)
-        return
+        text, other = held.text(), versions.written
     batch.write_text(number, key, lambda _: text)
+    if other is not None:
+        there = batch.node(number) or made_node(PutNode(key, key), batch.now_ms)
+        write_other_version(batch, number, there, other)
     batch.fold_again(number)
-
-
-def _write_beside(batch: WriteBatch, number: int, text: str) -> None:
-    """Stage another version of a node's text as a node of its own, linked from it.
-
-    Its key follows from the text. So it is there once, whoever does this again.
-    """
-    key = batch.index.keys.key(number)
-    node = batch.node(number) or made_node(PutNode(key, key), batch.now_ms)
-    for part in _parts(text):
-        ending = f" (other version {text_tag(part)[:_MARK_DIGITS]})"
-        other = _with_ending(key, ending, MAX_KEY_BYTES)
-        if batch.node(batch.index.keys.number(other)) is not None:
-            continue
-        label = _with_ending(node.label, ending, MAX_LABEL_BYTES)
-        made = PutNode(other, label, type=node.type, network=node.network)
-        _write_node(batch, made, part)
-        if batch.is_visible(number):
-            execute(batch, PutEdge(key, other))
-
-
-def _write_node(batch: WriteBatch, made: PutNode, text: str) -> None:
-    node = made_node(made, batch.now_ms)
-    batch.write_text(batch.create_node(node), node.key, lambda _: text)
-
-
-def _parts(text: str) -> Iterator[str]:
-    """Yield a text in parts that fit into a node: others may have made it longer."""
-    if len(text.encode()) <= MAX_BODY_BYTES:
-        yield text
-        return
-    length = MAX_BODY_BYTES // 4  # no character takes more than four bytes
-    for start in range(0, len(text), length):
-        yield text[start : start + length]
-
-
-def _with_ending(text: str, ending: str, limit: int) -> str:
-    """Return `text` with an ending, cut before it to have at most `limit` bytes."""
-    return text.encode()[: limit - len(ending)].decode(errors="ignore") + ending
 
 
 def _count_known(

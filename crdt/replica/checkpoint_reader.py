@@ -58,6 +58,7 @@ from crdt.store.editors import claim_editors
 from crdt.vectors import EMPTY_CHAIN, merged
 from crdt.yjs.profile import BODY
 from crdt.yjs.update import parse
+from crdt.yjs.versions import Version, VersionKind
 
 
 class ArrivedPart(msgspec.Struct, frozen=True):
@@ -201,15 +202,20 @@ class CheckpointInstaller:
         writers = ShardWriters.of(roster)
         following = replace(present, next_number=present.next_number + len(pieces))
         giver = self._chains.number(present.giver)
+        self._writer.seal()  # so that no envelope claims to have known what comes now
         self._writer.expect_checkpoint()
         with self._writer.checkpoint_batch(giver, now_ms) as batch:
             batch.origin = None
             batch.past.device = UNKNOWN_DEVICE
             self._chains.write_brought(present.heads)
+            knew = {
+                self._chains.number(d): h.sequence for d, h in present.heads.items()
+            }
+            version = Version(giver, knew.get(giver, 0), VersionKind.WHOLE, knew, b"")
             for piece, read in pieces:
                 # Each by itself: for many at once, single calls would keep Python's
                 # interpreter from other threads for long.
-                _stage(batch, piece.changes, writers, read)
+                _stage(batch, piece.changes, writers, read, version)
             _write(self._connection, following)
         batch.rows.forget()
         self.present = following
@@ -314,6 +320,7 @@ def _stage(
     changes: Sequence[Change | ImportedEnergy],
     writers: ShardWriters,
     read: bytes,
+    giver: Version,
 ) -> None:
     """Check and stage the changes of a part.
 
@@ -342,6 +349,13 @@ def _stage(
         stage_new_shards(batch, found)
     for each in parsed:
         _merge_shard(batch, each)
+    _stage_others(batch, changes, giver)
+
+
+def _stage_others(
+    batch: WriteBatch, changes: Sequence[Change | ImportedEnergy], giver: Version
+) -> None:
+    """Stage the bodies and the energy of a part."""
     for change in changes:
         match change:
             case ShardChange():
@@ -349,7 +363,7 @@ def _stage(
             case BodyChange(node=key, update=update):
                 number = batch.index.keys.number(key)
                 if not (number and holds_body(batch.connection, number, update)):
-                    merge_body(batch, change)
+                    merge_body(batch, change, giver=giver)
             case EnergyChange() | HalfLifeEnergyChange():
                 merge_energies(batch, change, batch.energy.number(change.device))
             case ImportedEnergy(author=author, energy=energy):

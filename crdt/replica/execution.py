@@ -70,6 +70,7 @@ from crdt.replica.handing_over import (
     missing_energy,
     note_handed_over,
 )
+from crdt.replica.other_versions import write_other_version
 from crdt.replica.text_merging import forget_given_text, merged_text
 from crdt.replica.undoing import bring_back, undo
 from crdt.replica.write_batch import WriteBatch
@@ -77,6 +78,8 @@ from crdt.store.circle_notes import move_published
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors, editors_of
 from crdt.store.given_items import undo_reading
+from crdt.yjs.document import merge
+from crdt.yjs.versions import VersionKind
 
 
 class Outcome(msgspec.Struct, frozen=True):
@@ -385,11 +388,10 @@ def _put_body(batch: WriteBatch, command: PutBody) -> Outcome:
     if not command.text and not batch.has_body(number):
         return Outcome(node.key, is_changed=False)
     is_first = not batch.has_body(number)
-    is_changed = batch.write_text(
-        number,
-        node.key,
-        lambda present: merged_text(batch.connection, number, command, present),
-    )
+    merged = merged_text(batch.connection, number, command, batch.text(number))
+    is_changed = batch.write_text(number, node.key, lambda _: merged.text)
+    if merged.other is not None:
+        write_other_version(batch, number, node, merged.other)
     if is_changed and not (is_first and command.keeps_time):
         batch.note_edit(number)
     return Outcome(node.key, is_changed=is_changed)
@@ -410,6 +412,8 @@ def _edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
             # Two devices can together exceed the limit: then edits may still shorten.
             limits.check_body(text)
         claim_editors(batch.connection, document.writers, OWN_DEVICE)
+        if batch.has_others:
+            batch.versions.add_own(number, VersionKind.TYPED, merge(updates))
         hashes = batch.bodies.save(number, document)
     except UnfoundedError as error:
         raise ConflictError(str(error), "update") from None

@@ -38,6 +38,7 @@ from crdt.store.early_changes import EarlyEdges
 from crdt.store.journal import Totals, read_totals, write_totals
 from crdt.store.settings import read_folders
 from crdt.store.shards import Entry, EntryKey, Shards
+from crdt.store.text_versions import TextVersions
 
 PIECE_CHARACTERS: Final = 256 * 1024
 """Entries with more are written in several pieces, so that an envelope has room."""
@@ -303,6 +304,9 @@ class GraphWriter:
             early=self._early,
             awaited=self.awaited,
             shards=self.shards,
+            versions=TextVersions(
+                self._connection, self.totals.chain_sequence + 1, now_ms
+            ),
             origin=(OWN_DEVICE, 0) if is_noted else None,
         )
 

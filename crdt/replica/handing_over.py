@@ -21,6 +21,7 @@ from crdt.graph.origin import shown_metadata
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE, GraphIndex
+from crdt.replica.other_versions import write_other_version
 from crdt.replica.text_merging import (
     copy_given_text,
     merged_text,
@@ -86,7 +87,9 @@ def joined(batch: WriteBatch, giver: int, taker: int) -> Joined:
     fields = merged_fields(given.fields, _fields(node), own)
     check_metadata(fields.metadata)
     put = PutBody(kept.key, batch.text(giver), source=_source(node.key))
-    text = merged_text(batch.connection, taker, put, batch.text(taker))
+    text, other = merged_text(batch.connection, taker, put, batch.text(taker))
+    if other is not None:
+        write_other_version(batch, taker, kept, other)
     return Joined(fields, text, is_again=True)
 
 

@@ -33,6 +33,7 @@ from crdt.replica.write_batch import WriteBatch
 from crdt.roster.roster import Roster
 from crdt.store.bodies import load_body, save_body
 from crdt.store.devices import OWN_DEVICE, UNKNOWN_DEVICE
+from crdt.store.text_versions import forget_versions
 from crdt.yjs.derived_clients import is_derived
 from crdt.yjs.document import BodyDocument, merge
 from crdt.yjs.profile import BODY, SHARD
@@ -189,6 +190,7 @@ class Histories:
                 self._connection.execute(_RENAME_AUTHORS, place[:2])
         updates = merge(rename(snapshot, BODY, names))
         after = BodyDocument(self._writer.client_id, [updates])
+        forget_versions(self._connection, node)  # they have the former ids
         hashes = save_body(self._connection, node, after)
         batch.set_body(node, after.text(), hashes, ())
 

@@ -27,8 +27,8 @@ from crdt.envelopes.payload import (
 )
 from crdt.errors import UnfoundedError
 from crdt.graph.events import Event
-from crdt.graph.origin import became
-from crdt.graph.records import Edge, is_same
+from crdt.graph.origin import ORIGIN, became, is_program_name, origin_of
+from crdt.graph.records import Edge, Node, is_same
 from crdt.graph.schema import SEPARATOR, TOMBSTONE, Entries, fold_edge, fold_node
 from crdt.graph.shard_content import (
     AllEntries,
@@ -44,9 +44,13 @@ from crdt.replica.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors, editors_of
 from crdt.store.given_items import HANDED_OVER, forget_given
+from crdt.store.property_changes import note_replaced
 from crdt.store.shards import Shards
 from crdt.yjs.creations import Creations
 from crdt.yjs.derived_clients import is_derived, read_first_text
+from crdt.yjs.profile import BODY
+from crdt.yjs.update import parse
+from crdt.yjs.versions import Version, VersionKind, kind_of
 
 
 def merge_changes(
@@ -124,12 +128,15 @@ def _hidden(batch: WriteBatch, keys: Iterable[NodeKey]) -> set[NodeKey]:
 
 
 def merge_body(
-    batch: WriteBatch, change: BodyChange, author: int | None = None
+    batch: WriteBatch,
+    change: BodyChange,
+    author: int | None = None,
+    giver: Version | None = None,
 ) -> list[Beginning]:
     """Stage a change of a body: a new one by an author, or a part of a checkpoint.
 
-    `author` is the local number of the device. Returns where begins what was new.
-    Raises `MalformedError` or `ForgedError`.
+    `author` is the local number of the device; `giver` says what a checkpoint knew.
+    Returns where begins what was new. Raises `MalformedError` or `ForgedError`.
     """
     number = batch.ensure_number(change.node)
     first = read_first_text(change.update)
@@ -143,16 +150,18 @@ def merge_body(
         editors = editors_of(batch.connection, document.clocks(), author)
         document.apply(change.update, editors)
         claim_editors(batch.connection, document.writers, author)
-    hashes = batch.bodies.save(number, document)
     merged = document.text()
+    is_by_letters = author is not None and batch.versions.add(
+        number, _version(batch, number, change.update, text, merged)
+    )
+    if giver is not None and before and (merged, before) != (text, document.clocks()):
+        batch.versions.add(number, msgspec.structs.replace(giver, update=change.update))
+    hashes = batch.bodies.save(number, document)
     if merged != text:
         is_typed = not any(map(is_derived, document.writers))
         batch.past.note_text(number, text, is_typed=is_typed)
-        if author is not None and batch.joined_characters < MAX_CHARACTERS:
-            apart = document.text_apart()
-            if apart != merged:
-                batch.joined.append(JoinedText(change.node, merged, apart))
-                batch.joined_characters += len(merged)
+        if is_by_letters and batch.joined_characters < MAX_CHARACTERS:
+            _note_joined(batch, JoinedText(change.node, merged, document.text_apart()))
     batch.set_body(number, merged, hashes, (change,))
     batch.fold_again(number)
     place = body_document(number)
@@ -162,6 +171,29 @@ def merge_body(
         if client in before and is_derived(client)
     ]
     return again + _grown(place, before, document.clocks())
+
+
+def _note_joined(batch: WriteBatch, joined: JoinedText) -> None:
+    if joined.apart != joined.text:
+        batch.joined.append(joined)
+        batch.joined_characters += len(joined.text)
+
+
+def _version(
+    batch: WriteBatch, number: int, update: bytes, before: str, after: str
+) -> Version:
+    """Return the version that an update of the envelope which is being staged is."""
+    author, sequence = batch.origin or (OWN_DEVICE, 0)
+    kind = kind_of(parse(update, BODY), before, after)
+    if kind is None:
+        kind = (
+            VersionKind.TYPED
+            if batch.versions.was_typing(number, author)
+            else VersionKind.WHOLE
+        )
+    query = "SELECT device, sequence FROM past WHERE author = ?"
+    knew = dict[int, int](batch.connection.execute(query, (author,)))
+    return Version(author, sequence, kind, knew, update)
 
 
 def _merge_first_text(
@@ -384,6 +416,7 @@ def _stage_node(
         if before is not None and batch.has_others:
             changes = fields_of(before), fields_of(after)
             lost = _unseen(batch, number, changes, entries, written)
+            lost -= _to_merge(batch, number, before, lost)
             if lost and _is_own(batch, number, changes[0], lost):
                 _tell_lost(batch, number, key)
         is_shown = before is not None and before.deleted_ms is not None
@@ -416,6 +449,23 @@ def _unseen(
         found |= {each for each in replaced if written.get(each) == _Written.NEW}
         if any(suffix.startswith("@") for suffix in written):
             found |= replaced - written.keys()
+    return found
+
+
+def _to_merge(batch: WriteBatch, number: int, node: Node, lost: set[str]) -> set[str]:
+    """Note which properties of a note this device has to merge, and return them."""
+    if not lost or origin_of(node) is None:
+        return set()
+    found = {
+        each
+        for each in lost
+        if each.startswith("m.")
+        and (each[2:] == ORIGIN or not is_program_name(each[2:]))
+        and _is_own(batch, number, fields_of(node), {each})
+    }
+    if found:
+        place, names = (number, batch.past.device), (each[2:] for each in found)
+        note_replaced(batch.connection, place, node.metadata, names)
     return found
 
 

@@ -18,7 +18,9 @@ from crdt.ids import DeviceId
 from crdt.replica.graph_writer import GraphWriter
 from crdt.store.database import Connection
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.property_changes import forget_changes, has_known_changes
 from crdt.store.settings import read_folders
+from crdt.store.text_versions import forget_versions, settled_nodes
 from crdt.vectors import VersionVector, held_by_all, merged
 
 AWAY_MS: Final = 30 * 24 * 3600 * 1000
@@ -51,6 +53,8 @@ class Pruning:
 
         `readers` are the devices or relays for which envelopes are kept.
         """
+        if self._drop_versions(vector, readers, now_ms):
+            return True
         if not readers:
             return self._drop_unheard(vector)
         everywhere = held_by_all(vector, readers, self._acknowledgements.vectors)
@@ -73,6 +77,30 @@ class Pruning:
             has_more = changes.prune(noted) or has_more
         changes.floor = floor
         return has_more
+
+    def _drop_versions(
+        self, vector: VersionVector, readers: Collection[DeviceId], now_ms: int
+    ) -> bool:
+        """Delete the versions of some texts; return whether there were any.
+
+        What a reader wrote before it got them must be here, too.
+        """
+        vectors = self._acknowledgements.vectors
+        is_here = all(
+            vectors.get(each, {}).get(each, 0) <= vector.get(each, 0)
+            for each in readers
+        )
+        held = held_by_all(vector, readers, vectors) if is_here else {}
+        everywhere = {self._chains.number(each): held[each] for each in held}
+        nodes = settled_nodes(self._connection, everywhere, now_ms)
+        own = everywhere.get(OWN_DEVICE, 0)
+        if not nodes and not has_known_changes(self._connection, own):
+            return False
+        with self._writer.transaction():
+            forget_changes(self._connection, own)
+            for node in nodes:
+                forget_versions(self._connection, node)
+        return True
 
     def _drop_unheard(self, vector: VersionVector) -> bool:
         """Delete some envelopes that nobody can ask for."""

@@ -8,6 +8,7 @@ Rules of this file:
 """
 
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
 from typing import Final, TypeVar
 
@@ -15,7 +16,7 @@ from crdt.envelope_log.acknowledgements import Acknowledgements
 from crdt.envelope_log.chains import ChainStore
 from crdt.envelopes.checkpoint_validation import IncomingCheckpoint
 from crdt.envelopes.validation import Fork, RejectedEnvelope
-from crdt.errors import RefusedError
+from crdt.errors import RefusedError, StoreError
 from crdt.graph import digest
 from crdt.graph.commands import Executable, RestoreNode
 from crdt.graph.events import Event
@@ -40,6 +41,7 @@ from crdt.replica.histories import Histories
 from crdt.replica.inbox import Inbox
 from crdt.replica.joined_texts import separations
 from crdt.replica.maintenance import Maintenance
+from crdt.replica.merging_versions import merge_versions
 from crdt.replica.pruning import Pruning
 from crdt.replica.results import Committed, ReplicaState
 from crdt.replica.taking import carry_out
@@ -50,6 +52,7 @@ from crdt.store.devices import OWN_DEVICE, write_former
 from crdt.store.journal import Totals
 from crdt.store.settings import ALL_CARRIED, read_carried
 from crdt.store.statements import read_statements, write_keys, write_statements
+from crdt.store.text_versions import unmerged_nodes
 from crdt.vectors import ChainHead, VersionVector
 
 Found = TypeVar("Found")
@@ -333,6 +336,7 @@ class Replica:
         self._restore_kept(now_ms)
         self._join_late_edits(now_ms)
         self._separate_texts(now_ms)
+        self._merge_versions(now_ms)
 
     def _restore_kept(self, now_ms: int) -> None:
         """Restore what other devices deleted and the person wants to keep.
@@ -359,11 +363,25 @@ class Replica:
         if edits:
             self.apply(edits, now_ms, b"joined %d" % now_ms)
 
+    @property
+    def _may_write(self) -> bool:
+        own = self.roster.member(self.identity.device)
+        return own is not None and own.may_write
+
+    def _merge_versions(self, now_ms: int) -> None:
+        """Write the merges of texts whose versions have met."""
+        if self._installer.present is not None:
+            return  # more of a text may come
+        with suppress(StoreError):  # they stay noted, and `prune` tries again
+            while nodes := self.read_store(unmerged_nodes):
+                with self._writer.batch(OWN_DEVICE, now_ms) as batch:
+                    for number in nodes:
+                        merge_versions(batch, number, may_write=self._may_write)
+
     def _separate_texts(self, now_ms: int) -> None:
         """Put apart what met when texts merged."""
         joined, self._inbox.joined = self._inbox.joined, []
-        own = self.roster.member(self._membership.identity.device)
-        if own is None or not own.may_write:
+        if not self._may_write:
             return  # nobody would accept it
         with store_errors():
             puts = separations(self._connection, self.index, joined)
@@ -423,7 +441,9 @@ class Replica:
         """Store the next part of a checkpoint, or return why it is refused."""
         self._follow_splits(now_ms)
         with store_errors():
-            return self._installer.install(encoded, self.roster, now_ms)
+            installed = self._installer.install(encoded, self.roster, now_ms)
+        self._merge_versions(now_ms)
+        return installed
 
     def install_checkpoint_parts(
         self, parts: Iterable[ArrivedPart], now_ms: int
@@ -435,7 +455,9 @@ class Replica:
         """
         self._follow_splits(now_ms)
         with store_errors():
-            return self._installer.install_all(parts, self.roster, now_ms)
+            installed = self._installer.install_all(parts, self.roster, now_ms)
+        self._merge_versions(now_ms)
+        return installed
 
     def note_acknowledged(
         self, peer: DeviceId, vector: VersionVector, now_ms: int
@@ -495,6 +517,7 @@ class Replica:
 
     def prune(self, now_ms: int) -> bool:
         """Delete some envelopes that every reader has; return whether more are left."""
+        self._merge_versions(now_ms)
         with store_errors():
             return self._pruning.step(self.vector, self._membership.keepers, now_ms)
 

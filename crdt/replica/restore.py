@@ -87,6 +87,8 @@ def _hand_over(
     connection.execute("UPDATE shard SET own_clock = 0")
     # The first start builds the index anew, with the energies that changed above.
     connection.execute("DELETE FROM index_column; DELETE FROM index_change")
+    # They name the former device as this one.
+    connection.execute("DELETE FROM text_version; DELETE FROM property_change")
     # Tickets name the device that answers them, which is the former one.
     connection.execute("DELETE FROM circle_invitation")
     _become(connection, former, identity)

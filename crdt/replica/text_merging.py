@@ -16,13 +16,13 @@ from crdt.graph.commands import PutBody, text_tag
 from crdt.graph.limits import check_body
 from crdt.read_model.node_past import changes_of
 from crdt.store.given_items import source_hash
-from crdt.yjs.seams import kept_apart, seams_of
-from crdt.yjs.text_difference import applied, difference, rebased
+from crdt.yjs.text_difference import difference
+from crdt.yjs.text_merge import MergedText, merge_texts
 
 
 def merged_text(
     connection: apsw.Connection, number: int, command: PutBody, present: str
-) -> str:
+) -> MergedText:
     """Return the text that a node gets by a command; `present` is what it has.
 
     Raises `ConflictError` if the text that the writer read is not known any more, and
@@ -31,7 +31,7 @@ def merged_text(
     if command.source:
         return _from_source(connection, number, command, present)
     if not command.base or command.base == text_tag(present):
-        return command.text
+        return MergedText(command.text)
     read = _find(connection, number, command.base)
     if read is None:
         message = (
@@ -39,12 +39,12 @@ def merged_text(
             " again, and make your change there."
         )
         raise ConflictError(message)
-    return merged_texts(read, command.text, present)
+    return checked_merge(read, command.text, present)
 
 
 def _from_source(
     connection: apsw.Connection, number: int, command: PutBody, present: str
-) -> str:
+) -> MergedText:
     """Return the text after the changes in a file since it was last imported."""
     source = source_hash(command.source)
     row = connection.execute(
@@ -53,21 +53,19 @@ def _from_source(
     ).fetchone()
     tag = text_tag(command.text)
     if row is None:
-        text = command.text or present
+        merged = MergedText(command.text or present)
     elif row[0] == tag:
-        return present
+        return MergedText(present)
     else:
         read = _given(connection, number, (row[0], row[1]), present)
-        text = (
-            command.text if read is None else merged_texts(read, command.text, present)
-        )
-    kept = None if text == command.text else zlib.compress(command.text.encode())
+        merged = checked_merge(present if read is None else read, command.text, present)
+    kept = None if merged.text == command.text else zlib.compress(command.text.encode())
     connection.execute(
         "INSERT OR REPLACE INTO given_text (source, node, tag, text)"
         " VALUES (?, ?, ?, ?)",
         (source, number, tag, kept),
     )
-    return text
+    return merged
 
 
 def _given(
@@ -179,13 +177,16 @@ def _find(connection: apsw.Connection, number: int, tag: str) -> str | None:
     return None
 
 
-def merged_texts(read: str, written: str, present: str) -> str:
+def checked_merge(read: str, written: str, present: str) -> MergedText:
     """Return a present text after the changes that turned `read` into `written`.
 
     Raises `InvalidError` if it is too long.
     """
-    others = difference(read, present)
-    changes = rebased(difference(read, written), others)
-    merged = kept_apart(applied(present, changes), seams_of(changes, others))
-    check_body(merged)
+    merged = merge_texts(read, present, written)
+    check_body(merged.text)
     return merged
+
+
+def merged_texts(read: str, written: str, present: str) -> str:
+    """Return only the text of `checked_merge`."""
+    return checked_merge(read, written, present).text

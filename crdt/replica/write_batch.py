@@ -60,8 +60,10 @@ from crdt.store.editors import claim_editors
 from crdt.store.given_items import HANDED_OVER, forget_given
 from crdt.store.journal import TotalsChange
 from crdt.store.shards import EntryKey, Shards
+from crdt.store.text_versions import TextVersions
 from crdt.yjs.derived_clients import first_update
 from crdt.yjs.profile import EDGES, NODES
+from crdt.yjs.versions import VersionKind
 
 EDIT_MS = 60_000
 """Changes of a body within this time are one change of its node."""
@@ -100,6 +102,7 @@ class WriteBatch:
     created: list[ShardChange] = field(default_factory=list)
     """What the shards have got already, for the journal."""
     awaited: AwaitedNodes = field(kw_only=True)
+    versions: TextVersions = field(kw_only=True)
     origin: ChangeOrigin | None = None
     """The envelope that is being staged; None while no other device reads."""
     origins: dict[int, ChangeOrigin] = field(default_factory=dict)
@@ -251,6 +254,8 @@ class WriteBatch:
                     before, metadata=as_unused(before.metadata)
                 )
         self.write_entries(after.key, node_changes(known, after, written))
+        if self.has_others:
+            self.versions.add_fields(number, before, after)
         self.set_node(number, before, after)
 
     def note_edit(self, number: int) -> None:
@@ -452,6 +457,7 @@ class WriteBatch:
         if self.has_others:
             update = document.put(text, key)
             claim_editors(self.connection, document.writers, OWN_DEVICE)
+            self.versions.add_own(number, VersionKind.WHOLE, update)
         else:
             update = document.replace(text)
         hashes = self.bodies.save(number, document)

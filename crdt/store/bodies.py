@@ -73,7 +73,7 @@ class Bodies:
 
 def load_body(connection: apsw.Connection, number: int, client_id: int) -> BodyDocument:
     """Return the body of a node row, an empty one if it has none yet."""
-    return BodyDocument(client_id, _updates(connection, number))
+    return BodyDocument(client_id, stored_updates(connection, number))
 
 
 def save_body(
@@ -127,10 +127,11 @@ def body_hash(connection: apsw.Connection, number: int) -> bytes:
 
 def holds_body(connection: apsw.Connection, number: int, update: bytes) -> bool:
     """Whether the body of a node row consists of exactly this update."""
-    return _updates(connection, number) == [update]
+    return stored_updates(connection, number) == [update]
 
 
-def _updates(connection: apsw.Connection, number: int) -> list[bytes]:
+def stored_updates(connection: apsw.Connection, number: int) -> list[bytes]:
+    """Return the updates of which the body of a node row consists."""
     packed = _packed(connection, number)
     return unpack(packed) if packed else []
 

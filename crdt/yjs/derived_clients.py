@@ -22,7 +22,9 @@ from typing import Final
 from crdt.errors import ForgedError
 from crdt.ids import FIRST_DERIVED_CLIENT, FIRST_FORMER_CLIENT, NodeKey
 from crdt.yjs.profile import BODY, BODY_TEXT, STRING
+from crdt.yjs.rewrite import encode_deletes
 from crdt.yjs.structs import ItemId, ParsedStructs, read_struct
+from crdt.yjs.update import ParsedUpdate, parse
 from crdt.yjs.varint import encode_number, read_number, read_text
 
 DRAFT_CLIENT: Final = FIRST_DERIVED_CLIENT - 1
@@ -82,6 +84,27 @@ def derive(update: bytes, key: NodeKey) -> bytes:
     for client, number, data in sections:
         parts += (*map(encode_number, (number, client, 0)), data)
     return b"".join((*parts, update[at:]))
+
+
+def with_mark(update: bytes, mark: bytes) -> bytes:
+    """Return an update that also inserts one letter and deletes it: that of a merge.
+
+    `mark` inserts the letter. Both have derived client ids.
+    """
+    parsed = parse(update, BODY)
+    sections = {
+        client: (*map(encode_number, (len(structs), client, 0)), *structs)
+        for each in (update, mark)
+        for (client, _), structs, _ in _sections(each)
+    }
+    deletes = {**parsed.deletes, **{c: [(0, 1)] for c in parse(mark, BODY).clients}}
+    parts = (part for c in sorted(sections, reverse=True) for part in sections[c])
+    return b"".join((encode_number(len(sections)), *parts, encode_deletes(deletes)))
+
+
+def is_merge(update: ParsedUpdate) -> bool:
+    """Whether an update of an envelope has what `with_mark` adds."""
+    return any(is_derived(each) and each in update.deletes for each in update.clients)
 
 
 def first_text(text: str, key: NodeKey) -> bytes:

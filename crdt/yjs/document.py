@@ -360,10 +360,22 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         parsed = parse(update, BODY)
         if parsed.has_structs_beyond({}, self.clocks()):
             return self.replace(text)
+        self.add_own(update, parsed)
+        return update
+
+    def add_own(self, update: bytes, parsed: ParsedUpdate | None = None) -> None:
+        """Apply an update that this device has made for this document."""
+        parsed = parsed or parse(update, BODY)
         _apply(self._document, update)
         self.writers |= parsed.clients.keys()
         self._add(update, parsed)
-        return update
+
+    def prepend(self, text: str) -> bytes:
+        """Insert a text at the beginning of a draft, and return the update."""
+        edit = _Edit(self._document, BODY)
+        if text:
+            self._text.insert(0, text)
+        return edit.update()
 
     def replace(self, text: str) -> bytes:
         """Change the text to `text` and return the update.

@@ -10,11 +10,11 @@ is between these texts. So there would be a word that nobody wrote: if `10:00` b
    same texts make the same change, and the text has it once.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable
 
 import msgspec
 
-from crdt.yjs.text_difference import TextChange, are_one_word
+from crdt.yjs.text_difference import are_one_word
 
 
 class Seam(msgspec.Struct, frozen=True, order=True):
@@ -42,36 +42,6 @@ def kept_apart(text: str, seams: Iterable[Seam]) -> str:
         parts += (text[at:place], separator)
         at = place
     return "".join((*parts, text[at:]))
-
-
-def seams_of(changes: Sequence[TextChange], others: Sequence[TextChange]) -> list[Seam]:
-    """Return the seams of a text after `changes`, which follow `others`.
-
-    They are as `crdt.yjs.text_difference.rebased` returns them for these others.
-    """
-    ends, starts = dict[int, int](), dict[int, int]()
-    for other, (start, end) in zip(others, _inserted(others), strict=True):
-        starts[start] = end
-        if other.start == other.end:  # else it was written before what it replaced
-            ends[end] = start
-    seams: list[Seam] = []
-    for change, (start, end) in zip(changes, _inserted(changes), strict=True):
-        seams += (Seam(start), Seam(end))
-        at = change.start
-        first = start - (at - ends.get(at, at))
-        last = end + (starts.get(at, at) - at)
-        if start < end and last - first > end - start:
-            seams += (Seam(start, first, last), Seam(end, first, last))
-    return seams
-
-
-def _inserted(changes: Iterable[TextChange]) -> Iterator[tuple[int, int]]:
-    """Yield where the new texts of changes begin and end after all of them."""
-    grown = 0
-    for change in changes:
-        start = change.start + grown
-        yield start, start + len(change.text)
-        grown += len(change.text) - (change.end - change.start)
 
 
 def _separator(text: str, seam: Seam) -> str:

@@ -92,6 +92,27 @@ def test_they_pair_and_merge_what_both_wrote_apart(programs, tmp_path, ending):
     assert standing(today, today)["version"] == VERSION
 
 
+def test_they_come_to_the_merge_of_git(programs, tmp_path, ending):
+    """Today's device writes it, and the released one takes it as any other change."""
+    laptop, phone = devices = paired(programs, tmp_path, ending)
+    board = "## Open\n- [ ] paint\n- [ ] sweep\n\n## Doing\n- [ ] fence\n- [ ] gate\n"
+    moved = board.replace("- [ ] sweep\n", "") + "- [ ] sweep\n"
+    write(laptop, "mill", board)
+    wait_until(lambda: read(phone, "mill") == board and are_in_step(devices))
+    assert phone.stop() == 0
+    write(laptop, "mill", moved)
+    assert laptop.stop() == 0
+    write(start(phone), "mill", board.replace("[ ] sweep", "[x] sweep"))
+
+    start(laptop)
+
+    merged = moved.replace("[ ] sweep", "[x] sweep")
+    wait_until(lambda: all(read(each, "mill") == merged for each in devices))
+    wait_in_step(laptop, phone)
+    write(phone, "mill", merged + "- [ ] wood\n")
+    wait_until(lambda: read(laptop, "mill") == merged + "- [ ] wood\n")
+
+
 def in_turns(laptop, phone, has_given):
     """Let two devices write and get each other's changes, but never run together."""
     assert phone.stop() == 0

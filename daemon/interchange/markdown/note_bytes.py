@@ -15,6 +15,7 @@ from typing import Any, Final
 import msgspec
 from msgspec.structs import replace
 
+from crdt.errors import InvalidError
 from crdt.graph.commands import ImportNode, PutNode
 from crdt.graph.limits import is_metadata_name
 from crdt.graph.records import Edge, Metadata
@@ -73,8 +74,7 @@ def written_note(
 ) -> WrittenNote:
     """Return the note of a node as `note_bytes` does, and what it says."""
     node, origin = exported.node, note_origin(exported)
-    form, text = form_of(origin), shown_text(exported, path)
-    before = property_lines.fields_of(form.front)
+    (form, before), text = _form_and_fields(exported), shown_text(exported, path)
     fields = _flat_fields(before, node.metadata)
     said_label, said = _read(path, _front(form, before, fields), text)
     label = label_of(node.label)
@@ -94,8 +94,7 @@ def written_note(
 
 def told_label(exported: ExportedNode, path: str) -> str:
     """Return the label that a note at `path` tells without another `title`."""
-    form = form_of(note_origin(exported))
-    before = property_lines.fields_of(form.front)
+    form, before = _form_and_fields(exported)
     front = _front(form, before, _flat_fields(before, exported.node.metadata))
     return _read(path, front, shown_text(exported, path))[0]
 
@@ -110,6 +109,14 @@ def shown_text(exported: ExportedNode, path: str) -> str:
         return exported.body or ""
     is_heading = posixpath.basename(path) != label and len(label.splitlines()) == 1
     return f"# {label}" if is_heading else label
+
+
+def _form_and_fields(exported: ExportedNode) -> tuple[NoteForm, Metadata]:
+    form = form_of(note_origin(exported))
+    try:
+        return form, property_lines.fields_of(form.front)
+    except InvalidError:  # merged lines can be no YAML; the metadata have all values
+        return replace(form, front=""), {}
 
 
 def _front(form: NoteForm, before: Metadata, fields: Metadata) -> str:
@@ -183,7 +190,11 @@ def _with_tags(
     present = fields.get(name)
     items = properties.split_tags(present) if isinstance(present, str) else present
     items = items if isinstance(items, list) else []
-    kept = [item for item in items if not may_drop or _has_all(tags, str(item))]
+    kept = [
+        item
+        for item in items
+        if not may_drop or not isinstance(item, str) or _has_all(tags, item)
+    ]
     # A note with the tag `wood/oak` has the tag `wood` as well. A tag with a space is
     # said by an item of its own, although a reader finds two tags there.
     said = [*said, *links.normal_tags(map(str, items))]

@@ -58,6 +58,10 @@ def relabelling(exported: ExportedNode, path: str, before: ArchivedFile) -> Rela
         return Relabelling(label=told)
     if TITLE in exported.node.metadata:
         return Relabelling(title=label)
+    if _has_heading(exported.body or "", label) and not _has_heading(
+        part(before.content).body, label
+    ):  # two devices changed the heading, and the text has both: the first one counts
+        return Relabelling(label=told)
     if told != former:
         return Relabelling()
     for text in _with_heading(exported.body or "", label):
@@ -67,6 +71,10 @@ def relabelling(exported: ExportedNode, path: str, before: ArchivedFile) -> Rela
     if is_file_name(label) and told_label(exported, renamed) == label:
         return Relabelling(path=renamed)
     return Relabelling()
+
+
+def _has_heading(text: str, label: str) -> bool:
+    return any(line.strip("# \t") == label for line in text.splitlines())
 
 
 def _with_heading(text: str, label: str) -> Iterator[str]:
@@ -120,7 +128,7 @@ def relinked(text: str, name: str, is_meant: Callable[[MarkdownLink], bool]) -> 
     """
     places = [place for place in links.named_places(text) if is_meant(place[2])]
     is_checked = len(places) * len(text) <= _MOST_CHECKED
-    before = links.find(text).links
+    before, lines = links.find(text).links, text.split("\n")
     for start, end, link in sorted(places, key=lambda place: place[0], reverse=True):
         shown = quote(name) if link.is_relative else name
         changed = text[:start] + shown + text[end:]
@@ -128,7 +136,21 @@ def relinked(text: str, name: str, is_meant: Callable[[MarkdownLink], bool]) -> 
             text = changed
         elif (after := links.find(changed).links) != before:
             text, before = changed, after
-    return text
+    return _without_doubles(lines, text.split("\n"))
+
+
+def _without_doubles(before: list[str], after: list[str]) -> str:
+    """Return the lines, but not one that has become equal to the one above it.
+
+    If two devices gave the note two names, a merge has kept its links with each.
+    """
+    if len(before) != len(after):
+        return "\n".join(after)
+    return "\n".join(
+        line
+        for at, line in enumerate(after)
+        if not at or line != after[at - 1] or before[at] == before[at - 1]
+    )
 
 
 def relinked_value(

@@ -146,7 +146,7 @@ def test_devices_agree_whatever_they_put(seed: int) -> None:
 @pytest.mark.parametrize(
     ("base", "one", "other", "merged"),
     [
-        ("Meet at 10:00.", "Meet at 11:00.", "Meet at 12:00.", "Meet at {} {}:00."),
+        ("Meet at 10 then", "Meet at 11 then", "Meet at 12 then", "Meet at {} {} then"),
         ("rope\nnails\n", "eggs\nnails\n", "milk\nnails\n", "{}\n{}\nnails\n"),
         ("", "🥚 eggs", "🥛 milk", "{}\n{}"),
         ("# 🥚 Day\n", "# 🥚 Day\n- eggs", "# 🥚 Day\n- milk", "# 🥚 Day\n{}\n{}"),
@@ -173,17 +173,17 @@ def test_what_two_devices_write_in_one_place_stays_apart(
 def test_an_undo_takes_back_what_the_person_did_and_no_separator() -> None:
     """The words stay apart, and the own one is as before."""
     with running(2) as devices:
-        together(devices, "at 10:00\n")
-        put(devices[0], "at 11:00\n")
-        put(devices[1], "at 12:00\n")
+        together(devices, "at 10\n")
+        put(devices[0], "at 11\n")
+        put(devices[1], "at 12\n")
         settle(devices)
-        assert text_of(devices[0]) == "at 12 11:00\n"
+        assert text_of(devices[0]) == "at 11 12\n"
         for device in devices:
             plan = next_undo(device)
             assert plan is not None
             device.replica.apply([Undo(step=plan.step)], device.now_ms)
-        assert text_of(devices[0]) == "at 12 10:00\n"
-        assert text_of(devices[1]) == "at 10 11:00\n"
+        assert text_of(devices[0]) == "at 10 12\n"
+        assert text_of(devices[1]) == "at 11 10\n"
 
 
 def test_a_word_that_was_replaced_since_gets_no_separator() -> None:
@@ -194,7 +194,7 @@ def test_a_word_that_was_replaced_since_gets_no_separator() -> None:
         put(devices[1], "- milk\n- c\n")
         put(devices[1], "- 11\n- c\n")
         settle(devices)
-        assert text_of(devices[0]) in ("- 11 12\n- c\n", "- 12 11\n- c\n")
+        assert text_of(devices[0]) == "- 11\n- 12\n- c\n"
 
 
 def test_many_changes_of_a_long_text_do_not_fill_the_memory() -> None:
@@ -348,7 +348,7 @@ def test_a_file_gives_only_what_changed_in_it() -> None:
         put(device, "One.\nTwo here.\n")
         assert give_file("One.\nTwo.\n") == "One.\nTwo here.\n"
         assert give_file("One there.\nTwo.\n") == "One there.\nTwo here.\n"
-        assert give_file("") == " here"
+        assert give_file("") == "Two here.\n"
         put(device, "")
         assert give_file("") == ""
 

@@ -45,7 +45,8 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
     with Database(tmp_path, STORE_KEY) as database:
         for table in (
             *("notes_folder", "agreed_note", "agreed_content", "agreed_file"),
-            *("past_block", "shard_block"),
+            *("past_block", "shard_block", "text_version", "unmerged_node"),
+            *("property_change", "replaced_property"),
         ):
             database.writer.execute(f"DROP TABLE {table}")
         database.writer.execute(

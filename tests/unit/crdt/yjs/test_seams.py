@@ -30,14 +30,15 @@ def test_merging_makes_no_new_word(read: str, written: str, present: str) -> Non
 @pytest.mark.parametrize(
     ("read", "written", "present", "merged"),
     [
-        ("at 10:00\n", "at 11:00\n", "at 12:00\n", "at 11 12:00\n"),
-        ("milk\noil\n", "oat\noil\n", "tea\noil\n", "oat\ntea\noil\n"),
+        ("at 10:00\n", "at 11:00\n", "at 12:00\n", "at 12:00\nat 11:00\n"),
+        ("at ten\n", "at one\n", "at two\n", "at two one\n"),
+        ("milk\noil\n", "oat\noil\n", "tea\noil\n", "tea\noat\noil\n"),
         ("", "- call mum", "- buy milk", "- buy milk\n- call mum"),
-        ("# Day\r\n", "# Day\r\n- a", "# Day\r\n- b", "# Day\r\n- b\n- a"),
-        ("x, y", "x y", "x,y", "x y"),
-        ("see [[tea]]", "see [[milk]]", "see [[oat]]", "see [[milkoat]]"),
-        ("[a](tea.md)", "[a](milk.md)", "[a](oat.md)", "[a](milkoat.md)"),
-        ("我走", "我来", "我去", "我来去"),
+        ("# Day\r\n", "# Day\r\n- a", "# Day\r\n- b", "# Day\r\n- b\r\n- a"),
+        ("x, y", "x y", "x,y", "x,y\nx y"),
+        ("see [[tea]]", "see [[milk]]", "see [[oat]]", "see [[oat]]\nsee [[milk]]"),
+        ("[a](tea.md)", "[a](milk.md)", "[a](oat.md)", "[a](oat.md)\n[a](milk.md)"),
+        ("我走", "我来", "我去", "我去\n我来"),
     ],
 )
 def test_lines_stay_lines_and_words_stay_words(

@@ -69,12 +69,12 @@ def test_a_file_keeps_what_its_thought_cannot_hold(
 ) -> None:
     """It is left out, in a new folder with many notes, too. So is a merge too long."""
     laptop, phone = two
-    phone.write("milk.md", "y" * HALF)
+    phone.write("milk.md", "y." * (HALF // 2))
     phone.settle()
     give(phone.device, laptop.device)
     texts = {
         **{f"{number}.md": f"{number}\n" for number in range(others)},
-        "milk.md": "x" * HALF,
+        "milk.md": "x." * (HALF // 2),
         "tea.md": "x" * HALF + "y" * HALF,
     }
     for path, text in texts.items():
@@ -82,10 +82,10 @@ def test_a_file_keeps_what_its_thought_cannot_hold(
     exchange(laptop, phone)
     assert laptop.mirror.left_out.keys() == {"milk.md", "tea.md"}
 
-    laptop.do(PutBody("milk", "z" * HALF))
+    laptop.do(PutBody("milk", "z." * (HALF // 2)))
     exchange(laptop, phone)
     assert laptop.read() == texts
-    assert phone.read()["milk.md"] == "z" * HALF
+    assert phone.read()["milk.md"] == "z." * (HALF // 2)
 
 
 def test_a_fault_in_the_midst_of_writing_doubles_nothing(

@@ -1,0 +1,61 @@
+"""Writes the three-way merge of a text whose versions have met.
+
+Rules of this file:
+1. The first merge changes only what differs. Two devices that know the same versions
+   write the same bytes, so the text has them once.
+2. Merges that know different versions would mix. So a device that sees another merge
+   writes the whole text anew, or keeps one that somebody has written so. Of several,
+   all devices keep the same one and only delete the others: this comes to an end.
+"""
+
+from crdt.envelopes.payload import BodyChange
+from crdt.graph.origin import is_mixture
+from crdt.graph.records import Node
+from crdt.ids import MAX_BODY_BYTES
+from crdt.read_model.node_past import UNDO_REQUEST
+from crdt.replica.merging_properties import merge_properties
+from crdt.replica.other_versions import write_other_version
+from crdt.replica.write_batch import WriteBatch
+from crdt.store.devices import OWN_DEVICE
+from crdt.store.editors import claim_editors
+from crdt.store.property_changes import take_replaced
+from crdt.yjs.merges import merge_update
+from crdt.yjs.versions import Version, VersionKind, outcome_of
+
+
+def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:
+    """Stage what a node should be, if Yjs has made something else of it."""
+    versions, node = batch.versions.take(number), batch.node(number)
+    replaced = take_replaced(batch.connection, number)
+    if not may_write or node is None or node.deleted_ms is not None:
+        return
+    if is_mixture(node):
+        return  # they are two notes, and each device takes its own file anew
+    if versions:
+        _merge_text(batch, number, node, versions)
+    if replaced:
+        merge_properties(batch, number, batch.node(number) or node, replaced)
+
+
+def _merge_text(
+    batch: WriteBatch, number: int, node: Node, versions: list[Version]
+) -> None:
+    outcome = outcome_of(versions)
+    if outcome is None:
+        return
+    text, other = outcome.merged
+    batch.past.begin(UNDO_REQUEST)  # a person did not do it, and shall not undo it
+    if other is not None:
+        write_other_version(batch, number, node, other)
+    document = batch.bodies.load(number)
+    before = document.text()
+    if before == text or len(text.encode()) > MAX_BODY_BYTES:
+        return
+    update = merge_update(document, text, node.key, outcome.rivals)
+    document.add_own(update)
+    claim_editors(batch.connection, document.writers, OWN_DEVICE)
+    batch.past.note_text(number, before, is_typed=False)
+    batch.versions.add_own(number, VersionKind.MERGE, update)
+    edit = BodyChange(node.key, update)
+    batch.changes.append(edit)
+    batch.set_body(number, text, batch.bodies.save(number, document), (edit,))

@@ -1,0 +1,71 @@
+"""Keeps a version of a text that cannot be merged, as a node beside the first one.
+
+Rule: its key follows from its content. So it is there once, whoever makes it.
+"""
+
+import re
+from collections.abc import Iterator
+from typing import Final
+
+import msgspec
+
+from crdt.graph.commands import text_tag
+from crdt.graph.origin import origin_of, shown_metadata, with_origin
+from crdt.graph.records import DEFAULT_EDGE_TYPE, OTHER_VERSION, Edge, Node
+from crdt.ids import MAX_BODY_BYTES, MAX_KEY_BYTES, MAX_LABEL_BYTES, NodeKey, edge_id
+from crdt.replica.write_batch import WriteBatch
+
+_MARK_DIGITS: Final = 6
+_SUFFIXES: Final = re.compile(r"(\.[A-Za-z]{1,16}){0,2}\Z")
+
+
+def write_other_version(
+    batch: WriteBatch, number: int, node: Node, text: str, mark: str = ""
+) -> None:
+    """Stage a node with the fields of `node` and a text, linked from node `number`.
+
+    If that comes from a note, so does the new one: it gets a file beside the other.
+    Its name follows from `mark`, or else from the text.
+    """
+    for part in _parts(text):
+        _write(batch, number, node, part, mark or part)
+
+
+def _write(batch: WriteBatch, number: int, node: Node, text: str, mark: str) -> None:
+    origin = origin_of(node)
+    ending = f" (other version {text_tag(mark)[:_MARK_DIGITS]})"
+    key = NodeKey(_with_ending(node.key, ending, MAX_KEY_BYTES))
+    if batch.node(batch.index.keys.number(key)) is not None:
+        return
+    metadata, label = shown_metadata(node.metadata), node.label
+    if origin is None:
+        label = _with_ending(label, ending, MAX_LABEL_BYTES)
+    else:
+        item = _SUFFIXES.sub(lambda end: ending + end[0], origin.item, count=1)
+        metadata = with_origin(metadata, msgspec.structs.replace(origin, item=item))
+        if f"/{origin.item}".endswith(f"/{label}.md"):  # or its file gets a title
+            label = _with_ending(item.rpartition("/")[2][:-3], "", MAX_LABEL_BYTES)
+    now = batch.now_ms
+    other = batch.create_node(
+        Node(key, label, OTHER_VERSION, metadata, node.network, now, now, 1)
+    )
+    batch.write_text(other, key, lambda _: text)
+    if origin is None and batch.is_visible(number):  # a note would show the link
+        kind = DEFAULT_EDGE_TYPE
+        edge = Edge(edge_id(node.key, kind, key), node.key, key, kind, 1.0, {}, now, 1)
+        batch.create_edge(edge, (number, other))
+
+
+def _parts(text: str) -> Iterator[str]:
+    """Yield a text in parts that fit into a node: others may have made it longer."""
+    if len(text.encode()) <= MAX_BODY_BYTES:
+        yield text
+        return
+    length = MAX_BODY_BYTES // 4  # no character takes more than four bytes
+    for start in range(0, len(text), length):
+        yield text[start : start + length]
+
+
+def _with_ending(text: str, ending: str, limit: int) -> str:
+    """Return `text` with an ending, cut before it to have at most `limit` bytes."""
+    return text.encode()[: limit - len(ending)].decode(errors="ignore") + ending

@@ -1,0 +1,93 @@
+"""Stores how this device changed the properties of notes, until all devices know it.
+
+Of two values that were written apart, the graph keeps one. The device whose value lost
+finds here from which value both began, and merges them, see
+`crdt.replica.merging_properties`. All functions write in the caller's transaction.
+"""
+
+from collections.abc import Iterable
+from typing import Any
+
+import apsw
+import msgspec
+
+from crdt.graph.records import Metadata, has_same
+from crdt.store.devices import OWN_DEVICE
+
+
+def note_properties(
+    connection: apsw.Connection,
+    place: tuple[int, int],
+    before: Metadata,
+    after: Metadata,
+) -> None:
+    """Note a change; `place` is the node and the envelope that will have it."""
+    connection.executemany(
+        "INSERT INTO property_change (node, sequence, name, before, after)"
+        " VALUES (?, ?, ?, ?, ?)",
+        [
+            (*place, name, _encoded(before, name), _encoded(after, name))
+            for name in {**before, **after}
+            if not has_same(before, after, name)
+        ],
+    )
+
+
+def note_replaced(
+    connection: apsw.Connection,
+    place: tuple[int, int],
+    own: Metadata,
+    names: Iterable[str],
+) -> None:
+    """Note properties that lost; `place` is the node and the device that won."""
+    node, author = place
+    query = "SELECT sequence FROM past WHERE author = ? AND device = ?"
+    known = connection.execute(query, (author, OWN_DEVICE)).get or 0
+    for name in names:
+        base = value = _encoded(own, name)
+        changes: list[Any] = connection.execute(
+            "SELECT before, after FROM property_change"
+            " WHERE node = ? AND name = ? AND sequence > ? ORDER BY id DESC",
+            (node, name, known),
+        ).fetchall()
+        for before, after in changes:
+            if after != base:
+                break  # another device wrote between two changes
+            base = before
+        connection.execute(
+            "INSERT OR IGNORE INTO replaced_property VALUES (?, ?, ?, ?)",
+            (node, name, base if changes else None, value),
+        )
+    connection.execute("INSERT OR IGNORE INTO unmerged_node VALUES (?)", (node,))
+
+
+def take_replaced(connection: apsw.Connection, node: int) -> dict[str, tuple[Any, Any]]:
+    """Return the base and this device's value of the properties that lost."""
+    rows = connection.execute(
+        "DELETE FROM replaced_property WHERE node = ? RETURNING name, base, own",
+        (node,),
+    )
+    return {name: (_decoded(base), _decoded(own)) for name, base, own in rows}
+
+
+def has_known_changes(connection: apsw.Connection, sequence: int) -> bool:
+    """Whether `forget_changes` has something to delete."""
+    query = "SELECT sequence <= ? FROM property_change ORDER BY id LIMIT 1"
+    return bool(connection.execute(query, (sequence,)).get)
+
+
+def forget_changes(connection: apsw.Connection, sequence: int) -> None:
+    """Delete some of the changes that are in the envelopes up to `sequence`."""
+    connection.execute(
+        "DELETE FROM property_change WHERE sequence <= ?"
+        " AND id < (SELECT min(id) + 2000 FROM property_change)",
+        (sequence,),
+    )
+
+
+def _encoded(metadata: Metadata, name: str) -> bytes | None:
+    return msgspec.json.encode(metadata[name]) if name in metadata else None
+
+
+def _decoded(value: bytes | None) -> Any:
+    return msgspec.UNSET if value is None else msgspec.json.decode(value)
