@@ -12,6 +12,7 @@ from aiohttp import web
 from consensus.embedding.published_models import ENGLISH
 from crdt.errors import InvalidError
 from crdt.graph.digest import format_digest
+from crdt.graph.records import OTHER_VERSION
 from crdt.ids import format_id
 from crdt.store.database import CIPHER
 from daemon import metrics
@@ -102,6 +103,8 @@ class Status(msgspec.Struct, frozen=True):
     relay: RelayStatus
     after_upgrade: list[str]
     """What the person still has to do after an upgrade, in sentences."""
+    other_versions: list[str]
+    """The keys of up to 100 nodes that have what could not be merged."""
 
 
 class Health(msgspec.Struct, frozen=True):
@@ -127,6 +130,9 @@ async def get_status(call: Call) -> web.Response:
     embedding = await service.meaning.status()
     backed_up = backed_up_ms(service.home)
     circles = await circle_documents(call)
+    others = await service.read(
+        lambda reader: reader.nodes(limit=100, node_type=OTHER_VERSION)
+    )
     return json_response(
         Status(
             person=NamedId(format_id(identity.person), identity.person_name),
@@ -150,6 +156,7 @@ async def get_status(call: Call) -> web.Response:
             after_upgrade=service.devices.steps_after_upgrade(
                 [c.name for c in circles]
             ),
+            other_versions=[node.key for node in others],
         )
     )
 

@@ -59,6 +59,13 @@ def _print_parts(answer: Document) -> None:
     """Print what the status says about the graph, folders and circles."""
     for step in answer.get("after_upgrade", ()):
         click.echo(f"\n{safe_line(step)}")
+    if answer.get("other_versions"):
+        click.echo(
+            "\nTwo devices changed the same thing, and both versions were kept."
+            "\nTake what you need from these, then delete them:"
+        )
+        for key in answer["other_versions"]:
+            click.echo(f"  {safe_line(key)}")
     for space in answer["spaces"]:
         _print_space(space)
     if answer.get("folders"):

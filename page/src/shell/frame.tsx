@@ -12,6 +12,7 @@ import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
 import { Strip } from "../time/strip.tsx";
 import { followKeys } from "./keys.ts";
 import { NoticeLine } from "./notice.tsx";
+import { OtherVersions } from "./other_versions.tsx";
 import { ErrorLine } from "./pieces.tsx";
 import { addressTo, place } from "./route.ts";
 import { SignIn } from "./sign_in.tsx";
@@ -56,7 +57,10 @@ function SignedIn() {
           <Land />
         </div>
         {screen && <Opened key={name} screen={screen} names={names} />}
-        {screen === undefined && <ModelCard />}
+        <div class="cards" hidden={screen !== undefined}>
+          <OtherVersions />
+          {screen === undefined && <ModelCard />}
+        </div>
       </main>
       <NoticeLine />
       <Tabs current={name} />

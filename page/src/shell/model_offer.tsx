@@ -43,7 +43,7 @@ export function ModelOffer({ name, isCard = false }: OfferProps) {
   };
   const size = megabytes(model.size);
   return (
-    <section class={`model-offer ${isCard ? "model-card" : ""}`} aria-label={texts.model.name}>
+    <section class={`model-offer ${isCard ? "card" : ""}`} aria-label={texts.model.name}>
       {model.state === "downloading" ? (
         <label>
           {texts.model.progress(megabytes(model.downloaded), size)}

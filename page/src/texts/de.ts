@@ -409,6 +409,10 @@ export const de: Texts = {
       done: "Fertig",
     },
   },
+  otherVersions: {
+    name: "Andere Fassungen",
+    what: "Zwei Geräte haben dasselbe geändert, und beide Fassungen sind erhalten. Nimm aus der anderen Fassung, was du brauchst, und lösche sie dann.",
+  },
   model: {
     name: "Suche nach Sinn",
     forSearch: (size) =>

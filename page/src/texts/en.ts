@@ -391,6 +391,10 @@ export const en = {
       done: "Done",
     },
   },
+  otherVersions: {
+    name: "Other versions",
+    what: "Two devices changed the same thing, and both versions were kept. Take what you need from the other version, then delete it.",
+  },
   model: {
     name: "Search by meaning",
     forSearch: (size: number) =>
