@@ -111,12 +111,24 @@ def _take_item(batch: WriteBatch, command: TakeItem) -> Outcome:
     if node is None:
         outcome = _make(batch, command)
     else:
+        if given is None and node.deleted_ms is not None:
+            links = pack_links(_present_links(batch, number))
         outcome = _change(batch, command, given, node)
     if not command.is_trial:
         number = batch.index.keys.number(command.node.key)
         known = GivenItem(number, tag, packed, links, command.content)
         write_given(store, place, known, given, batch.past.request)
     return outcome
+
+
+def _present_links(batch: WriteBatch, number: int) -> dict[LinkPlace, ItemLink]:
+    """Return the edges of a deleted note: a new one keeps only those that it gives."""
+    edges = (batch.edge(each) for each in batch.index.edges.outgoing(number))
+    return {
+        (edge.type, edge.target): ItemLink(edge.weight, edge.metadata)
+        for edge in edges
+        if edge is not None and not edge.is_deleted
+    }
 
 
 def made_by_item(batch: WriteBatch, command: TakeItem) -> Node | None:
@@ -401,14 +413,9 @@ def _said_item(batch: WriteBatch, command: SaidItem) -> Outcome:
         left = () if given is None else tuple(target for _, target in given.links)
         return Outcome(command.item, is_changed=False, unlinked=left)
     node, text = command.take.node, command.take.text
-    before = {} if given is None else given.links
+    # A file that the daemon keeps shows all edges, so none has another reason to stay.
     links = {
-        (each.type, each.target): ItemLink(
-            float(each.weight),
-            each.metadata,
-            (each.type, each.target) in before
-            and before[each.type, each.target].is_shared,
-        )
+        (each.type, each.target): ItemLink(float(each.weight), each.metadata)
         for each in (command.links.links if command.links else ())
     }
     number = batch.index.keys.number(node.key)

@@ -202,3 +202,20 @@ def test_a_device_without_history_knows_an_old_copy(
     join(phone)
     exchange(laptop, phone)
     assert laptop.read() == wanted == phone.read()
+
+
+def test_a_link_that_left_a_text_is_not_written_back(three: list[WithPictures]) -> None:
+    """Not if the note was there when its folder joined, nor if it was deleted once."""
+    laptop, phone, _ = three
+    for one in (laptop, phone):
+        for path in ("tea.md", "cup.md", "pot.md"):
+            one.write(path, f"{path} [[tea]]\n")
+        give(laptop.device, phone.device)
+        one.settle()
+    (laptop.folder / "pot.md").unlink()
+    exchange(*three)
+    wanted = {"cup.md": "Empty.\n", "pot.md": "New.\n"}
+    for path, text in wanted.items():
+        phone.write(path, text)
+    exchange(*three)
+    assert laptop.read() == wanted | {"tea.md": "tea.md [[tea]]\n"}
