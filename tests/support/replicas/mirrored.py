@@ -126,7 +126,7 @@ class Mirrored:
         disk = MortalDisk(settings, self._tick, self.refused)
         self.mirror = Mirror(disk, graph, lambda: self.device.monotonic_ms)
 
-    def look(self) -> bool:
+    def look(self, ms: int = EMPTIED_MS) -> bool:
         """Do what can be done now; return whether something is left to do."""
         committed = self.replica.take_committed()
         if committed is not None:
@@ -134,8 +134,8 @@ class Mirrored:
             self.mirror.nodes_changed(keys)
         self.mirror.look_again()
         waits = self.mirror.step() is not None
-        self.device.monotonic_ms += EMPTIED_MS
-        self.device.now_ms += EMPTIED_MS
+        self.device.monotonic_ms += ms
+        self.device.now_ms += ms
         return waits or committed is not None
 
     def settle(self) -> None:
@@ -274,7 +274,7 @@ class WithPictures(Mirrored):
             lambda: self.device.monotonic_ms,
         )
 
-    def look(self) -> bool:
+    def look(self, ms: int = EMPTIED_MS) -> bool:
         """Do what can be done now; return whether something is left to do."""
         numbers = range(1, len(self.replica.index.keys) + 1)
         self.pictures.nodes_changed(map(self.replica.index.keys.key, numbers))
@@ -285,7 +285,7 @@ class WithPictures(Mirrored):
         is_asked = (
             self.pictures.gone is not None and not self.is_sure
         ) or not self.files.is_connected
-        return super().look() or (is_waiting and not is_asked)
+        return super().look(ms) or (is_waiting and not is_asked)
 
 
 @contextmanager
