@@ -28,6 +28,7 @@ from crdt.ids import (
     parse_id,
 )
 
+MAX_WEIGHT: Final = 1000
 _MOST_BYTES: Final = 4
 """No character has more bytes in UTF-8."""
 _encode = msgspec.json.Encoder().encode
@@ -42,6 +43,8 @@ def check_asked(command: Command) -> None:
         case PutNode(label=label) | AddNode(label=label) | PatchNode(label=str(label)):
             if label and label.isspace():
                 raise InvalidError("label", "must have a letter or a sign, not blanks")
+        case PutEdge(weight=weight) if not 0 <= weight <= MAX_WEIGHT:
+            raise InvalidError("weight", f"must be a number from 0 to {MAX_WEIGHT}")
         case _:
             pass
 

@@ -48,7 +48,7 @@ def test_an_edge_to_the_node_itself_is_an_edge_like_others(daemon, tmp_path):
     """It can be made, walked, renamed with its node, and exported as notes."""
     line = CommandLine(daemon.home)
     daemon.api.put_node("wheel")
-    assert daemon.api.put_edge("wheel", "wheel", weight=-2).status == 201
+    assert daemon.api.put_edge("wheel", "wheel", weight=2).status == 201
 
     for command in ("tree", "neighbours", "show"):
         assert line.run(command, "wheel").exit_code == 0
@@ -58,7 +58,7 @@ def test_an_edge_to_the_node_itself_is_an_edge_like_others(daemon, tmp_path):
     with serving(tmp_path / "other", "--no-discovery") as other:
         TODAY.run(other.home, "import", tmp_path / "notes")
         (edge,) = other.api.get("/v1/edges", **{"from": "gear"})["items"]
-    assert (edge["to"], edge["weight"]) == ("gear", -2)
+    assert (edge["to"], edge["weight"]) == ("gear", 2)
 
 
 def test_to_link_again_keeps_the_metadata_of_the_edge(daemon):

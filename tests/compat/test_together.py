@@ -81,7 +81,7 @@ def test_they_pair_and_merge_what_both_wrote_apart(programs, tmp_path, ending):
     change(start(phone), "Nobody", "Ada")
 
     start(laptop)
-    assert today.api.put_edge("mill", "mill", weight=-1).status == 201
+    assert today.api.put_edge("mill", "mill").status == 201
 
     wait_until(lambda: all(map(has_both_changes, devices)) and are_in_step(devices))
     assert graph(laptop.api.export()) == graph(phone.api.export())

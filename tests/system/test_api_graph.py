@@ -59,6 +59,14 @@ def test_an_edge_needs_both_ends(api: Api) -> None:
         assert (refused.status, target in refused.document["detail"]) == (404, True)
 
 
+def test_a_weight_beyond_the_limits_is_refused(api: Api) -> None:
+    """The reason names them."""
+    chain(api, "weight-a", "weight-b")
+    for weight in (-1, 1001):
+        refused = api.put_edge("weight-b", "weight-a", weight=weight)
+        assert (refused.status, refused.document["field"]) == (422, "weight")
+
+
 def test_a_blank_label_is_refused_with_a_reason(api: Api) -> None:
     """Nobody could see such a thought in a list."""
     chain(api, "wish-a", "wish-b")
