@@ -34,7 +34,7 @@ _BASH: Final = """\
             plain,*) COMPREPLY+=("${line#plain,}") ;;
         esac
     done < <(_FRACTALITY_LINE="${COMP_LINE:0:COMP_POINT}" _FRACTALITY_WORD="$2" \\
-        %(complete_var)s=bash_complete "$1")
+        %(complete_var)s=bash_complete command "$1")
 }
 
 complete -o nosort -F %(complete_func)s %(prog_name)s
