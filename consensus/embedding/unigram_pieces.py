@@ -5,12 +5,13 @@ sum of the scores is largest. Languages without spaces need nothing else.
 """
 
 import base64
-import unicodedata
 from array import array
 from collections.abc import Iterator, Sequence
 from typing import Final
 
 import msgspec
+
+from crdt.unicode_forms import normalized
 
 _WORD_BEGIN: Final = "\u2581"
 _UNKNOWN_PENALTY: Final = 10.0
@@ -99,7 +100,7 @@ class UnigramPieces:
 
     def numbers(self, text: str) -> Iterator[int]:
         """Yield the numbers of the pieces of a text."""
-        composed = unicodedata.normalize("NFC", text)
+        composed = normalized("NFC", text)
         for word in composed.translate(self._characters).split():
             yield from self._word(_WORD_BEGIN + word)
 

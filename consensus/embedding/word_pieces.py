@@ -10,6 +10,8 @@ from typing import Final, Literal
 
 import msgspec
 
+from crdt.unicode_forms import normalized
+
 _REPLACEMENT: Final = "\ufffd"
 _KEPT_CONTROLS: Final = "\t\n\r"
 _IDEOGRAPHS: Final = (
@@ -44,7 +46,7 @@ class WordPieces(msgspec.Struct, frozen=True, tag="WordPiece"):
 
     def numbers(self, text: str) -> Iterator[int]:
         """Yield the numbers of the pieces of a text."""
-        for word in unicodedata.normalize("NFD", text).translate(_CHARACTERS).split():
+        for word in normalized("NFD", text).translate(_CHARACTERS).split():
             yield from self._word(word)
 
     def _word(self, word: str) -> list[int]:

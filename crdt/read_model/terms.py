@@ -18,6 +18,8 @@ from typing import Final
 
 import msgspec
 
+from crdt.unicode_forms import normalized
+
 _SIGN: Final = "\ue000"
 """A term for a sign begins with this character, which SQLite takes for a letter. Then
 comes the code point of the sign."""
@@ -88,7 +90,7 @@ def index_text(text: str) -> str:
     """Return a text in which the tokenizer of SQLite finds the terms of `text`."""
     if text.isascii():
         return _SIGNS.sub(_spell, text) if _SIGNS.search(text) else text
-    composed = unicodedata.normalize("NFC", text)
+    composed = normalized("NFC", text)
     return _SIGNS.sub(_spell, composed).translate(_FORMS)
 
 

@@ -13,7 +13,6 @@ Rules of this file:
 """
 
 import html
-import unicodedata
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
@@ -23,6 +22,7 @@ import apsw
 import msgspec
 
 from crdt.read_model.terms import Term, find_terms, is_sign, is_word, term_forms
+from crdt.unicode_forms import normalized
 
 MAX_WORDS: Final = 16
 _MAX_TERMS: Final = 64
@@ -117,7 +117,7 @@ def highlight(text: str, wanted: Sequence[SoughtWord]) -> str | None:
     All other text is escaped, and letters are composed. None if `text` has none of the
     words.
     """
-    text = unicodedata.normalize("NFC", text)
+    text = normalized("NFC", text)
     hits: list[tuple[int, int]] = []
     for first, last in _places(text, wanted):
         if hits and first > hits[0][0] + _EXCERPT_CHARACTERS:
@@ -169,7 +169,7 @@ def _places(text: str, wanted: Sequence[SoughtWord]) -> Iterator[tuple[int, int]
 def _plain(text: str) -> str:
     """Return a text in small and composed letters."""
     small = text.lower()
-    return small if small.isascii() else unicodedata.normalize("NFC", small)
+    return small if small.isascii() else normalized("NFC", small)
 
 
 def find_matches(

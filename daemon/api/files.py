@@ -27,10 +27,12 @@ from daemon.files.described import (
     described_file,
     file_metadata,
     hash_of,
+    safe_type,
 )
 from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
 from daemon.new_keys import END_BYTES, new_key
-from transport.file_sync.frames import FileHash
+from transport.file_sync.fetching import WantedFile
+from transport.file_sync.frames import MAX_FILE_BYTES, FileHash
 
 _SHOWN: Final = re.compile(
     r"image/(png|jpeg|gif|webp|avif|bmp)|(audio|video)/.*|application/pdf|text/plain"
@@ -130,9 +132,16 @@ def _document(service: Service, file: FileHash) -> FileDocument | None:
 async def put_file(call: Call) -> web.Response:
     """Store a file; return what a node of type `file` says about it."""
     request = call.request
-    added = await call.service.files.add(request.content.iter_chunked(1024 * 1024))
+    added = await _add(call)
     described = describe(added, request.headers.get(hdrs.CONTENT_TYPE, UNKNOWN_TYPE))
     return json_response(described, HTTPStatus.CREATED)
+
+
+async def _add(call: Call) -> WantedFile:
+    """Store the file in a request; refuse it at once if it announces too much."""
+    if (call.request.content_length or 0) > MAX_FILE_BYTES:
+        raise InvalidError("file", f"must be at most {MAX_FILE_BYTES >> 30} GiB")
+    return await call.service.files.add(call.request.content.iter_chunked(1024 * 1024))
 
 
 async def list_attached(call: Call) -> web.Response:
@@ -159,7 +168,7 @@ async def post_attached(call: Call) -> web.Response:
         raise InvalidError("name", "must have a letter or a sign, not blanks")
     check_label(name)
     request = call.request
-    added = await call.service.files.add(request.content.iter_chunked(1024 * 1024))
+    added = await _add(call)
     kind = request.headers.get(hdrs.CONTENT_TYPE, UNKNOWN_TYPE)
     key = _key_of(call, name, added.hash)
     metadata = file_metadata(added, kind)
@@ -205,12 +214,13 @@ async def get_file(call: Call) -> web.StreamResponse:
     wanted = described.wanted
     assert wanted is not None  # noqa: S101  # `described` finds only such files
     start, end, is_part = _range(call.request, described.size)
-    is_shown = _SHOWN.fullmatch(described.type) is not None
+    kind = safe_type(described.type)  # anybody can write the metadata of a node
+    is_shown = _SHOWN.fullmatch(kind) is not None
     response = web.StreamResponse(
         status=HTTPStatus.PARTIAL_CONTENT if is_part else HTTPStatus.OK,
         headers={
             **_SAFE_HEADERS,
-            hdrs.CONTENT_TYPE: described.type if is_shown else UNKNOWN_TYPE,
+            hdrs.CONTENT_TYPE: kind if is_shown else UNKNOWN_TYPE,
             hdrs.CONTENT_DISPOSITION: "inline" if is_shown else "attachment",
         },
     )

@@ -104,7 +104,7 @@ def write_model(home: Path, name: str) -> None:
     Raises `KeyUnavailableError` if the file cannot be written.
     """
     path = home / CONFIG_NAME
-    lines = path.read_text(encoding="utf-8").splitlines() if path.exists() else []
+    lines = path.read_text(encoding="utf-8-sig").splitlines() if path.exists() else []
     # Settings outside of tables stand before the first table.
     end = next((at for at, line in enumerate(lines) if line[:1] == "["), len(lines))
     others = [line for line in lines[:end] if not _MODEL_LINE.match(line)]
@@ -125,7 +125,7 @@ def _from_file(path: Path, faults: list[str], *, must_exist: bool) -> dict[str, 
     import tomllib  # a home without this file starts sooner
 
     try:
-        return tomllib.loads(path.read_text(encoding="utf-8"))
+        return tomllib.loads(path.read_text(encoding="utf-8-sig"))
     except (OSError, UnicodeDecodeError, tomllib.TOMLDecodeError) as error:
         faults.append(f"{path}: {error}")
         return {}

@@ -5,7 +5,7 @@ from crdt.ids import MAX_LABEL_BYTES, has_control_characters
 
 def label_of(text: str) -> str:
     """Return `text` as one line without control characters, cut at 4 KiB of UTF-8."""
-    words = " ".join(text.split())
+    words = " ".join(text.split(maxsplit=MAX_LABEL_BYTES)[:MAX_LABEL_BYTES])
     if has_control_characters(words):
         words = "".join(c for c in words if not has_control_characters(c))
     return clipped(words, MAX_LABEL_BYTES).rstrip()

@@ -6,6 +6,7 @@ before it. It gets a `Space` first, and then parts, each of which it answers.
 
 import os
 import socket
+from contextlib import suppress
 from io import BufferedRWPair
 from typing import Final
 
@@ -47,7 +48,8 @@ def receive(pipe: BufferedRWPair) -> bytes:
 def main() -> None:
     """Answer each part until the connection ends, which is the standard input."""
     forbid_core_files()
-    os.nice(_NICENESS)
+    with suppress(PermissionError):  # the filter of a service can forbid it
+        os.nice(_NICENESS)
     pipe = socket.socket(fileno=0).makefile("rwb")
     try:
         space = msgspec.msgpack.decode(receive(pipe), type=Space)

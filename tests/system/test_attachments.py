@@ -97,6 +97,19 @@ def test_a_page_in_a_file_runs_nothing(two: tuple[Daemon, Daemon]) -> None:
         assert headers["content-security-policy"].startswith("sandbox;")
 
 
+def test_odd_requests_for_files_do_no_harm(api: Api) -> None:
+    """A node can name any type; a file that announces too much is refused at once."""
+    described = api.request("PUT", "/v1/files", content=b"<h1>A page</h1>").document
+    for kind in ("audio/x, text/html", "audio/x\rX: 1"):
+        api.put_node("f", type="file", metadata={"file": described | {"type": kind}})
+        headers = api.request("GET", f"/v1/files/{described['hash']}").headers
+        assert headers["content-type"] == "application/octet-stream"
+
+    length = {"Content-Length": str(2**36 + 1)}
+    refused = api.request("PUT", "/v1/files", content=b"abc", headers=length)
+    assert (refused.status, "64 GiB" in refused.document["detail"]) == (422, True)
+
+
 def test_the_command_line_attaches_and_saves(two: tuple[Daemon, Daemon]) -> None:
     """What is attached here is listed and saved there, under a thought."""
     laptop, phone = two

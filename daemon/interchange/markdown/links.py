@@ -5,7 +5,6 @@ rules come from. Rule: every search takes linear time for any text.
 """
 
 import re
-import unicodedata
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
@@ -14,6 +13,7 @@ from urllib.parse import unquote
 
 import msgspec
 
+from crdt.unicode_forms import normalized
 from daemon.interchange.markdown.passages import HTML_TAG, part, reference_name
 
 _INNER: Final = r"\[[^\[\]\n]*\]"
@@ -131,7 +131,7 @@ def _last_part(path: str, start: int) -> tuple[int, int]:
 def normal_tags(found: Iterable[str]) -> Iterator[str]:
     """Yield tags in normal form: no `#`, in NFC and lower case, not only digits."""
     for tag in found:
-        name = unicodedata.normalize("NFC", tag.strip().lstrip("#").strip("/")).lower()
+        name = normalized("NFC", tag.strip().lstrip("#").strip("/")).lower()
         if name and not _NUMBER.fullmatch(name):
             yield name
 
@@ -316,5 +316,5 @@ def _markdown_link(target: str) -> MarkdownLink | None:
 
 
 def _name(path: str) -> str:
-    name = unicodedata.normalize("NFC", path.replace("\xa0", " ").strip())
+    name = normalized("NFC", path.replace("\xa0", " ").strip())
     return name[: -len(_SUFFIX)] if name.lower().endswith(_SUFFIX) else name

@@ -6,12 +6,12 @@ with the shortest path. If no file has the name, it may be an alias, or a day.
 """
 
 import posixpath
-import unicodedata
 from collections.abc import Iterable
 from datetime import date
 from typing import Final
 
 from crdt.ids import NodeKey
+from crdt.unicode_forms import normalized
 from daemon.interchange.markdown.days import read_day
 from daemon.interchange.markdown.links import MarkdownLink
 
@@ -126,4 +126,4 @@ def _is_anchored(link: MarkdownLink) -> bool:
 
 
 def _folded(text: str) -> str:
-    return unicodedata.normalize("NFC", text).casefold()
+    return normalized("NFC", text).casefold()

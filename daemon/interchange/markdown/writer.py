@@ -54,7 +54,7 @@ def write(graph: ExportedGraph) -> Iterator[bytes]:
     If nodes describe files, the last one lists those that are missing.
     """
     files = attachment_paths(graph.nodes(with_bodies=False))
-    return tar.write(chain(notes(graph, files), _attachments(graph, files)))
+    yield from tar.write(chain(notes(graph, files), _attachments(graph, files)))
 
 
 def _attachments(

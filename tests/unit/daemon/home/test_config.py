@@ -149,3 +149,12 @@ def test_a_model_is_written(before: str | None, after: str, tmp_path: Path) -> N
 def test_a_persons_language(variables: dict[str, str], *, is_english: bool) -> None:
     """It is that of their programs."""
     assert speaks_english(variables) == is_english
+
+
+def test_a_byte_order_mark_changes_nothing(tmp_path: Path) -> None:
+    """Notepad writes one."""
+    (tmp_path / "config.toml").write_text("\ufeffport = 7\r\n")
+    write_model(tmp_path, "english")
+    assert load_config(tmp_path, {}, {}).port == 7
+    (tmp_path / "config.toml").write_text("\ufeffport = 8\r\n")
+    assert load_config(tmp_path, {}, {}).port == 8

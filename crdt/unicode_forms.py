@@ -1,0 +1,22 @@
+"""Brings a text into a normal form of Unicode, in linear time."""
+
+import re
+import unicodedata
+from itertools import pairwise
+from typing import Final, Literal
+
+_PIECE: Final = 256
+_LONG_RUN: Final = re.compile(rf"[^\w\x00-\x7f]{{{_PIECE}}}")
+"""Marks are no letters. No language has more than 30 in a row (UAX #15)."""
+
+
+def normalized(form: Literal["NFC", "NFD"], text: str) -> str:
+    """Return what `unicodedata.normalize` does, but for absurd runs of marks.
+
+    Python sorts such a run in quadratic time. Here it is sorted in pieces.
+    """
+    if text.isascii():
+        return text
+    cuts = [0, *(run.end() for run in _LONG_RUN.finditer(text)), len(text)]
+    pieces = (text[start:end] for start, end in pairwise(cuts))
+    return "".join(unicodedata.normalize(form, piece) for piece in pieces)
