@@ -211,9 +211,13 @@ class FormatQuery(Request, frozen=True):
     space: str | None = None
 
 
-class ImportQuery(FormatQuery, frozen=True):
+class ImportQuery(Request, frozen=True):
     """The format of the file, and where it is."""
 
+    format: Literal[
+        "jsonl", "graphml", "markdown", "json", "csv", "opml", "freemind", "canvas"
+    ] = "jsonl"
+    space: str | None = None
     file: str = ""
     """The name of the file or folder. With it or `source`, only what changed there
     since the last time is written, and what is gone goes to the trash."""
@@ -227,6 +231,8 @@ class ImportQuery(FormatQuery, frozen=True):
     """Whether to change nothing, and only say what would happen."""
     force_deletions: bool = False
     """Whether everything that is gone was deleted, however much it is."""
+    encoding: str = ""
+    """That of a table, an outline or JSON which is not Unicode, such as `cp1250`."""
 
 
 class PathDocument(msgspec.Struct, frozen=True):

@@ -28,6 +28,9 @@ if TYPE_CHECKING:
 _BLOCK: Final = tarfile.BLOCKSIZE
 _CHUNK_BYTES: Final = 1024 * 1024
 NOTE: Final = ".md"
+OTHER_NOTES: Final = (".markdown", ".mdown", ".mkd", ".txt")
+"""Suffixes of files that are notes only if they are imported alone."""
+_READ_ALONE: Final = {*OTHER_NOTES, ".canvas", ".csv", ".mm", ".opml", ".zip"}
 
 
 class OpenedFile(NamedTuple):
@@ -71,6 +74,17 @@ class Notes(msgspec.Struct):
     """Number of files that are hidden, links, devices, or only serve a program."""
     unreadable: dict[str, str] = {}
     """Files that could not be read, with the reason; filled while streaming."""
+    remarks: list[str] = []
+    """What the person should know of how it was read."""
+
+    def all_remarks(self) -> list[str]:
+        """Return the remarks, and one on files that could be imported on their own."""
+        kinds = sorted({file.suffix.lower() for file in self.files} & _READ_ALONE)
+        if not kinds:
+            return self.remarks
+        names = ", ".join(kinds)
+        remark = f"{names}: kept as attachments. To read such a file, import it alone."
+        return [*self.remarks, remark]
 
     def digest(self) -> str:
         """Return a digest of the names and contents of all files."""

@@ -34,6 +34,7 @@ class ImportReport(msgspec.Struct):
         default_factory=lambda: defaultdict(list)
     )
     """The names of notes and other items by what became of them."""
+    remarks: list[str] = []
     is_complete: bool = False
     """Whether the whole input was read."""
     is_told: bool = False
@@ -46,6 +47,8 @@ class ImportReport(msgspec.Struct):
         if "problem" in line:
             if len(self.failures) < _FAILURES_SHOWN:
                 self.failures.append((line.get("item", ""), _failure(line)))
+        elif "remark" in line:
+            self.remarks.append(line["remark"])
         elif "effect" in line:
             self.effects[line["effect"]].append(line["item"])
         elif "progress" in line:
@@ -73,13 +76,16 @@ class ImportReport(msgspec.Struct):
         if is_trial:
             self._print_plan()
         click.echo(self._summary(is_trial=is_trial))
+        for remark in (*self.remarks, *(notes.all_remarks() if notes else ())):
+            click.echo(safe_line(remark))
         if not self.is_complete:
             click.echo("A fault stopped the import; the rest was not read:", err=True)
         if unlinked := self.last.get("unlinked"):
             click.echo(f"Kept {many(unlinked, 'file')} to which no note links.")
         if notes and notes.left_out:
             skipped = many(notes.left_out, "file")
-            click.echo(f"Skipped {skipped}: hidden, or no plain files.")
+            what = "hidden, no plain files, or copies and backups of other programs"
+            click.echo(f"Skipped {skipped}: {what}.")
         reasons = notes.unreadable if notes else {}
         lines = [
             f"{item}: {reasons[item]}" if item in reasons else text
@@ -95,7 +101,8 @@ class ImportReport(msgspec.Struct):
                     click.echo(f"  {safe_line(name)}")
 
     def _summary(self, *, is_trial: bool) -> str:
-        if not self.applied and not self.failed and not self.effects:
+        has_items = self.applied or self.changed or self.last.get("unchanged")
+        if not has_items and not self.failed and not self.effects:
             return "Nothing was imported: there is no note, node or edge."
         failed = f", {self.failed:,} failed" if self.failed else ""
         if "effects" in self.last:
@@ -113,6 +120,10 @@ class ImportReport(msgspec.Struct):
             for effect, (words, _) in _EFFECTS.items()
             if counts.get(effect)
         ]
+        if not parts and self.changed:  # edges between the nodes of other files
+            return f"Imported '{name}': {many(self.changed, 'edge')}{failed}."
+        if not parts and not unchanged:
+            return f"Nothing was imported from '{name}'{failed}."
         if not parts:
             items = many(unchanged, "item")
             return f"Nothing changed: '{name}' has {items}, all as before{failed}."

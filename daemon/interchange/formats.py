@@ -6,22 +6,30 @@ from typing import Final
 import msgspec
 
 from daemon.interchange import graphml, graphml_reader, jsonl
+from daemon.interchange.foreign import json_file, outlines, table
+from daemon.interchange.foreign.rows import with_remark
+from daemon.interchange.foreign.whole_file import ReadOptions
 from daemon.interchange.markdown import reader as markdown_reader
 from daemon.interchange.markdown import writer as markdown_writer
 from daemon.interchange.records import ExportedGraph, Imported, KeepFile, KnownNotes
 
 
-class Format(msgspec.Struct, frozen=True):
+class FormatReader(msgspec.Struct, frozen=True):
+    """The functions that read a format."""
+
+    read: Callable[[Iterable[bytes]], Iterator[Imported]]
+    read_again: Callable[[Iterable[bytes], KnownNotes, KeepFile], Iterator[Imported]]
+    """Reads only what is not known, if the format can tell; also pictures and other
+    files, if the format has them."""
+
+
+class Format(FormatReader, frozen=True, kw_only=True):
     """A format: the functions that write and read it, and its types of file."""
 
     media_type: str
     suffix: str
     """The suffix of file names, with its dot."""
     write: Callable[[ExportedGraph], Iterator[bytes]]
-    read: Callable[[Iterable[bytes]], Iterator[Imported]]
-    read_again: Callable[[Iterable[bytes], KnownNotes, KeepFile], Iterator[Imported]]
-    """Reads only what is not known, if the format can tell; also pictures and other
-    files, if the format has them."""
 
 
 def _all(
@@ -32,20 +40,43 @@ def _all(
 
 FORMATS: Final[Mapping[str, Format]] = {
     "jsonl": Format(
-        "application/x-ndjson", ".jsonl", jsonl.write, jsonl.read, _all(jsonl.read)
+        jsonl.read,
+        _all(jsonl.read),
+        media_type="application/x-ndjson",
+        suffix=".jsonl",
+        write=jsonl.write,
     ),
     "graphml": Format(
-        "application/graphml+xml",
-        ".graphml",
-        graphml.write,
         graphml_reader.read,
         _all(graphml_reader.read),
+        media_type="application/graphml+xml",
+        suffix=".graphml",
+        write=graphml.write,
     ),
     "markdown": Format(
-        "application/x-tar",
-        ".tar",
-        markdown_writer.write,
         markdown_reader.read,
         markdown_reader.read_again,
+        media_type="application/x-tar",
+        suffix=".tar",
+        write=markdown_writer.write,
     ),
 }
+_FOREIGN: Final = {
+    "jsonl": json_file.read_lines,
+    "json": json_file.read,
+    "canvas": json_file.read,
+    "opml": outlines.read,
+    "freemind": outlines.read,
+    "csv": table.read,
+}
+
+
+def reader_of(name: str, reading: ReadOptions) -> FormatReader:
+    """Return what reads one file, also of a format that is never written."""
+    if name not in _FOREIGN:
+        return FORMATS[name]
+
+    def read(chunks: Iterable[bytes]) -> Iterator[Imported]:
+        return with_remark(_FOREIGN[name](chunks, reading), reading.remarks)
+
+    return FormatReader(read, _all(read))

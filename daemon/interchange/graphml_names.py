@@ -17,20 +17,24 @@ _NAMES: Final = (
     *("name", "vname", "sharedname", "displayname"),  # igraph, Neo4j, Cytoscape
     *("title", "caption", "desc"),
 )
+LABELS: Final = (*_LABELS, *_NAMES)
 _NODE_TYPES: Final = ("labelv", "type", "nodetype", "entitytype")
 _EDGE_TYPES: Final = ("labele", "type", "edgetype")
 _EDGE_LABELS: Final = (
     *("label", "edgelabel"),  # Neo4j, Gephi
     *("interaction", "relationship", "relation", "predicate"),  # Cytoscape and others
 )
-_WEIGHTS: Final = ("weight", "edgeweight")
+WEIGHTS: Final = ("weight", "edgeweight")
+_PLAIN: Final = str.maketrans("", "", " _-\xa0")
 
 
 def taken_label(element: Element) -> str | None:
     """Return the name of a node, letter for letter, or None if it has none."""
     values = element.values
     drawn = element.labels or element.hidden_labels[:1]
-    name = _found(values, _LABELS) or (None if drawn else _found(values, _NAMES))
+    name = found_name(values, _LABELS) or (
+        None if drawn else found_name(values, _NAMES)
+    )
     if name is None and not drawn:
         # Our own exports have blank labels, too, if the graph has them.
         blank = values.pop("label", None)
@@ -46,7 +50,7 @@ def taken_node_type(element: Element) -> str | None:
     values = element.values
     labels = values.get("labels", element.attributes.get("labels"))
     if not isinstance(labels, str) or not labels.startswith(":"):
-        return _taken_text(values, _NODE_TYPES)
+        return taken_text(values, _NODE_TYPES)
     first, _, others = labels[1:].partition(":")
     values.pop("labels", None)
     if others:
@@ -58,13 +62,13 @@ def taken_edge_type(element: Element) -> str | None:
     """Return the type of an edge, or its label if that can be a type."""
     values = element.values
     tag_label = element.attributes.get("label")
-    if tag_label is None and (kind := _taken_text(values, _EDGE_TYPES)):
+    if tag_label is None and (kind := taken_text(values, _EDGE_TYPES)):
         return kind
     if tag_label or element.labels:
         values.setdefault("label", tag_label or element.labels[0])
     if others := element.labels[1:]:
         values.setdefault("labels", others)
-    name = _found(values, _EDGE_LABELS)
+    name = found_name(values, _EDGE_LABELS)
     if name is None or not _can_be_type(str(values[name])):
         return None
     return str(values.pop(name))
@@ -72,10 +76,10 @@ def taken_edge_type(element: Element) -> str | None:
 
 def taken_weight(values: Values) -> float:
     """Return the weight of an edge, or 1 if it has none that is a number."""
-    name = _found(values, _WEIGHTS)
+    name = found_name(values, WEIGHTS)
     try:
         weight = float(values[name]) if name else math.nan
-    except ValueError:
+    except (ValueError, OverflowError):
         return 1.0
     if name is None or not math.isfinite(weight):
         return 1.0
@@ -83,12 +87,13 @@ def taken_weight(values: Values) -> float:
     return weight
 
 
-def _taken_text(values: Values, names: tuple[str, ...]) -> str | None:
-    name = _found(values, names)
+def taken_text(values: Values, names: tuple[str, ...]) -> str | None:
+    """Remove the first of `names` that says something, and return it as text."""
+    name = found_name(values, names)
     return None if name is None else str(values.pop(name))
 
 
-def _found(values: Values, names: tuple[str, ...]) -> str | None:
+def found_name(values: Values, names: tuple[str, ...]) -> str | None:
     """Return the first of `names` that has a text or a number, as it is written."""
     written = _written(tuple(values))
     for name in names:
@@ -106,8 +111,12 @@ def _says_something(value: object) -> bool:
 @lru_cache(maxsize=256)  # the elements of a file have the same few attributes
 def _written(names: tuple[str, ...]) -> dict[str, str]:
     """Return names by the form in which they are compared."""
-    plain = str.maketrans("", "", " _-")
-    return {name.casefold().translate(plain): name for name in reversed(names)}
+    return {plain_name(name): name for name in reversed(names)}
+
+
+def plain_name(name: str) -> str:
+    """Return a name in the form in which it is compared."""
+    return name.casefold().translate(_PLAIN)
 
 
 def _can_be_type(text: str) -> bool:

@@ -1,24 +1,21 @@
 """Parses GraphML into nodes and edges, with limits against malicious XML.
 
 Rules of this file:
-1. A document type (DOCTYPE) is refused, so there are no entities and no external files.
-2. Everything that could grow without end has a limit: the depth, the length of one tag,
-   the text of one element, the number of keys.
-3. What an element is called in a drawing of yEd or yFiles is kept; how it is drawn is
+1. Everything that could grow without end has a limit: those of `xml_parser`, the text
+   of one element, the number of keys.
+2. What an element is called in a drawing of yEd or yFiles is kept; how it is drawn is
    not.
 """
 
 import math
 from typing import Any, Final, TypeAlias
-from xml.parsers.expat import ErrorString, ExpatError, ParserCreate
 
 import msgspec
 
-from crdt.errors import InvalidError
 from daemon.interchange.graphml import unescaped
+from daemon.interchange.xml_parser import XmlParser
 
 MAX_DEPTH: Final = 64
-MAX_TAG_BYTES: Final = 1024 * 1024
 MAX_TEXT_CHARACTERS: Final = 8 * 1024 * 1024
 MAX_KEYS: Final = 10_000
 _PART_CHARACTERS: Final = 64
@@ -65,21 +62,14 @@ class _Key(msgspec.Struct):
     default: str | None = None
 
 
-class Parser:
+class Parser(XmlParser):
     """The parser of one document; it is fed chunk by chunk.
 
     `encoding` replaces the one that the document declares.
     """
 
     def __init__(self, encoding: str | None = None) -> None:
-        self._expat = ParserCreate(encoding, namespace_separator="}")
-        self._expat.buffer_text = True
-        self._expat.StartDoctypeDeclHandler = self._refuse_document_type
-        self._expat.StartElementHandler = self._start
-        self._expat.EndElementHandler = self._end
-        self._expat.CharacterDataHandler = self._characters
-        self._fed_bytes = 0
-        self._depth = 0
+        super().__init__(encoding, MAX_DEPTH, namespace_separator="}")
         self._keys: dict[tuple[str, str], _Key] = {}
         """By domain and id; and by id alone, with an empty domain."""
         self._key_count = 0
@@ -100,10 +90,7 @@ class Parser:
         Raises `InvalidError`; its field names the faulty line. Then `ready` has the
         elements that were complete before the fault.
         """
-        self._parse(chunk, is_final=False)
-        self._fed_bytes += len(chunk)
-        if self._fed_bytes - max(self._expat.CurrentByteIndex, 0) > MAX_TAG_BYTES:
-            raise self._fault(f"one tag is longer than {MAX_TAG_BYTES} bytes")
+        self.parse(chunk)
         return self.ready()
 
     def ready(self) -> list[Element]:
@@ -111,31 +98,7 @@ class Parser:
         ready, self._ready = self._ready, []
         return ready
 
-    def close(self) -> None:
-        """Raise `InvalidError` unless the document is complete."""
-        self._parse(b"", is_final=True)
-
-    def _parse(self, chunk: bytes, *, is_final: bool) -> None:
-        try:
-            self._expat.Parse(chunk, is_final)
-        except ExpatError as error:
-            detail = f"this is not well-formed XML ({ErrorString(error.code)})"
-            raise InvalidError(f"line {error.lineno}", detail) from None
-
-    def _place(self) -> str:
-        return f"line {self._expat.CurrentLineNumber}"
-
-    def _fault(self, detail: str) -> InvalidError:
-        return InvalidError(self._place(), detail)
-
-    def _refuse_document_type(self, *_: object) -> None:
-        raise self._fault("a document type (DOCTYPE) is not accepted; remove it")
-
-    def _start(self, tag: str, attributes: dict[str, str]) -> None:
-        name = tag.rpartition("}")[2]
-        self._depth += 1
-        if self._depth > MAX_DEPTH:
-            raise self._fault(f"elements are nested deeper than {MAX_DEPTH}")
+    def _start(self, name: str, attributes: dict[str, str]) -> None:
         if self._depth == 1 and name != "graphml":
             raise self._fault("the document is not GraphML")
         if self._depth == self._states_depth + 1:
@@ -164,9 +127,8 @@ class Parser:
             case _:
                 pass
 
-    def _end(self, tag: str) -> None:
-        self._depth -= 1
-        match tag.rpartition("}")[2]:
+    def _end(self, name: str) -> None:
+        match name:
             case "data":
                 self._keep_value()
             case "key":
@@ -183,10 +145,10 @@ class Parser:
                 self._keep_text("desc")
             case "Realizers":
                 self._states_depth = -1
-            case name if name in _LABELS:
+            case _ if name in _LABELS:
                 self._keep_label("".join(self._text or ()))
                 self._text = None
-            case name if name in _MEMBERS:
+            case _ if name in _MEMBERS:
                 self._keep_text(_MEMBERS[name])
             case _:
                 pass

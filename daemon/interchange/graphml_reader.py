@@ -37,10 +37,10 @@ from daemon.interchange.timestamps import parse_time
 _CHUNK_BYTES: Final = 64 * 1024
 """Expat parses an unfinished tag again with each chunk, so tiny chunks are joined: they
 would take quadratic time."""
-_LINK: Final = "link"
+LINK: Final = "link"
 """The type of an edge that has none: only a group says that a node is below another."""
 _HYPEREDGE: Final = "hyperedge"
-_NUMBERED: Final = re.compile(r"(.*::)?\D{0,2}\d+")
+NUMBERED: Final = re.compile(r"(.*::)?\D{0,2}\d+")
 """An id that a program counted, such as `e12` or `n3::e12`: it names nothing."""
 _TAG_FIELDS: Final = frozenset(
     ("id", "source", "target", "directed", "label", "labels", "key")
@@ -107,7 +107,7 @@ def _with_node(edges: HeldEdges, element: Element) -> Iterator[Imported]:
         yield from edges.take(group, element.place)
     for end in element.endpoints:
         target = end.pop("node", "")
-        edge = PutEdge(source=node.key, target=target, type=_LINK, metadata=dict(end))
+        edge = PutEdge(source=node.key, target=target, type=LINK, metadata=dict(end))
         yield from edges.take(edge, element.place)
 
 
@@ -141,13 +141,13 @@ def _edge(element: Element) -> EdgeCommand:
     values = _with_tag_fields(element)
     source = unescaped(element.attributes.get("source", ""))
     target = unescaped(element.attributes.get("target", ""))
-    kind = taken_edge_type(element) or _LINK
+    kind = taken_edge_type(element) or LINK
     weight = taken_weight(values)
     created_ms = _taken_time(values, "created_at")
     if not element.is_directed:
         values["directed"] = False
     identity = element.attributes.get("id", "")
-    if identity and not _NUMBERED.fullmatch(identity) and not is_edge_id(identity):
+    if identity and not NUMBERED.fullmatch(identity) and not is_edge_id(identity):
         values.setdefault("id", identity)
     metadata = _metadata(values)
     if created_ms is None:

@@ -31,6 +31,7 @@ from crdt.graph.records import (
     DEFAULT_NODE_TYPE,
     Edge,
 )
+from daemon.interchange import field_times
 from daemon.interchange.chunks import as_utf8, numbered_lines
 from daemon.interchange.edges import HeldEdges
 from daemon.interchange.fitting import EdgeCommand, NodeCommand, node_commands
@@ -53,6 +54,7 @@ _MOST_FAULTS: Final = 20
 _LINE: Final = "line"
 _EDGES: Final = msgspec.json.Decoder(list[EdgeCommand])
 _TIMES: Final = frozenset(("created_at", "updated_at"))
+_OTHER_TIMES: Final = ("timestamp", "datetime", "time", "createdAt", "create-time")
 
 
 class JsonlHeader(msgspec.Struct, frozen=True):
@@ -117,7 +119,7 @@ def read(chunks: Iterable[bytes]) -> Iterator[Imported]:
     or of another kind, this raises `InvalidError`, whose field names the line, after
     everything that stands before it.
     """
-    reader = _Reader()
+    reader = LineReader(HeldEdges(are_distinct=False))
     fault: InvalidError | None = None
     for number, line in numbered_lines(as_utf8(chunks), MAX_LINE_BYTES):
         place = f"line {number}"
@@ -132,11 +134,11 @@ def read(chunks: Iterable[bytes]) -> Iterator[Imported]:
         raise fault
 
 
-class _Reader:
+class LineReader:
     """What is known of a file while its lines are read."""
 
-    def __init__(self) -> None:
-        self.edges = HeldEdges(are_distinct=False)
+    def __init__(self, edges: HeldEdges) -> None:
+        self.edges = edges
         self.exported_edges: HeldRecords[EdgeCommand] = HeldRecords(_EDGES)
         """Edges of an export: their ends are there, and they are within all limits."""
         self._is_export = False
@@ -149,7 +151,7 @@ class _Reader:
         Raises `InvalidError` if no further line should be read.
         """
         try:
-            fields = _decoded(line)
+            fields = decoded(line)
             is_header = "fractality" in fields
             found = None if is_header else _command(fields, is_export=self._is_export)
         except InvalidError as error:
@@ -232,10 +234,13 @@ def _reason(error: InvalidError) -> str:
     return error.detail if error.field == _LINE else str(error)
 
 
-def _decoded(line: bytes | None) -> dict[str, Any]:
+def decoded(line: bytes | None) -> dict[str, Any]:
     """Return the fields of a line, or raise `InvalidError`."""
     if line is None:
         raise InvalidError(_LINE, f"is longer than the allowed {MAX_LINE_BYTES} bytes")
+    if line in (b"{", b"["):
+        detail = "is truncated: JSON Lines has one whole object on each line"
+        raise InvalidError(_LINE, detail)
     try:
         fields = msgspec.json.decode(line)
     except UnicodeError:
@@ -243,13 +248,13 @@ def _decoded(line: bytes | None) -> dict[str, Any]:
     except RecursionError:
         raise InvalidError(_LINE, "is nested too deeply") from None
     except msgspec.MsgspecError as error:
-        fields = _leniently_decoded(line, str(error))
+        fields = leniently_decoded(line, str(error))
     if not isinstance(fields, dict):
         raise InvalidError(_LINE, "must be a JSON object")
     return fields
 
 
-def _leniently_decoded(line: bytes, fault: str) -> Any:
+def leniently_decoded(line: bytes, fault: str) -> Any:
     """Return what Python reads in a line: many programs write half characters and NaN.
 
     Raises `InvalidError` with `fault` if it reads nothing, either.
@@ -398,6 +403,27 @@ def _text_command(fields: dict[str, Any]) -> tuple[NodeCommand, str]:
     key = f"line-{hashlib.sha256(ordered).hexdigest()[:16]}"
     label = label_of(text) or key
     metadata = {name: value for name, value in fields.items() if name != "text"}
-    return PutNode(
-        key=key, label=label, metadata=metadata
-    ), "" if label == text else text
+    node = PutNode(key=key, label=label, metadata=metadata)
+    return dated(node), "" if label == text else text
+
+
+def dated(node: PutNode) -> NodeCommand:
+    """Return a node with the times that its metadata tell, as those of a note do."""
+    metadata = node.metadata
+    if not metadata:
+        return node
+    others = (metadata[name] for name in _OTHER_TIMES if name in metadata)
+    times = field_times.times(metadata, "", 0) or field_times.times(
+        {"date": next(others, "")}, "", 0
+    )
+    if times is None:
+        return node
+    return ImportNode(
+        key=node.key,
+        label=node.label,
+        type=node.type,
+        metadata=metadata,
+        created_ms=times[0],
+        updated_ms=times[1],
+        is_item=True,
+    )

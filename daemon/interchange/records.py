@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
-from typing import Protocol, TypeAlias
+from typing import Final, Protocol, TypeAlias
 
 import msgspec
 
@@ -10,6 +10,11 @@ from crdt.graph.commands import ImportEdge, ImportNode, PutBody, PutEdge, PutNod
 from crdt.graph.origin import Origin
 from crdt.graph.records import Edge, Metadata, Node
 from crdt.ids import NodeKey
+
+ROW_FORM: Final = "row"
+"""The form of a `NotePlace` for a row in a table of nodes."""
+END_FORM: Final = "end"
+"""The same for a node that a table of edges names."""
 
 
 class ExportedNode(msgspec.Struct, frozen=True):
@@ -72,7 +77,7 @@ class WrittenNode(msgspec.Struct, frozen=True):
 
 
 class NotePlace(msgspec.Struct, frozen=True):
-    """The note that the next node comes from."""
+    """The note, file or row that the next node comes from."""
 
     path: str
     front: str

@@ -48,7 +48,7 @@ from daemon.owner.owner import Owner
 if TYPE_CHECKING:
     from concurrent.futures import Future
 
-    from daemon.interchange.formats import Format
+    from daemon.interchange.formats import FormatReader
 
 _GROUP: Final = 2_000
 _WAITING_CHUNKS: Final = 8
@@ -114,7 +114,7 @@ class Meanwhile(msgspec.Struct, frozen=True):
 
 async def import_stream(
     owner: Owner,
-    file_format: "Format",
+    file_format: "FormatReader",
     chunks: AsyncIterator[bytes],
     wall_ms: Callable[[], int],
     report: Callable[[ImportProgress], Awaitable[None]],

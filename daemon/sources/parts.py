@@ -99,7 +99,8 @@ def parts(imported: Iterable[Imported]) -> Iterator[Part]:
                 item = ReadItem(each, place=place, written=written)
                 place = written = None
             case IfAbsent(node=node, is_item=True):
-                yield ReadItem(node, is_only_named=True)
+                yield ReadItem(node, place=place, is_only_named=True)
+                place = None
             case PutBody():
                 pass
             case _:

@@ -64,6 +64,7 @@ from daemon.sources.source_keys import (
     SourceKeys,
     body_text,
     identify,
+    identify_by_most,
     visible_node,
 )
 from daemon.sources.stand_ins import (
@@ -72,9 +73,10 @@ from daemon.sources.stand_ins import (
     needed_again,
     unneeded,
 )
+from daemon.sources.tables import other_table
 from daemon.sources.vanishing import IN_IMPORTS
 
-_RULES: Final = 4
+_RULES: Final = 5
 """Grows when files are understood in another way, so that all are read again."""
 _GROUP: Final = 1_000
 """So many items are written together; the first ones tell which source it is."""
@@ -102,10 +104,15 @@ class ReadingOptions(msgspec.Struct, frozen=True):
     """Whether all items that are gone were deleted, however many."""
     has_only_notes: bool = False
     """Whether these are only some notes. All else is read elsewhere, and not gone."""
+    has_short_items: bool = False
+    """Whether it is a table, a map or the like: others may have some equal items."""
 
 
 class SourceReading:
     """One reading of a source. After its last step, it says what became of it."""
+
+    other_table = ""
+    """The source with the nodes for these edges, or the edges for these nodes."""
 
     def __init__(
         self,
@@ -170,7 +177,7 @@ class SourceReading:
             return False
         self.source = known.source
         self.items = len(replica.read_store(partial(given_names, source=self.source)))
-        return True
+        return self.items > 0  # a table of edges may have none of its own
 
     def check_new(self, replica: Replica) -> None:
         """Raise `ConflictError` if the place was read before."""
@@ -292,6 +299,9 @@ class SourceReading:
     ) -> ImportProgress:
         if not hasattr(self, "_keys"):
             self._begin(replica, items)
+        if items and not self.items and not self._new:
+            found = other_table(replica, self.source, items)
+            self.other_table, self._keys.in_other_table = found
         now: list[ReadItem] = []
         for item in items:
             if item.is_only_named and self._is_there(item):
@@ -308,6 +318,7 @@ class SourceReading:
         """Whether what an edge names is a node already, which stays as it is."""
         key = self._keys.by_item.get(item.name)
         if key is None:
+            self.items += item.name in self._keys.in_other_table
             return self._keys.of_other(item.node.key) is not None
         if item.name not in self._given:
             return False
@@ -326,6 +337,8 @@ class SourceReading:
             identity = SourceIdentity(name)
         elif known is not None:
             identity = SourceIdentity(known.source)
+        elif options.has_short_items:
+            identity = identify_by_most(replica, name, items)
         else:
             identity = identify(replica, name, items)
         self.source = identity.name

@@ -42,11 +42,15 @@ class SourceKeys:
         self._has_older_nodes = identity.has_older_nodes
         self.by_item = replica.read_store(partial(item_keys, source=identity.name))
         self._made: set[NodeKey] = set()
+        self.in_other_table: dict[str, NodeKey] = {}
+        """See `daemon.sources.tables`."""
 
     def of_item(self, item: ReadItem) -> NodeKey:
         """Return the key of an item's node; a new one gets a free key."""
         if item.is_exported:
             return key_of(item.node.key)
+        if item.name in self.in_other_table:
+            self.by_item.setdefault(item.name, self.in_other_table[item.name])
         key = self.by_item.get(item.name)
         if key is None or self._is_mixture(key):
             key = free_key(self.source, item.wanted_key, self._is_free)
@@ -57,8 +61,10 @@ class SourceKeys:
     def of_other(self, key: str) -> NodeKey | None:
         """Return the node that is meant by a key that is no item, or None.
 
-        Nodes of other sources are never meant.
+        Nodes of other sources are never meant, but for those of the other table.
         """
+        if key in self.in_other_table:
+            return self.in_other_table[key]
         for each in (key_of(key), key_of(f"{self.source}/{key}")):
             node = self._node(each)
             if node is not None and not self._is_foreign(node):
@@ -141,6 +147,23 @@ def identify(replica: Replica, name: str, items: Sequence[ReadItem]) -> SourceId
     likeness = _likeness(replica, own, older)
     is_older = 0 < likeness.shared <= likeness.equal * 2
     return SourceIdentity(chosen_source(name, known, names), is_older)
+
+
+def identify_by_most(
+    replica: Replica, name: str, items: Sequence[ReadItem]
+) -> SourceIdentity:
+    """Do the same for a table or a map, in which single items are equal by chance.
+
+    It is a known source only if it has its name, and half of all its items are there.
+    """
+    own = [item for item in items if not item.is_only_named]
+    names = replica.read_store(source_names)
+    known: dict[str, Likeness] = {}
+    for each in names:
+        if name in (each, each.rpartition("-")[0]):
+            keys = replica.read_store(partial(item_keys, source=each))
+            known[each] = Likeness(len(own), _likeness(replica, own, keys).equal)
+    return SourceIdentity(chosen_source(name, known, names))
 
 
 def _is_older(node: Node | None) -> bool:

@@ -249,3 +249,39 @@ def test_parts_that_fail_are_listed(api: Api) -> None:
     assert failures == {"bad": 422, "line 3": 422}
     assert {"progress": {"applied": 2, "changed": 2}} in told
     assert told[-1] == {"done": True, "applied": 2, "failed": 2}
+
+
+@pytest.mark.parametrize("order", [("nodes", "edges"), ("edges", "nodes")])
+def test_two_tables_of_gephi_are_one_graph(stranger, order):
+    """Also when they are imported again."""
+    tables = {
+        "nodes": "Id;Label\n0;Töpfe\n1;Clay\n2;Alone\n".encode("cp1252"),
+        "edges": b"Source;Target;Weight\n0;1;2,5\n",
+    }
+    remarks = []
+    for name in order * 2:
+        query = {"format": "csv", "file": f"{name}.csv", "place": name}
+        told = stranger.api.request(
+            "POST", "/v1/import", query=query, content=tables[name]
+        ).lines
+        assert (told[-1]["done"], told[-1]["failed"]) == (True, 0)
+        remarks += [line["remark"] for line in told if "remark" in line]
+
+    _, *nodes, edge = stranger.api.request("GET", "/v1/export").lines
+    labels = {each["key"]: each["label"] for each in nodes}
+    assert labels == {"0": "Töpfe", "1": "Clay", "2": "Alone"}
+    assert (edge["from"], edge["to"], edge["weight"]) == ("0", "1", 2.5)
+    assert any(f"those of '{order[0]}.csv'" in each for each in remarks)
+
+
+def test_two_outlines_with_one_equal_topic_are_two(api):
+    """The second does not replace the first, although it has the same name."""
+    sources = []
+    for place, topics in (("a", "xab"), ("b", "xcd"), ("moved", "xabe")):
+        outline = "".join(f'<outline text="{each}"/>' for each in topics)
+        query = {"format": "opml", "file": "map.opml", "place": place}
+        content = f"<opml><body>{outline}</body></opml>".encode()
+        told = api.request("POST", "/v1/import", query=query, content=content).lines
+        sources.append(told[-1]["source"])
+
+    assert sources == ["map.opml", "map.opml-2", "map.opml"]

@@ -37,7 +37,7 @@ from daemon.owner.importing import (
 
 if TYPE_CHECKING:
     from daemon.api import shapes
-    from daemon.interchange.formats import Format
+    from daemon.interchange.formats import Format, FormatReader
     from daemon.sources.reading import SourceReading
 
 logger = logging.getLogger(__name__)
@@ -71,6 +71,12 @@ class EffectLine(msgspec.Struct, frozen=True):
     item: str
     effect: str
     """See `daemon.owner.importing.ItemEffect`."""
+
+
+class RemarkLine(msgspec.Struct, frozen=True):
+    """What was guessed or passed over, in a sentence for the person."""
+
+    remark: str
 
 
 class ImportDone(Done, frozen=True):
@@ -132,13 +138,23 @@ def _load_format(name: str) -> "Format":
     return FORMATS[name]
 
 
+def _load_reader(query: "shapes.ImportQuery", remarks: list[str]) -> "FormatReader":
+    """Return what reads the file of a request; call this in a thread, too."""
+    from daemon.interchange.code_pages import checked
+    from daemon.interchange.foreign.whole_file import ReadOptions
+    from daemon.interchange.formats import reader_of
+
+    encoding = query.encoding and checked(query.encoding)
+    return reader_of(query.format, ReadOptions(encoding, remarks))
+
+
 async def post_import(call: Call) -> web.StreamResponse:
     """Import a file; answer a line for each failure and step, and a last line."""
     query: shapes.ImportQuery = call.query
     service = call.service
-    file_format = await asyncio.to_thread(_load_format, query.format)
-    reading = await asyncio.to_thread(_reading, call)
     report = _Report(Answer(call.request))
+    file_format = await asyncio.to_thread(_load_reader, query, report.remarks)
+    reading = await asyncio.to_thread(_reading, call)
     if reading is not None and await service.owner.run(reading.is_known):
         await report.answer.start()
         report.applied = reading.items
@@ -195,6 +211,7 @@ class _Report(msgspec.Struct):
     applied: int = 0
     changed: int = 0
     failed: int = 0
+    remarks: list[str] = []
 
     async def add(self, progress: ImportProgress) -> None:
         """Answer the lines for one step."""
@@ -218,6 +235,11 @@ class _Report(msgspec.Struct):
 
     async def finished(self, reading: "SourceReading | None") -> web.StreamResponse:
         """End the answer when all was read."""
+        if reading is not None and reading.other_table:
+            name = reading.other_table
+            self.remarks.append(f"Its ids mean the same nodes as those of '{name}'.")
+        for remark in self.remarks:
+            await self.answer.add(encode_line(RemarkLine(remark)))
         done = Done(done=True, applied=self.applied, failed=self.failed)
         if reading is not None:
             done = ImportDone(
@@ -239,15 +261,17 @@ def _reading(call: Call) -> "SourceReading | None":
     if not query.file and not query.source:
         return None
     # It is slow to import, as the formats are.
+    from daemon.interchange.formats import FORMATS
     from daemon.sources.reading import ReadingOptions, SourceReading
 
     options = ReadingOptions(
         query.file,
         query.place,
         query.source,
-        query.digest,
+        query.digest and query.digest + query.encoding,
         is_trial=query.dry_run,
         may_delete=query.force_deletions,
+        has_short_items=query.format not in FORMATS,
     )
     request = secrets.token_bytes(REQUEST_BYTES)
     return SourceReading(options, call.service.wall_ms, request)

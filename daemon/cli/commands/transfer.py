@@ -39,6 +39,11 @@ _FORMATS: Final = {".jsonl": "jsonl", ".graphml": "graphml", ".tar": "markdown"}
 _CONTENT_TYPES: Final = {
     "jsonl": "application/x-ndjson",
     "graphml": "application/xml",
+    "opml": "application/xml",
+    "freemind": "application/xml",
+    "json": "application/json",
+    "canvas": "application/json",
+    "csv": "text/csv",
     "markdown": "application/x-tar",
 }
 _HOW_TO_DELETE: Final = (
@@ -75,6 +80,12 @@ def _format_of(path: Path) -> str:
     is_flag=True,
     help="Move to the trash what is gone there, even if it is most of it.",
 )
+@click.option(
+    "--encoding",
+    metavar="NAME",
+    default="",
+    help="Read a table, or the names in a .zip file, in this encoding, such as cp1250.",
+)
 @pass_session
 def import_file(
     session: Session,
@@ -83,39 +94,40 @@ def import_file(
     source: str | None,
     dry_run: bool,
     force_deletions: bool,
+    encoding: str = "",
 ) -> None:
     """Import PATH: a folder of Markdown notes with their pictures, or a file.
 
-    A file is a note (.md), a .zip or .tar file of notes, or a graph (.jsonl, .graphml).
+    A file is a note (.md), a .zip or .tar file of notes, a graph (.jsonl, .json,
+    .graphml), a table of nodes or edges (.csv), or a mind map (.opml, .mm, .canvas).
     It may be compressed: .gz, .bz2 or .xz.
 
     If you import it again, only what changed there changes here, and what you wrote
     here stays. If some items cannot be imported, they are listed, the others are
     imported, and the exit status is 1.
     """
-    given = open_importable(path)
-    query: dict[str, str | bool] = {
+    given = open_importable(path, encoding)
+    options: dict[str, str | bool] = {
         "format": given.file_format,
         "file": path.absolute().name,
         "place": str(path.absolute()),
+        "source": source or "",
+        "dry_run": dry_run,
+        "force_deletions": force_deletions,
+        "encoding": encoding,
     }
-    if source:
-        query["source"] = source
-    if dry_run:
-        query["dry_run"] = True
-    if force_deletions:
-        query["force_deletions"] = True
+    query = {name: value for name, value in options.items() if value}
     is_read_here = path.is_dir() and not dry_run
     report = _send_read(session, given, query) if is_read_here else None
     if report is None:
         query["digest"] = _digest(given)
-        given = open_importable(path) if given.notes is None else given
+        given = open_importable(path, encoding) if given.notes is None else given
         report = _send(session, given, query)
     question = None if dry_run else report.question
     if question and sys.stdin.isatty() and not session.as_json:
         report.print(given.notes)
         if confirm(f"{question} Move them to the trash?"):
-            given = open_importable(path)
+            given = open_importable(path, encoding)
             report = _send(session, given, {**query, "force_deletions": True})
             question = None
     if not session.as_json:

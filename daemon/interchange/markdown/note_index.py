@@ -3,6 +3,7 @@
 If several have the name, the first of these that exists is meant: the one at exactly
 the given path, the one in the same folder, the nearest one below that folder, the one
 with the shortest path. If no file has the name, it may be an alias, or a day.
+Of paths that differ only in case, the one that is spelled as in the link is meant.
 """
 
 import posixpath
@@ -12,7 +13,7 @@ from typing import Final
 
 from crdt.ids import NodeKey
 from crdt.unicode_forms import normalized
-from daemon.interchange.markdown.days import read_day
+from daemon.interchange.days import read_day
 from daemon.interchange.markdown.links import MarkdownLink
 
 _NOTE: Final = ".md"
@@ -32,6 +33,10 @@ class NoteIndex:
         self.attachments: set[NodeKey] = set()
         """The keys of the files that are no notes."""
         self._by_path: dict[str, NodeKey] = {}
+        self._spelled: dict[str, str] = {}
+        """The first path that was added, by its folded form."""
+        self._twins: dict[NodeKey, dict[str, NodeKey]] = {}
+        """Files whose paths differ only in case, by the key of the first one."""
         self._by_name: dict[str, list[str]] = {}
         self._by_alias: dict[str, NodeKey] = {}
         self._by_day: dict[date, NodeKey] = {}
@@ -60,7 +65,12 @@ class NoteIndex:
     def _add_file(self, path: str, key: NodeKey) -> None:
         self.keys.add(key)
         name = _folded(path)
-        is_new = self._by_path.setdefault(name, key) == key
+        first = self._by_path.setdefault(name, key)
+        is_new = first == key
+        if (spelled := self._spelled.setdefault(name, path)) != path and not is_new:
+            twins = self._twins.setdefault(first, {spelled: first})
+            if len(twins) < _MAX_NAMESAKES:
+                twins.setdefault(path, key)
         # For a file in the top folder, name and path are the same.
         if is_new and "/" in name:
             namesakes = self._by_name.setdefault(posixpath.basename(name), [])
@@ -73,7 +83,10 @@ class NoteIndex:
         has_ending = "." in posixpath.basename(target)
         for ending in ("", _NOTE) if has_ending else (_NOTE,):
             if (key := self._find(link, target + ending, ending, path)) is not None:
-                return key
+                twins = self._twins.get(key)
+                return (
+                    key if twins is None else _as_spelled(twins, link.target + ending)
+                )
         if self._by_key and (key := self._by_key.resolve(link, path)) is not None:
             return key
         if (key := self._by_alias.get(target)) is not None or not self._by_day:
@@ -105,6 +118,17 @@ class NoteIndex:
         below = f"{folder}/"
         nearest = min(fitting, key=lambda p: (not p.startswith(below), len(p), p))
         return self._by_path[nearest]
+
+
+def _as_spelled(twins: dict[str, NodeKey], target: str) -> NodeKey:
+    """Return the file whose name, and then whose folders, are spelled as `target`."""
+    wanted = target.split("/")[::-1]
+
+    def differences(path: str) -> tuple[list[bool], str]:
+        parts = normalized("NFC", path).split("/")[::-1]
+        return [a != b for a, b in zip(parts, wanted, strict=False)], path
+
+    return twins[min(twins, key=differences)]
 
 
 def absolute_target(link: MarkdownLink, path: str) -> str:

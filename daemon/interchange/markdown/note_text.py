@@ -76,6 +76,8 @@ def part(content: bytes) -> NoteText:
     line_end = "\n"
     if "\r" in text and text.count("\r") == text.count("\n") == text.count("\r\n"):
         line_end, text = "\r\n", text.replace("\r\n", "\n")
+    elif "\r" in text and "\n" not in text:
+        line_end, text = "\r", text.replace("\r", "\n")
     front, body = front_matter.split(text)
     if front is None:
         return NoteText({}, text, NoteForm("", has_mark, line_end))

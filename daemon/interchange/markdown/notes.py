@@ -18,6 +18,7 @@ from crdt.ids import (
     MAX_METADATA_BYTES,
     NodeKey,
 )
+from daemon.interchange import field_times
 from daemon.interchange.fitting import fitting_key
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown import (
@@ -133,7 +134,7 @@ def _own_note(name: str, text: NoteText, modified_ms: int) -> Note:
     label = next((label for label in map(label_of, titles) if label), key)
     metadata = {} if text.fault else text.fields
     node = PutNode(key=key, label=label, type=NOTE_TYPE, metadata=metadata)
-    times = properties.times(fields, posixpath.basename(path), modified_ms)
+    times = field_times.times(fields, posixpath.basename(path), modified_ms)
     body, missing = note_text.fitting(text.body)
     kept = [f"{text.fault}. It was left in the text"] if text.fault else []
     named = [

@@ -2,19 +2,13 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from functools import lru_cache
 from typing import Any, Final
 
-from daemon.interchange.markdown.days import read_day, read_time
+from daemon.interchange.field_times import by_plain_names
 from daemon.interchange.markdown.links import MarkdownLink, wiki_links
 
 _SEPARATORS: Final = re.compile(r"[,\s]+")
 _TITLE: Final = re.compile(r"^title:[ \t]*+(.*?)[ \t]*(?:[ \t]#.*)?$", re.MULTILINE)
-_CREATED: Final = ("created", "created at", "date created", "creation date", "date")
-_UPDATED: Final = (
-    *("updated", "updated at", "date updated", "last updated", "lastmod"),
-    *("modified", "modified at", "date modified", "last modified"),
-)
 
 
 def title(fields: Mapping[str, Any], front: str) -> str:
@@ -28,7 +22,7 @@ def title(fields: Mapping[str, Any], front: str) -> str:
 
 def tags(fields: Mapping[str, Any]) -> Iterator[str]:
     """Yield the tags: those of a text, or of a list of texts."""
-    named = _by_plain_names(fields)
+    named = by_plain_names(fields)
     for value in (named.get("tags"), named.get("tag")):
         for text in value if isinstance(value, list) else [value]:
             if isinstance(text, str):
@@ -42,7 +36,7 @@ def split_tags(text: str) -> list[str]:
 
 def aliases(fields: Mapping[str, Any]) -> Iterator[str]:
     """Yield the other names of the note: those of a list, or of a text with commas."""
-    named = _by_plain_names(fields)
+    named = by_plain_names(fields)
     for value in (named.get("aliases"), named.get("alias")):
         if isinstance(value, list):
             yield from (str(name) for name in value if isinstance(name, str | int))
@@ -62,33 +56,3 @@ def links(values: Iterable[Any]) -> Iterator[MarkdownLink]:
                 yield from links(value.values())
             case _:
                 pass
-
-
-def times(
-    fields: Mapping[str, Any], name: str, modified_ms: int
-) -> tuple[int, int] | None:
-    """Return when a note was made and changed, in Unix milliseconds.
-
-    What the front matter does not say is the day that the note is named by, or
-    `modified_ms`, the time of the file. None if that is 0, too.
-    """
-    named = _by_plain_names(fields)
-    day = read_time(name) if name[:1].isdigit() and read_day(name) else None
-    created = _first_time(named, _CREATED) or day or modified_ms
-    updated = _first_time(named, _UPDATED) or modified_ms
-    return (created or updated, max(created, updated)) if created or updated else None
-
-
-def _first_time(named: Mapping[str, Any], names: Iterable[str]) -> int:
-    times = (read_time(str(named[name])) for name in names if name in named)
-    return next((time_ms for time_ms in times if time_ms is not None), 0)
-
-
-def _by_plain_names(fields: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the fields by names in small letters, with spaces for other signs."""
-    return {_plain(name): value for name, value in fields.items()}
-
-
-@lru_cache(maxsize=1024)  # the notes of a vault have the same fields
-def _plain(name: str) -> str:
-    return name.lower().replace("_", " ").replace("-", " ")

@@ -102,10 +102,63 @@ def test_a_damaged_archive_is_named(tmp_path: Path) -> None:
         open_importable(tmp_path / "vault.zip")
 
 
-@pytest.mark.parametrize("name", ["a.csv", "a.csv.gz", "a.canvas", "a.gz", "a"])
+@pytest.mark.parametrize("name", ["a.xlsx", "a.xlsx.gz", "a.enex", "a.gz", "a"])
 def test_other_files_are_wrong_usage(tmp_path: Path, name: str) -> None:
     """The message says what can be imported."""
     (tmp_path / name).write_text("x")
 
     with pytest.raises(click.BadParameter, match=r"a \.zip or \.tar file of notes"):
         open_importable(tmp_path / name)
+
+
+def zipped(files, code_page="utf-8"):
+    """Return a ZIP file with names as the Explorer of Windows writes them."""
+
+    class Member(zipfile.ZipInfo):
+        def _encodeFilenameFlags(self):  # noqa: N802
+            return self.filename.encode(code_page), self.flag_bits
+
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w") as archive:
+        for name, text in files.items():
+            archive.writestr(Member(name), text)
+    return content.getvalue()
+
+
+@pytest.mark.parametrize(
+    ("name", "code_page"), [("屋顶", "gbk"), ("表", "cp932"), ("Крыша", "cp866")]
+)
+def test_links_tell_the_encoding_of_names(tmp_path, name, code_page):
+    """Explorer writes names in a code page, and does not say which."""
+    path = tmp_path / "notes.zip"
+    path.write_bytes(zipped({"a.md": f"[[{name}]]", f"{name}.md": ""}, code_page))
+
+    assert notes_of(open_importable(path)).keys() == {"a.md", f"{name}.md"}
+
+
+def test_a_guess_at_names_is_told_and_can_be_corrected(tmp_path):
+    """Without links, nothing tells the encoding."""
+    path = tmp_path / "notes.zip"
+    path.write_bytes(zipped({"Łąka.md": ""}, "cp852"))
+
+    assert "--encoding" in open_importable(path).notes.remarks[0]
+    assert notes_of(open_importable(path, "cp852")).keys() == {"Łąka.md"}
+
+
+def test_the_parts_in_an_export_of_notion_are_read(tmp_path):
+    """They are one folder."""
+    path = tmp_path / "Export.zip"
+    parts = {f"Part-{n}.zip": zipped({f"{n}.md": n}) for n in "12"}
+    path.write_bytes(zipped(parts))
+
+    assert notes_of(open_importable(path)) == {"1.md": b"1", "2.md": b"2"}
+
+
+def test_a_note_may_have_another_suffix(tmp_path):
+    """In a folder it is an attachment, and that is said."""
+    (tmp_path / "pond.markdown").write_text("Frogs")
+
+    assert notes_of(open_importable(tmp_path / "pond.markdown")) == {
+        "pond.md": b"Frogs"
+    }
+    assert ".markdown" in open_importable(tmp_path).notes.all_remarks()[0]

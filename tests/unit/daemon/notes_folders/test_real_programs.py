@@ -8,10 +8,10 @@ from contextlib import contextmanager
 from itertools import count
 
 import pytest
-from tests.support.replicas.git_merge import git_merge
 
 from daemon.notes_folders.former_texts import OPEN_MS
 from tests.support.replicas.exchanging import give, running
+from tests.support.replicas.git_merge import git_merge
 from tests.support.replicas.mirrored import Mirrored, exchange
 from tests.support.replicas.programs import Desk, Pages
 

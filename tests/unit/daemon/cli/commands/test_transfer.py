@@ -101,7 +101,7 @@ def test_a_known_folder_is_sent_as_a_tar_of_its_files(
             film,
         }
     assert request.query["place"] == str(vault)
-    assert "Skipped 2 files: hidden, or no plain files." in result.stdout
+    assert "Skipped 2 files: hidden, no plain files," in result.stdout
 
 
 def test_a_new_folder_is_read_here_and_its_digest_comes_last(
@@ -292,7 +292,7 @@ def test_an_unknown_suffix_is_wrong_usage(
     daemon: FakeDaemon, command_line: CommandLine, tmp_path: Path, command: str
 ) -> None:
     """A name that tells no format is refused before anything is asked or written."""
-    file = tmp_path / "graph.csv"
+    file = tmp_path / "graph.xlsx"
     file.write_text("precious")
 
     result = command_line.run(command, str(file))

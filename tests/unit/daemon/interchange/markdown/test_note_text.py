@@ -45,3 +45,13 @@ def test_of_an_endless_text_the_begin_is_kept(letter: str) -> None:
 
     assert len(body.encode()) == MAX_BODY_BYTES
     assert "only the first" in missing[0]
+
+
+def test_the_line_ends_of_an_old_mac_are_read_and_kept():
+    """The file can be written again, byte for byte."""
+    content = b"---\rtitle: Punt\r---\rIt floats.\r"
+
+    text = note_text.part(content)
+
+    assert (text.fields, text.body) == ({"title": "Punt"}, "It floats.\n")
+    assert text.form.file_of(text.body) == content

@@ -1,0 +1,163 @@
+"""Reads the notes in a ZIP file, also if it only holds other ZIP files."""
+
+import calendar
+import contextlib
+import io
+import weakref
+import zipfile
+import zlib
+from collections.abc import Iterator
+from pathlib import Path, PurePosixPath
+from typing import IO, Final, TypeAlias, cast
+
+import msgspec
+
+from crdt.errors import RefusedError
+from daemon.cli.folder import NOTE, Notes, OpenedFile, is_sent
+from daemon.cli.text import safe_line
+from daemon.interchange import code_pages
+
+_MAX_ZIPPED_BYTES: Final = 512 * 1024 * 1024
+"""Most bytes of one file in an archive; a few bytes can stand for very many."""
+_MACINTOSH: Final = "__MACOSX"
+"""A folder that macOS adds to archives; it has no notes."""
+_UTF8_NAME: Final = 0x800
+_SAMPLES: Final = 200
+_SAMPLE_BYTES: Final = 16 * 1024
+_Member: TypeAlias = tuple[zipfile.ZipFile, zipfile.ZipInfo]
+
+
+class _ZippedNotes(Notes, weakref=True):
+    """The notes in a ZIP file."""
+
+    members: dict[Path, _Member] = msgspec.field(default_factory=dict)
+
+    @contextlib.contextmanager
+    def open(self, file: Path) -> Iterator[OpenedFile]:
+        """Open a file; it or its `stream` raise `OSError` if it cannot be read."""
+        archive, member = self.members[file]
+        if member.file_size > _MAX_ZIPPED_BYTES:
+            raise OSError(0, "it is too large")
+        year, month, day, *time = member.date_time
+        changed = calendar.timegm((year, month or 1, day or 1, *time))
+        with contextlib.ExitStack() as stack:
+            with _zip_errors():
+                stream = _ZippedFile(stack.enter_context(archive.open(member)))
+            yield OpenedFile(cast("IO[bytes]", stream), member.file_size, changed)
+
+
+class _ZippedFile(msgspec.Struct):
+    """A file in a ZIP file, which raises `OSError` if it is damaged."""
+
+    stream: IO[bytes]
+
+    def read(self, count: int, /) -> bytes:
+        """Return up to `count` bytes, fewer only at the end."""
+        with _zip_errors():
+            return self.stream.read(count)
+
+
+@contextlib.contextmanager
+def _zip_errors() -> Iterator[None]:
+    try:
+        yield
+    except (RuntimeError, zipfile.BadZipFile, zlib.error, EOFError) as error:
+        detail = "it is damaged, or has a password"
+        raise OSError(0, detail) from error
+
+
+def zipped_notes(path: Path, encoding: str) -> Notes:
+    """Return the notes in a ZIP file; a folder that holds all of them is left out.
+
+    `encoding` is that of names which are not UTF-8. Raises `zipfile.BadZipFile`.
+    """
+    notes = _ZippedNotes(path)
+    # It stays open: to open it for each file would take quadratic time.
+    archive = zipfile.ZipFile(path)
+    weakref.finalize(notes, archive.close)
+    files = _files(archive, encoding, notes.remarks)
+    if files and all(file.suffix.lower() == ".zip" for file in files):
+        files = _inner_files(path, [*files.values()], encoding, notes.remarks)
+    for file, member in sorted(files.items()):
+        if is_sent(file):
+            notes.members[file] = member
+            notes.add_sized(file, member[1].file_size)
+        else:
+            notes.left_out += 1
+    return notes
+
+
+def _inner_files(
+    path: Path, parts: list[_Member], encoding: str, remarks: list[str]
+) -> dict[Path, _Member]:
+    """Return the files of all parts: Notion packs its export twice."""
+    advice = f"{safe_line(path)} holds ZIP files. Unpack them, and import the folder."
+    if sum(member.file_size for _, member in parts) > _MAX_ZIPPED_BYTES:
+        raise RefusedError(advice)
+    files: dict[Path, _Member] = {}
+    for archive, member in parts:
+        with _zip_errors():
+            inner = zipfile.ZipFile(io.BytesIO(archive.read(member)))
+        found = _files(inner, encoding, remarks)
+        if not files.keys().isdisjoint(found):
+            raise RefusedError(advice)
+        files |= found
+    return files
+
+
+def _files(
+    archive: zipfile.ZipFile, encoding: str, remarks: list[str]
+) -> dict[Path, _Member]:
+    members = [each for each in archive.infolist() if not each.is_dir()]
+    odd = {each: name for each in members if (name := _odd_name(each))}
+    if odd and not encoding:
+        encoding = _named_in_notes(archive, [*odd.values()])
+    if odd and not encoding:
+        encoding = code_pages.guessed(b"\n".join(odd.values()), code_pages.OF_NAMES)
+        remarks.append(
+            f"The names of files are not UTF-8, and were read as {encoding}. If they"
+            " are wrong, undo the import and name the encoding, as in --encoding gbk."
+        )
+    files: dict[PurePosixPath, zipfile.ZipInfo] = {}
+    for each in members:
+        path = odd[each].decode(encoding, "replace") if each in odd else _name(each)
+        file = PurePosixPath(path.replace("\\", "/"))
+        if file.parts[:1] != (_MACINTOSH,):
+            files[file] = each
+    tops = {file.parts[0] for file in files if len(file.parts) > 1}
+    has_top = len(tops) == 1 and all(len(file.parts) > 1 for file in files)
+    return {Path(*f.parts[has_top:]): (archive, each) for f, each in files.items()}
+
+
+def _name(member: zipfile.ZipInfo) -> str:
+    """Return the path of a file; macOS writes UTF-8 without saying so."""
+    if not member.flag_bits & _UTF8_NAME:
+        with contextlib.suppress(UnicodeError):
+            return member.filename.encode("cp437").decode()
+    return member.filename
+
+
+def _odd_name(member: zipfile.ZipInfo) -> bytes:
+    """Return the bytes of a path if it is in a code page of Windows."""
+    name = member.filename
+    is_known = member.flag_bits & _UTF8_NAME or name != member.orig_filename
+    if is_known or name.isascii() or _name(member) != name:
+        return b""
+    return name.encode("cp437")
+
+
+def _named_in_notes(archive: zipfile.ZipFile, names: list[bytes]) -> str:
+    """Return the encoding in which most names are found in the notes, if any are."""
+    notes = [each for each in archive.infolist() if each.filename.endswith(NOTE)]
+    texts = bytearray()
+    for note in notes[:_SAMPLES]:
+        with contextlib.suppress(OSError), _zip_errors(), archive.open(note) as file:
+            texts += file.read(_SAMPLE_BYTES)
+
+    def found(encoding: str) -> int:
+        paths = (name.decode(encoding, "replace") for name in names[:_SAMPLES])
+        stems = (PurePosixPath(path).stem for path in paths)
+        return sum(not stem.isascii() and stem.encode() in texts for stem in stems)
+
+    best = max((*code_pages.OF_NAMES, "cp852", "cp857", "cp737", "cp874"), key=found)
+    return best if found(best) else ""

@@ -1,0 +1,52 @@
+"""Tells the encoding of a text that does not say it.
+
+Rule: only Unicode can be known. All else is a guess, and the person is told of it.
+"""
+
+import re
+from collections.abc import Sequence
+from typing import Final
+
+from crdt.errors import InvalidError
+
+_EAST_ASIAN: Final = ("gb18030", "cp932", "cp949", "cp950")
+OF_FILES: Final = ("cp1252", "cp1251", *_EAST_ASIAN, "cp1253", "cp1255", "cp1256")
+"""What Windows saves texts in; the first is for Latin letters."""
+OF_NAMES: Final = ("cp850", "cp866", *_EAST_ASIAN)
+"""The same for names in ZIP files."""
+_SAMPLE_BYTES: Final = 64 * 1024
+_OTHER: Final = re.compile(rb"[\x80-\xff]")
+_IDEOGRAPH: Final = re.compile("[\u4e00-\u9fff]")
+_RUN: Final = re.compile(rb"[\x80-\xff]{3,}|(?:[\x80-\xff]{1,2}[@-~]){3,}")
+"""Latin scripts have their own letters here and there; others have words of them."""
+
+
+def checked(encoding: str) -> str:
+    """Return the name of an encoding of text, or raise `InvalidError`."""
+    try:
+        if encoding.lower() not in ("punycode", "idna"):  # these take quadratic time
+            b"text".decode(encoding, "replace")
+            return encoding
+    except (LookupError, ValueError):
+        pass
+    raise InvalidError("encoding", "is not known. Examples: cp1250, gbk, shift_jis")
+
+
+def guessed(content: bytes, among: Sequence[str] = OF_FILES) -> str:
+    """Return the likeliest encoding of a text that is not UTF-8."""
+    first = _OTHER.search(content)
+    start = content.rfind(b"\n", 0, first.start()) + 1 if first else 0
+    sample = content[start : start + _SAMPLE_BYTES]
+    if len(sample) == _SAMPLE_BYTES:
+        sample = sample.rpartition(b"\n")[0] or sample
+    in_runs = sum(len(_OTHER.findall(run)) for run in _RUN.findall(sample))
+    if in_runs * 2 <= len(_OTHER.findall(sample)):
+        return among[0]
+    from charset_normalizer import from_bytes  # slow, and seldom needed
+
+    # Chinese is valid Korean, too, but with many more ideographs than Korean has.
+    korean = sample.decode("cp949", "ignore")
+    is_unlikely = len(_IDEOGRAPH.findall(korean)) * 20 > len(_OTHER.findall(sample))
+    likely = [each for each in among[1:] if each != "cp949" or not is_unlikely]
+    best = from_bytes(sample, cp_isolation=likely).best()
+    return among[0] if best is None else best.encoding

@@ -1,0 +1,154 @@
+"""Reads a file that is one JSON value: an array, or an object with nodes and edges.
+
+An object that could be a line of JSON Lines means the same here.
+"""
+
+import re
+from collections.abc import Iterable, Iterator
+from itertools import chain
+from typing import Any, Final
+
+import msgspec
+
+from crdt.errors import InvalidError
+from daemon.interchange import jsonl
+from daemon.interchange.chunks import as_utf8, gathered
+from daemon.interchange.foreign import canvas
+from daemon.interchange.foreign.rows import FileGraph, taken_ends
+from daemon.interchange.foreign.whole_file import MAX_FILE_BYTES, ReadOptions, whole
+from daemon.interchange.records import Imported, RecordFailure
+
+_ARRAY: Final = re.compile(rb"(?:\xef\xbb\xbf)?\s*\[\s*[{\]]")
+_SECOND_LINE: Final = re.compile(rb"\s*\{[^\n]*\}[ \t\r]*\n\s*\{")
+_START_BYTES: Final = 256
+_Parts = list[msgspec.Raw] | dict[str, msgspec.Raw]
+"""Parts are decoded one by one: all at once would stop other threads for seconds."""
+_GRAPH: Final[tuple[str, ...]] = ("nodes", "edges", "links")
+
+
+def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
+    """Yield the commands for a file; raise `InvalidError` if it is no JSON."""
+    content = whole(chunks, reading)
+    if not content.strip():
+        return
+    if _SECOND_LINE.match(content):
+        yield from jsonl.read((content,))
+        return
+    parts = _parts(content)
+    if isinstance(parts, list):
+        yield from _objects({"item": parts})
+        return
+    lists = {n: _list(each) for n, each in parts.items() if _is_list(each)}
+    graph = {name: lists[name] for name in _GRAPH if name in lists}
+    if not graph and len(lists) == 1 and "children" not in lists:
+        graph = {n: each for n, each in lists.items() if _ARRAY.match(parts[n])}
+    if not graph:
+        yield from _objects({"item": [msgspec.Raw(content)]} if parts else {})
+        return
+    if others := [name for name in parts if name not in graph]:
+        shown = ", ".join(name[:40] for name in others[:10])
+        reading.remarks.append(
+            f"These are no nodes or edges, and were left out: {shown}."
+        )
+    if canvas.is_canvas(graph.get("nodes", ())):
+        yield from canvas.commands(graph.get("nodes", ()), graph.get("edges", ()))
+    else:
+        yield from _objects(graph)
+
+
+def read_lines(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
+    """Yield the commands for JSON Lines, or for an array that was saved as such."""
+    parts = gathered(as_utf8(chunks), _START_BYTES)
+    held = [next(parts, b"")]
+    if _ARRAY.match(held[0]):
+        size = len(held[0])
+        while size <= MAX_FILE_BYTES and (part := next(parts, None)) is not None:
+            held.append(part)
+            size += len(part)
+        try:
+            array = _parts(whole(held, reading))
+        except InvalidError:
+            pass  # only its first line is an array, and is named as a fault
+        else:
+            yield from _objects({"item": [*map(msgspec.Raw, array)]})
+            return
+    yield from jsonl.read(chain(held, parts))
+
+
+def _parts(content: bytes) -> _Parts:
+    try:
+        parts: _Parts = msgspec.json.decode(content, type=_Parts)
+    except msgspec.ValidationError:
+        raise InvalidError("file", "must be a JSON array or object") from None
+    except RecursionError:
+        raise InvalidError("file", "is nested too deeply") from None
+    except msgspec.DecodeError as error:
+        try:
+            lenient = jsonl.leniently_decoded(content, str(error))
+        except InvalidError:
+            byte = re.search(r"byte (\d+)", str(error))
+            line = content.count(b"\n", 0, int(byte[1]) if byte else None) + 1
+            raise InvalidError(f"line {line}", str(error)) from None
+        return _parts(msgspec.json.encode(lenient))
+    return parts
+
+
+def _is_list(value: msgspec.Raw) -> bool:
+    return bytes(memoryview(value)[:1]) == b"["
+
+
+def _list(value: msgspec.Raw) -> list[msgspec.Raw]:
+    return msgspec.json.decode(value, type=list[msgspec.Raw])
+
+
+def _objects(lists: dict[str, list[msgspec.Raw]]) -> Iterator[Imported]:
+    rows = FileGraph()
+    lines = jsonl.LineReader(rows.edges)
+    for name, values in lists.items():
+        for number, value in enumerate(values, 1):
+            place, text = f"{name} {number}", bytes(value)
+            if text.startswith(b'"'):
+                text = b'{"text":%b}' % text
+            try:
+                fields = jsonl.decoded(text)
+            except InvalidError as error:
+                yield RecordFailure(place, error.detail)
+                continue
+            if _is_line(fields, is_in_graph=name in _GRAPH):
+                yield from lines.commands(text, place)
+            elif name != "nodes" and (ends := taken_ends(fields)):
+                yield from rows.edge(*ends, fields, place)
+            else:
+                yield from _tree(rows, fields, place)
+    yield from rows.edges.drain()
+    yield from lines.exported_edges.drain()
+
+
+def _is_line(fields: dict[str, Any], *, is_in_graph: bool) -> bool:
+    if _has_children(fields) or ("source" in fields and "target" in fields):
+        return False
+    names = ("key", "fractality") if is_in_graph else ("key", "fractality", "text")
+    return any(name in fields for name in names) or {"from", "to"} <= fields.keys()
+
+
+def _has_children(fields: dict[str, Any]) -> bool:
+    children = fields.get("children")
+    return isinstance(children, list) and all(isinstance(e, dict) for e in children)
+
+
+def _tree(rows: FileGraph, top: dict[str, Any], place: str) -> Iterator[Imported]:
+    """Yield an object as a node, and its `children` below it."""
+    waiting = [(top, "", 0)]
+    while waiting:
+        fields, parent, order = waiting.pop()
+        children = fields.pop("children") if _has_children(fields) else []
+        found = rows.node_of(fields)
+        if found is None:
+            detail = "it has no id, key, label, name, title or text, and is no edge"
+            yield RecordFailure(place, f"an object was left out: {detail}")
+        else:
+            yield from rows.node(*found, place)
+            if parent:
+                yield from rows.child(parent, found[0].key, order)
+            parent = found[0].key
+        waiting += reversed([(e, parent, at) for at, e in enumerate(children, 1)])

@@ -1,0 +1,241 @@
+"""Tables, mind maps and JSON of other programs give the result of a clean file."""
+
+import json
+from itertools import repeat
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from crdt.errors import InvalidError
+from crdt.graph.commands import ImportNode, PutBody, PutEdge, PutNode
+from daemon.interchange.foreign.whole_file import ReadOptions
+from daemon.interchange.formats import reader_of
+from daemon.interchange.records import RecordFailure
+
+FORMATS = ("csv", "json", "canvas", "opml", "freemind")
+
+
+class Read:
+    """What a file becomes."""
+
+    def __init__(self, name, content, encoding=""):
+        reading = ReadOptions(encoding)
+        content = content.encode() if isinstance(content, str) else content
+        found = [*reader_of(name, reading).read([content[:3], content[3:]])]
+        self.nodes = {e.key: e for e in found if isinstance(e, PutNode | ImportNode)}
+        self.labels = sorted(each.label for each in self.nodes.values())
+        self.bodies = [each.text for each in found if isinstance(each, PutBody)]
+        self.failures = [e.place for e in found if isinstance(e, RecordFailure)]
+        self.edges = [each for each in found if isinstance(each, PutEdge)]
+        self.links = {
+            (self.label(e.source), e.type, self.label(e.target)) for e in self.edges
+        }
+        self.remarks = " ".join(reading.remarks)
+
+    def label(self, key):
+        return self.nodes[key].label if key in self.nodes else key
+
+
+@given(
+    sign=st.sampled_from(",;\t|"),
+    weight=st.sampled_from(["1234.5", "1234,5", "1.234,50", "1,234.5", "1 234,5"]),
+    title=st.sampled_from(["", "Source and target, 2026\n\n", "sep=;\n", "Name\n"]),
+    end=st.sampled_from(["\n", "\r\n", "\r"]),
+    encoding=st.sampled_from(["utf-8", "utf-8-sig", "utf-16", "utf-16-le", "cp1252"]),
+)
+def test_a_table_is_the_same_however_it_is_saved(sign, weight, title, end, encoding):
+    """Signs, numbers, titles, line ends and encodings change nothing."""
+    rows = ["Source", " target", "Type", "Weight"], [], ["Töpfe", "007", "Undirected"]
+    rows[2].append(f'"{weight}"')
+    text = title + "".join(sign.join(row) + "\n" for row in rows)
+
+    read = Read("csv", text.replace("\n", end).encode(encoding))
+
+    assert read.edges == [PutEdge("Töpfe", "007", "link", 1234.5, {"directed": False})]
+    assert ("header" in read.remarks) == bool(title)
+    assert ("cp1252" in read.remarks) == (encoding == "cp1252")
+
+
+def test_only_whole_columns_are_numbers():
+    """One cell tells the decimal mark for its column; names stay text."""
+    read = Read("csv", "Id;Label;size;zip;ok\n1;2,5;2,5;01067;TRUE\n2;b;1.200;10115;\n")
+
+    assert read.labels == ["2,5", "b"]
+    assert read.nodes["1"].metadata == {"size": 2.5, "zip": "01067", "ok": True}
+    assert read.nodes["2"].metadata == {"size": 1200, "zip": "10115"}
+
+
+def test_a_doubtful_number_is_told():
+    """So is a weight that is no number."""
+    assert "1,234" in Read("csv", 'Source,Target,Weight\na,b,"1,234"\n').remarks
+    assert "heavy" in Read("csv", "Source,Target,Weight\na,b,heavy\n").remarks
+
+
+def test_a_sum_and_an_unclear_date_are_told():
+    """Neither is taken for what it may not be."""
+    read = Read("csv", "Id,Label,n,date\na,Total,2,01/02/2024\nTotal,,2,\n")
+
+    assert [*read.nodes] == ["a"]
+    assert "sum in line 3" in read.remarks
+    assert "'date' of 'Total'" in read.remarks
+
+
+def test_a_bad_row_costs_only_itself():
+    """It is named by its line."""
+    read = Read("csv", 'Id,Label\na,A\nb,B,more\na,Again\nc,C\nd,"open\n')
+
+    assert read.labels == ["A", "C"]
+    assert read.failures == ["line 3", "line 4", "line 6"]
+
+
+@pytest.mark.parametrize(
+    ("label", "encoding"),
+    [
+        ("Водяная мельница стоит возле реки", "cp1251"),
+        ("水車は川のそばにあります", "cp932"),
+        ("물레방아는 강 옆에 있습니다", "cp949"),
+        ("我们的水车在河的旁边", "gbk"),
+    ],
+)
+def test_a_code_page_is_guessed_and_told(label, encoding):
+    """A sentence is enough."""
+    read = Read("csv", f"Id,Label\na,{label}\n".encode(encoding))
+
+    assert read.labels == [label]
+    assert "--encoding" in read.remarks
+
+
+def test_a_named_encoding_is_used():
+    """Nothing is guessed then. One column has no sign between cells."""
+    read = Read("csv", "Label\nŁódź, Polska\n".encode("cp1250"), "cp1250")
+
+    assert (read.labels, read.remarks) == (["Łódź, Polska"], "")
+
+
+def test_a_table_without_a_header_is_refused():
+    """The message says what is needed."""
+    with pytest.raises(InvalidError, match="Source and Target"):
+        Read("csv", ",A,B\nA,0,1\nB,1,0\n")
+
+
+def test_an_outline_keeps_equal_topics_apart_and_their_keys():
+    """A new topic gives no other one a new key."""
+
+    def outline(first):
+        return f"""<?xml version="1.0" encoding="ISO-8859-1"?><opml><head/><body>{first}
+        <outline text="Töpfe & Co" _note="one&#10;two"><outline text="Clay"/>
+        <outline text="Clay" created="Mon, 31 Oct 2005 18:21:33 GMT"/></outline>
+        </body></opml>""".encode("latin-1")
+
+    read = Read("opml", outline(""))
+
+    assert read.labels == ["Clay", "Clay", "Töpfe & Co"]
+    assert read.links == {("Töpfe & Co", "child", "Clay")}
+    assert [each.metadata["order"] for each in read.edges] == [1, 2]
+    assert read.nodes[read.edges[1].target].created_ms == 1130782893000
+    assert read.bodies == ["one\ntwo"]
+    assert read.nodes.keys() < Read("opml", outline('<outline text="a"/>')).nodes.keys()
+
+
+def test_a_mind_map_has_its_rich_texts_notes_and_arrows():
+    """A branch with a password is listed."""
+    read = Read(
+        "freemind",
+        """<map><node ID="a"><richcontent TYPE="NODE"><html><head><style>p {}</style>
+        </head><body><p>Red&nbsp;<b>kiln</b></p></body></html></richcontent>
+        <node ID="b" TEXT="&#x4e2d;&#xd83d;&#xde00;" CREATED="1124560950701">
+        <richcontent TYPE="NOTE"><html><body><p>one
+        line</p><p>two</p></body></html></richcontent><attribute NAME="n" VALUE="1"/>
+        <arrowlink DESTINATION="a" MIDDLE_LABEL="needs"/></node>
+        <node ID="c" TEXT="Safe" ENCRYPTED_CONTENT="x"/></node></map>""",
+    )
+
+    assert read.links == {
+        ("Red kiln", "child", "中😀"),
+        ("Red kiln", "child", "Safe"),
+        ("中😀", "needs", "Red kiln"),
+    }
+    assert read.bodies == ["one line\ntwo"]
+    assert read.nodes["b"].created_ms == 1124560950701
+    assert read.nodes["b"].metadata["n"] == "1"
+    assert read.failures == ["line 7"]
+
+
+@pytest.mark.parametrize(
+    ("content", "cause"),
+    [
+        ("<!DOCTYPE x [<!ENTITY a 'b'>]><map/>", "DOCTYPE"),
+        ("<map>" + "<node>" * 1000, "deeper"),
+        ("<html/>", "neither"),
+    ],
+    ids=["entities", "deep", "other"],
+)
+def test_other_xml_is_refused(content, cause):
+    """The cause is named."""
+    with pytest.raises(InvalidError, match=cause):
+        Read("freemind", content)
+
+
+def test_a_canvas_has_its_groups_and_arrows():
+    """A card is below the smallest group, and an arrow may point back."""
+
+    def card(key, kind, size, **more):
+        box = {"x": 0, "y": 0, "width": size, "height": size}
+        return {"id": key, "type": kind, **box, **more}
+
+    nodes = [
+        card("i", "group", 50, label="Inner"),
+        card("o", "group", 99, label="Outer"),
+        card("t", "text", 9, text="# Kiln\n\nHot."),
+        card("f", "file", 200, file="notes/Clay.md"),
+    ]
+    arrow = {"fromNode": "t", "toNode": "f", "fromEnd": "arrow", "toEnd": "none"}
+
+    read = Read("canvas", json.dumps({"nodes": nodes, "edges": [arrow]}))
+
+    assert read.links == {
+        ("Outer", "child", "Inner"),
+        ("Inner", "child", "Kiln"),
+        ("Clay", "link", "Kiln"),
+    }
+    assert read.bodies == ["# Kiln\n\nHot."]
+
+
+@pytest.mark.parametrize("name", ["json", "jsonl"])
+def test_an_array_is_the_same_as_its_lines(name):
+    """Also in a file that is called JSON Lines."""
+    objects = [{"key": "a"}, {"text": "b", "n": 1}, {"from": "a", "to": "c"}]
+    lines = Read("jsonl", "\n".join(map(json.dumps, objects)))
+
+    array = Read(name, json.dumps(objects, indent=2))
+
+    assert (array.nodes, array.edges) == (lines.nodes, lines.edges)
+    assert array.labels == ["a", "b"]
+
+
+def test_objects_of_other_programs():
+    """Children and links become edges; what is neither is listed."""
+    roam = [{"title": "Kiln", "children": [{"string": "Hot", "uid": "b"}]}, {"x": 1}, 5]
+    graph = {"nodes": [{"id": 0, "name": "A"}], "links": [{"source": 0, "target": 0}]}
+
+    assert Read("json", json.dumps(roam)).links == {("Kiln", "child", "Hot")}
+    assert Read("json", json.dumps(roam)).failures == ["item 2", "item 3"]
+    assert Read("json", json.dumps(graph)).links == {("A", "link", "A")}
+
+
+@pytest.mark.parametrize("name", ["created_at", "date", "timestamp"])
+def test_a_line_with_only_a_text_keeps_its_date(name):
+    """Its key is still good only within its file."""
+    line = {"text": "Frost", name: "2020-01-02T03:04:05Z"}
+
+    (node,) = Read("jsonl", json.dumps(line)).nodes.values()
+
+    assert (node.created_ms, node.is_item) == (1577934245000, True)
+
+
+@pytest.mark.parametrize("name", FORMATS)
+def test_a_file_without_end_is_refused(name):
+    """No more than the limit is read."""
+    with pytest.raises(InvalidError, match="64 MiB"):
+        next(reader_of(name, ReadOptions()).read(repeat(b" " * 2**20)))
