@@ -180,3 +180,15 @@ def test_links_are_told_apart_by_how_they_name() -> None:
         MarkdownLink("a", is_relative=False): 1,
         MarkdownLink("a", is_relative=True): 1,
     } == find("[[a]] [x](a.md)").links
+
+
+def test_many_quotes_without_blank_lines_are_read():
+    """If each looked at all lines below it, this would take an hour."""
+    assert find("> # a\n#b\n" * 20_000).tags == ["b"]
+
+
+def test_a_deep_outline_has_its_links():
+    """The parser's own limit would end at the tenth level."""
+    outline = "".join(f"{'  ' * depth}- [[{depth}a]]\n" for depth in range(49))
+
+    assert len(find(outline).links) == 49
