@@ -20,6 +20,8 @@ from crdt.yjs.word_merge import merged_line
 
 _PAIRS: Final = 40_000
 """So many pairs of lines are compared in one merge, to find which became which."""
+_COMPARED: Final = 8192
+"""Of a line, so many characters tell what it was made of."""
 _SIMILAR: Final = 0.4
 _CORRECTED: Final = 0.6
 _FENCE: Final = re.compile(r"\s*(?:```|~~~)+\s*([\w-]*)")
@@ -218,7 +220,7 @@ def _unrolled(pair: _Pair | None) -> Iterator[tuple[int, int]]:
 
 
 def _words(line: str) -> Counter[str]:
-    return Counter(word for word in words_of(line) if word[0].isalnum())
+    return Counter(word for word in words_of(line[:_COMPARED]) if word[0].isalnum())
 
 
 def _likeness(one: Counter[str], two: Counter[str]) -> float:
