@@ -147,7 +147,9 @@ def test_a_disk_may_be_full_or_gone(disk: Disk, tmp_path: Path) -> None:
         subprocess.run([*disk.prefix, "umount", "--lazy", str(disk.root)], check=True)
         daemon.api.request("PUT", node_path("tea", "/body"), content=b"White.\n")
         wait_until(lambda: "not there now" in str(told(daemon)["cause"]))
-        assert daemon.api.space()["nodes"] == 1
+        assert (
+            daemon.api.request("GET", node_path("tea", "/body")).content == b"White.\n"
+        )
         assert list(disk.root.iterdir()) == []
     finally:
         daemon.kill()

@@ -137,6 +137,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "file": (),
     "place": (),
     "digest": (),
+    "encoding": ("nonsense", "rot13"),
     "dry_run": ("", "maybe", "2"),
     "force_deletions": ("", "maybe", "2"),
     "name": ("", " "),
