@@ -151,6 +151,9 @@ def _merged_entry(base: str, one: str, two: str) -> str:
         return clean
     if not one or not two:
         return one or two
+    name = one.partition(":")[0]
+    if _CHANGED.search(name) or _CREATED.search(name):  # the time that counts
+        return max(one, two) if _CHANGED.search(name) else min(one, two)
     first, second = lines_of(one), lines_of(two)
     signs = {line[: line.find("- ") + 2] for line in (*first[1:], *second[1:])}
     is_list = first[0] == second[0] and [each.strip() for each in signs] == ["-"]

@@ -57,7 +57,12 @@ def test_a_clean_merge_is_that_of_git(two, seed):
         ("[a,b]", "[a,b,c]", "[b]", "last:\n  - b\n  - c\n"),
         ("due:\n", "due: 2027-01-04\n", "", "due: 2027-01-04\n"),
         ("1987 # or so", "1978", "", "year: 1978\n"),
-        ("due:\n", "modified: 2027-01-04T10:00\n", "modified: 2027-01-05\n", "01-05"),
+        (
+            "due:\n",
+            "modified: 2027-01-04T10:00\n",
+            "modified: 2027-01-05\n",
+            "d: 2027-01-05\n",
+        ),
     ],
 )
 def test_what_git_cannot_merge(two, order, case):
