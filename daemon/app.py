@@ -1,13 +1,4 @@
-"""Starts the daemon, runs it until it is told to stop, and stops it.
-
-It starts in two steps, because nine tenths of a start are imports:
-
-1. This file and what it imports answer reads of nodes.
-2. `whole` and what it imports are the rest. A thread imports them while the first reads
-   are answered. All other requests wait for that.
-
-So nothing that step 1 imports may need what only step 2 needs.
-"""
+"""Starts the daemon, runs it until it is told to stop, and stops it."""
 
 import asyncio
 import logging
@@ -16,35 +7,30 @@ import signal
 import socket
 import sys
 import time
-from collections.abc import Callable, Coroutine, Mapping
-from contextlib import ExitStack
+from collections.abc import Callable, Mapping
 from functools import partial
 from getpass import getpass
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
 from crdt.errors import FractalityError
-from crdt.keys.identity import check_identity
 from crdt.store.database import store_errors
 from crdt.store.key_sources import StoreKey
 from daemon.access.browsers import Browsers
-from daemon.api.graph.first_routes import FIRST_ROUTES
-from daemon.api.server import ApiServer, bound_socket
-from daemon.api.service import ServedGraph
+from daemon.api.server import bound_socket
 from daemon.home.config import Config, load_config
-from daemon.home.home import RunRecord, has_store, locked, run_record_kept
+from daemon.home.home import has_store, locked
 from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import open_key
 from daemon.home.upgrade import announce_in_terminal, upgrade_home
-from daemon.memory import uncollected
 from daemon.metrics import run_measured
-from daemon.open_store import OpenStore, open_store
+from daemon.open_store import open_store
 from daemon.operations.notify import notify, status
 from daemon.operations.watchdog import loop_watched
+from daemon.whole import serve_all
 from transport.dialing.listening import bind_port
-from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:
     from daemon.first_start import FirstStart
@@ -57,7 +43,6 @@ _SWITCH_SECONDS: Final = 0.0003
 for each packet that it receives or sends. So while another thread works on something
 long, Python's 5 ms would add up until an answer goes out."""
 
-_FIRST_ANSWER_SECONDS: Final = 0.03
 _PATIENCE: Final = f"EXTEND_TIMEOUT_USEC={6 * 3600 * 1_000_000}"
 
 
@@ -149,61 +134,18 @@ async def _serve_until(
     config = begin.config
     listening = begin.listening or bound_socket(config.port)
     for_peers = bind_port(config.peer_port)
-    peer_port = int(for_peers[0].getsockname()[1])
+    port, peer_port = (int(each.getsockname()[1]) for each in (listening, for_peers[0]))
     async with open_store(home, key, config, _wall_ms, _monotonic_ms) as store:
         if begin.browsers is not None:
             store.access.take_over(begin.browsers)
-        graph = await _served_graph(store)
-        async with ApiServer(graph, FIRST_ROUTES, listening, is_whole=False) as server:
-            url = f"http://127.0.0.1:{server.port}"
-            record = RunRecord(os.getpid(), server.port, peer_port, url)
-            with ExitStack() as announced:
-                announced.enter_context(run_record_kept(home, record))
-                sys.setswitchinterval(_SWITCH_SECONDS)
-                # Who waited for the daemon asks at once; the import would slow it down.
-                await wait_at_most(server.has_answered, _FIRST_ANSWER_SECONDS)
-                serve_all = await asyncio.to_thread(_prepare_whole, store)
-                has_joined = await serve_all(
-                    store,
-                    server,
-                    for_peers,
-                    read_config=begin.read_config,
-                    announced=announced,
-                    stop=stop,
-                )
+        sys.setswitchinterval(_SWITCH_SECONDS)
+        has_joined = await serve_all(
+            store, listening, for_peers, read_config=begin.read_config, stop=stop
+        )
     if not has_joined:
         return None
-    config = msgspec.structs.replace(config, port=server.port, peer_port=peer_port)
+    config = msgspec.structs.replace(config, port=port, peer_port=peer_port)
     return _Start(config, begin.read_config, store.access.browsers)
-
-
-async def _served_graph(store: OpenStore) -> ServedGraph:
-    """Return what the first answers need."""
-    # No other device can tell of more copies before all is there.
-    state, vectors = await store.owner.run(
-        lambda replica: (replica.state, dict(replica.acknowledged))
-    )
-    own = store.held.identity.device
-    return ServedGraph(
-        home=store.home,
-        is_home_token=store.is_home_token,
-        space=store.space,
-        access=store.access,
-        metrics=store.watchers.metrics,
-        wall_ms=store.wall_ms,
-        reader=store.reader,
-        slow_reader=store.slow_reader,
-        threads=store.threads,
-        node_copies=lambda envelopes: state.copies(envelopes, own, vectors),
-    )
-
-
-def _prepare_whole(store: OpenStore) -> "Callable[..., Coroutine[Any, Any, bool]]":
-    """Return what serves all requests; this takes longer than the first answers."""
-    with uncollected():
-        from daemon.whole import serve_all
-    check_identity(store.held.identity)
-    return serve_all
 
 
 def _wall_ms() -> int:

@@ -64,7 +64,7 @@ async def open_store(
     """Open the store and start the owner's thread."""
     started_ms = wall_ms()
     with Database(home, key.key) as database:
-        held = load_secrets(database.writer, is_checked=False)
+        held = load_secrets(database.writer)
         watchers = Watchers(Metrics(), EventLog(0))
         open_replica = partial(_replica, database, held, awake_ms)
         async with AsyncExitStack() as parts:

@@ -1,7 +1,4 @@
-"""Puts together what the first answers do not wait for, and runs the whole daemon.
-
-Nothing is decided here. `app` imports this once it answers reads of nodes.
-"""
+"""Puts the parts together, and runs the whole daemon."""
 
 import asyncio
 import gc
@@ -10,7 +7,7 @@ import random
 import socket
 import sys
 from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
-from contextlib import AsyncExitStack, ExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager
 from functools import cache, partial
 from pathlib import Path
 from typing import Final, TypeAlias
@@ -33,6 +30,7 @@ from daemon.clocks import Clocks
 from daemon.files.attachments import Attachments
 from daemon.files.in_threads import AttachmentsInThreads
 from daemon.home.config import Config, ConfigError
+from daemon.home.home import RunRecord, run_record_kept
 from daemon.land import Land
 from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
@@ -71,25 +69,25 @@ _Settings: TypeAlias = Callable[[], Config]
 
 async def serve_all(
     store: OpenStore,
-    server: ApiServer,
+    listening: socket.socket,
     for_peers: Sequence[socket.socket],
     *,
     read_config: _Settings,
-    announced: ExitStack,
     stop: asyncio.Event,
 ) -> bool:
     """Answer all requests until `stop` is set, and serve peers on bound sockets.
 
-    `read_config` returns the settings as they are now. `announced` is closed before the
-    port is free: it may belong to somebody else then, who must not be given the token.
+    `read_config` returns the settings as they are now.
     Returns whether a device that joined replaces this one.
     """
     async with (
         _service(store, read_config) as service,
         service.peering.serving(for_peers, is_seen=store.config.discovery),
-        server.serving_all(service, ROUTES),
+        ApiServer(service, ROUTES, listening) as server,
     ):
-        with announced:
+        url = f"http://127.0.0.1:{server.port}"
+        record = RunRecord(os.getpid(), server.port, service.peering.port, url)
+        with run_record_kept(store.home, record):
             await _run(store, service, server.port, stop)
     return service.peering.joiner.has_joined.is_set()
 

@@ -10,16 +10,10 @@ permutations and dicts are replaced together, and a reader takes both in one ste
 
 from array import array
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import msgspec
-
-from crdt.late_module import LateModule
-
-if TYPE_CHECKING:
-    import numpy as np
-else:
-    np = LateModule("numpy")
+import numpy as np
 
 _FOLD_AT_LEAST: Final = 16_384
 _FOLD_FRACTION: Final = 12

@@ -1,19 +1,15 @@
 """Computes the energies of all nodes at once, and finds the most energetic ones."""
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import Final, TypeAlias
+
+import numpy as np
+import numpy.typing as npt
 
 from crdt.graph.energy import HALF_LIFE, HOUR_MS, LANDMARK_MS
 from crdt.index.graph_index import VISIBLE, GraphIndex
-from crdt.late_module import LateModule
 
-if TYPE_CHECKING:
-    import numpy as np
-    import numpy.typing as npt
-else:
-    np = LateModule("numpy")
-
-Energies: TypeAlias = "npt.NDArray[np.float64]"
+Energies: TypeAlias = npt.NDArray[np.float64]
 _MOST_EXPONENT: Final = 1000
 """Landmarks of a clock that is far ahead must not overflow."""
 

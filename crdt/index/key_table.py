@@ -13,16 +13,12 @@ Rules of this file:
 from array import array
 from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
+
+import numpy as np
+import numpy.typing as npt
 
 from crdt.ids import NodeKey, key_hash, key_hashes
-from crdt.late_module import LateModule
-
-if TYPE_CHECKING:
-    import numpy as np
-    import numpy.typing as npt
-else:
-    np = LateModule("numpy")
 
 _FOLD_AT_LEAST: Final = 16_384
 _FOLD_FRACTION: Final = 16

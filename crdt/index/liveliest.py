@@ -1,15 +1,9 @@
 """Finds the nodes of a whole graph that have the most energy."""
 
-from typing import TYPE_CHECKING
+import numpy as np
 
 from crdt.graph import energy
 from crdt.index.graph_index import VISIBLE, GraphIndex
-from crdt.late_module import LateModule
-
-if TYPE_CHECKING:
-    import numpy as np
-else:
-    np = LateModule("numpy")
 
 
 def liveliest(index: GraphIndex, now_ms: int, count: int) -> list[int]:

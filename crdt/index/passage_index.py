@@ -7,15 +7,11 @@ Rule: one thread writes, any may read. Results are candidates only.
 """
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, Final
+from typing import Final
+
+import numpy as np
 
 from crdt.index.sign_index import SignIndex
-from crdt.late_module import LateModule
-
-if TYPE_CHECKING:
-    import numpy as np
-else:
-    np = LateModule("numpy")
 
 PLACE_BITS: Final = 9
 _FIRST_CAPACITY: Final = 1_024

@@ -6,17 +6,12 @@ Rules of this file:
 2. How many numbers a vector has (its dimension) is a matter of the model.
 """
 
-from typing import TYPE_CHECKING, TypeAlias
+from typing import TypeAlias
 
-from crdt.late_module import LateModule
+import numpy as np
+import numpy.typing as npt
 
-if TYPE_CHECKING:
-    import numpy as np
-    import numpy.typing as npt
-else:
-    np = LateModule("numpy")
-
-Vectors: TypeAlias = "npt.NDArray[np.int8]"
+Vectors: TypeAlias = npt.NDArray[np.int8]
 """One vector per row."""
 
 

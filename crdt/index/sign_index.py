@@ -11,16 +11,12 @@ Rules of this file:
 """
 
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Final
+from typing import Final
+
+import numpy as np
+import numpy.typing as npt
 
 from crdt.index.quantised_vectors import Vectors, from_bytes
-from crdt.late_module import LateModule
-
-if TYPE_CHECKING:
-    import numpy as np
-    import numpy.typing as npt
-else:
-    np = LateModule("numpy")
 
 _WORD_BYTES: Final = 8
 _FIRST_CAPACITY: Final = 1_024

@@ -15,31 +15,18 @@ import unicodedata
 from collections.abc import Callable
 from enum import Enum
 from functools import cache, lru_cache
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import Final, TypeAlias
 
 import msgspec
+from cryptography import exceptions
+from cryptography.hazmat.primitives import hashes, hpke
+from cryptography.hazmat.primitives.asymmetric import ed25519, x25519
+from cryptography.hazmat.primitives.ciphers import aead
+from cryptography.hazmat.primitives.kdf import argon2, hkdf
 
 from crdt.confidential import Confidential
 from crdt.errors import ForgedError
 from crdt.ids import FIRST_DEVICE_CLIENT, DeviceId, PersonId
-from crdt.late_module import LateModule
-
-if TYPE_CHECKING:
-    from cryptography import exceptions
-    from cryptography.hazmat.primitives import hashes, hpke
-    from cryptography.hazmat.primitives.asymmetric import ed25519, x25519
-    from cryptography.hazmat.primitives.ciphers import aead
-    from cryptography.hazmat.primitives.kdf import argon2, hkdf
-else:
-    _PRIMITIVES = "cryptography.hazmat.primitives"
-    exceptions = LateModule("cryptography.exceptions")
-    hashes = LateModule(f"{_PRIMITIVES}.hashes")
-    hpke = LateModule(f"{_PRIMITIVES}.hpke")
-    ed25519 = LateModule(f"{_PRIMITIVES}.asymmetric.ed25519")
-    x25519 = LateModule(f"{_PRIMITIVES}.asymmetric.x25519")
-    aead = LateModule(f"{_PRIMITIVES}.ciphers.aead")
-    argon2 = LateModule(f"{_PRIMITIVES}.kdf.argon2")
-    hkdf = LateModule(f"{_PRIMITIVES}.kdf.hkdf")
 
 Randomness: TypeAlias = Callable[[int], bytes]
 """Returns that many fresh random bytes."""

@@ -187,21 +187,17 @@ def encode_identity(identity: Identity) -> bytes:
     return msgspec.msgpack.encode(identity)
 
 
-def decode_identity(record: bytes, *, is_checked: bool = True) -> Identity:
-    """Return the identity of a record, or raise `DamagedError`.
-
-    If it is not checked, call `check_identity` before its keys are used.
-    """
+def decode_identity(record: bytes) -> Identity:
+    """Return the identity of a record, or raise `DamagedError`."""
     try:
         identity = _IDENTITY_DECODER.decode(record)
     except (msgspec.DecodeError, UnicodeDecodeError):
         raise DamagedError(_UNREADABLE) from None
-    if is_checked:
-        check_identity(identity)
+    _check_identity(identity)
     return identity
 
 
-def check_identity(identity: Identity) -> None:
+def _check_identity(identity: Identity) -> None:
     """Raise `DamagedError` unless the keys of an identity belong together."""
     enrolled = identity.enrolment
     if identity.signing_key().public_key != identity.public_key or (

@@ -23,8 +23,7 @@ from crdt.envelopes.payload import BodyChange, Change, ShardChange
 from crdt.graph import digest
 from crdt.graph.events import Event
 from crdt.ids import DeviceId, NodeKey, ShardNumber
-from crdt.keys.crypto import SigningKey
-from crdt.keys.identity import Identity, check_identity
+from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.read_model.saved_index import load_index
 from crdt.replica.awaited_nodes import AwaitedNodes
@@ -138,18 +137,10 @@ class GraphWriter:
         self._outbox = Outbox(
             self._connection,
             self._identity.device,
-            cache(self._signing_key),
+            cache(self._identity.signing_key),
             keys,
             self._randomness,
         )
-
-    def _signing_key(self) -> SigningKey:
-        """Return the key that signs envelopes.
-
-        Raises `DamagedError` if it is another device's: a start checks this only later.
-        """
-        check_identity(self._identity)
-        return self._identity.signing_key()
 
     def report(
         self,

@@ -13,13 +13,13 @@ Rules of this file:
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from itertools import islice
-from typing import TYPE_CHECKING, Any, Final, Generic, TypeAlias, TypeVar
+from typing import Any, Final, Generic, TypeAlias, TypeVar
 
 import msgspec
+import pycrdt
 
 from crdt.errors import ForgedError, MalformedError, UnfoundedError
 from crdt.ids import FIRST_DERIVED_CLIENT, NodeKey
-from crdt.late_module import LateModule
 from crdt.yjs.derived_clients import (
     DRAFT_CLIENT,
     MAX_DERIVED,
@@ -40,11 +40,6 @@ from crdt.yjs.update import (
     decode_state_vector,
     parse,
 )
-
-if TYPE_CHECKING:
-    import pycrdt
-else:
-    pycrdt = LateModule("pycrdt")
 
 _AnyDocument: TypeAlias = "pycrdt.Doc[pycrdt.Map[str]] | pycrdt.Doc[pycrdt.Text]"
 _Root = TypeVar("_Root", "pycrdt.Map[str]", "pycrdt.Text")

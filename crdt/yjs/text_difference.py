@@ -13,17 +13,11 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import cache
 from itertools import accumulate, groupby
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import msgspec
-
-from crdt.late_module import LateModule
-
-if TYPE_CHECKING:
-    import patiencediff
-    import regex
-else:
-    patiencediff, regex = LateModule("patiencediff"), LateModule("regex")
+import patiencediff
+import regex
 
 _UNSPACED: Final = (
     r"\p{Han}\p{Hiragana}\p{Katakana}\p{Thai}\p{Lao}\p{Khmer}\p{Myanmar}\p{Tibetan}"

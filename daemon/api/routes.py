@@ -26,7 +26,6 @@ from daemon.api.graph import (
     thoughts,
     transfer,
 )
-from daemon.api.graph.first_routes import FIRST_ROUTES
 from daemon.api.graph.history import HISTORY_ROUTES
 from daemon.api.graph.land_routes import LAND_ROUTES
 from daemon.api.graph.network_routes import NETWORK_ROUTES
@@ -106,7 +105,24 @@ ROUTES: Final = (
     ),
     *SESSION_ROUTES,
     *PROGRAM_ROUTES,
-    *FIRST_ROUTES,
+    Route(
+        GET,
+        "/v1/nodes",
+        "List nodes by key, by time or by energy",
+        nodes.list_nodes,
+        shapes.NodesQuery,
+        {200: shapes.NodeList},
+        programs="read",
+    ),
+    Route(
+        GET,
+        _NODE,
+        "Read a node",
+        nodes.get_node,
+        shapes.NoQuery,
+        {200: shapes.NodeDocument},
+        programs="read",
+    ),
     Route(
         PUT,
         _NODE,

@@ -9,7 +9,7 @@ import logging
 import re
 from collections.abc import Awaitable, Callable, Mapping
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Any, Final, TypeAlias
+from typing import Any, Final, TypeAlias
 from urllib.parse import unquote_to_bytes
 
 import msgspec
@@ -17,19 +17,14 @@ from aiohttp import hdrs, web
 from aiohttp.typedefs import Middleware
 
 from crdt.errors import FractalityError
-from crdt.late_module import LateModule
 from crdt.store.browsers import BrowserSession
 from crdt.store.programs import Program
 from daemon.access.access import MAX_CONNECTIONS, Holder
 from daemon.access.programs import ProgramRight
+from daemon.api import program_calls
 from daemon.api.problems import ProblemError, problem_response
-from daemon.api.service import ServedHome, Service
+from daemon.api.service import Service
 from daemon.faults import decoding_fault, places
-
-if TYPE_CHECKING:
-    from daemon.api import program_calls
-else:
-    program_calls = LateModule("daemon.api.program_calls")
 
 logger = logging.getLogger(__name__)
 
@@ -263,20 +258,6 @@ def _check_ticket(
             headers={hdrs.WWW_AUTHENTICATE: "Bearer"},
         )
     return access.browsers.find(holder, now_ms)
-
-
-def is_by_program(request: web.Request, service: ServedHome) -> bool:
-    """Whether a program with a token of its own sent a request."""
-    return service.access.programs.admitted(_token(request)) is not None
-
-
-def has_token(request: web.Request, service: ServedHome) -> bool:
-    """Whether a request was sent with a valid token."""
-    given = _token(request)
-    return (
-        service.is_home_token(given)
-        or service.access.holder(given, service.wall_ms()) is not None
-    )
 
 
 def _token(request: web.Request) -> str:

@@ -3,8 +3,7 @@
 import asyncio
 import logging
 import socket
-from collections.abc import AsyncIterator, Callable, Sequence
-from contextlib import asynccontextmanager
+from collections.abc import Sequence
 from types import TracebackType
 from typing import Final, Self, cast
 
@@ -14,13 +13,7 @@ from aiohttp.http_exceptions import HttpProcessingError
 from crdt.errors import FractalityError
 from daemon.api.accepting import PROVE_SECONDS, Acceptor
 from daemon.api.page import add_page
-from daemon.api.routing import (
-    Route,
-    aiohttp_handler,
-    guard,
-    has_token,
-    is_by_program,
-)
+from daemon.api.routing import Route, aiohttp_handler, guard
 from daemon.api.service import ServedHome, Service
 from daemon.faults import places
 
@@ -35,38 +28,6 @@ class PortInUseError(FractalityError):
     """The port of the API is used by another program."""
 
 
-class _Routes(web.PlainResource):
-    """Finds what answers a request; some routes can be there before the others.
-
-    aiohttp takes no new routes once it serves. So this is the only one that it has.
-    """
-
-    def __init__(
-        self,
-        needs_whole: Callable[[web.Request], bool],
-        will_wait: Callable[[web.Request], None],
-    ) -> None:
-        super().__init__("/")
-        self.present = web.UrlDispatcher()
-        self.is_whole = asyncio.Event()
-        """Before it is set, requests without a route wait, and so do some others."""
-        self._needs_whole = needs_whole
-        self._will_wait = will_wait
-
-    async def resolve(
-        self, request: web.Request
-    ) -> tuple[web.UrlMappingMatchInfo, set[str]]:
-        """Return the route of a request, or the error that there is none."""
-        found = await self.present.resolve(request)
-        if not self.is_whole.is_set() and (
-            found.http_exception is not None or self._needs_whole(request)
-        ):
-            self._will_wait(request)
-            await self.is_whole.wait()
-            found = await self.present.resolve(request)
-        return found, set()
-
-
 class ApiServer:
     """Serves the API as long as the context is open."""
 
@@ -76,29 +37,24 @@ class ApiServer:
         routes: Sequence[Route],
         listening: socket.socket,
         *,
-        is_whole: bool = True,
         prove_seconds: float = PROVE_SECONDS,
     ) -> None:
         """Prepare the routes; the server will close the socket `listening`.
 
-        If these are not all routes, other requests wait for `serving_all`, and so do
-        those of programs. About `prove_seconds`, see `Acceptor`.
+        About `prove_seconds`, see `Acceptor`.
         """
         # Only routes are served that need no more than this service has.
-        guarded = guard(cast("Service", service))
-        application = web.Application(middlewares=[guarded], client_max_size=0)
+        served = cast("Service", service)
+        application = web.Application(middlewares=[guard(served)], client_max_size=0)
+        self._service = service
         self._acceptor = Acceptor(prove_seconds)
         self._tasks = asyncio.TaskGroup()
-        self._is_stopped = False
-        self._routes = _Routes(
-            lambda request: is_by_program(request, service), self._keep_open
-        )
-        application.router.register_resource(self._routes)
-        self._serve(service, routes)
-        if is_whole:
-            self._routes.is_whole.set()
-        self.has_answered = asyncio.Event()
-        """Set with the first answer."""
+        for route in routes:
+            # The default pattern of aiohttp would not match braces in a key.
+            pattern = route.path.replace("}", ":[^/]+}")
+            handler = aiohttp_handler(served, route, self._acceptor.prove)
+            application.router.add_route(route.method, pattern, handler)
+        add_page(application.router)
         application.on_response_prepare.append(self._harden)
         application.on_shutdown.append(self._end_streams)
         self._listening = listening
@@ -125,36 +81,7 @@ class ApiServer:
         error: BaseException | None,
         trace: TracebackType | None,
     ) -> None:
-        """Stop, if that has not happened yet."""
-        await self.stop()
-
-    @asynccontextmanager
-    async def serving_all(
-        self, service: Service, routes: Sequence[Route]
-    ) -> AsyncIterator[None]:
-        """Answer all requests, also those that waited for this; stop at the end."""
-        self._serve(service, routes)
-        self._routes.is_whole.set()
-        try:
-            yield
-        finally:
-            await self.stop()
-
-    def _serve(self, service: ServedHome, routes: Sequence[Route]) -> None:
-        router, whole = web.UrlDispatcher(), cast("Service", service)
-        for route in routes:
-            # The default pattern of aiohttp would not match braces in a key.
-            pattern = route.path.replace("}", ":[^/]+}")
-            handler = aiohttp_handler(whole, route, self._acceptor.prove)
-            router.add_route(route.method, pattern, handler)
-        add_page(router)
-        self._service, self._routes.present = service, router
-
-    async def stop(self) -> None:
-        """Accept no more requests, and wait for the open ones; may be called twice."""
-        if self._is_stopped:
-            return
-        self._is_stopped = True
+        """Accept no more requests, and wait for the open ones."""
         self._service.is_serving = False
         self.stop_accepting()
         # If the group knew of an error in the body, it would wrap that error.
@@ -166,16 +93,10 @@ class ApiServer:
         """Leave new connections to whoever listens at the same socket after this."""
         self._acceptor.stop()
 
-    def _keep_open(self, request: web.Request) -> None:
-        """Let the connection of a request that waits stay open if it has a token."""
-        if has_token(request, self._service):
-            self._acceptor.prove(request.transport)
-
     async def _harden(self, _: web.Request, response: web.StreamResponse) -> None:
         """Add headers against caching and against guessing the type of an answer."""
         response.headers["X-Content-Type-Options"] = "nosniff"
         response.headers.setdefault("Cache-Control", "no-store")
-        self.has_answered.set()
 
     async def _end_streams(self, _: web.Application) -> None:
         self._service.end_streams()

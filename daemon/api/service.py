@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import Final, TypeVar
 
 import msgspec
 
@@ -12,34 +12,31 @@ from crdt.graph.records import Node
 from crdt.ids import CircleId, DeviceId
 from crdt.keys.identity import Identity
 from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.graph_snapshot import GraphSnapshot
 from crdt.store.database import DATABASE_NAME
 from crdt.store.key_sources import KeySource
 from daemon.access.access import Access
+from daemon.circles.consensus.vector_checks import CheckStatus
+from daemon.circles.members.circles import Circles
+from daemon.circles.publishing.bridge import Bridge
 from daemon.circles.publishing.placement import Placement
-from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.circles.publishing.publishing import Publishing
+from daemon.circles.publishing.thoughts import Thoughts
+from daemon.devices.mesh import Mesh
+from daemon.devices.overview import Overview
+from daemon.files.attachments import Attachments
+from daemon.first_run.first_run import FirstRun
+from daemon.land import Land
+from daemon.live.bodies import LiveBodies
+from daemon.meaning import Meaning
 from daemon.metrics import Metrics
+from daemon.model_downloads import ModelDownloads
+from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.owner.event_log import EventLog
 from daemon.owner.owner import Owner
 from daemon.shown_numbers import ShownNumbers
+from daemon.wiring import Peering
 from transport.rate_limit import TokenBucket
-
-if TYPE_CHECKING:  # the first answers do not wait for these
-    from crdt.read_model.graph_snapshot import GraphSnapshot
-    from daemon.circles.consensus.vector_checks import CheckStatus
-    from daemon.circles.members.circles import Circles
-    from daemon.circles.publishing.bridge import Bridge
-    from daemon.circles.publishing.publishing import Publishing
-    from daemon.circles.publishing.thoughts import Thoughts
-    from daemon.devices.mesh import Mesh
-    from daemon.devices.overview import Overview
-    from daemon.files.attachments import Attachments
-    from daemon.first_run.first_run import FirstRun
-    from daemon.land import Land
-    from daemon.live.bodies import LiveBodies
-    from daemon.meaning import Meaning
-    from daemon.model_downloads import ModelDownloads
-    from daemon.notes_folders.notes_folders import NotesFolders
-    from daemon.wiring import Peering
 
 Result = TypeVar("Result")
 _BAD_CODES: Final = 10
@@ -62,16 +59,41 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
         default_factory=lambda: TokenBucket(_BAD_CODES, _BAD_CODES / 60, 0)
     )
     """Has tokens as long as bad codes from browsers are rare."""
-    first_run: "FirstRun | None" = None
+    first_run: FirstRun | None = None
     """There as long as the home has no device."""
 
     def end_streams(self) -> None:
         """End what would keep the server from stopping."""
 
 
-class ServedGraph(ServedHome, kw_only=True):
-    """What reads of nodes need. It is there before the rest of the daemon."""
+class Service(ServedHome, kw_only=True):
+    """The parts of a running daemon that the handlers use."""
 
+    identity: Identity
+    key_source: KeySource
+    owner: Owner
+    live_bodies: LiveBodies
+    files: Attachments
+    meaning: Meaning
+    use_present_model: Callable[[], Awaitable[str | None]]
+    """Lets search use the model that the settings name now; returns that name."""
+    downloads: ModelDownloads
+    land: Land
+    thoughts: Thoughts
+    circles: Circles
+    publishing: Publishing
+    bridge: Bridge
+    checks: Callable[[CircleId], CheckStatus]
+    """Returns how many contributions of a circle are checked."""
+    events: EventLog
+    peering: Peering
+    notes_folders: NotesFolders
+    openapi: Callable[[], bytes]
+    """Returns the OpenAPI document; the first call generates it."""
+    started_ms: int
+    snapshot: Callable[[], GraphSnapshot]
+    numbers: ShownNumbers = msgspec.field(default_factory=ShownNumbers)
+    backing_up: asyncio.Lock = msgspec.field(default_factory=asyncio.Lock)
     reader: GraphReader
     """For reads by key on the event loop; they take microseconds."""
     slow_reader: GraphReader
@@ -83,12 +105,9 @@ class ServedGraph(ServedHome, kw_only=True):
     ]
     """Returns how many devices hold nodes, and if another lacks them; see
     `ReplicaState.copies`."""
-    file_copies: Callable[[Node], tuple[int, bool] | None] = lambda node: (
-        (1, False) if node.type == FILE_TYPE else None
-    )
-    """Returns the same for the file of a node, None if it has none. As long as nobody
-    knows, it is one: who is promised too much could lose the file."""
-    placement: Placement = msgspec.field(default_factory=Placement)
+    file_copies: Callable[[Node], tuple[int, bool] | None]
+    """Returns the same for the file of a node, None if it has none."""
+    placement: Placement
     """The consensus nodes of each node."""
 
     async def read(self, question: Callable[[GraphReader], Result]) -> Result:
@@ -96,47 +115,17 @@ class ServedGraph(ServedHome, kw_only=True):
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self.threads, question, self.slow_reader)
 
-
-class Service(ServedGraph, kw_only=True):
-    """The parts of a running daemon that the handlers use."""
-
-    identity: Identity
-    key_source: KeySource
-    owner: Owner
-    live_bodies: "LiveBodies"
-    files: "Attachments"
-    meaning: "Meaning"
-    use_present_model: Callable[[], Awaitable[str | None]]
-    """Lets search use the model that the settings name now; returns that name."""
-    downloads: "ModelDownloads"
-    land: "Land"
-    thoughts: "Thoughts"
-    circles: "Circles"
-    publishing: "Publishing"
-    bridge: "Bridge"
-    checks: "Callable[[CircleId], CheckStatus]"
-    """Returns how many contributions of a circle are checked."""
-    events: EventLog
-    peering: "Peering"
-    notes_folders: "NotesFolders"
-    openapi: Callable[[], bytes]
-    """Returns the OpenAPI document; the first call generates it."""
-    started_ms: int
-    snapshot: "Callable[[], GraphSnapshot]"
-    numbers: ShownNumbers = msgspec.field(default_factory=ShownNumbers)
-    backing_up: asyncio.Lock = msgspec.field(default_factory=asyncio.Lock)
-
     def end_streams(self) -> None:
         """End what would keep the server from stopping."""
         self.live_bodies.stop()
 
     @property
-    def mesh(self) -> "Mesh":
+    def mesh(self) -> Mesh:
         """The links and sessions with the person's other devices."""
         return self.peering.mesh
 
     @property
-    def devices(self) -> "Overview":
+    def devices(self) -> Overview:
         """The state of the person's devices, as the API shows it."""
         return self.peering.overview
 

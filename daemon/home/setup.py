@@ -235,11 +235,8 @@ def store_secrets(connection: Connection, held: Secrets) -> None:
         )
 
 
-def load_secrets(connection: Connection, *, is_checked: bool = True) -> Secrets:
-    """Return the identity and keys of this device, or raise `DamagedError`.
-
-    About `is_checked`, see `decode_identity`.
-    """
+def load_secrets(connection: Connection) -> Secrets:
+    """Return the identity and keys of this device, or raise `DamagedError`."""
     with store_errors():
         found: list[tuple[Any, ...]] = connection.execute(
             "SELECT name, value FROM setting WHERE name IN ('identity', 'space_keys')"
@@ -251,7 +248,7 @@ def load_secrets(connection: Connection, *, is_checked: bool = True) -> Secrets:
             " made. If nothing was written yet, remove the home and start again."
         )
         raise DamagedError(message)
-    identity = decode_identity(rows["identity"], is_checked=is_checked)
+    identity = decode_identity(rows["identity"])
     return Secrets(identity, decode_space_keys(rows["space_keys"]))
 
 

@@ -9,7 +9,6 @@ from collections.abc import Callable
 from typing import Final
 
 from crdt.errors import StoreError
-from crdt.late_module import import_late_modules
 from crdt.replica.replica import Replica
 from daemon.memory import MemoryWatch
 
@@ -115,8 +114,6 @@ class Upkeep:
         if self._monotonic_ms() >= self._release_due_ms:
             self._memory.release(store.drop_cache)
             self._release_due_ms = self._monotonic_ms() + _RELEASE_MS
-        if import_late_modules():  # else the first edit would wait for them
-            self._memory = MemoryWatch()  # they stay, so nothing can be released
         pause_ms = self._pause_ms()
         if pause_ms > 0:
             self._wait = pause_ms / 1000

@@ -14,10 +14,6 @@ import pytest
 REPOSITORY: Final = Path(__file__).parents[2]
 LINES_OF_A_MODULE: Final = 600
 LINES_OF_A_FUNCTION: Final = 40
-ONLY_DATACLASSES: Final = (
-    r"field\(.*(repr|compare|init)=False|def __repr__|\((ABC|ServedHome)"
-)
-"""Abstract methods, secrets, and fields that are not compared or not arguments."""
 SECRETS: Final = {"code", "password", "secret", "ticket", "token", "words"}
 """Names of fields that hold a secret, if they are texts or bytes."""
 PUBLIC: Final = {"AnnouncedDevice"}
@@ -118,20 +114,6 @@ def test_a_test_states_its_law() -> None:
         return [each.name for each in tests if not ast.get_docstring(each)]
 
     assert faults(["tests"], lawless) == {}
-
-
-def test_a_class_with_fields_is_a_struct() -> None:
-    """Only what no struct can be is a dataclass: these make a start slower."""
-
-    def needless(module: ast.Module) -> list[str]:
-        return [
-            each.name
-            for each in classes(module)
-            if any("dataclass" in ast.unparse(d) for d in each.decorator_list)
-            and not re.search(ONLY_DATACLASSES, ast.unparse(each))
-        ]
-
-    assert faults(PACKAGES, needless) == {}
 
 
 def test_a_struct_with_a_secret_does_not_show_it() -> None:

@@ -194,11 +194,9 @@ def run(session: Session, /, *, no_discovery: bool, **flags: object) -> None:
     Port 0 means any free port; the file run.json in the home says which ones were
     chosen.
     """
-    from daemon.api.server_library import import_server_only
     from daemon.memory import uncollected
 
     with uncollected():  # Garbage collection would take a fifth of the start.
-        import_server_only()
         from daemon import app
 
     given = {name: value for name, value in flags.items() if value is not None}

@@ -25,7 +25,6 @@ from functools import cache
 from pathlib import Path
 from typing import IO, Final
 
-from crdt.late_module import import_late_modules
 from transport.links.lean_libraries import lean_libraries
 from transport.pairing.password_agreement import load_spake2
 
@@ -130,7 +129,6 @@ def _import_everything() -> None:
             for each in pkgutil.walk_packages(found.__path__, f"{package}."):
                 with suppress(ModuleNotFoundError):  # it may need a library of an extra
                     importlib.import_module(each.name)
-    import_late_modules()
     load_spake2()
     gc.freeze()  # no process has to look at all this when it ends
 

@@ -1,13 +1,11 @@
-"""The store is tidied when that is worth while, and edits are prepared."""
+"""The store is tidied when that is worth while."""
 
-import sys
 from typing import Final
 
 import pytest
 
 from crdt.errors import DamagedError, StoreError
 from crdt.graph.commands import PutNode
-from crdt.late_module import LateModule
 from crdt.store.journal import IDLE_BYTES
 from daemon.owner.upkeep import Upkeep
 from tests.support.replicas.replicas import Device, scratch_folder
@@ -41,21 +39,6 @@ def test_few_changes_are_tidied_up_seldom() -> None:
             assert tidy_after(1_000) is None
             now_ms = 14_000
             assert tidy_after(1) is None
-
-
-def test_what_was_late_is_there_before_somebody_waits_for_it() -> None:
-    """A thread without work imports what the start left out."""
-    late = LateModule("colorsys")
-    with scratch_folder() as folder:
-        device = Device(folder / "home")
-        with device.running() as replica:
-            upkeep = Upkeep(replica, lambda: device.now_ms, lambda: 0)
-            sys.modules.pop("colorsys", None)  # another test may have imported it
-
-            upkeep.step()
-
-            assert "colorsys" in sys.modules
-            assert late.ONE_THIRD == 1 / 3
 
 
 def test_commits_are_prepared_when_nobody_waits() -> None:
