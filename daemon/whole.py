@@ -23,7 +23,6 @@ from daemon.api.page import missing_page
 from daemon.api.routes import ROUTES
 from daemon.api.server import ApiServer
 from daemon.api.service import Service
-from daemon.circle_models import CircleModels
 from daemon.circles.members.circles import Circles
 from daemon.circles.publishing.thoughts import Thoughts
 from daemon.clocks import Clocks
@@ -31,14 +30,15 @@ from daemon.files.attachments import Attachments
 from daemon.files.in_threads import AttachmentsInThreads
 from daemon.home.config import Config, ConfigError
 from daemon.home.home import RunRecord, run_record_kept
-from daemon.land import Land
 from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
 from daemon.live.room import BodyStore
-from daemon.meaning import Meaning
+from daemon.meaning.circle_models import CircleModels
+from daemon.meaning.land import Land
+from daemon.meaning.meaning import Meaning
+from daemon.meaning.model_downloads import ModelDownloads
+from daemon.meaning.model_offer import offer_model
 from daemon.metrics import forget_stalls
-from daemon.model_downloads import ModelDownloads
-from daemon.model_offer import offer_model
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.open_store import OpenStore
 from daemon.operations.backups import ScheduledBackups

@@ -24,7 +24,6 @@ from crdt.read_model.vector_search import VectorSearch
 from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
 from crdt.store.settings import read_files_key, write_files_key
-from daemon.circle_models import CircleModels
 from daemon.circles.boxes.box_client import reaching_as
 from daemon.circles.consensus.vector_checks import VectorCheckers
 from daemon.circles.members.circles import Circles
@@ -50,9 +49,10 @@ from daemon.files.shelf import Shelf
 from daemon.folders.folders import Folders
 from daemon.home.config import Config
 from daemon.home.setup import Secrets
-from daemon.land import Land
 from daemon.live.bodies import LiveBodies
-from daemon.meaning import TURNED_OFF, Meaning, not_installed
+from daemon.meaning.circle_models import CircleModels
+from daemon.meaning.land import Land
+from daemon.meaning.meaning import TURNED_OFF, Meaning, not_installed
 from daemon.owner.event_log import EventLog
 from daemon.owner.graph import Graph
 from daemon.owner.owner import Owner

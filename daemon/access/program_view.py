@@ -31,7 +31,7 @@ from crdt.read_model.scoped_reader import ScopedReader
 from crdt.read_model.vector_search import MeantNode
 from crdt.replica.execution import Outcome
 from daemon.access.programs import NotGrantedError
-from daemon.meaning import EmbeddedQuestion, Meaning
+from daemon.meaning.meaning import EmbeddedQuestion, Meaning
 from daemon.owner.event_log import EventLog, EventsLost, Numbered
 from daemon.owner.owner import Owner
 

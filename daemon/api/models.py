@@ -8,7 +8,7 @@ from aiohttp import web
 
 from daemon.api.routing import Call, Route, json_response
 from daemon.api.shapes import NoQuery
-from daemon.model_downloads import ModelState
+from daemon.meaning.model_downloads import ModelState
 
 
 class ModelList(msgspec.Struct, frozen=True):

@@ -26,11 +26,11 @@ from daemon.devices.mesh import Mesh
 from daemon.devices.overview import Overview
 from daemon.files.attachments import Attachments
 from daemon.first_run.first_run import FirstRun
-from daemon.land import Land
 from daemon.live.bodies import LiveBodies
-from daemon.meaning import Meaning
+from daemon.meaning.land import Land
+from daemon.meaning.meaning import Meaning
+from daemon.meaning.model_downloads import ModelDownloads
 from daemon.metrics import Metrics
-from daemon.model_downloads import ModelDownloads
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.owner.event_log import EventLog
 from daemon.owner.owner import Owner

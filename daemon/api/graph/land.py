@@ -22,7 +22,7 @@ from daemon.api.graph.search import HYBRID_SECONDS
 from daemon.api.graph.thoughts import check_text
 from daemon.api.routing import Call, json_response
 from daemon.interchange.timestamps import format_time, parse_time
-from daemon.meaning import EmbeddedQuestion
+from daemon.meaning.meaning import EmbeddedQuestion
 
 _ONE: Final = 10_000
 _EDGE_TYPES: Final = 200

@@ -16,7 +16,7 @@ from daemon.api import shapes
 from daemon.api.graph.nodes import documents
 from daemon.api.routing import Call, json_response
 from daemon.interchange.timestamps import format_time
-from daemon.meaning import EmbeddedQuestion
+from daemon.meaning.meaning import EmbeddedQuestion
 
 HYBRID_SECONDS: Final = 1.5
 """Time that a hybrid search waits for the model; then it uses only the words."""

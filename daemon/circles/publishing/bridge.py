@@ -39,7 +39,7 @@ from daemon.circles.publishing.ledger import Ledger
 from daemon.circles.publishing.placement import PlacedNode, Placement
 from daemon.circles.publishing.successors import successors_of
 from daemon.circles.publishing.voting import VotesOfResult, Voting, cast
-from daemon.meaning import Embedding
+from daemon.meaning.meaning import Embedding
 from daemon.owner.graph import Graph
 
 _LEAST_PREFIX: Final = 8

@@ -24,7 +24,7 @@ from crdt.errors import InvalidError
 from crdt.graph.records import Node
 from daemon.circles.publishing.ledger import Ledger, PublishedText
 from daemon.circles.records.records import CircleRecords
-from daemon.meaning import Embedding
+from daemon.meaning.meaning import Embedding
 
 EMBED_TIMEOUT_SECONDS: Final = 60.0
 """How long publishing waits for the model."""

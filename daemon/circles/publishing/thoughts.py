@@ -18,7 +18,7 @@ from crdt.errors import FractalityError, NotFoundError
 from crdt.graph.events import Event
 from crdt.ids import CircleId
 from daemon.circles.publishing.thinking import Considered
-from daemon.meaning import Meaning
+from daemon.meaning.meaning import Meaning
 from daemon.owner.owner import Owner
 
 logger = logging.getLogger(__name__)

@@ -29,7 +29,7 @@ from daemon.circles.publishing.ledger import Ledger
 from daemon.circles.publishing.publishing import Publishing
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import OwnerStore
-from daemon.meaning import Embedding
+from daemon.meaning.meaning import Embedding
 from daemon.owner.graph import Graph
 from daemon.owner.owner import Owner
 from tests.support.circles.clocks import clocks_of

@@ -14,9 +14,10 @@ import msgspec
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.published_models import ENGLISH
 from consensus.rule.parameters import Preset
-from daemon import circle_models, wiring
+from daemon import wiring
 from daemon.cli import main
 from daemon.demo import town
+from daemon.meaning import circle_models
 from tests.support.circles.stand_in_model import COMMAND, MILL, dimension_of
 
 PROGRAM: Final = (sys.executable, "-m", "tests.support.daemons.stand_in_program")

@@ -24,7 +24,7 @@ from crdt.land.plan import LandPlan, LandRegion, Spot, encode_name, encode_plan
 from crdt.land.planning import Laid, Unplanned, draw_plan
 from crdt.read_model.land_reader import LandReader, write_places
 from crdt.replica.results import Committed
-from daemon.meaning import EmbeddedQuestion
+from daemon.meaning.meaning import EmbeddedQuestion
 from daemon.owner.owner import Owner
 
 logger = logging.getLogger(__name__)

@@ -24,9 +24,9 @@ from crdt.read_model.vector_search import VectorSearch
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.database import Database
-from daemon import embedding_queue
 from daemon.circles.publishing.thoughts import Job, Thoughts
-from daemon.meaning import TURNED_OFF, Meaning, MeaningStatus
+from daemon.meaning import embedding_queue
+from daemon.meaning.meaning import TURNED_OFF, Meaning, MeaningStatus
 from daemon.owner.owner import Owner
 from tests.support.circles.stand_in_model import (
     ABSENT_FOLDER,

@@ -14,8 +14,8 @@ import termios
 from contextlib import suppress
 from typing import Final
 
-from daemon.meaning import not_installed
-from daemon.model_downloads import ModelDownloads, ModelState
+from daemon.meaning.meaning import not_installed
+from daemon.meaning.model_downloads import ModelDownloads, ModelState
 from daemon.terminal import lines_heard
 
 logger = logging.getLogger(__name__)

@@ -30,7 +30,7 @@ from crdt.read_model.embeddings import StoredModel
 from crdt.read_model.passages import Passage
 from crdt.read_model.vector_search import MeantNode, VectorSearch
 from crdt.replica.results import Committed
-from daemon.embedding_queue import PROGRESS, EmbeddingQueue
+from daemon.meaning.embedding_queue import PROGRESS, EmbeddingQueue
 from daemon.owner.owner import Owner
 from daemon.serial_tasks import SerialTasks, serial
 

@@ -17,8 +17,8 @@ from consensus.embedding.published_models import (
 )
 from consensus.errors import NoModelError
 from consensus.rule.parameters import Preset
-from daemon.circle_models import CircleModels
-from daemon.meaning import TURNED_OFF, Embedding
+from daemon.meaning.circle_models import CircleModels
+from daemon.meaning.meaning import TURNED_OFF, Embedding
 from tests.support.circles.stand_in_model import COMMAND, vector
 
 OWN = "own"

@@ -20,7 +20,7 @@ from consensus.embedding.published_models import (
 )
 from consensus.errors import NoModelError
 from consensus.rule.parameters import Preset
-from daemon.meaning import TOO_LONG, Embedding
+from daemon.meaning.meaning import TOO_LONG, Embedding
 
 
 class OwnSearch(Protocol):
