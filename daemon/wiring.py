@@ -24,7 +24,6 @@ from crdt.read_model.vector_search import VectorSearch
 from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
 from crdt.store.settings import read_files_key, write_files_key
-from daemon.circles.boxes.box_client import reaching_as
 from daemon.circles.consensus.vector_checks import VectorCheckers
 from daemon.circles.members.circles import Circles
 from daemon.circles.members.joining import JoinCircleDeps
@@ -64,6 +63,7 @@ from daemon.pairing.nearby import nearby_deps, own_addresses
 from daemon.pairing.pairing import Pairing
 from daemon.recovery.asking import HANDLER_NAME as RECOVER
 from daemon.recovery.asking import answer_recovery
+from daemon.store_and_forward.box_client import reaching_as
 from daemon.threads import ended_with
 from transport.dialing.endpoint import Endpoint
 from transport.discovery.discovery import Discovery

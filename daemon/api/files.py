@@ -30,7 +30,7 @@ from daemon.files.described import (
     safe_type,
 )
 from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
-from daemon.new_keys import END_BYTES, new_key
+from fractality_client.new_keys import END_BYTES, new_key
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import MAX_FILE_BYTES, FileHash
 

@@ -31,14 +31,14 @@ from crdt.circle_records.box_keys import BoxKeys
 from crdt.errors import FractalityError, NotFoundError, PeerError, StoreError
 from crdt.ids import DeviceId, SpaceId
 from crdt.keys.space_keys import EpochKey
-from daemon.circles.boxes.box_client import (
+from daemon.files.attachments import Attachments
+from daemon.files.file_store import HeldFile
+from daemon.store_and_forward.box_client import (
     BoxClient,
     BoxRefusedError,
     BoxView,
     talking,
 )
-from daemon.files.attachments import Attachments
-from daemon.files.file_store import HeldFile
 from transport.file_sync.frames import (
     MAX_TOLD,
     FileFrame,

@@ -19,9 +19,9 @@ from crdt.errors import PeerError
 from crdt.ids import DeviceId, SpaceId
 from crdt.keys.crypto import SigningKey
 from crdt.vectors import VersionVector, are_equal, covers
-from daemon.folders.disk import FolderFault, FolderFaultError
 from daemon.folders.manifests import FolderManifests
-from daemon.folders.sealed_folder import SealedFolder
+from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.store_and_forward.sealed_folder import SealedFolder
 from transport.folder_sync.manifest import (
     CheckpointFiles,
     EnvelopeFile,

@@ -21,14 +21,19 @@ from daemon.clocks import Clocks
 from daemon.devices.mesh import Mesh
 from daemon.faults import logged
 from daemon.files.attachments import Attachments
-from daemon.folders.disk import FolderFault, FolderThread, checked_folder, files_of
 from daemon.folders.exchange import FolderExchange, FolderStanding
 from daemon.folders.file_carrier import FileCarrier
 from daemon.folders.mesh_port import MeshPort
 from daemon.folders.report import FolderReport, explain_folder
-from daemon.folders.sealed_folder import SealedFolder
 from daemon.home.upgrade import check_enrolled
 from daemon.owner.owner import Owner
+from daemon.store_and_forward.disk import (
+    FolderFault,
+    FolderThread,
+    checked_folder,
+    files_of,
+)
+from daemon.store_and_forward.sealed_folder import SealedFolder
 from transport.folder_sync.carried_files import FILES_FOLDER
 from transport.folder_sync.sealed_file import FolderKeys, folder_keys
 from transport.waiting import wait_at_most

@@ -11,7 +11,7 @@ from typing import Final
 
 from crdt.errors import PeerError
 from crdt.ids import DeviceId, SpaceId
-from daemon.folders.sealed_folder import SealedFolder
+from daemon.store_and_forward.sealed_folder import SealedFolder
 from transport.folder_sync.manifest import Manifest, NewerManifestError, read_manifest
 from transport.folder_sync.sealed_file import FileKind
 

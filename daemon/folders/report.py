@@ -5,8 +5,8 @@ from typing import Final
 
 import msgspec
 
-from daemon.folders.disk import FolderFault
 from daemon.folders.exchange import FolderStanding
+from daemon.store_and_forward.disk import FolderFault
 
 _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
     FolderFault.ABSENT: (

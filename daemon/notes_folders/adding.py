@@ -9,9 +9,9 @@ from crdt.errors import InvalidError
 from crdt.read_model.origins import read_origins
 from crdt.replica.replica import Replica
 from crdt.store.notes_folders import NotesFolder
-from daemon.folders.disk import checked_folder as checked_place
 from daemon.notes_folders.note_paths import is_kept_note, item_at
 from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.store_and_forward.disk import checked_folder as checked_place
 
 
 class FoundFolder(msgspec.Struct, frozen=True):

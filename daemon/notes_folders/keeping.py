@@ -12,7 +12,6 @@ import msgspec
 from crdt.ids import NodeKey, has_control_characters
 from crdt.store.notes_folders import NotesFolder
 from daemon.clocks import Clocks
-from daemon.folders.disk import FolderFault
 from daemon.notes_folders.attachment_graph import AttachmentGraph
 from daemon.notes_folders.attachment_mirror import AttachmentMirror, FileBytes
 from daemon.notes_folders.in_owner import InOwner
@@ -23,6 +22,7 @@ from daemon.notes_folders.notes_graph import NotesGraph
 from daemon.notes_folders.watching import Watcher
 from daemon.sources.foreign_files import CONFLICT_COPY, is_conflict_copy
 from daemon.sources.vanishing import GoneNotes
+from daemon.store_and_forward.disk import FolderFault
 
 _END_SECONDS: Final = 3.0
 _END_LARGE_SECONDS: Final = 1.0

@@ -14,8 +14,8 @@ from typing import Final, Protocol
 
 from crdt.ids import NodeKey
 from daemon.faults import logged
-from daemon.folders.disk import FolderFault, FolderFaultError
 from daemon.sources.vanishing import GoneNotes
+from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 
 logger = logging.getLogger(__name__)
 

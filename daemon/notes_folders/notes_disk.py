@@ -28,11 +28,11 @@ from crdt.store.notes_folders import (
     PlannedWrite,
     content_digest,
 )
-from daemon.folders.careful_renames import exchange, rename_if_free
-from daemon.folders.disk import FolderFault, FolderFaultError
 from daemon.interchange.markdown.notes import is_note
 from daemon.notes_folders.note_paths import folded, item_at, second_version
 from daemon.sources import foreign_files
+from daemon.store_and_forward.careful_renames import exchange, rename_if_free
+from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 
 MAX_NOTES: Final = 200_000
 _CHUNK_BYTES: Final = 1024 * 1024

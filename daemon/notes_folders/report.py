@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from crdt.store.notes_folders import NotesFolder
-from daemon.folders.disk import FolderFault
+from daemon.store_and_forward.disk import FolderFault
 
 if TYPE_CHECKING:
     from daemon.notes_folders.keeping import KeptFolder

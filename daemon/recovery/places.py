@@ -15,17 +15,17 @@ from typing import Final
 from crdt.keys.crypto import PersonKeys
 from crdt.keys.identity import Identity
 from crdt.store.settings import SharedFolder
-from daemon.folders.disk import (
+from daemon.recovery.asking import ask_device
+from daemon.recovery.source import FoundStatements, NothingFoundError, RecoverySource
+from daemon.store_and_forward.disk import (
     FolderFaultError,
     FolderThread,
     checked_folder,
     files_of,
 )
-from daemon.folders.paths import as_folder
-from daemon.folders.sealed_folder import SealedFolder
-from daemon.folders.statements import find_statements
-from daemon.recovery.asking import ask_device
-from daemon.recovery.source import FoundStatements, NothingFoundError, RecoverySource
+from daemon.store_and_forward.paths import as_folder
+from daemon.store_and_forward.sealed_folder import SealedFolder
+from daemon.store_and_forward.statements import find_statements
 from transport.dialing.reasons import RelayFailure
 from transport.folder_sync.sealed_file import folder_keys
 from transport.relay.failures import RelayError

@@ -13,7 +13,7 @@ from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.replica.execution import Outcome
 from daemon.interchange.fitting import EdgeCommand
-from daemon.owner.importing import ItemRefusal, fitting_node
+from daemon.sources.importing import ItemRefusal, fitting_node
 from daemon.sources.parts import ReadItem
 from daemon.sources.stand_ins import LinkNeeds
 

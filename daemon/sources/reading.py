@@ -44,7 +44,8 @@ from daemon.interchange.records import (
     KnownNotes,
     RecordFailure,
 )
-from daemon.owner.importing import (
+from daemon.sources.held_links import HeldLinks
+from daemon.sources.importing import (
     ImportProgress,
     ImportStep,
     ItemEffect,
@@ -53,7 +54,6 @@ from daemon.owner.importing import (
     PassedOverError,
     Vanished,
 )
-from daemon.sources.held_links import HeldLinks
 from daemon.sources.items import effect_of, link_taking, taking
 from daemon.sources.known_notes import found_by_others, known_notes
 from daemon.sources.naming import source_name

@@ -25,7 +25,7 @@ from daemon.api.routing import Call, json_response
 from daemon.circles.publishing.bridge import Wisdom
 from daemon.circles.publishing.thinking import Consideration
 from daemon.circles.publishing.thoughts import Job
-from daemon.new_keys import END_BYTES, new_key
+from fractality_client.new_keys import END_BYTES, new_key
 
 _ONE: Final = 10_000
 

@@ -27,7 +27,7 @@ from daemon.files.described import describe_unkept
 from daemon.files.in_threads import AttachmentsInThreads
 from daemon.interchange.records import ExportedNode
 from daemon.operations.backups import back_up, note_backup
-from daemon.owner.importing import (
+from daemon.sources.importing import (
     ImportProgress,
     ImportStep,
     Vanished,
@@ -70,7 +70,7 @@ class EffectLine(msgspec.Struct, frozen=True):
 
     item: str
     effect: str
-    """See `daemon.owner.importing.ItemEffect`."""
+    """See `daemon.sources.importing.ItemEffect`."""
 
 
 class RemarkLine(msgspec.Struct, frozen=True):

@@ -21,13 +21,6 @@ from crdt.circle_records.box_keys import BoxKeys
 from crdt.circle_records.items import ItemKind
 from crdt.errors import FractalityError
 from crdt.keys.space_keys import EpochKey
-from daemon.circles.boxes.box_client import (
-    BoxClient,
-    BoxRefusedError,
-    BoxView,
-    ReachBox,
-    entered,
-)
 from daemon.circles.boxes.circle_relays import (
     CircleRelay,
     relays_in,
@@ -38,6 +31,13 @@ from daemon.circles.boxes.exchange import bring, bring_in_step, read_new
 from daemon.circles.boxes.former_epochs import former_epochs, ways_on
 from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
+from daemon.store_and_forward.box_client import (
+    BoxClient,
+    BoxRefusedError,
+    BoxView,
+    ReachBox,
+    entered,
+)
 from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)

@@ -11,13 +11,13 @@ Specification: docs/protocol/circle-box.md. Rules of this file:
 
 from collections.abc import Callable
 
-from daemon.circles.boxes.box_client import (
+from daemon.circles.boxes.contents import BoxContents, ItemPlaces
+from daemon.store_and_forward.box_client import (
     ITEMS_AT_ONCE,
     BoxClient,
     BoxRefusedError,
     BoxView,
 )
-from daemon.circles.boxes.contents import BoxContents, ItemPlaces
 from transport.relay.box_frames import BoxRefusal
 
 

@@ -16,8 +16,8 @@ from typing import Final, Protocol, TypeAlias
 from crdt.circle_records.box_keys import BoxKeys, SealedItem
 from crdt.errors import FractalityError, PeerError, StoreError
 from crdt.ids import CircleId
-from daemon.circles.boxes.box_client import BoxClient, BoxView, ReachBox, entered
 from daemon.circles.boxes.circle_relays import CircleRelay
+from daemon.store_and_forward.box_client import BoxClient, BoxView, ReachBox, entered
 from transport.pairing.circle_messages import CircleJoinRequest
 from transport.waiting import wait_at_most
 

@@ -26,7 +26,6 @@ from crdt.keys.crypto import KEY_BYTES
 from crdt.roster.circle_duties import Duty, duties, fulfil
 from crdt.roster.circle_keys import CircleIdentity
 from crdt.roster.circle_roster import is_present, person
-from daemon.circles.boxes.box_client import ReachBox, reaching_as
 from daemon.circles.boxes.circle_boxes import BoxUse, CircleBoxes
 from daemon.circles.boxes.circle_relays import (
     CircleRelay,
@@ -48,6 +47,7 @@ from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.sync_port import RecordsOfPeer, RecordsOfPeerDeps
 from daemon.clocks import Clocks
+from daemon.store_and_forward.box_client import ReachBox, reaching_as
 from transport.circle_sync.actions import CircleEnd, CircleNews
 from transport.circle_sync.frames import CircleSetState, SetSummary
 from transport.links.ice_servers import IceServers

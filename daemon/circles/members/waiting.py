@@ -16,7 +16,6 @@ from crdt.errors import FractalityError
 from crdt.ids import CircleId
 from crdt.roster.statement_kinds import FoundCircle
 from crdt.store.settings import WaitingJoin, read_waiting_joins, write_waiting_joins
-from daemon.circles.boxes.box_client import BoxClient, ReachBox, entered
 from daemon.circles.boxes.circle_relays import CircleRelay, relays_in
 from daemon.circles.boxes.ticket_boxes import leave_request, read_answer
 from daemon.circles.members.joining import (
@@ -26,6 +25,7 @@ from daemon.circles.members.joining import (
 )
 from daemon.circles.records.store import CircleStore
 from daemon.faults import places
+from daemon.store_and_forward.box_client import BoxClient, ReachBox, entered
 from transport.pairing.circle_joining import (
     REFUSAL_TEXTS,
     CircleJoiner,

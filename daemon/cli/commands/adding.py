@@ -15,7 +15,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items, label_of, node_of
 from daemon.cli.text import safe_line
 from daemon.client import Client, Document, ProblemError, Query, node_path
-from daemon.new_keys import END_BYTES, new_key
+from fractality_client.new_keys import END_BYTES, new_key
 
 _ALIKE: Final = 0.9
 """Lowest resonance at which two texts are shown as nearly the same."""

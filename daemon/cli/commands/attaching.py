@@ -19,7 +19,7 @@ from daemon.cli.text import safe_line, size
 from daemon.client import AnswerError, Client, Document, ProblemError, node_path
 from daemon.files.described import FILE_FIELD, UNKNOWN_TYPE
 from daemon.interchange.markdown.attachments import FILE_TYPE
-from daemon.new_keys import END_BYTES, new_key
+from fractality_client.new_keys import END_BYTES, new_key
 
 _CHUNK_BYTES: Final = 1024 * 1024
 _MOST: Final = 1000

@@ -20,7 +20,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
 from daemon.client import Document
-from daemon.folders.paths import as_folder
+from daemon.store_and_forward.paths import as_folder
 
 _COLUMNS: Final = (
     Column("address", wide=True),

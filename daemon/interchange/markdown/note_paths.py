@@ -29,7 +29,7 @@ from daemon.interchange.markdown.notes import (
     is_note,
 )
 from daemon.interchange.records import ExportedNode
-from daemon.new_keys import is_made_key
+from fractality_client.new_keys import is_made_key
 
 MAX_PART_BYTES: Final = 100
 """Limit of one file name; some systems allow only 143 bytes, with the suffix."""

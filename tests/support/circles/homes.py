@@ -13,13 +13,13 @@ from pathlib import Path
 from consensus.rule.parameters import Preset
 from crdt.keys.identity import Identity
 from crdt.store.database import Database
-from daemon.circles.boxes.box_client import ReachBox, reaching_as
 from daemon.circles.boxes.circle_relays import KnownAllowances
 from daemon.circles.members.circle import Circle
 from daemon.circles.members.circles import Circles
 from daemon.circles.members.joining import HANDLER_NAME, JoinCircleDeps
 from daemon.circles.members.participation import ParticipationDeps
 from daemon.links.calling import ENROL, SIGNAL
+from daemon.store_and_forward.box_client import ReachBox, reaching_as
 from tests.support.circles.clocks import clocks_of
 from tests.support.circles.people import person
 from tests.support.circles.records import DirectStore

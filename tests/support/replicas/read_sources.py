@@ -22,7 +22,7 @@ from daemon.sources.reading import ReadingOptions, SourceReading
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 
 if TYPE_CHECKING:
-    from daemon.owner.importing import ItemRefusal
+    from daemon.sources.importing import ItemRefusal
 
 
 class Readings:

@@ -13,9 +13,9 @@ from typing import Final, TypeVar
 
 from crdt.ids import DeviceId, SpaceId
 from crdt.vectors import VersionVector
-from daemon.folders.disk import FolderFault, FolderFaultError
 from daemon.folders.exchange import FolderExchange, FolderStanding, LocalState
-from daemon.folders.sealed_folder import SealedFolder
+from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from daemon.store_and_forward.sealed_folder import SealedFolder
 from tests.support.replicas.replicas import START_MS, dice, identity
 from tests.support.simulation.loop import simulate
 from tests.support.simulation.replica import SimReplica

@@ -22,7 +22,7 @@ from daemon.cli.text import (
     size,
     width,
 )
-from daemon.new_keys import key_stem
+from fractality_client.new_keys import key_stem
 
 ANY_TEXT = st.text(st.characters())
 REORDERING = set("\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069")

@@ -10,11 +10,11 @@ import pytest
 from crdt.circle_records.box_keys import BoxKeys, SealedItem
 from crdt.graph.commands import PutNode
 from crdt.ids import DeviceId
-from daemon.circles.boxes.box_client import BoxClient, BoxView
 from daemon.files import relayed_files
 from daemon.files.in_threads import AttachmentsInThreads
 from daemon.files.relayed_files import FileNeeds, RelayedDeps, RelayVisit
 from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.store_and_forward.box_client import BoxClient, BoxView
 from tests.support.replicas.replicas import SPACE_KEYS
 from tests.unit.daemon.files.test_attachments import CONTENT, Home, running
 from transport.file_sync.frames import FileHash, FilesHeld

@@ -8,7 +8,7 @@ import pytest
 
 from crdt.ids import DeviceId
 from crdt.vectors import covers
-from daemon.folders.disk import FolderFault
+from daemon.store_and_forward.disk import FolderFault
 from tests.support.replicas.replicas import identity, scratch_folder
 from tests.support.simulation.folder_swarm import FolderSwarm, Machine
 from tests.support.simulation.model_replica import ModelReplica

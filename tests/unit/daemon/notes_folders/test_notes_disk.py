@@ -11,10 +11,10 @@ from typing import Final
 import pytest
 
 from crdt.store.notes_folders import UNMARKED, NotesFolder, PlannedWrite, content_digest
-from daemon.folders.careful_renames import exchange
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.notes_disk import NoteChangedError, NotesDisk
 from daemon.sources.foreign_files import is_conflict_copy
+from daemon.store_and_forward.careful_renames import exchange
 from tests.support.replicas.mirrored import unprivileged
 from tests.support.replicas.replicas import scratch_folder
 

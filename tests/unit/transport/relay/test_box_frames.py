@@ -11,7 +11,8 @@ from crdt.circle_records.box_keys import BoxKeys, SealedItem
 from crdt.errors import MalformedError
 from crdt.ids import CircleId, SpaceId
 from crdt.keys.space_keys import epoch_key
-from daemon.circles.boxes import box_client, circle_relays, former_epochs
+from daemon.circles.boxes import circle_relays, former_epochs
+from daemon.store_and_forward import box_client
 from relay.database import boxes as stored_boxes
 from relay.mailbox import boxes
 from transport.relay import box_frames

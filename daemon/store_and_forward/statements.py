@@ -6,7 +6,7 @@ the folder is read as by any other device.
 
 from crdt.errors import PeerError
 from crdt.ids import SpaceId
-from daemon.folders.sealed_folder import SealedFolder
+from daemon.store_and_forward.sealed_folder import SealedFolder
 from transport.folder_sync.manifest import read_manifest
 from transport.folder_sync.sealed_file import FileKind
 

@@ -4,8 +4,8 @@ import asyncio
 import os
 
 from crdt.keys.crypto import person_keys
-from daemon.folders.sealed_folder import SealedFolder
-from daemon.folders.statements import find_statements
+from daemon.store_and_forward.sealed_folder import SealedFolder
+from daemon.store_and_forward.statements import find_statements
 from tests.support.replicas.replicas import identity
 from tests.support.simulation.folder_swarm import SPACE, FolderSwarm, at_once
 from tests.support.simulation.model_replica import ModelReplica

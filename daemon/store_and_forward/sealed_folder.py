@@ -11,7 +11,7 @@ import msgspec
 
 from crdt.errors import PeerError
 from crdt.keys.crypto import Randomness
-from daemon.folders.disk import FolderFaultError
+from daemon.store_and_forward.disk import FolderFaultError
 from transport.folder_sync.manifest import StoredFile
 from transport.folder_sync.sealed_file import (
     MAX_FILE_BYTES,

@@ -5,8 +5,8 @@ import asyncio
 import pytest
 
 from crdt.ids import DeviceId
-from daemon.circles.boxes import box_client
-from daemon.circles.boxes.box_client import BoxClient, BoxRefusedError, BoxView
+from daemon.store_and_forward import box_client
+from daemon.store_and_forward.box_client import BoxClient, BoxRefusedError, BoxView
 from tests.support.links.links import memory_pair
 from transport.link import LinkClosedError
 from transport.relay.allowances import EnteredBox

@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-from daemon.folders.disk import (
+from daemon.store_and_forward.disk import (
     FolderFault,
     FolderFaultError,
     FolderFiles,

@@ -20,8 +20,8 @@ from crdt.replica.replica import Replica
 from daemon.interchange import tar
 from daemon.interchange.formats import FORMATS
 from daemon.interchange.tar import ArchivedFile
-from daemon.owner.importing import ImportProgress, import_stream
 from daemon.owner.owner import Owner
+from daemon.sources.importing import ImportProgress, import_stream
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 
 LINES: Final = 5_000

@@ -17,7 +17,6 @@ import msgspec
 from crdt.circle_records.box_keys import BoxKeys, SealedItem, is_lasting, xor_of
 from crdt.errors import FractalityError, MalformedError, PeerError
 from crdt.keys.crypto import SigningKey
-from daemon.circles.boxes.circle_relays import CircleRelay
 from transport.link import LinkClosedError
 from transport.relay.allowances import EnteredBox, SpaceDevice
 from transport.relay.box_frames import (
@@ -39,6 +38,7 @@ from transport.relay.box_frames import (
     encode_box_frame,
     read_box_answer,
 )
+from transport.relay.relay_address import RelayAddress
 
 ANSWER_SECONDS: Final = 60.0
 """The relay has this time for an answer."""
@@ -48,11 +48,23 @@ ITEMS_AT_ONCE: Final = 256
 """Items that are asked for together."""
 
 
+class AllowedRelay(Protocol):
+    """A relay whose boxes may be used."""
+
+    @property
+    def address(self) -> RelayAddress:
+        """Where it is."""
+
+    @property
+    def allowance(self) -> bytes:
+        """The secret by which it gives room."""
+
+
 class ReachBox(Protocol):
     """Makes links to boxes."""
 
     async def __call__(
-        self, relay: CircleRelay, key: SigningKey, *, is_own: bool
+        self, relay: AllowedRelay, key: SigningKey, *, is_own: bool
     ) -> EnteredBox:
         """Enter the box with this key, or raise `RelayError`.
 
@@ -63,7 +75,9 @@ class ReachBox(Protocol):
 def reaching_as(device: SpaceDevice | None) -> ReachBox:
     """Return what makes links for this device; None is one without relays."""
 
-    async def reach(relay: CircleRelay, key: SigningKey, *, is_own: bool) -> EnteredBox:
+    async def reach(
+        relay: AllowedRelay, key: SigningKey, *, is_own: bool
+    ) -> EnteredBox:
         # It loads OpenSSL, so it is imported for the first visit, in a thread.
         await asyncio.to_thread(import_module, "transport.relay.visiting")
         from transport.relay.visiting import enter_box
@@ -222,7 +236,7 @@ class BoxClient:
 @asynccontextmanager
 async def entered(
     enter: ReachBox,
-    relay: CircleRelay,
+    relay: AllowedRelay,
     keys: BoxKeys,
     changed: asyncio.Event,
     *,
