@@ -7,7 +7,7 @@ from aiohttp import web
 
 from crdt.errors import InvalidError
 from crdt.ids import DeviceId, format_id, parse_id
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.devices.report import DeviceReport
 from daemon.interchange.timestamps import format_time
@@ -124,26 +124,29 @@ def device_document(report: DeviceReport) -> DeviceDocument:
     )
 
 
+@route("GET /v1/devices", "List the devices of the person", {200: DeviceList})
 async def list_devices(call: Call) -> web.Response:
     """Return every device of the person."""
     found = call.service.devices.devices()
     return json_response(DeviceList([device_document(each) for each in found]))
 
 
-async def patch_device(call: Call) -> web.Response:
+@route("PATCH /v1/devices/{id}", "Rename a device", {200: DeviceDocument})
+async def patch_device(call: Call, body: DevicePatch) -> web.Response:
     """Give a device another name."""
-    patch: DevicePatch = call.body
     device = device_of(call)
-    report = await call.service.devices.rename(device, patch.name)
+    report = await call.service.devices.rename(device, body.name)
     return json_response(device_document(report))
 
 
+@route("DELETE /v1/devices/{id}", "Remove a device for good", {200: DeviceDocument})
 async def delete_device(call: Call) -> web.Response:
     """Remove a device for good; new changes are encrypted with a new key."""
     report = await call.service.devices.revoke(device_of(call))
     return json_response(device_document(report))
 
 
+@route("GET /v1/peers", "List the links to other devices", {200: PeerList})
 async def list_peers(call: Call) -> web.Response:
     """Return the links to other devices and their addresses."""
     return json_response(
@@ -164,19 +167,27 @@ async def list_peers(call: Call) -> web.Response:
     )
 
 
-async def post_peer(call: Call) -> web.Response:
+@route(
+    "POST /v1/peers",
+    "Add an address at which to look for other devices",
+    {202: PeerAddress},
+)
+async def post_peer(call: Call, body: PeerAddress) -> web.Response:
     """Add an address at which to look for other devices."""
-    wanted: PeerAddress = call.body
-    address = call.service.devices.try_address(wanted.address)
+    address = call.service.devices.try_address(body.address)
     return json_response(PeerAddress(address), HTTPStatus.ACCEPTED)
 
 
-async def post_sync(call: Call) -> web.Response:
+@route(
+    "POST /v1/sync",
+    "Sync with all devices now; pause or resume syncing",
+    {200: SyncAnswer},
+)
+async def post_sync(call: Call, body: SyncWish) -> web.Response:
     """Connect to every device now, and return what happens next with each."""
-    wish: SyncWish = call.body
     devices = call.service.devices
-    if wish.paused is not None:
-        devices.pause(is_paused=wish.paused)
+    if body.paused is not None:
+        devices.pause(is_paused=body.paused)
     plans = [
         SyncPlan(format_id(each.device), each.name, each.plan)
         for each in devices.sync_now()

@@ -2,7 +2,7 @@
 
 import os
 import re
-from http import HTTPMethod, HTTPStatus
+from http import HTTPStatus
 from typing import Final
 
 import msgspec
@@ -18,7 +18,7 @@ from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import decode_number, encode_cursor
 from daemon.api.paging import page_of
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, Route, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.files.described import (
     UNKNOWN_TYPE,
@@ -38,7 +38,6 @@ _SHOWN: Final = re.compile(
     r"image/(png|jpeg|gif|webp|avif|bmp)|(audio|video)/.*|application/pdf|text/plain"
 )
 """Media types that a browser shows without running anything in them."""
-_OF_THOUGHT: Final = "/v1/nodes/{key}/files"
 _RANGE: Final = re.compile(r"bytes=([0-9]{0,18})-([0-9]{0,18})")
 _SAFE_HEADERS: Final = {
     "Content-Security-Policy": "sandbox; default-src 'none'; style-src 'unsafe-inline'",
@@ -95,9 +94,9 @@ class FilesQuery(shapes.Request, frozen=True):
     cursor: str | None = None
 
 
-async def list_files(call: Call) -> web.Response:
+@route("GET /v1/files", "List the attachments, and where they are", {200: FileList})
+async def list_files(call: Call, query: FilesQuery) -> web.Response:
     """Return the attachments, in the order of their hashes."""
-    query: FilesQuery = call.query
     await call.service.files.follow_up()
     found = sorted(call.service.files.references)
     page, after = page_of(found, bytes.hex, query.limit, query.cursor)
@@ -129,6 +128,14 @@ def _document(service: Service, file: FileHash) -> FileDocument | None:
     )
 
 
+@route(
+    "PUT /v1/files",
+    "Store a file, for a node to describe",
+    {201: DescribedFile},
+    stream="application/octet-stream",
+    programs="write",
+    is_idempotent=True,
+)
 async def put_file(call: Call) -> web.Response:
     """Store a file; return what a node of type `file` says about it."""
     request = call.request
@@ -144,9 +151,14 @@ async def _add(call: Call) -> WantedFile:
     return await call.service.files.add(call.request.content.iter_chunked(1024 * 1024))
 
 
-async def list_attached(call: Call) -> web.Response:
+@route(
+    "GET /v1/nodes/{key}/files",
+    "List the files that are attached to a thought",
+    {200: shapes.AttachedList},
+    programs="read",
+)
+async def list_attached(call: Call, query: AttachedQuery) -> web.Response:
     """Return the files that are attached to a thought."""
-    query: AttachedQuery = call.query
     key, after = call.path["key"], decode_number(query.cursor)
     found = await call.service.read(
         lambda reader: reader.attached(
@@ -160,9 +172,15 @@ async def list_attached(call: Call) -> web.Response:
     return json_response(shapes.AttachedList(documents, following))
 
 
-async def post_attached(call: Call) -> web.Response:
+@route(
+    "POST /v1/nodes/{key}/files",
+    "Store a file, and attach it to a thought",
+    {200: shapes.AttachedFile, 201: shapes.AttachedFile},
+    stream="application/octet-stream",
+    programs="write",
+)
+async def post_attached(call: Call, query: AttachQuery) -> web.Response:
     """Store a file and attach it to a thought; 200 says that it had it already."""
-    query: AttachQuery = call.query
     thought, name = call.service.reader.node(call.path["key"]), query.name
     if not name.strip():
         raise InvalidError("name", "must have a letter or a sign, not blanks")
@@ -204,6 +222,13 @@ def _attached(node: Node) -> shapes.AttachedFile | None:
     return shapes.AttachedFile(node.key, node.label, file.hash, file.size, file.type)
 
 
+@route(
+    "GET /v1/files/{hash}",
+    "Read a file, or a range of it",
+    {200: "*/*", 206: "*/*"},
+    takes_ticket=True,
+    programs="read",
+)
 async def get_file(call: Call) -> web.StreamResponse:
     """Return the bytes of a file, or a range of them."""
     files, hash_ = call.service.files, hash_of(call.path["hash"])
@@ -258,54 +283,3 @@ def _range(request: web.Request, size: int) -> tuple[int, int, bool]:
             headers={hdrs.CONTENT_RANGE: f"bytes */{size}"},
         )
     return start, end, True
-
-
-FILE_ROUTES: Final = (
-    Route(
-        HTTPMethod.GET,
-        "/v1/files",
-        "List the attachments, and where they are",
-        list_files,
-        FilesQuery,
-        {200: FileList},
-    ),
-    Route(
-        HTTPMethod.PUT,
-        "/v1/files",
-        "Store a file, for a node to describe",
-        put_file,
-        shapes.NoQuery,
-        {201: DescribedFile},
-        body=UNKNOWN_TYPE,
-        programs="write",
-    ),
-    Route(
-        HTTPMethod.GET,
-        "/v1/files/{hash}",
-        "Read a file, or a range of it",
-        get_file,
-        shapes.TicketQuery,
-        {200: "*/*", 206: "*/*"},
-        takes_ticket=True,
-        programs="read",
-    ),
-    Route(
-        HTTPMethod.GET,
-        _OF_THOUGHT,
-        "List the files that are attached to a thought",
-        list_attached,
-        AttachedQuery,
-        {200: shapes.AttachedList},
-        programs="read",
-    ),
-    Route(
-        HTTPMethod.POST,
-        _OF_THOUGHT,
-        "Store a file, and attach it to a thought",
-        post_attached,
-        AttachQuery,
-        {200: shapes.AttachedFile, 201: shapes.AttachedFile},
-        body=UNKNOWN_TYPE,
-        programs="write",
-    ),
-)

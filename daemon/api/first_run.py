@@ -6,7 +6,7 @@ others refuse.
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from http import HTTPMethod, HTTPStatus
+from http import HTTPStatus
 from typing import Annotated, Final
 
 import msgspec
@@ -19,8 +19,8 @@ from crdt.keys.identity import check_name
 from crdt.store.key_sources import KeySource
 from daemon.api.pairing import MAX_WAIT_SECONDS
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, Route, json_response
-from daemon.api.shapes import NoQuery, Request
+from daemon.api.routing import Call, json_response, route
+from daemon.api.shapes import Request
 from daemon.first_run.first_run import (
     HAS_DEVICE,
     DeviceWishes,
@@ -133,9 +133,11 @@ class MadeDocument(msgspec.Struct, frozen=True):
     key_source: KeySource
 
 
-async def get_setup(call: Call) -> web.Response:
+@route(
+    "GET /v1/setup", "Find out whether this home has its device", {200: SetupDocument}
+)
+async def get_setup(call: Call, query: SetupQuery) -> web.Response:
     """Return the state of the home, at once or after its next change."""
-    query: SetupQuery = call.query
     first_run, key_sources = call.service.first_run, list[KeySource]()
     status = ready_status() if first_run is None else first_run.status()
     if first_run is not None:
@@ -149,6 +151,9 @@ async def get_setup(call: Call) -> web.Response:
     )
 
 
+@route(
+    "POST /v1/setup/words", "Show the 24 words of a new person", {201: WordsDocument}
+)
 async def post_words(call: Call) -> web.Response:
     """Return the 24 words of a new person, and which of them to ask for."""
     shown = _first_run(call).show_words()
@@ -156,17 +161,25 @@ async def post_words(call: Call) -> web.Response:
     return json_response(document, HTTPStatus.CREATED)
 
 
-async def confirm_words(call: Call) -> web.Response:
+@route(
+    "POST /v1/setup/confirm",
+    "Make a new person who has the words that were shown",
+    {201: MadeDocument},
+)
+async def confirm_words(call: Call, body: FoundingContent) -> web.Response:
     """Make the new person with this device, if the answers are right."""
-    content: FoundingContent = call.body
-    wishes, first_run = content.wishes(), _first_run(call)
-    return _made(await first_run.found(content.shown, content.answers, wishes))
+    wishes, first_run = body.wishes(), _first_run(call)
+    return _made(await first_run.found(body.shown, body.answers, wishes))
 
 
-async def join_by_code(call: Call) -> web.Response:
+@route(
+    "POST /v1/setup/join",
+    "Make this home a device of the person who shows a code",
+    {201: MadeDocument},
+)
+async def join_by_code(call: Call, body: NewcomerContent) -> web.Response:
     """Make this a device of the person who shows the code."""
-    content: NewcomerContent = call.body
-    link, given, wishes = parse_link(content.code), content.endpoint, content.wishes()
+    link, given, wishes = parse_link(body.code), body.endpoint, body.wishes()
     address = None if given is None else parse_address(given, "endpoint")
     try:
         joined = await _first_run(call).join(link, address, wishes)
@@ -175,28 +188,38 @@ async def join_by_code(call: Call) -> web.Response:
     return _made(joined)
 
 
+@route(
+    "PUT /v1/setup/backup",
+    "Send a backup that is to be restored",
+    {204: None},
+    stream="application/octet-stream",
+)
 async def put_backup(call: Call) -> web.Response:
     """Take a backup, to restore it with the words afterwards."""
     await _first_run(call).keep_backup(call.request.content.iter_any())
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-async def restore_backup(call: Call) -> web.Response:
+@route("POST /v1/setup/restore", "Make a new device from a backup", {201: MadeDocument})
+async def restore_backup(call: Call, body: RestoreContent) -> web.Response:
     """Make a new device from a backup."""
-    content: RestoreContent = call.body
-    wishes, first_run = content.wishes(), _first_run(call)
+    wishes, first_run = body.wishes(), _first_run(call)
     with _words_explained():
-        return _made(await first_run.restore(content.file, content.words, wishes))
+        return _made(await first_run.restore(body.file, body.words, wishes))
 
 
-async def recover_by_words(call: Call) -> web.Response:
+@route(
+    "POST /v1/setup/recover",
+    "Make a new device with the words and what another place has",
+    {201: MadeDocument},
+)
+async def recover_by_words(call: Call, body: RecoveryContent) -> web.Response:
     """Make a new device with the words and what is at a place."""
-    content: RecoveryContent = call.body
-    wishes, given = content.wishes(), content.belongs_to
+    wishes, given = body.wishes(), body.belongs_to
     with _words_explained():
         space = None if given is None else SpaceId(parse_id(given))
         return _made(
-            await _first_run(call).recover(content.place, content.words, space, wishes)
+            await _first_run(call).recover(body.place, body.words, space, wishes)
         )
 
 
@@ -223,68 +246,3 @@ def _words_explained() -> Iterator[None]:
 def _made(made: InitResult | JoinResult) -> web.Response:
     document = MadeDocument(made.person, made.device, made.key_source)
     return json_response(document, HTTPStatus.CREATED)
-
-
-SETUP_ROUTES: Final = (
-    Route(
-        HTTPMethod.GET,
-        "/v1/setup",
-        "Find out whether this home has its device",
-        get_setup,
-        SetupQuery,
-        {200: SetupDocument},
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/setup/words",
-        "Show the 24 words of a new person",
-        post_words,
-        NoQuery,
-        {201: WordsDocument},
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/setup/confirm",
-        "Make a new person who has the words that were shown",
-        confirm_words,
-        NoQuery,
-        {201: MadeDocument},
-        body=FoundingContent,
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/setup/join",
-        "Make this home a device of the person who shows a code",
-        join_by_code,
-        NoQuery,
-        {201: MadeDocument},
-        body=NewcomerContent,
-    ),
-    Route(
-        HTTPMethod.PUT,
-        "/v1/setup/backup",
-        "Send a backup that is to be restored",
-        put_backup,
-        NoQuery,
-        {204: None},
-        body=_OCTETS,
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/setup/restore",
-        "Make a new device from a backup",
-        restore_backup,
-        NoQuery,
-        {201: MadeDocument},
-        body=RestoreContent,
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/setup/recover",
-        "Make a new device with the words and what another place has",
-        recover_by_words,
-        NoQuery,
-        {201: MadeDocument},
-        body=RecoveryContent,
-    ),
-)

@@ -1,13 +1,12 @@
 """Routes of the folders through which this device synchronises."""
 
-from http import HTTPMethod, HTTPStatus
-from typing import Final
+from http import HTTPStatus
 
 import msgspec
 from aiohttp import web
 
 from daemon.api import shapes
-from daemon.api.routing import Call, Route, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.folders.report import FolderReport
 from daemon.interchange.timestamps import format_time
 
@@ -52,50 +51,30 @@ def folder_document(report: FolderReport) -> FolderDocument:
     )
 
 
+@route(
+    "GET /v1/folders",
+    "List the folders through which this device syncs",
+    {200: FolderList},
+)
 async def list_folders(call: Call) -> web.Response:
     """Return the folders that this device uses."""
     reports = call.service.peering.folders.reports()
     return json_response(FolderList([folder_document(each) for each in reports]))
 
 
-async def post_folder(call: Call) -> web.Response:
+@route(
+    "POST /v1/folders",
+    "Sync through a folder that something carries between machines",
+    {201: FolderDocument},
+)
+async def post_folder(call: Call, body: FolderPlace) -> web.Response:
     """Use a folder from now on."""
-    place: FolderPlace = call.body
-    report = await call.service.peering.folders.add(place.path)
+    report = await call.service.peering.folders.add(body.path)
     return json_response(folder_document(report), HTTPStatus.CREATED)
 
 
-async def delete_folder(call: Call) -> web.Response:
+@route("DELETE /v1/folders", "Sync through a folder no longer", {204: None})
+async def delete_folder(call: Call, query: FolderPlace) -> web.Response:
     """Use a folder no longer. Its files stay, for the other devices."""
-    place: FolderPlace = call.query
-    await call.service.peering.folders.remove(place.path)
+    await call.service.peering.folders.remove(query.path)
     return web.Response(status=HTTPStatus.NO_CONTENT)
-
-
-FOLDER_ROUTES: Final = (
-    Route(
-        HTTPMethod.GET,
-        "/v1/folders",
-        "List the folders through which this device syncs",
-        list_folders,
-        shapes.NoQuery,
-        {200: FolderList},
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/folders",
-        "Sync through a folder that something carries between machines",
-        post_folder,
-        shapes.NoQuery,
-        {201: FolderDocument},
-        body=FolderPlace,
-    ),
-    Route(
-        HTTPMethod.DELETE,
-        "/v1/folders",
-        "Sync through a folder no longer",
-        delete_folder,
-        FolderPlace,
-        {204: None},
-    ),
-)

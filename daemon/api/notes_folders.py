@@ -1,14 +1,13 @@
 """Routes of the folders with notes that are kept in step with the graph."""
 
 from collections.abc import Mapping
-from http import HTTPMethod, HTTPStatus
-from typing import Final
+from http import HTTPStatus
 
 import msgspec
 from aiohttp import web
 
 from daemon.api import shapes
-from daemon.api.routing import Call, Route, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.notes_folders.report import NotesFolderReport
 
 
@@ -80,87 +79,61 @@ def notes_folder_document(report: NotesFolderReport) -> NotesFolderDocument:
     )
 
 
+@route(
+    "GET /v1/notes-folders",
+    "List the folders with notes that are kept in step",
+    {200: NotesFolderList},
+)
 async def list_notes_folders(call: Call) -> web.Response:
     """Return the folders that this device keeps in step."""
     reports = call.service.notes_folders.reports()
     return json_response(NotesFolderList([*map(notes_folder_document, reports)]))
 
 
-async def post_notes_folder(call: Call) -> web.Response:
+@route(
+    "POST /v1/notes-folders",
+    "Keep a folder with notes in step with the graph",
+    {201: NotesFolderDocument},
+)
+async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
     """Keep a folder in step from now on."""
-    asked: NewNotesFolder = call.body
     report = await call.service.notes_folders.add(
-        asked.path, asked.source, has_new_thoughts=asked.new_thoughts
+        body.path, body.source, has_new_thoughts=body.new_thoughts
     )
     return json_response(notes_folder_document(report), HTTPStatus.CREATED)
 
 
-async def delete_notes_folder(call: Call) -> web.Response:
+@route(
+    "DELETE /v1/notes-folders",
+    "Keep a folder with notes in step no longer",
+    {204: None},
+)
+async def delete_notes_folder(call: Call, query: NotesFolderPlace) -> web.Response:
     """Keep a folder in step no longer. Its files and their thoughts stay."""
-    place: NotesFolderPlace = call.query
-    await call.service.notes_folders.remove(place.path)
+    await call.service.notes_folders.remove(query.path)
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-async def pause_notes_folder(call: Call) -> web.Response:
-    """Leave a folder alone until it is resumed."""
-    place: NotesFolderPlace = call.body
-    report = await call.service.notes_folders.pause(place.path, is_paused=True)
-    return json_response(notes_folder_document(report))
-
-
-async def resume_notes_folder(call: Call) -> web.Response:
-    """Go on with a folder, and say what happened to files that are gone."""
-    asked: NotesFolderResumption = call.body
-    folders = call.service.notes_folders
-    report = await folders.pause(asked.path, is_paused=False)
-    if asked.deleted is not None:
-        report = await folders.answer(asked.path, are_deleted=asked.deleted)
-    return json_response(notes_folder_document(report))
-
-
-NOTES_FOLDER_ROUTES: Final = (
-    Route(
-        HTTPMethod.GET,
-        "/v1/notes-folders",
-        "List the folders with notes that are kept in step",
-        list_notes_folders,
-        shapes.NoQuery,
-        {200: NotesFolderList},
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/notes-folders",
-        "Keep a folder with notes in step with the graph",
-        post_notes_folder,
-        shapes.NoQuery,
-        {201: NotesFolderDocument},
-        body=NewNotesFolder,
-    ),
-    Route(
-        HTTPMethod.DELETE,
-        "/v1/notes-folders",
-        "Keep a folder with notes in step no longer",
-        delete_notes_folder,
-        NotesFolderPlace,
-        {204: None},
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/notes-folders/pause",
-        "Leave a folder with notes alone for now",
-        pause_notes_folder,
-        shapes.NoQuery,
-        {200: NotesFolderDocument},
-        body=NotesFolderPlace,
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/notes-folders/resume",
-        "Go on with a folder with notes, and say what happened to missing files",
-        resume_notes_folder,
-        shapes.NoQuery,
-        {200: NotesFolderDocument},
-        body=NotesFolderResumption,
-    ),
+@route(
+    "POST /v1/notes-folders/pause",
+    "Leave a folder with notes alone for now",
+    {200: NotesFolderDocument},
 )
+async def pause_notes_folder(call: Call, body: NotesFolderPlace) -> web.Response:
+    """Leave a folder alone until it is resumed."""
+    report = await call.service.notes_folders.pause(body.path, is_paused=True)
+    return json_response(notes_folder_document(report))
+
+
+@route(
+    "POST /v1/notes-folders/resume",
+    "Go on with a folder with notes, and say what happened to missing files",
+    {200: NotesFolderDocument},
+)
+async def resume_notes_folder(call: Call, body: NotesFolderResumption) -> web.Response:
+    """Go on with a folder, and say what happened to files that are gone."""
+    folders = call.service.notes_folders
+    report = await folders.pause(body.path, is_paused=False)
+    if body.deleted is not None:
+        report = await folders.answer(body.path, are_deleted=body.deleted)
+    return json_response(notes_folder_document(report))

@@ -1,4 +1,4 @@
-"""Generates the OpenAPI 3.1 document from the route table and the typed structs."""
+"""Generates the OpenAPI 3.1 document from the routes and the typed structs."""
 
 import asyncio
 import re
@@ -10,68 +10,18 @@ import msgspec
 from aiohttp import web
 
 from daemon.api.problems import CONTENT_TYPE, Problem
-from daemon.api.routing import Call, Route
+from daemon.api.routing import Call, Route, route
 
 _REFERENCE: Final = "#/components/schemas/{name}"
 _PATH_NAME: Final = re.compile(r"\{(\w+)\}")
-_SAFE: Final = frozenset({"GET"})
-NOT_IDEMPOTENT: Final = frozenset(
-    {
-        "/v1/batch",
-        "/v1/circles",
-        "/v1/circles/join",
-        "/v1/circles/{id}",
-        "/v1/circles/{id}/consensus/{key}/integrate",
-        "/v1/circles/{id}/consensus/{key}/vote",
-        "/v1/circles/{id}/contributions/{key}",
-        "/v1/circles/{id}/invites",
-        "/v1/circles/{id}/anchors",
-        "/v1/circles/{id}/members/{person}",
-        "/v1/circles/{id}/members/{person}/vouch",
-        "/v1/deletions/{id}",
-        "/v1/devices/{id}",
-        "/v1/enrolment",
-        "/v1/folders",
-        "/v1/import",
-        "/v1/land/names/{region}",
-        "/v1/model",
-        "/v1/models/{name}/download",
-        "/v1/named",
-        "/v1/near",
-        "/v1/networks/{name}",
-        "/v1/nodes/read",
-        "/v1/nodes/{key}/files",
-        "/v1/nodes/{key}/history/{change}/restore",
-        "/v1/nodes/{key}/named",
-        "/v1/numbers",
-        "/v1/notes-folders",
-        "/v1/notes-folders/pause",
-        "/v1/notes-folders/resume",
-        "/v1/pairing",
-        "/v1/pairing/join",
-        "/v1/peers",
-        "/v1/programs",
-        "/v1/programs/{id}",
-        "/v1/relays",
-        "/v1/relays/{id}",
-        "/v1/sessions",
-        "/v1/sessions/redeem",
-        "/v1/sessions/{id}",
-        "/v1/setup/backup",
-        "/v1/setup/confirm",
-        "/v1/setup/join",
-        "/v1/setup/recover",
-        "/v1/setup/restore",
-        "/v1/setup/words",
-        "/v1/sync",
-        "/v1/tickets",
-        "/v1/undo",
-    }
+
+
+@route(
+    "GET /v1/openapi.json",
+    "Get this API as an OpenAPI document",
+    {200: "application/json"},
+    programs="read",
 )
-"""Routes that ignore an `Idempotency-Key`: they run in parts, or do something new each
-time."""
-
-
 async def get_openapi(call: Call) -> web.Response:
     """Return the OpenAPI document."""
     document = await asyncio.to_thread(call.service.openapi)
@@ -90,10 +40,9 @@ def openapi_document(routes: Sequence[Route], version: str) -> bytes:
         (*kinds, Problem), ref_template=_REFERENCE
     )
     paths: dict[str, dict[str, Any]] = {}
-    for route in routes:
-        paths.setdefault(route.path, {})[route.method.lower()] = _operation(
-            route, schemas
-        )
+    for each in routes:
+        operation = _operation(each, schemas)
+        paths.setdefault(each.path, {})[each.method.lower()] = operation
     return msgspec.json.encode(
         {
             "openapi": "3.1.0",
@@ -157,7 +106,7 @@ def _query_parameters(schema: dict[str, Any]) -> list[dict[str, Any]]:
 
 
 def _header_parameters(route: Route) -> list[dict[str, Any]]:
-    if route.method in _SAFE or route.path in NOT_IDEMPOTENT:
+    if not route.is_idempotent:
         return []
     return [
         {

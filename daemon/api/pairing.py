@@ -13,7 +13,7 @@ from crdt.errors import ConflictError
 from crdt.ids import format_id
 from crdt.keys.identity import check_name
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.api.state import NamedId
 from daemon.interchange.timestamps import format_time
@@ -93,6 +93,7 @@ def _load_svg() -> Callable[[str], str]:
     return svg
 
 
+@route("POST /v1/pairing", "Invite a device", {201: Opened})
 async def post_pairing(call: Call) -> web.Response:
     """Open an invitation, in place of one that is open."""
     if call.service.mesh.view.this_device.is_removed:
@@ -115,9 +116,9 @@ async def post_pairing(call: Call) -> web.Response:
     )
 
 
-async def get_pairing(call: Call) -> web.Response:
+@route("GET /v1/pairing", "Get the status of the invitation", {200: PairingStanding})
+async def get_pairing(call: Call, query: StandingQuery) -> web.Response:
     """Return the status of the invitation, at once or after its next change."""
-    query: StandingQuery = call.query
     pairing = call.service.peering.pairing
     if query.after is None:
         return json_response(_document(pairing.status()))
@@ -125,23 +126,28 @@ async def get_pairing(call: Call) -> web.Response:
     return json_response(_document(status))
 
 
+@route("DELETE /v1/pairing", "Cancel the invitation", {204: None})
 async def delete_pairing(call: Call) -> web.Response:
     """Cancel the invitation."""
     await call.service.peering.pairing.cancel()
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-async def post_join(call: Call) -> web.Response:
+@route(
+    "POST /v1/pairing/join",
+    "Make this device one of the inviting person's devices",
+    {200: JoinedDocument},
+)
+async def post_join(call: Call, body: JoinContent) -> web.Response:
     """Make this device belong to the person who invited it."""
-    content: JoinContent = call.body
-    link = parse_link(content.code)
-    given = content.endpoint
+    link = parse_link(body.code)
+    given = body.endpoint
     address = None if given is None else parse_address(given, "endpoint")
-    name = call.service.identity.device_name if content.name is None else content.name
+    name = call.service.identity.device_name if body.name is None else body.name
     check_name(name, "name")
     try:
         joined = await call.service.peering.joiner.join(
-            link, address, name, is_again=content.again
+            link, address, name, is_again=body.again
         )
     except PairingLostError as error:
         raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, str(error)) from None

@@ -1,7 +1,7 @@
 """Serves the requests of programs: each gets a service with its part of the graph.
 
 This is the one place where the rights and the scope of a program take effect, for all
-routes. Routes for programs say so in the table (`Route.programs`).
+routes. Routes for programs say so themselves (`Route.programs`).
 """
 
 import asyncio

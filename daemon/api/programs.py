@@ -2,9 +2,9 @@
 
 import asyncio
 from contextlib import suppress
-from http import HTTPMethod, HTTPStatus
+from http import HTTPStatus
 from importlib.util import find_spec
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, TypeAlias
 
 import msgspec
 from aiohttp import web
@@ -13,8 +13,8 @@ from crdt.confidential import Confidential
 from crdt.errors import InvalidError, StoreError
 from crdt.graph.scope import NodeScope
 from crdt.store.programs import Program, ProgramUse, read_uses
-from daemon.api.routing import Call, Route, json_response
-from daemon.api.shapes import DEFAULT_LIMIT, Limit, NoQuery, Request
+from daemon.api.routing import Call, json_response, route
+from daemon.api.shapes import DEFAULT_LIMIT, Limit, Request
 from daemon.home.home import forget_program_token, keep_program_token
 from daemon.installation import install_command, program_path
 from daemon.interchange.timestamps import format_time
@@ -116,6 +116,12 @@ class AccessDocument(msgspec.Struct, frozen=True):
     networks: list[str]
 
 
+@route(
+    "GET /v1/access",
+    "Get what the sender of this request may do",
+    {200: AccessDocument},
+    programs="read",
+)
 async def get_access(call: Call) -> web.Response:
     """Return what the sender of this request may do."""
     holder = call.holder
@@ -125,6 +131,9 @@ async def get_access(call: Call) -> web.Response:
     return json_response(AccessDocument(holder.name, holder.can_write, types, networks))
 
 
+@route(
+    "GET /v1/programs", "List the programs that may use the graph", {200: ProgramList}
+)
 async def list_programs(call: Call) -> web.Response:
     """List the programs that may use the graph."""
     await call.service.access.store_if_possible()
@@ -132,13 +141,17 @@ async def list_programs(call: Call) -> web.Response:
     return json_response(ProgramList(items))
 
 
-async def post_program(call: Call) -> web.Response:
+@route(
+    "POST /v1/programs",
+    "Let a program use the graph, or a part of it",
+    {201: ProgramToken},
+)
+async def post_program(call: Call, body: ProgramContent) -> web.Response:
     """Let a program use the graph, or a part of it."""
-    content: ProgramContent = call.body
-    access, home, name = call.service.access, call.service.home, content.name
-    scope = NodeScope(content.types, content.networks)
+    access, home, name = call.service.access, call.service.home, body.name
+    scope = NodeScope(body.types, body.networks)
     added = access.programs.add(
-        name, scope, call.service.wall_ms(), can_write=content.write
+        name, scope, call.service.wall_ms(), can_write=body.write
     )
     try:
         file = await asyncio.to_thread(keep_program_token, home, name, added.token)
@@ -156,6 +169,7 @@ async def post_program(call: Call) -> web.Response:
     return json_response(document, HTTPStatus.CREATED)
 
 
+@route("DELETE /v1/programs/{id}", "End the rights of a program", {204: None})
 async def delete_program(call: Call) -> web.Response:
     """End the rights of a program; forget what it did."""
     access = call.service.access
@@ -168,9 +182,9 @@ async def delete_program(call: Call) -> web.Response:
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-async def list_uses(call: Call) -> web.Response:
+@route("GET /v1/programs/{id}/uses", "List what a program did", {200: UseList})
+async def list_uses(call: Call, query: UsesQuery) -> web.Response:
     """List what a program did, the latest request first."""
-    query: UsesQuery = call.query
     before = query.cursor or str(2**63 - 1)
     if not (before.isascii() and before.isdecimal() and len(before) < 20):
         raise InvalidError("cursor", "must be the 'next' value of an earlier answer")
@@ -210,49 +224,3 @@ def _use(use: ProgramUse) -> UseDocument:
     return UseDocument(
         format_time(use.time_ms), use.request, use.is_refused, list(use.keys), use.more
     )
-
-
-PROGRAM_ROUTES: Final = (
-    Route(
-        HTTPMethod.GET,
-        "/v1/access",
-        "Get what the sender of this request may do",
-        get_access,
-        NoQuery,
-        {200: AccessDocument},
-        programs="read",
-    ),
-    Route(
-        HTTPMethod.GET,
-        "/v1/programs",
-        "List the programs that may use the graph",
-        list_programs,
-        NoQuery,
-        {200: ProgramList},
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/programs",
-        "Let a program use the graph, or a part of it",
-        post_program,
-        NoQuery,
-        {201: ProgramToken},
-        body=ProgramContent,
-    ),
-    Route(
-        HTTPMethod.DELETE,
-        "/v1/programs/{id}",
-        "End the rights of a program",
-        delete_program,
-        NoQuery,
-        {204: None},
-    ),
-    Route(
-        HTTPMethod.GET,
-        "/v1/programs/{id}/uses",
-        "List what a program did",
-        list_uses,
-        UsesQuery,
-        {200: UseList},
-    ),
-)

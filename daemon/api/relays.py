@@ -5,8 +5,8 @@ from http import HTTPStatus
 from aiohttp import web
 
 from crdt.confidential import Confidential
-from daemon.api.devices import DeviceList, device_document, device_of
-from daemon.api.routing import Call, json_response
+from daemon.api.devices import DeviceDocument, DeviceList, device_document, device_of
+from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 
 
@@ -17,19 +17,21 @@ class RelayContent(Confidential, Request, frozen=True):
     """HOST:PORT or https://HOST/PATH, with `#` and the access code if one is needed."""
 
 
+@route("GET /v1/relays", "List the relays of the space", {200: DeviceList})
 async def list_relays(call: Call) -> web.Response:
     """Return every relay of the space; its name is its address."""
     found = call.service.devices.relays()
     return json_response(DeviceList([device_document(each) for each in found]))
 
 
-async def post_relay(call: Call) -> web.Response:
+@route("POST /v1/relays", "Let a relay keep the space", {201: DeviceDocument})
+async def post_relay(call: Call, body: RelayContent) -> web.Response:
     """Ask a relay to keep this space, and add it for all devices of the person."""
-    wanted: RelayContent = call.body
-    report = await call.service.devices.add_relay(wanted.address)
+    report = await call.service.devices.add_relay(body.address)
     return json_response(device_document(report), HTTPStatus.CREATED)
 
 
+@route("DELETE /v1/relays/{id}", "Remove a relay for good", {200: DeviceDocument})
 async def delete_relay(call: Call) -> web.Response:
     """Remove a relay for good."""
     report = await call.service.devices.remove_relay(device_of(call))

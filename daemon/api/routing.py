@@ -24,6 +24,7 @@ from daemon.access.programs import ProgramRight
 from daemon.api import program_calls
 from daemon.api.problems import ProblemError, problem_response
 from daemon.api.service import Service
+from daemon.api.shapes import NoQuery, TicketQuery
 from daemon.faults import decoding_fault, places
 
 logger = logging.getLogger(__name__)
@@ -37,15 +38,11 @@ _BROKEN_ESCAPE: Final = re.compile("%(?![0-9A-Fa-f]{2})")
 
 
 class Call(msgspec.Struct, frozen=True):
-    """One request, checked and decoded with the types of its route."""
+    """One request that has passed all checks."""
 
     service: Service
     request: web.Request
     path: Mapping[str, str]
-    query: Any
-    """Instance of the route's query struct."""
-    body: Any
-    """Instance of the route's body struct, or None."""
     holder: Holder | None
     """The browser or program that asks; None if the home's own token was sent."""
     shown: set[str]
@@ -53,7 +50,8 @@ class Call(msgspec.Struct, frozen=True):
 
 
 _Handle: TypeAlias = Callable[[web.Request], Awaitable[web.StreamResponse]]
-Handler: TypeAlias = Callable[[Call], Awaitable[web.StreamResponse]]
+Handler: TypeAlias = Callable[..., Awaitable[web.StreamResponse]]
+"""Takes a `Call`, and then `query` or `body` or both if it needs them."""
 
 
 class Route(msgspec.Struct, frozen=True):
@@ -73,6 +71,46 @@ class Route(msgspec.Struct, frozen=True):
     """Whether `?ticket=` is accepted in place of the token."""
     programs: ProgramRight | None = None
     """The right that a program with a token of its own needs; None refuses it."""
+    is_idempotent: bool = False
+    """Whether a request with an `Idempotency-Key` is carried out only once. Others run
+    in parts, or do something new each time."""
+
+
+def route(
+    request: str,
+    summary: str,
+    answers: Mapping[int, Any],
+    *,
+    stream: str | None = None,
+    needs_token: bool = True,
+    takes_ticket: bool = False,
+    programs: ProgramRight | None = None,
+    is_idempotent: bool = False,
+) -> Callable[[Handler], Route]:
+    """Make a handler the route for `request`, which is a method and a path.
+
+    The types of its parameters `query` and `body` say what a request may have. If it
+    reads the body itself, `stream` is its media type.
+    """
+    method, path = request.split()
+
+    def declare(handler: Handler) -> Route:
+        kinds = handler.__annotations__
+        return Route(
+            method,
+            path,
+            summary,
+            handler,
+            kinds.get("query", TicketQuery if takes_ticket else NoQuery),
+            answers,
+            kinds.get("body", stream),
+            needs_token,
+            takes_ticket,
+            programs,
+            is_idempotent,
+        )
+
+    return declare
 
 
 def json_response(document: Any, status: int = HTTPStatus.OK) -> web.Response:
@@ -108,6 +146,7 @@ def aiohttp_handler(
     kind = route.body
     decode = msgspec.json.Decoder(kind).decode if isinstance(kind, type) else None
     without_query = _without_query(route.query)
+    takes_query = "query" in route.handler.__annotations__
 
     async def answer(
         seen: Service, shown: set[str], request: web.Request, holder: Holder | None
@@ -116,12 +155,11 @@ def aiohttp_handler(
         if query is None or "?" in request.raw_path:
             query = _decoded_query(request, route.query)
         _check_space(service, query)
-        body = None
+        given = {"query": query} if takes_query else {}
         if decode is not None:
-            body = _decoded_body(await read_limited(request, MAX_BODY_BYTES), decode)
-        return await route.handler(
-            Call(seen, request, request.match_info, query, body, holder, shown)
-        )
+            given["body"] = await _decoded_body(request, decode)
+        call = Call(seen, request, request.match_info, holder, shown)
+        return await route.handler(call, **given)
 
     async def handle(request: web.Request) -> web.StreamResponse:
         holder = None
@@ -310,7 +348,8 @@ def _decoded_query(request: web.Request, kind: type[msgspec.Struct]) -> msgspec.
         raise decoding_fault(error) from None
 
 
-def _decoded_body(body: bytes, decode: Callable[[bytes], Any]) -> Any:
+async def _decoded_body(request: web.Request, decode: Callable[[bytes], Any]) -> Any:
+    body = await read_limited(request, MAX_BODY_BYTES)
     try:
         return decode(body)
     except (msgspec.MsgspecError, UnicodeError, RecursionError) as error:

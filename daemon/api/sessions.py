@@ -1,6 +1,6 @@
 """The routes by which a browser signs in, and by which its session ends."""
 
-from http import HTTPMethod, HTTPStatus
+from http import HTTPStatus
 from typing import Annotated, Final
 
 import msgspec
@@ -10,8 +10,8 @@ from crdt.confidential import Confidential
 from crdt.errors import NotFoundError
 from crdt.store.browsers import BrowserSession
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, Route, json_response
-from daemon.api.shapes import NoQuery, Request
+from daemon.api.routing import Call, json_response, route
+from daemon.api.shapes import Request
 from daemon.interchange.timestamps import format_time
 
 _CODE_IS_BAD: Final = (
@@ -62,6 +62,11 @@ class SessionList(msgspec.Struct, frozen=True):
     next: str | None = None
 
 
+@route(
+    "POST /v1/sessions",
+    "Get a code with which a browser can sign in",
+    {201: CodeDocument},
+)
 async def post_session(call: Call) -> web.Response:
     """Return a code with which a browser can sign in."""
     if call.holder is not None:
@@ -75,13 +80,19 @@ async def post_session(call: Call) -> web.Response:
     )
 
 
-async def redeem_session(call: Call) -> web.Response:
+@route(
+    "POST /v1/sessions/redeem",
+    "Sign a browser in by its code",
+    {201: SessionToken},
+    needs_token=False,
+)
+async def redeem_session(call: Call, body: CodeContent) -> web.Response:
     """Make a session for the browser that has a code."""
-    service, content = call.service, call.body
+    service = call.service
     now_ms = service.wall_ms()
     agent = call.request.headers.get(hdrs.USER_AGENT, "")
     access, connection = service.access, call.request.transport
-    signed_in = access.sign_in(content.code, agent, now_ms, connection)
+    signed_in = access.sign_in(body.code, agent, now_ms, connection)
     # On a full disk the session is good until the daemon stops.
     await access.store_if_possible()
     if signed_in is None:
@@ -97,12 +108,18 @@ async def redeem_session(call: Call) -> web.Response:
     return json_response(document, HTTPStatus.CREATED)
 
 
+@route(
+    "GET /v1/sessions",
+    "List the browsers in which you are signed in",
+    {200: SessionList},
+)
 async def list_sessions(call: Call) -> web.Response:
     """List the browsers in which the person is signed in."""
     found = call.service.access.browsers.sessions(call.service.wall_ms())
     return json_response(SessionList([_document(each, call) for each in found]))
 
 
+@route("DELETE /v1/sessions/{id}", "End the session of a browser", {204: None})
 async def delete_session(call: Call) -> web.Response:
     """End the session of a browser."""
     access = call.service.access
@@ -122,41 +139,3 @@ def _document(session: BrowserSession, call: Call) -> SessionDocument:
         format_time(session.used_ms),
         is_this=call.holder is not None and call.holder.id == session.id,
     )
-
-
-SESSION_ROUTES: Final = (
-    Route(
-        HTTPMethod.POST,
-        "/v1/sessions",
-        "Get a code with which a browser can sign in",
-        post_session,
-        NoQuery,
-        {201: CodeDocument},
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/sessions/redeem",
-        "Sign a browser in by its code",
-        redeem_session,
-        NoQuery,
-        {201: SessionToken},
-        body=CodeContent,
-        needs_token=False,
-    ),
-    Route(
-        HTTPMethod.GET,
-        "/v1/sessions",
-        "List the browsers in which you are signed in",
-        list_sessions,
-        NoQuery,
-        {200: SessionList},
-    ),
-    Route(
-        HTTPMethod.DELETE,
-        "/v1/sessions/{id}",
-        "End the session of a browser",
-        delete_session,
-        NoQuery,
-        {204: None},
-    ),
-)

@@ -22,7 +22,7 @@ from daemon.api.devices import DeviceDocument, device_document
 from daemon.api.folders import FolderDocument, folder_document
 from daemon.api.notes_folders import NotesFolderDocument, notes_folder_document
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.devices.report import DeviceReport
 from daemon.home.config import ConfigError
 from daemon.interchange.timestamps import format_time
@@ -113,6 +113,9 @@ class Health(msgspec.Struct, frozen=True):
     status: str
 
 
+@route(
+    "GET /healthz", "Check that the daemon is running", {200: Health}, needs_token=False
+)
 async def get_health(call: Call) -> web.Response:
     """Return 200 while the daemon accepts requests."""
     if not call.service.is_serving:
@@ -123,6 +126,7 @@ async def get_health(call: Call) -> web.Response:
     return json_response(Health("serving"))
 
 
+@route("GET /v1/status", "Get the state of this device", {200: Status})
 async def get_status(call: Call) -> web.Response:
     """Return the state of this device."""
     service = call.service
@@ -180,6 +184,11 @@ def _relay_status(relays: Sequence[DeviceReport]) -> RelayStatus:
     return RelayStatus("linked" if is_linked else "unlinked" if relays else "off")
 
 
+@route(
+    "PUT /v1/model",
+    "Use the model for search by meaning that the settings name now",
+    {200: UsedModel},
+)
 async def put_model(call: Call) -> web.Response:
     """Use the model that the settings name now, and embed all texts by it."""
     try:
@@ -190,6 +199,7 @@ async def put_model(call: Call) -> web.Response:
     return json_response(UsedModel(name or ENGLISH.name))
 
 
+@route("GET /metrics", "Metrics for Prometheus", {200: "text/plain"}, needs_token=False)
 async def get_metrics(call: Call) -> web.Response:
     """Return the metrics since the daemon was started."""
     service = call.service
@@ -213,6 +223,13 @@ async def get_metrics(call: Call) -> web.Response:
     )
 
 
+@route(
+    "GET /v1/events",
+    "Stream events as they happen",
+    {200: "text/event-stream"},
+    takes_ticket=True,
+    programs="read",
+)
 async def get_events(call: Call) -> web.StreamResponse:
     """Stream events as they happen, until the client disconnects."""
     request, log = call.request, call.service.events

@@ -9,7 +9,7 @@ from aiohttp import web
 
 from crdt.confidential import Confidential
 from crdt.errors import InvalidError
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.interchange.timestamps import format_time
 
@@ -30,15 +30,19 @@ class TicketDocument(Confidential, frozen=True):
     expires_at: str
 
 
-async def post_ticket(call: Call) -> web.Response:
+@route(
+    "POST /v1/tickets",
+    "Get a ticket for a client that cannot send the token",
+    {201: TicketDocument},
+)
+async def post_ticket(call: Call, body: TicketContent) -> web.Response:
     """Return a new ticket for one path."""
-    content: TicketContent = call.body
-    if _PATH.fullmatch(content.path) is None:
+    if _PATH.fullmatch(body.path) is None:
         raise InvalidError(
             "path", "must be /v1/events, /v1/bodies/KEY or /v1/files/HASH"
         )
     service = call.service
     holder = "" if call.holder is None else call.holder.id
-    ticket = service.access.tickets.issue(content.path, service.wall_ms(), holder)
+    ticket = service.access.tickets.issue(body.path, service.wall_ms(), holder)
     document = TicketDocument(ticket.secret, format_time(ticket.expires_ms))
     return json_response(document, HTTPStatus.CREATED)

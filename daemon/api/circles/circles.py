@@ -10,7 +10,7 @@ from consensus.rule.parameters import Preset
 from crdt.errors import InvalidError
 from crdt.ids import AuthorKey
 from daemon.api.circles import shapes
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
 from daemon.circles.members.joining import NobodyAnswersError
 from daemon.circles.members.overview import CircleView, MemberView
@@ -25,16 +25,17 @@ _PRESET_NAMES: Final[Mapping[Preset, shapes.PresetName]] = {
 }
 
 
-async def post_circle(call: Call) -> web.Response:
+@route("POST /v1/circles", "Found a circle", {201: shapes.CircleDocument})
+async def post_circle(call: Call, body: shapes.CircleContent) -> web.Response:
     """Found a circle."""
-    content: shapes.CircleContent = call.body
-    preset = Preset[content.preset.upper()]
+    preset = Preset[body.preset.upper()]
     circle = await call.service.circles.found(
-        content.name, preset, content.alias, content.open_at
+        body.name, preset, body.alias, body.open_at
     )
     return json_response(await circle_document(call, circle), HTTPStatus.CREATED)
 
 
+@route("GET /v1/circles", "List the circles of the person", {200: shapes.CircleList})
 async def list_circles(call: Call) -> web.Response:
     """Return every circle that this person is or was in."""
     found = await circle_documents(call)
@@ -43,11 +44,17 @@ async def list_circles(call: Call) -> web.Response:
     return json_response(shapes.CircleList(found, waiting=waiting))
 
 
+@route(
+    "GET /v1/circles/{id}", "Get a circle and its members", {200: shapes.CircleDocument}
+)
 async def get_circle(call: Call) -> web.Response:
     """Return one circle."""
     return json_response(await circle_document(call, circle_of(call)))
 
 
+@route(
+    "DELETE /v1/circles/{id}", "Leave a circle for good", {200: shapes.CircleDocument}
+)
 async def leave_circle(call: Call) -> web.Response:
     """Leave a circle for good; the person's contributions no longer count in it."""
     circle = circle_of(call)
@@ -55,46 +62,61 @@ async def leave_circle(call: Call) -> web.Response:
     return json_response(await circle_document(call, circle))
 
 
-async def post_invite(call: Call) -> web.Response:
+@route(
+    "POST /v1/circles/{id}/invites",
+    "Make a ticket for a circle",
+    {201: shapes.InviteDocument},
+)
+async def post_invite(call: Call, body: shapes.InviteContent) -> web.Response:
     """Make a ticket with which others can join a circle."""
-    content: shapes.InviteContent = call.body
-    ticket, expires_ms = await circle_of(call).invite(
-        content.uses, content.valid_seconds
-    )
-    document = shapes.InviteDocument(ticket, format_time(expires_ms), content.uses)
+    ticket, expires_ms = await circle_of(call).invite(body.uses, body.valid_seconds)
+    document = shapes.InviteDocument(ticket, format_time(expires_ms), body.uses)
     return json_response(document, HTTPStatus.CREATED)
 
 
-async def join_circle(call: Call) -> web.Response:
+@route(
+    "POST /v1/circles/join",
+    "Join a circle with a ticket",
+    {201: shapes.CircleDocument, 202: shapes.WaitingCircleDocument},
+)
+async def join_circle(call: Call, body: shapes.JoinCircleContent) -> web.Response:
     """Join a circle with a ticket.
 
     If the inviter's device does not answer, the request waits at a relay, if the ticket
     names one. Then the answer is 202.
     """
-    content: shapes.JoinCircleContent = call.body
     circles = call.service.circles
     try:
         circle = await circles.join(
-            content.ticket, content.alias, accepts_reader=content.accepts_reader
+            body.ticket, body.alias, accepts_reader=body.accepts_reader
         )
     except NobodyAnswersError:
-        waiting = await circles.waiting.add(content.ticket, content.alias)
+        waiting = await circles.waiting.add(body.ticket, body.alias)
         if waiting is None:
             raise
         return json_response(_waiting_document(waiting), HTTPStatus.ACCEPTED)
     return json_response(await circle_document(call, circle), HTTPStatus.CREATED)
 
 
-async def post_anchor(call: Call) -> web.Response:
+@route(
+    "POST /v1/circles/{id}/anchors",
+    "Anchor the consensus of a circle at a relay",
+    {201: shapes.AnchorDocument},
+)
+async def post_anchor(call: Call, body: shapes.AnchorContent) -> web.Response:
     """Anchor the present consensus at a relay."""
-    content: shapes.AnchorContent = call.body
-    result_hash, differing = await circle_of(call).anchor(content.relay)
+    result_hash, differing = await circle_of(call).anchor(body.relay)
     document = shapes.AnchorDocument(
         result_hash.hex(), [each.hex() for each in differing]
     )
     return json_response(document, HTTPStatus.CREATED)
 
 
+@route(
+    "DELETE /v1/circles/{id}/members/{person}",
+    "Remove a member for good",
+    {200: shapes.CircleDocument},
+)
 async def delete_member(call: Call) -> web.Response:
     """Remove a member for good; if it is this person, leave the circle."""
     circle = circle_of(call)
@@ -106,6 +128,11 @@ async def delete_member(call: Call) -> web.Response:
     return json_response(await circle_document(call, circle))
 
 
+@route(
+    "POST /v1/circles/{id}/members/{person}/vouch",
+    "Vouch for a member",
+    {200: shapes.CircleDocument},
+)
 async def post_vouch(call: Call) -> web.Response:
     """Vouch for a member, who from then on begins a branch of invitations."""
     circle = circle_of(call)

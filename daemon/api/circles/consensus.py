@@ -19,7 +19,7 @@ from daemon.api.circles import consensus_shapes as shapes
 from daemon.api.circles.circles import circle_of
 from daemon.api.graph.nodes import document, documents
 from daemon.api.paging import page_of
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import NodeDocument
 from daemon.circles.consensus.details import Detail
 from daemon.circles.members.circle import Circle
@@ -38,9 +38,13 @@ _MOST_EDGES: Final = 1_000
 """Most edges of one node that a walk follows."""
 
 
-async def list_consensus(call: Call) -> web.Response:
+@route(
+    "GET /v1/circles/{id}/consensus",
+    "List the consensus nodes of a circle",
+    {200: shapes.ConsensusList},
+)
+async def list_consensus(call: Call, query: shapes.ConsensusQuery) -> web.Response:
     """Return the consensus nodes of a circle, those with most resonance first."""
-    query: shapes.ConsensusQuery = call.query
     circle = circle_of(call)
     look = await call.service.bridge.refresh(circle)
     ordered = sorted(look.result.nodes, key=lambda node: (-node.shown_score, node.key))
@@ -60,6 +64,11 @@ async def list_consensus(call: Call) -> web.Response:
     return json_response(shapes.ConsensusList(items, following, look.result.hash.hex()))
 
 
+@route(
+    "GET /v1/circles/{id}/consensus/{key}",
+    "Get a consensus node with its contributions",
+    {200: shapes.ConsensusDetail},
+)
 async def get_consensus(call: Call) -> web.Response:
     """Return one consensus node with the contributions in it."""
     circle = circle_of(call)
@@ -88,9 +97,13 @@ async def get_consensus(call: Call) -> web.Response:
     )
 
 
-async def get_tree(call: Call) -> web.Response:
+@route(
+    "GET /v1/circles/{id}/consensus/{key}/tree",
+    "List the person's own nodes around a consensus node",
+    {200: shapes.TreeDocument},
+)
+async def get_tree(call: Call, query: shapes.TreeQuery) -> web.Response:
     """Return the person's own nodes around a consensus node."""
-    query: shapes.TreeQuery = call.query
     circle = circle_of(call)
     _, found = await call.service.bridge.find(circle, call.path["key"])
     roots = call.service.bridge.placement.linked(circle.id, found.key)
@@ -108,9 +121,13 @@ async def get_tree(call: Call) -> web.Response:
     return json_response(shapes.TreeDocument(found.key.hex(), found.label, items))
 
 
-async def get_history(call: Call) -> web.Response:
+@route(
+    "GET /v1/circles/{id}/consensus/{key}/history",
+    "Get the history of a consensus node",
+    {200: shapes.HistoryDocument},
+)
+async def get_history(call: Call, query: shapes.HistoryQuery) -> web.Response:
     """Return the history of a consensus node."""
-    query: shapes.HistoryQuery = call.query
     since_ms = 0 if query.since is None else parse_time(query.since, "since")
     circle = circle_of(call)
     _, found = await call.service.bridge.find(circle, call.path["key"])
@@ -128,21 +145,29 @@ async def get_history(call: Call) -> web.Response:
     return json_response(shapes.HistoryDocument(found.key.hex(), points))
 
 
-async def post_vote(call: Call) -> web.Response:
+@route(
+    "POST /v1/circles/{id}/consensus/{key}/vote",
+    "Affirm a consensus node, or dissent from it",
+    {200: shapes.ConsensusDocument},
+)
+async def post_vote(call: Call, body: shapes.VoteContent) -> web.Response:
     """Affirm a consensus node, dissent from it, or withdraw the vote."""
-    content: shapes.VoteContent = call.body
     circle = circle_of(call)
     look, node = await call.service.bridge.vote(
-        circle, call.path["key"], _CHOICES[content.vote]
+        circle, call.path["key"], _CHOICES[body.vote]
     )
     return json_response(await _one(call, circle, look, node))
 
 
-async def post_integrate(call: Call) -> web.Response:
+@route(
+    "POST /v1/circles/{id}/consensus/{key}/integrate",
+    "Keep a consensus node in the graph",
+    {201: shapes.IntegratedDocument},
+)
+async def post_integrate(call: Call, body: shapes.IntegrateContent) -> web.Response:
     """Keep a consensus node in the graph, linked with the person's own nodes."""
-    content: shapes.IntegrateContent = call.body
     circle = circle_of(call)
-    thought = None if content.node is None else NodeKey(content.node)
+    thought = None if body.node is None else NodeKey(body.node)
     key, linked = await call.service.bridge.integrate(circle, call.path["key"], thought)
     shown = document(call, call.service.reader.node(key))
     answer = shapes.IntegratedDocument(shown, list(linked))

@@ -11,13 +11,18 @@ from crdt.ids import AuthorKey, check_key
 from daemon.api.circles import consensus_shapes as shapes
 from daemon.api.circles.circles import circle_of
 from daemon.api.paging import page_of
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.ledger import PublishedText
 from daemon.circles.publishing.publishing import CONSENT, WITHDRAWN
 from daemon.interchange.timestamps import format_time
 
 
+@route(
+    "GET /v1/circles/{id}/preview/{key}",
+    "Get exactly what publishing a node would send",
+    {200: shapes.PreviewDocument},
+)
 async def get_preview(call: Call) -> web.Response:
     """Return exactly what publishing a node would send; nothing is sent yet."""
     circle = circle_of(call)
@@ -41,6 +46,11 @@ async def get_preview(call: Call) -> web.Response:
     )
 
 
+@route(
+    "PUT /v1/circles/{id}/contributions/{key}",
+    "Publish a node",
+    {200: shapes.PublishedDocument, 201: shapes.PublishedDocument},
+)
 async def put_contribution(call: Call) -> web.Response:
     """Publish a node's label to a circle."""
     circle = circle_of(call)
@@ -50,6 +60,11 @@ async def put_contribution(call: Call) -> web.Response:
     return json_response(document, HTTPStatus.CREATED if is_new else HTTPStatus.OK)
 
 
+@route(
+    "DELETE /v1/circles/{id}/contributions/{key}",
+    "Withdraw a published node",
+    {200: shapes.WithdrawnDocument},
+)
 async def delete_contribution(call: Call) -> web.Response:
     """Withdraw what was published of a node, even if the node is deleted."""
     circle = circle_of(call)
@@ -59,9 +74,15 @@ async def delete_contribution(call: Call) -> web.Response:
     return json_response(document)
 
 
-async def list_contributions(call: Call) -> web.Response:
+@route(
+    "GET /v1/circles/{id}/contributions",
+    "List the published contributions",
+    {200: shapes.ContributionList},
+)
+async def list_contributions(
+    call: Call, query: shapes.ContributionsQuery
+) -> web.Response:
     """Return the contributions of this person to a circle, or those of all members."""
-    query: shapes.ContributionsQuery = call.query
     circle = circle_of(call)
     ledger = call.service.publishing.ledger
     found = await (ledger.own if query.mine else ledger.everything)(circle.records)

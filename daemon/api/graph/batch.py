@@ -14,7 +14,7 @@ from aiohttp import hdrs, web
 from crdt.errors import FractalityError
 from crdt.replica.replica import Replica
 from daemon.api.problems import Problem, ProblemError, problem_of
-from daemon.api.routing import Call
+from daemon.api.routing import Call, route
 from daemon.api.service import Service
 from daemon.owner.bulk import (
     GROUP_BYTES,
@@ -106,6 +106,7 @@ class Answer:
         return self._response
 
 
+@route("POST /v1/batch", "Execute a stream of commands", {200: NDJSON}, stream=NDJSON)
 async def post_batch(call: Call) -> web.StreamResponse:
     """Execute commands in order; commands that are reported as applied are durable."""
     content = call.request.content

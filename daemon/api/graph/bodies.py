@@ -7,7 +7,7 @@ from typing import Final
 from aiohttp import hdrs, web
 
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call
+from daemon.api.routing import Call, route
 from daemon.live.editor import LEFT, NOT_BINARY, Editor
 from daemon.live.room import Room
 from daemon.live.y_protocol import MAX_MESSAGE_BYTES
@@ -17,6 +17,12 @@ _GRACE_SECONDS: Final = 1.0
 """Time for a disconnected client to read the last messages, and to confirm the end."""
 
 
+@route(
+    "GET /v1/bodies/{key}",
+    "Edit the long text of a node live, by the y-websocket protocol",
+    {101: None},
+    takes_ticket=True,
+)
 async def edit_body(call: Call) -> web.WebSocketResponse:
     """Serve the body of a node over the y-websocket protocol."""
     service = call.service

@@ -8,20 +8,26 @@ from crdt.graph.commands import DeleteEdge, PutEdge
 from crdt.ids import EdgeId
 from daemon.api import shapes
 from daemon.api.graph.nodes import decode_number, encode_cursor, write
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 
 
-async def put_edge(call: Call) -> web.Response:
+@route(
+    "PUT /v1/edges",
+    "Create or replace an edge",
+    {200: shapes.EdgeDocument, 201: shapes.EdgeDocument},
+    programs="write",
+    is_idempotent=True,
+)
+async def put_edge(call: Call, body: shapes.EdgeContent) -> web.Response:
     """Create or replace an edge between two nodes."""
-    content: shapes.EdgeContent = call.body
     outcome = await write(
         call,
         PutEdge(
-            content.source,
-            content.target,
-            content.type,
-            content.weight,
-            content.metadata,
+            body.source,
+            body.target,
+            body.type,
+            body.weight,
+            body.metadata,
         ),
     )
     edge = await call.service.read(lambda reader: reader.edge(EdgeId(outcome.key)))
@@ -30,15 +36,22 @@ async def put_edge(call: Call) -> web.Response:
     return json_response(shapes.edge_document(edge), status)
 
 
+@route(
+    "DELETE /v1/edges/{id}",
+    "Remove an edge",
+    {204: None},
+    programs="write",
+    is_idempotent=True,
+)
 async def delete_edge(call: Call) -> web.Response:
     """Remove an edge."""
     await write(call, DeleteEdge(call.path["id"]))
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-async def list_edges(call: Call) -> web.Response:
+@route("GET /v1/edges", "List edges", {200: shapes.EdgeList}, programs="read")
+async def list_edges(call: Call, query: shapes.EdgesQuery) -> web.Response:
     """Return a page of edges, in the order in which this device received them."""
-    query: shapes.EdgesQuery = call.query
     after = decode_number(query.cursor)
     edges = await call.service.read(
         lambda reader: reader.edges(

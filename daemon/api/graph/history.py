@@ -1,8 +1,8 @@
 """Routes for the past: what happened to a node, its versions, and undoing."""
 
 import sys
-from http import HTTPMethod, HTTPStatus
-from typing import Any, Final
+from http import HTTPStatus
+from typing import Any
 
 import msgspec
 from aiohttp import web
@@ -16,7 +16,7 @@ from crdt.replica.replica import Replica
 from daemon.api import shapes
 from daemon.api.graph.nodes import document
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, Route, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.interchange.timestamps import format_time
 
 
@@ -127,6 +127,11 @@ class DeletionAnswer(shapes.Request, frozen=True):
     keep: bool
 
 
+@route(
+    "GET /v1/deletions",
+    "List mass deletions by other devices that wait for an answer",
+    {200: HeldList},
+)
 async def get_deletions(call: Call) -> web.Response:
     """Return which devices deleted so much that it waits for an answer."""
     view = call.service.mesh.view
@@ -138,24 +143,31 @@ async def get_deletions(call: Call) -> web.Response:
     return json_response(HeldList(items))
 
 
-async def post_deletion(call: Call) -> web.Response:
+@route(
+    "POST /v1/deletions/{id}", "Accept a mass deletion, or keep the nodes", {204: None}
+)
+async def post_deletion(call: Call, body: DeletionAnswer) -> web.Response:
     """Accept what a device deleted, or keep it. It can take a minute."""
-    content: DeletionAnswer = call.body
     device, now_ms = DeviceId(parse_id(call.path["id"])), call.service.wall_ms()
 
     def answer(replica: Replica) -> None:
         if device not in replica.state.held_deletions:
             message = "This device has deleted nothing that waits for an answer."
             raise NotFoundError(message)
-        replica.answer_deletion(device, now_ms, is_kept=content.keep)
+        replica.answer_deletion(device, now_ms, is_kept=body.keep)
 
     await call.service.owner.run(answer)
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-async def get_node_history(call: Call) -> web.Response:
+@route(
+    "GET /v1/nodes/{key}/history",
+    "List the changes of a node",
+    {200: HistoryList},
+    programs="read",
+)
+async def get_node_history(call: Call, query: NodeHistoryQuery) -> web.Response:
     """Return what happened to a node, the latest change first."""
-    query: NodeHistoryQuery = call.query
     before = sys.maxsize if query.cursor is None else _number(query.cursor)
     if before is None:
         raise InvalidError("cursor", "must be the 'next' of a history")
@@ -169,6 +181,12 @@ async def get_node_history(call: Call) -> web.Response:
     return json_response(HistoryList([_change(each) for each in page], following))
 
 
+@route(
+    "GET /v1/nodes/{key}/history/{change}",
+    "Read a node as it was before a change",
+    {200: VersionDocument},
+    programs="read",
+)
 async def get_version(call: Call) -> web.Response:
     """Return a node as it was before a change."""
     change = _change_in(call)
@@ -189,6 +207,11 @@ async def get_version(call: Call) -> web.Response:
     )
 
 
+@route(
+    "POST /v1/nodes/{key}/history/{change}/restore",
+    "Make a node again what it was before a change",
+    {200: shapes.NodeDocument},
+)
 async def restore_version(call: Call) -> web.Response:
     """Make a node again what it was before a change; this is a new change."""
     change = _change_in(call)
@@ -197,16 +220,17 @@ async def restore_version(call: Call) -> web.Response:
     return json_response(document(call, call.service.reader.node(outcome.key)))
 
 
+@route("GET /v1/undo", "Get what an undo would do", {200: UndoDocument})
 async def get_undo(call: Call) -> web.Response:
     """Return what an undo would do now."""
     return json_response(await _plan(call))
 
 
-async def post_undo(call: Call) -> web.Response:
+@route("POST /v1/undo", "Undo the last step of this device", {200: UndoDocument})
+async def post_undo(call: Call, body: UndoContent) -> web.Response:
     """Undo the last step of this device, and return what was done."""
-    content: UndoContent = call.body
     plan = await _plan(call)
-    await call.service.owner.write(Undo(step=content.step))
+    await call.service.owner.write(Undo(step=body.step))
     return json_response(plan)
 
 
@@ -244,69 +268,3 @@ def _change_in(call: Call) -> int:
 def _number(text: str) -> int | None:
     is_number = text.isascii() and text.isdecimal() and len(text) < 19
     return int(text) if is_number else None
-
-
-_HISTORY: Final = "/v1/nodes/{key}/history"
-
-HISTORY_ROUTES: Final = (
-    Route(
-        HTTPMethod.GET,
-        _HISTORY,
-        "List the changes of a node",
-        get_node_history,
-        NodeHistoryQuery,
-        {200: HistoryList},
-        programs="read",
-    ),
-    Route(
-        HTTPMethod.GET,
-        f"{_HISTORY}/{{change}}",
-        "Read a node as it was before a change",
-        get_version,
-        shapes.NoQuery,
-        {200: VersionDocument},
-        programs="read",
-    ),
-    Route(
-        HTTPMethod.POST,
-        f"{_HISTORY}/{{change}}/restore",
-        "Make a node again what it was before a change",
-        restore_version,
-        shapes.NoQuery,
-        {200: shapes.NodeDocument},
-    ),
-    Route(
-        HTTPMethod.GET,
-        "/v1/deletions",
-        "List mass deletions by other devices that wait for an answer",
-        get_deletions,
-        shapes.NoQuery,
-        {200: HeldList},
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/deletions/{id}",
-        "Accept a mass deletion, or keep the nodes",
-        post_deletion,
-        shapes.NoQuery,
-        {204: None},
-        body=DeletionAnswer,
-    ),
-    Route(
-        HTTPMethod.GET,
-        "/v1/undo",
-        "Get what an undo would do",
-        get_undo,
-        shapes.NoQuery,
-        {200: UndoDocument},
-    ),
-    Route(
-        HTTPMethod.POST,
-        "/v1/undo",
-        "Undo the last step of this device",
-        post_undo,
-        shapes.NoQuery,
-        {200: UndoDocument},
-        body=UndoContent,
-    ),
-)

@@ -20,7 +20,7 @@ from daemon.api.graph import land_shapes as shapes
 from daemon.api.graph.nodes import bounds
 from daemon.api.graph.search import HYBRID_SECONDS
 from daemon.api.graph.thoughts import check_text
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.interchange.timestamps import format_time, parse_time
 from daemon.meaning.meaning import EmbeddedQuestion
 
@@ -30,6 +30,11 @@ _DIGITS: Final = 4
 _MOST_MISSING: Final = 300
 
 
+@route(
+    "GET /v1/land",
+    "Get the place and the light of every node",
+    {200: "application/octet-stream", 304: None},
+)
 async def get_land(call: Call) -> web.Response:
     """Return the place and the light of each node as binary columns."""
     land = call.service.land
@@ -46,6 +51,7 @@ async def get_land(call: Call) -> web.Response:
     )
 
 
+@route("GET /v1/land/names", "List the regions of the land", {200: shapes.LandNames})
 async def get_land_names(call: Call) -> web.Response:
     """Return the regions of the land, and the types of nodes and edges."""
     types = list(call.service.land.types)
@@ -54,22 +60,30 @@ async def get_land_names(call: Call) -> web.Response:
     return json_response(shapes.LandNames(regions, None, types, edge_types))
 
 
-async def put_region_name(call: Call) -> web.Response:
+@route(
+    "PUT /v1/land/names/{region}",
+    "Name a region of the land",
+    {200: shapes.LandRegionDocument},
+)
+async def put_region_name(call: Call, body: shapes.RegionName) -> web.Response:
     """Give a region a name that lasts, on all devices."""
-    content: shapes.RegionName = call.body
-    if content.name is not None:
-        check_name("name", content.name.strip())
+    if body.name is not None:
+        check_name("name", body.name.strip())
     wanted = call.path["region"]
     region = int(wanted) if wanted.isdecimal() and len(wanted) < _DIGITS else 0
     land = call.service.land
-    await land.rename(region, content.name)
+    await land.rename(region, body.name)
     (document,) = [each for each in await _regions(call) if each.id == region]
     return json_response(document)
 
 
-async def get_energy(call: Call) -> web.Response:
+@route(
+    "GET /v1/energy",
+    "List the nodes that were most energetic at a time",
+    {200: shapes.EnergyList},
+)
+async def get_energy(call: Call, query: shapes.EnergyQuery) -> web.Response:
     """Return which nodes were most energetic at a time."""
-    query: shapes.EnergyQuery = call.query
     time_ms = parse_time(query.at, "at")
     found = await call.service.read(
         lambda reader: reader.energies_at(time_ms, query.limit)
@@ -78,9 +92,9 @@ async def get_energy(call: Call) -> web.Response:
     return json_response(shapes.EnergyList(items, None))
 
 
-async def get_activity(call: Call) -> web.Response:
+@route("GET /v1/activity", "Count the pulses of each day", {200: shapes.ActivityList})
+async def get_activity(call: Call, query: shapes.ActivityQuery) -> web.Response:
     """Return how many pulses there were on each day, perhaps for each region."""
-    query: shapes.ActivityQuery = call.query
     since_ms, until_ms = bounds(query.since, query.until)
     is_split = query.by is not None
     days = await call.service.read(
@@ -99,15 +113,24 @@ async def get_activity(call: Call) -> web.Response:
     return json_response(shapes.ActivityList(items, None))
 
 
-async def read_nodes(call: Call) -> web.Response:
+@route(
+    "POST /v1/nodes/read",
+    "Read what a map shows of some nodes",
+    {200: shapes.ShownNodes},
+)
+async def read_nodes(call: Call, body: shapes.ReadContent) -> web.Response:
     """Return what a map shows of some nodes; those that do not exist are left out."""
-    content: shapes.ReadContent = call.body
     nodes = await call.service.read(
-        lambda reader: reader.numbered(content.keys, content.numbers)
+        lambda reader: reader.numbered(body.keys, body.numbers)
     )
     return json_response(shapes.ShownNodes(await _shown(call, nodes), None))
 
 
+@route(
+    "GET /v1/devices/{id}/missing",
+    "List the nodes that a device lacks",
+    {200: shapes.MissingNodes},
+)
 async def get_missing(call: Call) -> web.Response:
     """Return which nodes another device lacks, or has in an earlier version."""
     view, device = call.service.mesh.view, device_of(call)
@@ -123,18 +146,22 @@ async def get_missing(call: Call) -> web.Response:
     return json_response(shapes.MissingNodes(await _shown(call, nodes), is_complete))
 
 
-async def post_near(call: Call) -> web.Response:
+@route(
+    "POST /v1/near",
+    "Find what is close in meaning to a text, without storing it",
+    {200: shapes.NearDocument},
+)
+async def post_near(call: Call, body: shapes.NearContent) -> web.Response:
     """Return what is close in meaning to a text. Nothing is stored or sent."""
-    content: shapes.NearContent = call.body
-    check_text(content.text)
+    check_text(body.text)
     own: list[shapes.OwnNear] = []
     others: list[shapes.OtherNear] = []
     place = cause = None
     try:
-        if content.circle is not None:
-            others = await _others(call, content, content.circle)
-        question = await call.service.meaning.question(content.text, HYBRID_SECONDS)
-        own = await _own(call, question, content.limit)
+        if body.circle is not None:
+            others = await _others(call, body, body.circle)
+        question = await call.service.meaning.question(body.text, HYBRID_SECONDS)
+        own = await _own(call, question, body.limit)
         place = await call.service.land.place_of(question)
     except EmbeddingError as error:
         cause = str(error)

@@ -12,7 +12,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey, edge_id
 from crdt.read_model.graph_reader import GraphReader
 from daemon.api.graph.nodes import read_text
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 
 _MOST: Final = 1000
 _MOST_SOUGHT: Final = 20
@@ -45,17 +45,32 @@ class NamedList(msgspec.Struct, frozen=True):
     next: str | None
 
 
+@route(
+    "POST /v1/nodes/{key}/named",
+    "Find the nodes that a text for a node names, without storing it",
+    {200: NamedList},
+    stream="text/plain",
+)
 async def post_named(call: Call) -> web.Response:
     """Return what a text names, perhaps the text of a node, without storing it."""
-    key, text = call.path.get("key"), await read_text(call)
-    now_ms = call.service.wall_ms()
-    found = await call.service.read(lambda reader: named_in(reader, text, now_ms, key))
-    return json_response(found)
+    return await _named(call, call.path["key"])
 
 
+@route(
+    "POST /v1/named",
+    "Find the nodes that a new text names, without storing it",
+    {200: NamedList},
+    stream="text/plain",
+)
 async def post_named_by_new(call: Call) -> web.Response:
     """Return what the text of a new thought names, without storing it."""
-    return await post_named(call)
+    return await _named(call, None)
+
+
+async def _named(call: Call, key: str | None) -> web.Response:
+    text, now_ms = await read_text(call), call.service.wall_ms()
+    found = await call.service.read(lambda reader: named_in(reader, text, now_ms, key))
+    return json_response(found)
 
 
 def named_in(

@@ -13,7 +13,7 @@ from crdt.graph.limits import check_name
 from crdt.read_model.networks import Network
 from daemon.api import shapes
 from daemon.api.graph.nodes import bounds, stream_document
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 
 
 class NetworkSettings(shapes.Request, frozen=True):
@@ -42,19 +42,24 @@ class NetworkList(msgspec.Struct, frozen=True):
     next: str | None
 
 
+@route("GET /v1/networks", "List all networks", {200: NetworkList})
 async def list_networks(call: Call) -> web.Response:
     """Return all networks."""
     found = await _networks(call)
     return json_response(NetworkList([_document(each) for each in found], None))
 
 
-async def put_settings(call: Call) -> web.Response:
+@route(
+    "PUT /v1/networks/{name}",
+    "Set how fast the energy of a network decays",
+    {200: NetworkDocument},
+)
+async def put_settings(call: Call, body: NetworkSettings) -> web.Response:
     """Change the settings of a network, on all devices of the person."""
-    settings: NetworkSettings = call.body
     name = call.path["name"]
     check_name("name", name)
     key, owner = settings_key(name), call.service.owner
-    metadata = {HALF_LIFE_NAME: settings.half_life_hours}
+    metadata = {HALF_LIFE_NAME: body.half_life_hours}
     try:
         call.service.reader.node(key)
     except NotFoundError:
@@ -66,9 +71,13 @@ async def put_settings(call: Call) -> web.Response:
     return json_response(_document(network), HTTPStatus.OK)
 
 
-async def get_network_stream(call: Call) -> web.Response:
+@route(
+    "GET /v1/networks/{name}/stream",
+    "Get the daily history of a network",
+    {200: shapes.StreamDocument},
+)
+async def get_network_stream(call: Call, query: shapes.DaysQuery) -> web.Response:
     """Return the daily history of a network, as means over its nodes."""
-    query: shapes.DaysQuery = call.query
     since_ms, until_ms = bounds(query.since, query.until)
     points = await call.service.read(
         lambda reader: reader.network_days(

@@ -35,7 +35,7 @@ from crdt.replica.execution import Outcome
 from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.problems import ProblemError
-from daemon.api.routing import Call, json_response, read_limited
+from daemon.api.routing import Call, json_response, read_limited, route
 from daemon.interchange.timestamps import format_time, parse_time
 
 _IDEMPOTENCY_KEY: Final = "Idempotency-Key"
@@ -132,37 +132,65 @@ def decode_number(cursor: str | None) -> int:
     return int(place)
 
 
+@route(
+    "GET /v1/nodes/{key}", "Read a node", {200: shapes.NodeDocument}, programs="read"
+)
 async def get_node(call: Call) -> web.Response:
     """Return one node that is not in the trash."""
     return json_response(document(call, call.service.reader.node(call.path["key"])))
 
 
-async def put_node(call: Call) -> web.Response:
+@route(
+    "PUT /v1/nodes/{key}",
+    "Create or replace a node",
+    {200: shapes.NodeDocument, 201: shapes.NodeDocument},
+    programs="write",
+    is_idempotent=True,
+)
+async def put_node(call: Call, body: shapes.NodeContent) -> web.Response:
     """Create or replace a node."""
-    content: shapes.NodeContent = call.body
     key = check_key(call.path["key"])
     outcome = await write(
         call,
-        PutNode(key, content.label, content.type, content.metadata, content.network),
+        PutNode(key, body.label, body.type, body.metadata, body.network),
     )
     return _written(call, outcome)
 
 
-async def patch_node(call: Call) -> web.Response:
+@route(
+    "PATCH /v1/nodes/{key}",
+    "Change fields of a node",
+    {200: shapes.NodeDocument},
+    programs="write",
+    is_idempotent=True,
+)
+async def patch_node(call: Call, body: shapes.NodePatch) -> web.Response:
     """Change the given fields of a node."""
-    patch: shapes.NodePatch = call.body
     command = PatchNode(
-        call.path["key"], patch.label, patch.type, patch.metadata, patch.network
+        call.path["key"], body.label, body.type, body.metadata, body.network
     )
     return _written(call, await write(call, command))
 
 
+@route(
+    "DELETE /v1/nodes/{key}",
+    "Move a node to the trash",
+    {204: None},
+    programs="write",
+    is_idempotent=True,
+)
 async def delete_node(call: Call) -> web.Response:
     """Move a node to the trash."""
     await write(call, DeleteNode(call.path["key"]))
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
+@route(
+    "POST /v1/nodes/{key}/restore",
+    "Restore a node from the trash",
+    {200: shapes.NodeDocument},
+    is_idempotent=True,
+)
 async def restore_node(call: Call) -> web.Response:
     """Restore a node from the trash."""
     outcome = await write(call, RestoreNode(call.path["key"]))
@@ -170,19 +198,30 @@ async def restore_node(call: Call) -> web.Response:
     return json_response(document(call, node))
 
 
-async def pulse(call: Call) -> web.Response:
+@route(
+    "POST /v1/nodes/{key}/pulse",
+    "Add energy to a node",
+    {200: shapes.Energy},
+    programs="write",
+    is_idempotent=True,
+)
+async def pulse(call: Call, body: shapes.PulseContent) -> web.Response:
     """Add energy to a node; return its new energy."""
-    content: shapes.PulseContent = call.body
-    outcome = await write(call, Pulse(call.path["key"], content.energy))
+    outcome = await write(call, Pulse(call.path["key"], body.energy))
     service = call.service
     return json_response(
         shapes.Energy(service.reader.atp(outcome.key, service.wall_ms()))
     )
 
 
-async def list_nodes(call: Call) -> web.Response:
+@route(
+    "GET /v1/nodes",
+    "List nodes by key, by time or by energy",
+    {200: shapes.NodeList},
+    programs="read",
+)
+async def list_nodes(call: Call, query: shapes.NodesQuery) -> web.Response:
     """Return a page of nodes, sorted by key or by time."""
-    query: shapes.NodesQuery = call.query
     if query.order == "energy":
         return await _liveliest(call, query)
     if query.order != "key":
@@ -260,9 +299,14 @@ def _decode_moment(cursor: str | None) -> TimePlace | None:
     return int(found[1]), int(found[2])
 
 
-async def neighbours(call: Call) -> web.Response:
+@route(
+    "GET /v1/nodes/{key}/neighbours",
+    "List the nodes linked with a node",
+    {200: shapes.NeighbourList},
+    programs="read",
+)
+async def neighbours(call: Call, query: shapes.NeighboursQuery) -> web.Response:
     """Return the nodes linked with a node, sorted by distance or by energy."""
-    query: shapes.NeighboursQuery = call.query
     if query.order == "energy":
         return await _energetic(call, query)
     found = await call.service.read(
@@ -276,7 +320,7 @@ async def neighbours(call: Call) -> web.Response:
         )
     )
     shown = documents(call, [node for node, _ in found])
-    edges = await _edges_of(call, shown)
+    edges = await _edges_of(call, query, shown)
     items = [
         shapes.Neighbour(each, steps, edges=edges.get(each.key, msgspec.UNSET))
         for each, (_, steps) in zip(shown, found, strict=True)
@@ -296,7 +340,7 @@ async def _energetic(call: Call, query: shapes.NeighboursQuery) -> web.Response:
         )
     )
     shown = documents(call, [node for node, _ in found])
-    edges = await _edges_of(call, shown)
+    edges = await _edges_of(call, query, shown)
     items = [
         shapes.Neighbour(
             each, near.distance, near.score, edges.get(each.key, msgspec.UNSET)
@@ -307,10 +351,9 @@ async def _energetic(call: Call, query: shapes.NeighboursQuery) -> web.Response:
 
 
 async def _edges_of(
-    call: Call, neighbours: Sequence[shapes.NodeDocument]
+    call: Call, query: shapes.NeighboursQuery, neighbours: Sequence[shapes.NodeDocument]
 ) -> dict[str, list[shapes.EdgeDocument]]:
     """Return the edges to each neighbour by its key, if somebody asks for them."""
-    query: shapes.NeighboursQuery = call.query
     if not query.edges:
         return {}
     keys = [each.key for each in neighbours]
@@ -323,9 +366,14 @@ async def _edges_of(
     }
 
 
-async def find_path(call: Call) -> web.Response:
+@route(
+    "GET /v1/path",
+    "Find the cheapest path between two nodes",
+    {200: shapes.PathDocument},
+    programs="read",
+)
+async def find_path(call: Call, query: shapes.PathQuery) -> web.Response:
     """Return the cheapest path between two nodes."""
-    query: shapes.PathQuery = call.query
     now_ms = call.service.wall_ms()
     found = await call.service.read(
         lambda reader: reader.path(
@@ -341,9 +389,14 @@ async def find_path(call: Call) -> web.Response:
     return json_response(shapes.PathDocument(documents(call, nodes), cost))
 
 
-async def get_stream(call: Call) -> web.Response:
+@route(
+    "GET /v1/nodes/{key}/stream",
+    "Get the history of a node's energy",
+    {200: shapes.StreamDocument},
+    programs="read",
+)
+async def get_stream(call: Call, query: shapes.StreamQuery) -> web.Response:
     """Return the history of a node."""
-    query: shapes.StreamQuery = call.query
     since_ms, until_ms = bounds(query.since, query.until)
     points = await call.service.read(
         lambda reader: reader.stream(
@@ -381,6 +434,12 @@ def stream_document(points: Sequence[Point]) -> shapes.StreamDocument:
     )
 
 
+@route(
+    "GET /v1/nodes/{key}/body",
+    "Read the long text of a node",
+    {200: "text/plain"},
+    programs="read",
+)
 async def get_body(call: Call) -> web.Response:
     """Return the long text of a node."""
     text = await call.service.read(lambda reader: reader.body(call.path["key"]))
@@ -403,13 +462,20 @@ async def read_text(call: Call) -> str:
         ) from None
 
 
-async def put_body(call: Call) -> web.Response:
+@route(
+    "PUT /v1/nodes/{key}/body",
+    "Replace the long text of a node",
+    {204: None},
+    stream="text/plain",
+    programs="write",
+    is_idempotent=True,
+)
+async def put_body(call: Call, query: shapes.BodyQuery) -> web.Response:
     """Replace the long text of a node; an empty one removes it.
 
     `If-Match` with the entity tag of the text that the writer read, or the name of a
     `source`, keeps what others wrote since then.
     """
-    query: shapes.BodyQuery = call.query
     text = await read_text(call)
     base = call.request.headers.get("If-Match", "").removeprefix("W/").strip('"*')
     await write(call, PutBody(call.path["key"], text, base, query.source))

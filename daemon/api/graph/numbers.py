@@ -1,7 +1,7 @@
 """Routes that remember the numbers of a list, for the next command of a terminal."""
 
-from http import HTTPMethod, HTTPStatus
-from typing import Annotated, Final
+from http import HTTPStatus
+from typing import Annotated
 
 import msgspec
 from aiohttp import web
@@ -9,7 +9,7 @@ from aiohttp import web
 from crdt.errors import NotFoundError
 from crdt.ids import MAX_KEY_BYTES
 from daemon.api import shapes
-from daemon.api.routing import Call, Route, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.shown_numbers import MAX_NUMBERED
 
 Terminal = Annotated[str, msgspec.Meta(min_length=1, max_length=64)]
@@ -39,39 +39,26 @@ class NumberedKey(msgspec.Struct, frozen=True):
     key: str
 
 
-async def put_numbers(call: Call) -> web.Response:
+@route(
+    "PUT /v1/numbers",
+    "Remember the numbers of a list that a terminal shows",
+    {204: None},
+)
+async def put_numbers(call: Call, body: ShownList) -> web.Response:
     """Number the nodes of a list; it replaces the former one of the terminal."""
-    shown: ShownList = call.body
-    call.service.numbers.show(shown.terminal, shown.keys)
+    call.service.numbers.show(body.terminal, body.keys)
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-async def get_number(call: Call) -> web.Response:
+@route(
+    "GET /v1/numbers",
+    "Get the key that a terminal shows by a number",
+    {200: NumberedKey},
+)
+async def get_number(call: Call, query: NumberQuery) -> web.Response:
     """Return the key that has a number in the last list of a terminal."""
-    query: NumberQuery = call.query
     key = call.service.numbers.key(query.terminal, query.number)
     if key is None:
         message = f"The last list of this terminal has no number {query.number}."
         raise NotFoundError(message)
     return json_response(NumberedKey(key))
-
-
-NUMBER_ROUTES: Final = (
-    Route(
-        HTTPMethod.PUT,
-        "/v1/numbers",
-        "Remember the numbers of a list that a terminal shows",
-        put_numbers,
-        shapes.NoQuery,
-        {204: None},
-        body=ShownList,
-    ),
-    Route(
-        HTTPMethod.GET,
-        "/v1/numbers",
-        "Get the key that a terminal shows by a number",
-        get_number,
-        NumberQuery,
-        {200: NumberedKey},
-    ),
-)

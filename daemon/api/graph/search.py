@@ -14,7 +14,7 @@ from crdt.read_model.text_search import fuse_rankings
 from crdt.read_model.vector_search import MeantNode
 from daemon.api import shapes
 from daemon.api.graph.nodes import documents
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.interchange.timestamps import format_time
 from daemon.meaning.meaning import EmbeddedQuestion
 
@@ -27,30 +27,40 @@ _FUSED: Final = 100
 """Least length of the two rankings that a hybrid search combines."""
 
 
-async def search(call: Call) -> web.Response:
+@route(
+    "GET /v1/search",
+    "Search nodes by words and by meaning",
+    {200: shapes.SearchList},
+    programs="read",
+)
+async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
     """Return the nodes that match a text by words, by meaning or by both."""
-    query: shapes.SearchQuery = call.query
     cause = None
     match query.mode:
         case "text":
-            hits = _by_words(call, await _worded(call, query.limit))
+            hits = _by_words(call, await _worded(call, query, query.limit))
         case "vector":
             question = await call.service.meaning.question(query.q, VECTOR_SECONDS)
-            hits = await _by_meaning(call, question)
+            hits = await _by_meaning(call, query, question)
         case "hybrid":
             try:
                 question = await call.service.meaning.question(query.q, HYBRID_SECONDS)
             except EmbeddingError as error:
-                hits = _by_words(call, await _worded(call, query.limit))
+                hits = _by_words(call, await _worded(call, query, query.limit))
                 cause = str(error) if call.service.meaning.is_on else None
             else:
-                hits = await _by_both(call, question)
+                hits = await _by_both(call, query, question)
     return json_response(shapes.SearchList(hits, None, cause))
 
 
-async def get_resonant(call: Call) -> web.Response:
+@route(
+    "GET /v1/nodes/{key}/resonant",
+    "List the nodes that are close in meaning to a node",
+    {200: shapes.ResonanceList},
+    programs="read",
+)
+async def get_resonant(call: Call, query: shapes.ResonantQuery) -> web.Response:
     """Return the nodes closest in meaning to a node, the closest first."""
-    query: shapes.ResonantQuery = call.query
     found = await call.service.meaning.resonant(
         call.path["key"], query.limit, query.threshold, query.network
     )
@@ -62,9 +72,13 @@ async def get_resonant(call: Call) -> web.Response:
     return json_response(shapes.ResonanceList(items, None))
 
 
-async def get_patterns(call: Call) -> web.Response:
+@route(
+    "GET /v1/patterns",
+    "List the nodes whose activity rises, falls or bursts",
+    {200: shapes.PatternList},
+)
+async def get_patterns(call: Call, query: shapes.PatternsQuery) -> web.Response:
     """Return the nodes and consensus nodes that rise, fall or burst."""
-    query: shapes.PatternsQuery = call.query
     window_ms = int(query.window[:-1]) * _WINDOW_MS[query.window[-1]]
     now_ms = call.service.wall_ms()
     moving, asked = await call.service.read(
@@ -88,6 +102,11 @@ async def get_patterns(call: Call) -> web.Response:
     )
 
 
+@route(
+    "GET /v1/regions",
+    "List groups of nodes with similar meaning",
+    {200: shapes.RegionList},
+)
 async def get_regions(call: Call) -> web.Response:
     """Return groups of nodes with similar meaning."""
     items = [
@@ -138,8 +157,9 @@ async def _pattern(
     )
 
 
-async def _worded(call: Call, limit: int, *, all_words: bool = False) -> list[Hit]:
-    query: shapes.SearchQuery = call.query
+async def _worded(
+    call: Call, query: shapes.SearchQuery, limit: int, *, all_words: bool = False
+) -> list[Hit]:
     return await call.service.read(
         lambda reader: reader.search(
             query.q,
@@ -160,8 +180,10 @@ def _by_words(call: Call, hits: Sequence[Hit]) -> list[shapes.SearchHit]:
     ]
 
 
-async def _by_meaning(call: Call, question: EmbeddedQuestion) -> list[shapes.SearchHit]:
-    meant = await _meant(call, question, call.query.limit)
+async def _by_meaning(
+    call: Call, query: shapes.SearchQuery, question: EmbeddedQuestion
+) -> list[shapes.SearchHit]:
+    meant = await _meant(call, query, question, query.limit)
     passages = await _passages(call, question, meant)
     shown = documents(call, [each.node for each in meant])
     return [
@@ -177,9 +199,10 @@ async def _by_meaning(call: Call, question: EmbeddedQuestion) -> list[shapes.Sea
     ]
 
 
-async def _meant(call: Call, question: EmbeddedQuestion, limit: int) -> list[MeantNode]:
+async def _meant(
+    call: Call, query: shapes.SearchQuery, question: EmbeddedQuestion, limit: int
+) -> list[MeantNode]:
     """Return the nodes that are near enough to the question in meaning."""
-    query: shapes.SearchQuery = call.query
     found = await call.service.meaning.find(question, limit, query.type, query.network)
     least = question.least if query.threshold is None else query.threshold
     return [each for each in found if each.resonance >= least]
@@ -196,20 +219,21 @@ async def _passages(
     }
 
 
-async def _by_both(call: Call, question: EmbeddedQuestion) -> list[shapes.SearchHit]:
+async def _by_both(
+    call: Call, query: shapes.SearchQuery, question: EmbeddedQuestion
+) -> list[shapes.SearchHit]:
     """Return the rankings by words and by meaning as one.
 
     A node found by words must have all of them: nodes with only some words are many,
     and in measurements they displaced the right answers (docs/search.md).
     """
-    query: shapes.SearchQuery = call.query
     service = call.service
     size = max(query.limit, _FUSED)
     worded: dict[str, Hit] = {
-        hit.node.key: hit for hit in await _worded(call, size, all_words=True)
+        hit.node.key: hit for hit in await _worded(call, query, size, all_words=True)
     }
     meant: dict[str, MeantNode] = {
-        each.node.key: each for each in await _meant(call, question, size)
+        each.node.key: each for each in await _meant(call, query, question, size)
     }
     now_ms = service.wall_ms()
     ranked = fuse_rankings(

@@ -21,7 +21,7 @@ from daemon.api.graph import thought_shapes as shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.named import linking, named_in
 from daemon.api.graph.nodes import asked, document
-from daemon.api.routing import Call, json_response
+from daemon.api.routing import Call, json_response, route
 from daemon.circles.publishing.bridge import Wisdom
 from daemon.circles.publishing.thinking import Consideration
 from daemon.circles.publishing.thoughts import Job
@@ -30,23 +30,28 @@ from fractality_client.new_keys import END_BYTES, new_key
 _ONE: Final = 10_000
 
 
-async def post_thought(call: Call) -> web.Response:
+@route(
+    "POST /v1/thoughts",
+    "Add a thought and find out what it resonates with",
+    {201: shapes.ThoughtDocument},
+    is_idempotent=True,
+)
+async def post_thought(call: Call, body: shapes.ThoughtContent) -> web.Response:
     """Add a node for a thought; an event follows when its resonance is known."""
-    thought: shapes.ThoughtContent = call.body
     service = call.service
-    if thought.publish and thought.circle is None:
+    if body.publish and body.circle is None:
         raise InvalidError("publish", "needs 'circle', the circle to publish to")
     circle = None
-    if thought.circle is not None:
-        circle = service.circles.circle(thought.circle)
-    if thought.parent is not None:
-        service.reader.node(thought.parent)
-    check_text(thought.text)
-    key = thought.key
+    if body.circle is not None:
+        circle = service.circles.circle(body.circle)
+    if body.parent is not None:
+        service.reader.node(body.parent)
+    check_text(body.text)
+    key = body.key
     if key is None:
-        key = new_key(thought.text, _randomness(call))
+        key = new_key(body.text, _randomness(call))
     key = check_key(key)
-    await _add(call, key, thought)
+    await _add(call, key, body)
     consider = None
     if circle is not None:
         consider = Consideration(
@@ -54,10 +59,10 @@ async def post_thought(call: Call) -> web.Response:
             service.bridge,
             circle,
             service.reader.node(key),
-            thought.publish,
+            body.publish,
         ).consider
     job = service.thoughts.follow(
-        key, thought.text, None if circle is None else circle.id, consider
+        key, body.text, None if circle is None else circle.id, consider
     )
     return json_response(_document(call, job), HTTPStatus.CREATED)
 
@@ -84,6 +89,11 @@ async def _add(call: Call, key: NodeKey, thought: shapes.ThoughtContent) -> None
     await service.owner.run(add)
 
 
+@route(
+    "GET /v1/thoughts/{job}",
+    "Get what a thought resonates with",
+    {200: shapes.ThoughtDocument},
+)
 async def get_thought(call: Call) -> web.Response:
     """Return what is known about a thought's resonance."""
     return json_response(_document(call, call.path["job"]))

@@ -22,7 +22,8 @@ from crdt.replica.replica import Replica
 from crdt.store.database import DATABASE_NAME
 from daemon.api.graph.batch import NDJSON, REQUEST_BYTES, Answer, Done, encode_line
 from daemon.api.problems import Problem, problem_of
-from daemon.api.routing import Call
+from daemon.api.routing import Call, route
+from daemon.api.shapes import FormatQuery, ImportQuery
 from daemon.files.described import describe_unkept
 from daemon.files.in_threads import AttachmentsInThreads
 from daemon.interchange.records import ExportedNode
@@ -36,7 +37,6 @@ from daemon.sources.importing import (
 )
 
 if TYPE_CHECKING:
-    from daemon.api import shapes
     from daemon.interchange.formats import Format, FormatReader
     from daemon.sources.reading import SourceReading
 
@@ -138,7 +138,7 @@ def _load_format(name: str) -> "Format":
     return FORMATS[name]
 
 
-def _load_reader(query: "shapes.ImportQuery", remarks: list[str]) -> "FormatReader":
+def _load_reader(query: ImportQuery, remarks: list[str]) -> "FormatReader":
     """Return what reads the file of a request; call this in a thread, too."""
     from daemon.interchange.code_pages import checked
     from daemon.interchange.foreign.whole_file import ReadOptions
@@ -148,18 +148,20 @@ def _load_reader(query: "shapes.ImportQuery", remarks: list[str]) -> "FormatRead
     return reader_of(query.format, ReadOptions(encoding, remarks))
 
 
-async def post_import(call: Call) -> web.StreamResponse:
+@route(
+    "POST /v1/import", "Import a file", {200: NDJSON}, stream="application/octet-stream"
+)
+async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
     """Import a file; answer a line for each failure and step, and a last line."""
-    query: shapes.ImportQuery = call.query
     service = call.service
     report = _Report(Answer(call.request))
     file_format = await asyncio.to_thread(_load_reader, query, report.remarks)
-    reading = await asyncio.to_thread(_reading, call)
+    reading = await asyncio.to_thread(_reading, call, query)
     if reading is not None and await service.owner.run(reading.is_known):
         await report.answer.start()
         report.applied = reading.items
         return await report.finished(reading)
-    if is_read := reading is not None and _is_read(call):
+    if is_read := reading is not None and _is_read(call, query):
         await service.owner.run(reading.check_new)
     await report.answer.start()
     chunks = call.request.content.iter_any()
@@ -190,9 +192,8 @@ async def post_import(call: Call) -> web.StreamResponse:
     return await report.finished(reading)
 
 
-def _is_read(call: Call) -> bool:
+def _is_read(call: Call, query: ImportQuery) -> bool:
     """Whether the client has read the notes itself, see docs/formats.md."""
-    query: shapes.ImportQuery = call.query
     return query.format == "markdown" and call.request.content_type == NDJSON
 
 
@@ -255,9 +256,8 @@ class _Report(msgspec.Struct):
         return await self.answer.end(done)
 
 
-def _reading(call: Call) -> "SourceReading | None":
+def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
     """Return the reading of a source, None if the file is to be no source."""
-    query: shapes.ImportQuery = call.query
     if not query.file and not query.source:
         return None
     # It is slow to import, as the formats are.
@@ -308,14 +308,14 @@ def _disconnect(request: web.Request) -> NoReturn:
     raise ConnectionError(message)
 
 
-async def get_export(call: Call) -> web.StreamResponse:
+@route("GET /v1/export", "Export the whole graph as a file", {200: "application/*"})
+async def get_export(call: Call, query: FormatQuery) -> web.StreamResponse:
     """Return the whole graph, as it is now, as a file."""
     log = call.service.home / f"{DATABASE_NAME}-wal"
 
     def is_log_large() -> bool:
         return log.exists() and log.stat().st_size >= _MAX_LOG_BYTES
 
-    query: shapes.FormatQuery = call.query
     service = call.service
     file_format = await asyncio.to_thread(_load_format, query.format)
     response = web.StreamResponse(
@@ -338,6 +338,11 @@ async def get_export(call: Call) -> web.StreamResponse:
     return response
 
 
+@route(
+    "GET /v1/backup",
+    "Get an encrypted backup of this device",
+    {200: "application/octet-stream"},
+)
 async def get_backup(call: Call) -> web.StreamResponse:
     """Return a verified backup, which can be opened with the person's 24 words."""
     service = call.service

@@ -14,7 +14,6 @@ from urllib.parse import quote, urlencode
 import msgspec
 
 from crdt.ids import MAX_BODY_BYTES
-from daemon.api.openapi import NOT_IDEMPOTENT
 from daemon.api.routing import MAX_BODY_BYTES as MAX_JSON_BYTES
 from daemon.api.routing import Route
 
@@ -374,7 +373,7 @@ def malformed(route: Route, edge: str) -> Iterator[Malformed]:
     if isinstance(route.body, type):
         broken = {**BROKEN_FIELDS, **EXAMPLES[name_of(route)].broken}
         yield from _broken_document(route.body, request, broken)
-        for key in ("", "k" * 256) if route.path not in NOT_IDEMPOTENT else ():
+        for key in ("", "k" * 256) if route.is_idempotent else ():
             spoilt = replace(request, headers=(("Idempotency-Key", key),))
             yield Malformed(f"idempotency key {key!r}", spoilt, 400)
     elif route.body == "text/plain":

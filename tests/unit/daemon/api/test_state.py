@@ -19,6 +19,6 @@ async def test_faulty_settings_are_not_taken_for_a_home_without_a_device() -> No
 
     call: Any = SimpleNamespace(service=SimpleNamespace(use_present_model=use))
     with pytest.raises(ProblemError, match="nothing was started or changed") as raised:
-        await put_model(call)
+        await put_model.handler(call)
 
     assert raised.value.problem.status == 422
