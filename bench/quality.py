@@ -40,7 +40,7 @@ from consensus.embedding.tensor_file import Tensor
 from consensus.embedding.worker_messages import MAX_TEXTS
 from crdt.index.quantised_vectors import from_bytes, quantise, resonances
 from crdt.index.sign_index import SignIndex
-from crdt.read_model.vector_search import CANDIDATES
+from crdt.read_model.meaning.vector_search import CANDIDATES
 from daemon.home.setup import initialise
 
 STATEMENTS: Final = "polis_comments.jsonl"

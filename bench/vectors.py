@@ -19,9 +19,9 @@ from consensus.embedding.embedder import Embedder
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.worker_messages import MAX_TEXTS
 from crdt.index.quantised_vectors import from_bytes, quantise
-from crdt.read_model import embeddings
+from crdt.read_model.meaning import embeddings
+from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.read_model.saved_index import load_index
-from crdt.read_model.vector_search import VectorSearch
 from crdt.store.database import Database
 from daemon.home.setup import open_key
 

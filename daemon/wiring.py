@@ -19,8 +19,8 @@ from crdt.envelope_log.reader import EnvelopeReader
 from crdt.ids import DeviceId, NodeKey
 from crdt.keys.crypto import KEY_BYTES
 from crdt.read_model.graph_reader import GraphReader
-from crdt.read_model.land_reader import LandReader
-from crdt.read_model.vector_search import VectorSearch
+from crdt.read_model.meaning.land_reader import LandReader
+from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
 from crdt.store.settings import read_files_key, write_files_key

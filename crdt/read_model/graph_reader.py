@@ -28,12 +28,6 @@ from crdt.index.trends import (
     PulseHistory,
     detect_trends,
 )
-from crdt.read_model.history import (
-    HistoryEntry,
-    NodeVersion,
-    read_entries,
-    read_version,
-)
 from crdt.read_model.networks import (
     Network,
     check_network,
@@ -46,7 +40,14 @@ from crdt.read_model.node_figures import (
     numbers_of_missing,
     read_figures,
 )
-from crdt.read_model.node_past import IN_TRASH_SINCE, FieldsBefore
+from crdt.read_model.past.history import (
+    HistoryEntry,
+    NodeVersion,
+    read_entries,
+    read_version,
+)
+from crdt.read_model.past.node_past import IN_TRASH_SINCE, FieldsBefore
+from crdt.read_model.past.undo_plan import StoredGraph, UndoPlan, plan_undo
 from crdt.read_model.past_energy import ActiveDay, active_days, energies_at
 from crdt.read_model.recent_nodes import RecentQuery, TimePlace, read_recent
 from crdt.read_model.rows import (
@@ -59,15 +60,14 @@ from crdt.read_model.rows import (
 )
 from crdt.read_model.stream_history import read_history
 from crdt.read_model.streams import Bucket, Point, known_since, mean_points, pulse_times
-from crdt.read_model.text_index import properties
-from crdt.read_model.text_search import (
+from crdt.read_model.words.text_index import properties
+from crdt.read_model.words.text_search import (
     SoughtWord,
     find_matches,
     highlight,
     parts,
     words,
 )
-from crdt.read_model.undo_plan import StoredGraph, UndoPlan, plan_undo
 from crdt.store.bodies import body_updates_since, load_body
 from crdt.store.database import Database, store_errors
 from crdt.vectors import VersionVector

@@ -8,7 +8,7 @@ import msgspec
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE, Node
 from crdt.ids import KEY_END
 from crdt.index.graph_index import TRASHED, VISIBLE
-from crdt.read_model.node_past import IN_TRASH_SINCE
+from crdt.read_model.past.node_past import IN_TRASH_SINCE
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 
 TimeOrder: TypeAlias = Literal["updated", "created"]

@@ -21,8 +21,8 @@ from crdt.ids import EdgeId
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import GHOST, VISIBLE, GraphIndex
 from crdt.read_model.graph_reader import GraphReader
-from crdt.read_model.history import NodeVersion
-from crdt.read_model.node_past import FieldsBefore
+from crdt.read_model.past.history import NodeVersion
+from crdt.read_model.past.node_past import FieldsBefore
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.store.database import Database, store_errors
 

@@ -41,7 +41,7 @@ from crdt.ids import (
 )
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
-from crdt.read_model.node_past import UNDO_REQUEST
+from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.execution import made_node
 from crdt.replica.histories import former_client
 from crdt.replica.merge import difference, stage_content

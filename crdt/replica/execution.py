@@ -60,9 +60,9 @@ from crdt.graph.records import (
 )
 from crdt.graph.schema import next_version
 from crdt.ids import NodeKey, check_key, edge_id, parse_edge_id
-from crdt.read_model.node_past import TRASH_MS, UNDO_REQUEST, last_heard_ms
+from crdt.read_model.past.node_past import TRASH_MS, UNDO_REQUEST, last_heard_ms
+from crdt.read_model.past.undo_plan import plan_undo
 from crdt.read_model.rows import absence_of
-from crdt.read_model.undo_plan import plan_undo
 from crdt.replica.handing_over import (
     given_edges,
     joined,

@@ -5,10 +5,10 @@ from itertools import accumulate
 from typing import Any, Final
 
 from crdt.read_model import stream_archive
-from crdt.read_model.node_past import TYPING_MS, thin
-from crdt.read_model.past_blocks import is_packing_due, pack_changes
+from crdt.read_model.past.node_past import TYPING_MS, thin
+from crdt.read_model.past.past_blocks import is_packing_due, pack_changes
 from crdt.read_model.saved_index import save_index, unsaved_rows
-from crdt.read_model.text_index import (
+from crdt.read_model.words.text_index import (
     has_older_texts,
     index_older_texts,
     merge_texts,

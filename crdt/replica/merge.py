@@ -37,7 +37,7 @@ from crdt.graph.shard_content import (
     shard_content,
 )
 from crdt.ids import NodeKey, ShardNumber, is_edge_id
-from crdt.read_model.node_past import FieldsBefore, fields_of, made_in
+from crdt.read_model.past.node_past import FieldsBefore, fields_of, made_in
 from crdt.replica.handing_over import note_other_taker
 from crdt.replica.joined_texts import MAX_CHARACTERS, JoinedText
 from crdt.replica.write_batch import WriteBatch

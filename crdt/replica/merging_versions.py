@@ -12,7 +12,7 @@ from crdt.envelopes.payload import BodyChange
 from crdt.graph.origin import is_mixture
 from crdt.graph.records import Node
 from crdt.ids import MAX_BODY_BYTES
-from crdt.read_model.node_past import UNDO_REQUEST
+from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.merging_properties import merge_properties
 from crdt.replica.other_versions import write_other_version
 from crdt.replica.write_batch import WriteBatch

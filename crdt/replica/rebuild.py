@@ -26,7 +26,7 @@ from crdt.index.adjacency import REMOVED
 from crdt.index.graph_index import GraphIndex
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
-from crdt.read_model.embeddings import queue_all
+from crdt.read_model.meaning.embeddings import queue_all
 from crdt.read_model.rows import (
     EMPTY_NODES,
     insert_edges,
@@ -36,7 +36,7 @@ from crdt.read_model.rows import (
     update_nodes,
 )
 from crdt.read_model.saved_index import load_index
-from crdt.read_model.text_index import ALL_INDEXED, replace_texts
+from crdt.read_model.words.text_index import ALL_INDEXED, replace_texts
 from crdt.store import journal
 from crdt.store.bodies import load_body
 from crdt.store.database import Database, commit_number, store_errors

@@ -24,7 +24,7 @@ from crdt.ids import DeviceId
 from crdt.index.graph_index import GraphIndex
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
-from crdt.read_model.node_past import UNDO_REQUEST
+from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.backup import write_backup
 from crdt.replica.carrying_over import FormerDevice, IsOver, carry_some
 from crdt.replica.checkpoint_reader import (

@@ -12,7 +12,7 @@ from crdt.ids import DeviceId, format_id
 from crdt.keys.crypto import device_id
 from crdt.keys.identity import Identity, encode_identity
 from crdt.read_model import stream_archive
-from crdt.read_model.past_blocks import unpack_all
+from crdt.read_model.past.past_blocks import unpack_all
 from crdt.replica.backup import BackupRecord, read_record
 from crdt.store.database import (
     DATABASE_NAME,

@@ -13,7 +13,7 @@ import msgspec
 
 from crdt.graph.records import Edge, Node, is_same
 from crdt.index.graph_index import VISIBLE, GraphIndex
-from crdt.read_model.node_past import (
+from crdt.read_model.past.node_past import (
     Before,
     EdgeBefore,
     FieldsBefore,

@@ -20,8 +20,8 @@ from crdt.graph.energy import Accumulator, Landmarks, half_life_of, network_of
 from crdt.graph.records import Edge, Node
 from crdt.ids import DeviceId
 from crdt.index.graph_index import GHOST, GraphIndex
-from crdt.read_model.embeddings import queue_nodes
 from crdt.read_model.energy_rows import read_landmark, read_landmarks, write_landmark
+from crdt.read_model.meaning.embeddings import queue_nodes
 from crdt.read_model.rows import (
     EDGE_CHANGE,
     NODE_CHANGE,
@@ -35,7 +35,7 @@ from crdt.read_model.rows import (
     update_edges,
     update_nodes,
 )
-from crdt.read_model.text_index import replace_texts
+from crdt.read_model.words.text_index import replace_texts
 from crdt.store.bodies import load_body
 from crdt.store.devices import OWN_DEVICE, device_number
 

@@ -9,13 +9,13 @@ from crdt.errors import ConflictError, NotFoundError
 from crdt.graph.records import Edge, Node, is_same
 from crdt.graph.schema import next_version
 from crdt.ids import NodeKey, edge_id
-from crdt.read_model.node_past import (
+from crdt.read_model.past.node_past import (
     EdgeBefore,
     changes_of,
     fields_of,
     replaced_since,
 )
-from crdt.read_model.undo_plan import FormerNode, UndoPlan, former_node
+from crdt.read_model.past.undo_plan import FormerNode, UndoPlan, former_node
 from crdt.replica.write_batch import WriteBatch
 
 

@@ -32,7 +32,7 @@ class GivenItem(msgspec.Struct, frozen=True):
     node: int
     """Number of the node."""
     tag: str
-    """The tag of its text, see `crdt.read_model.node_past.text_tag`."""
+    """The tag of its text, see `crdt.read_model.past.node_past.text_tag`."""
     packed_fields: bytes
     packed_links: bytes = b""
     """Empty as long as they are not known."""

@@ -26,9 +26,9 @@ from crdt.graph.events import Event
 from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import parse_edge_id
-from crdt.read_model.passages import Passage
+from crdt.read_model.meaning.passages import Passage
+from crdt.read_model.meaning.vector_search import MeantNode
 from crdt.read_model.scoped_reader import ScopedReader
-from crdt.read_model.vector_search import MeantNode
 from crdt.replica.execution import Outcome
 from daemon.access.programs import NotGrantedError
 from daemon.meaning.meaning import EmbeddedQuestion, Meaning

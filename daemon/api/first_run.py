@@ -17,7 +17,7 @@ from crdt.errors import ConflictError, DamagedError, InvalidError, WrongKeyError
 from crdt.ids import SpaceId, parse_id
 from crdt.keys.identity import check_name
 from crdt.store.key_sources import KeySource
-from daemon.api.pairing import MAX_WAIT_SECONDS
+from daemon.api.devices.pairing import MAX_WAIT_SECONDS
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request

@@ -9,23 +9,10 @@ from typing import Final, NoReturn
 import msgspec
 
 from crdt.errors import ConflictError
-from daemon.api import (
-    devices,
-    enrolment,
-    files,
-    first_run,
-    folders,
-    models,
-    notes_folders,
-    openapi,
-    pairing,
-    programs,
-    relays,
-    sessions,
-    state,
-    tickets,
-)
+from daemon.api import files, first_run, models, notes_folders, openapi, state
+from daemon.api.access import programs, sessions, tickets
 from daemon.api.circles import circles, consensus, contributions
+from daemon.api.devices import devices, enrolment, folders, pairing, relays
 from daemon.api.graph import (
     batch,
     bodies,

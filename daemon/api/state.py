@@ -18,8 +18,8 @@ from crdt.store.database import CIPHER
 from daemon import metrics
 from daemon.api.circles.circles import circle_documents
 from daemon.api.circles.shapes import CircleDocument
-from daemon.api.devices import DeviceDocument, device_document
-from daemon.api.folders import FolderDocument, folder_document
+from daemon.api.devices.devices import DeviceDocument, NamedId, device_document
+from daemon.api.devices.folders import FolderDocument, folder_document
 from daemon.api.notes_folders import NotesFolderDocument, notes_folder_document
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
@@ -76,13 +76,6 @@ class UsedModel(msgspec.Struct, frozen=True):
 
     name: str
     """That of a published model, or a folder."""
-
-
-class NamedId(msgspec.Struct, frozen=True):
-    """A person or device."""
-
-    id: str
-    name: str
 
 
 class Status(msgspec.Struct, frozen=True):

@@ -19,7 +19,7 @@ from crdt.errors import StoreError
 from crdt.graph.records import Node
 from crdt.ids import DeviceId, NodeKey
 from crdt.read_model.graph_reader import GraphReader
-from crdt.read_model.node_past import TRASH_MS
+from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.results import Committed
 from crdt.store.settings import read_carried, read_held_files, write_held_files
 from daemon.faults import logged

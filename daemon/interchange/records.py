@@ -73,7 +73,7 @@ class WrittenNode(msgspec.Struct, frozen=True):
 
     node: ImportNode
     text: str
-    """The tag of the node's text, see `crdt.read_model.node_past.text_tag`."""
+    """The tag of the node's text, see `crdt.read_model.past.node_past.text_tag`."""
 
 
 class NotePlace(msgspec.Struct, frozen=True):

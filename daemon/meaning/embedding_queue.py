@@ -26,9 +26,9 @@ from consensus.embedding.worker_messages import MAX_TEXTS
 from consensus.errors import NoModelError, WorkerLostError
 from crdt.errors import StoreError
 from crdt.graph.events import Event
-from crdt.read_model import embeddings, passages
-from crdt.read_model.embeddings import NewVector, StoredModel, UnembeddedNode
-from crdt.read_model.vector_search import VectorSearch
+from crdt.read_model.meaning import embeddings, passages
+from crdt.read_model.meaning.embeddings import NewVector, StoredModel, UnembeddedNode
+from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from daemon.owner.owner import Owner

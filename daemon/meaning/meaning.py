@@ -26,9 +26,9 @@ from consensus.embedding.published_models import ENGLISH, near_enough
 from consensus.embedding.worker_life import WorkerState
 from consensus.errors import NoModelError
 from crdt.graph.records import Node
-from crdt.read_model.embeddings import StoredModel
-from crdt.read_model.passages import Passage
-from crdt.read_model.vector_search import MeantNode, VectorSearch
+from crdt.read_model.meaning.embeddings import StoredModel
+from crdt.read_model.meaning.passages import Passage
+from crdt.read_model.meaning.vector_search import MeantNode, VectorSearch
 from crdt.replica.results import Committed
 from daemon.meaning.embedding_queue import PROGRESS, EmbeddingQueue
 from daemon.owner.owner import Owner

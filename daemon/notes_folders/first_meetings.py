@@ -41,7 +41,7 @@ from crdt.graph.origin import (
 )
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey
-from crdt.read_model.node_past import NodeChange, changes_of
+from crdt.read_model.past.node_past import NodeChange, changes_of
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.notes_folders import (

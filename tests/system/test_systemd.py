@@ -9,7 +9,7 @@ from typing import Final
 
 import pytest
 
-from daemon.cli.commands.relay_running import ROOTS_FOLDER
+from daemon.cli.commands.devices.relay_running import ROOTS_FOLDER
 from daemon.operations.unit_file import fill
 
 REPOSITORY: Final = Path(__file__).parents[2]

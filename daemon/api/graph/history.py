@@ -11,7 +11,7 @@ from crdt.errors import InvalidError, NotFoundError
 from crdt.graph.commands import RestoreVersion, Undo
 from crdt.graph.origin import shown_metadata
 from crdt.ids import DeviceId, format_id, parse_id
-from crdt.read_model.history import HistoryEntry, TextExcerpt
+from crdt.read_model.past.history import HistoryEntry, TextExcerpt
 from crdt.replica.replica import Replica
 from daemon.api import shapes
 from daemon.api.graph.nodes import document

@@ -15,7 +15,7 @@ from crdt.graph.records import Node
 from crdt.ids import AuthorKey
 from crdt.land.plan import Spot
 from crdt.vectors import covers
-from daemon.api.devices import device_of
+from daemon.api.devices.devices import device_of
 from daemon.api.graph import land_shapes as shapes
 from daemon.api.graph.nodes import bounds
 from daemon.api.graph.search import HYBRID_SECONDS

@@ -10,8 +10,8 @@ from consensus.rule.result import ConsensusNode
 from consensus.views.movement import Movement
 from crdt.ids import CircleId
 from crdt.read_model.graph_reader import Hit, Trend
-from crdt.read_model.text_search import fuse_rankings
-from crdt.read_model.vector_search import MeantNode
+from crdt.read_model.meaning.vector_search import MeantNode
+from crdt.read_model.words.text_search import fuse_rankings
 from daemon.api import shapes
 from daemon.api.graph.nodes import documents
 from daemon.api.routing import Call, json_response, route

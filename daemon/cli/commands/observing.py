@@ -5,9 +5,9 @@ from typing import Any, Final
 
 import click
 
-from daemon.cli.commands.circles import CIRCLE_COLUMNS, circle_row
-from daemon.cli.commands.devices import DEVICE_COLUMNS, device_row
-from daemon.cli.commands.folders import FOLDER_COLUMNS, folder_row
+from daemon.cli.commands.circles.circles import CIRCLE_COLUMNS, circle_row
+from daemon.cli.commands.devices.devices import DEVICE_COLUMNS, device_row
+from daemon.cli.commands.devices.folders import FOLDER_COLUMNS, folder_row
 from daemon.cli.commands.notes_folders import NOTES_FOLDER_COLUMNS, notes_folder_row
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import hint, print_fields, print_json, print_table, to_json

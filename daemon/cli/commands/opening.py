@@ -5,7 +5,7 @@ from urllib.parse import quote
 
 import click
 
-from daemon.cli.commands.devices import moment
+from daemon.cli.commands.devices.devices import moment
 from daemon.cli.output import Column, hint, pasteable, print_json, print_table
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items

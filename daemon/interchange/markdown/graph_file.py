@@ -39,7 +39,7 @@ class NoteLine(msgspec.Struct, frozen=True, omit_defaults=True):
     digest: str
     """The `digest_of` its bytes."""
     text: str
-    """The tag of its text, see `crdt.read_model.node_past.text_tag`."""
+    """The tag of its text, see `crdt.read_model.past.node_past.text_tag`."""
     shows_label: bool = False
     """Whether its text is the label, because the node has none."""
     is_raw: bool = False

@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Final
 
 from crdt.land import planning
-from crdt.read_model import land_reader
+from crdt.read_model.meaning import land_reader
 from daemon import app
 from daemon.cli import main
 from tests.support.daemons.circle import VARIABLES

@@ -23,8 +23,8 @@ from crdt.graph.records import Edge, Node
 from crdt.index.graph_index import GHOST, VISIBLE
 from crdt.keys.identity import Identity, new_identity
 from crdt.keys.space_keys import SpaceKeys, new_space_keys
+from crdt.read_model.past.undo_plan import StoredGraph, UndoPlan, plan_undo
 from crdt.read_model.rows import EDGE_COLUMNS, NODE_COLUMNS, to_edge, to_node
-from crdt.read_model.undo_plan import StoredGraph, UndoPlan, plan_undo
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.roster.authoring import enrol, found_space

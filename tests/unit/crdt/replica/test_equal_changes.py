@@ -22,7 +22,7 @@ from crdt.graph.commands import (
     text_tag,
 )
 from crdt.ids import NodeKey
-from crdt.read_model.node_past import DAY_MS
+from crdt.read_model.past.node_past import DAY_MS
 from crdt.store.bodies import load_body
 from crdt.store.devices import OWN_DEVICE, device_number
 from crdt.store.editors import editors_of

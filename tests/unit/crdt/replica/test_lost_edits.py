@@ -18,7 +18,7 @@ from crdt.graph.commands import (
     RestoreNode,
 )
 from crdt.ids import NodeKey, edge_id
-from crdt.read_model.node_past import changes_of
+from crdt.read_model.past.node_past import changes_of
 from tests.support.replicas.exchanging import (
     check_equal,
     check_rebuilt,

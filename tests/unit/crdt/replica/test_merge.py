@@ -25,7 +25,7 @@ from crdt.graph.energy import HALF_LIFE
 from crdt.graph.origin import is_unused
 from crdt.ids import NodeKey, edge_id, format_id
 from crdt.read_model.graph_reader import GraphReader
-from crdt.read_model.node_past import TRASH_MS
+from crdt.read_model.past.node_past import TRASH_MS
 from crdt.read_model.rows import read_node
 from tests.support.replicas.exchanging import check_rebuilt
 from tests.support.replicas.replicas import (

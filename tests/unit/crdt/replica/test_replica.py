@@ -21,7 +21,7 @@ from crdt.graph.commands import (
     RestoreNode,
 )
 from crdt.ids import NodeKey, edge_id
-from crdt.read_model.node_past import TRASH_MS
+from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.execution import Outcome
 from crdt.replica.rebuild import rebuild
 from crdt.store.database import Database

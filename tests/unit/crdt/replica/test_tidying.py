@@ -21,8 +21,8 @@ from crdt.graph.commands import (
     RestoreNode,
     Undo,
 )
-from crdt.read_model.history import read_version
-from crdt.read_model.node_past import DAY_MS, WEEK_MS, NodeChange, changes_of, thin
+from crdt.read_model.past.history import read_version
+from crdt.read_model.past.node_past import DAY_MS, WEEK_MS, NodeChange, changes_of, thin
 from crdt.replica.backup import open_backup
 from crdt.replica.restore import create_store_from_backup
 from tests.support.replicas.exchanging import check_equal, check_rebuilt, settle
@@ -44,9 +44,9 @@ SMALL: Final = {
     "crdt.replica.maintenance._COMPACT_AT_ONCE": 5,
     "crdt.replica.maintenance._FREE_PAGES": 1,
     "crdt.store.shards._SMALL_SHARD": 0,
-    "crdt.read_model.past_blocks.PACKED_ROWS": 100,
-    "crdt.read_model.past_blocks.KEPT_ROWS": 20,
-    "crdt.read_model.past_blocks.BLOCK_ROWS": 30,
+    "crdt.read_model.past.past_blocks.PACKED_ROWS": 100,
+    "crdt.read_model.past.past_blocks.KEPT_ROWS": 20,
+    "crdt.read_model.past.past_blocks.BLOCK_ROWS": 30,
 }
 """So that a small store has much to tidy."""
 
@@ -218,7 +218,7 @@ def test_many_changes_at_once_are_compressed_at_once(
     """The past and what an undo brings back are the same as if each had a row."""
     found = []
     for many in (10, 1000):
-        monkeypatch.setattr("crdt.read_model.node_past.MANY_ROWS", many)
+        monkeypatch.setattr("crdt.read_model.past.node_past.MANY_ROWS", many)
         device = Device(folder / f"{many}", members=(identity(0),))
         with device.running() as replica:
             write(device)
@@ -241,7 +241,7 @@ def test_the_oldest_changes_go_first(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """What takes too much room is forgotten in order, packed or not, with its steps."""
-    monkeypatch.setattr("crdt.read_model.node_past._THINNED_AT_ONCE", 20)
+    monkeypatch.setattr("crdt.read_model.past.node_past._THINNED_AT_ONCE", 20)
     device = Device(folder / "home", members=(identity(0),))
     with device.running():
         write(device)

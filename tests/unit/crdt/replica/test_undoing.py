@@ -27,14 +27,14 @@ from crdt.graph.commands import (
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey, edge_id
 from crdt.index.graph_index import VISIBLE
-from crdt.read_model.node_past import (
+from crdt.read_model.past.node_past import (
     DAY_MS,
     WEEK_MS,
     changes_of,
     replaced_since,
     thin,
 )
-from crdt.read_model.undo_plan import MAX_PASSED
+from crdt.read_model.past.undo_plan import MAX_PASSED
 from crdt.replica.rebuild import rebuild
 from crdt.store.bodies import body_updates_since
 from crdt.store.database import Database

@@ -3,7 +3,7 @@
 import msgspec
 import pytest
 
-from daemon.api.programs import ProgramContent
+from daemon.api.access.programs import ProgramContent
 from daemon.api.shapes import PatternsQuery
 
 

@@ -16,7 +16,7 @@ from crdt.graph.commands import DeleteNode, PutNode
 from crdt.graph.records import Metadata, Node
 from crdt.ids import DeviceId, NodeKey, format_id
 from crdt.read_model.graph_reader import GraphReader
-from crdt.read_model.node_past import TRASH_MS
+from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.results import Committed
 from crdt.store.settings import HeldFiles, read_held_files, write_held_files
 from daemon.clocks import Clocks

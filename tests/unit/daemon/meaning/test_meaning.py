@@ -20,7 +20,7 @@ from consensus.errors import NoModelError
 from crdt.graph.commands import PatchNode, PutBody, PutNode
 from crdt.graph.events import Event
 from crdt.ids import MAX_BODY_BYTES
-from crdt.read_model.vector_search import VectorSearch
+from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.database import Database

@@ -15,7 +15,7 @@ from crdt.graph.commands import (
 from crdt.graph.energy import EMPTY_LANDMARK, HALF_LIFE, add_pulse, atp_of
 from crdt.graph.limits import format_accumulator
 from crdt.ids import DeviceId
-from crdt.read_model.undo_plan import StoredGraph, plan_undo
+from crdt.read_model.past.undo_plan import StoredGraph, plan_undo
 from daemon.interchange import tar
 from daemon.interchange.tar import ArchivedFile
 from tests.support.replicas.read_sources import Readings, readings

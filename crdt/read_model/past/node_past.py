@@ -23,7 +23,7 @@ import msgspec
 from crdt.graph.commands import text_tag
 from crdt.graph.origin import DELETED_BY_SOMEBODY
 from crdt.graph.records import Metadata, Node, has_same
-from crdt.read_model.past_blocks import (
+from crdt.read_model.past.past_blocks import (
     MANY_ROWS,
     ChangeRow,
     packed,

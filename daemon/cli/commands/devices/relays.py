@@ -6,14 +6,14 @@ from typing import Final
 import click
 
 from daemon.cli.asking import confirm
-from daemon.cli.commands.devices import chosen_device, device_state, moment
-from daemon.cli.commands.folders import (
+from daemon.cli.commands.devices.devices import chosen_device, device_state, moment
+from daemon.cli.commands.devices.folders import (
     FOLDER_COLUMNS,
     add_folder,
     folder_row,
     remove_folder,
 )
-from daemon.cli.commands.relay_running import run
+from daemon.cli.commands.devices.relay_running import run
 from daemon.cli.exits import Exit
 from daemon.cli.output import Column, hint, pasteable, print_json, print_table
 from daemon.cli.session import Session, pass_session

@@ -4,11 +4,16 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdt.graph.commands import DeleteNode, PatchNode, PutBody, PutNode, RestoreNode
-from crdt.read_model import passages
-from crdt.read_model.passages import MAX_PASSAGES, PASSAGE_BYTES, cut
-from crdt.read_model.vector_search import VectorSearch
+from crdt.read_model.meaning import passages
+from crdt.read_model.meaning.passages import MAX_PASSAGES, PASSAGE_BYTES, cut
+from crdt.read_model.meaning.vector_search import VectorSearch
 from tests.support.circles.stand_in_model import vector
-from tests.unit.crdt.read_model.test_embeddings import OTHER_TAG, Shelf, filled, shelf
+from tests.unit.crdt.read_model.meaning.test_embeddings import (
+    OTHER_TAG,
+    Shelf,
+    filled,
+    shelf,
+)
 
 FILLING = "\n\n".join(f"w{at} " * 60 + f"e{at}." for at in range(12))
 """Twelve paragraphs without a common word."""

@@ -5,7 +5,12 @@ from http import HTTPStatus
 from aiohttp import web
 
 from crdt.confidential import Confidential
-from daemon.api.devices import DeviceDocument, DeviceList, device_document, device_of
+from daemon.api.devices.devices import (
+    DeviceDocument,
+    DeviceList,
+    device_document,
+    device_of,
+)
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 

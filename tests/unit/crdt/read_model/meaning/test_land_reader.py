@@ -9,10 +9,10 @@ from crdt.graph.records import LAND_KEY
 from crdt.ids import key_hash
 from crdt.land.plan import Spot, encode_name, encode_plan
 from crdt.land.planning import draw_plan
-from crdt.read_model import embeddings
-from crdt.read_model.embeddings import NewVector
-from crdt.read_model.land_reader import LandReader, write_places
-from crdt.read_model.vector_search import VectorSearch
+from crdt.read_model.meaning import embeddings
+from crdt.read_model.meaning.embeddings import NewVector
+from crdt.read_model.meaning.land_reader import LandReader, write_places
+from crdt.read_model.meaning.vector_search import VectorSearch
 from tests.support.circles.stand_in_model import vector
 from tests.support.replicas.exchanging import running, settle
 from tests.support.replicas.replicas import START_MS, Device

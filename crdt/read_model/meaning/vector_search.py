@@ -17,9 +17,9 @@ from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.index.passage_index import PLACE_BITS, PassageIndex
 from crdt.index.quantised_vectors import from_bytes, resonances
 from crdt.index.sign_index import SignIndex
-from crdt.read_model import embeddings, passages
-from crdt.read_model.embeddings import NewVector, StoredModel, UnembeddedNode
-from crdt.read_model.passages import Passage, PassageChange, UnembeddedBody
+from crdt.read_model.meaning import embeddings, passages
+from crdt.read_model.meaning.embeddings import NewVector, StoredModel, UnembeddedNode
+from crdt.read_model.meaning.passages import Passage, PassageChange, UnembeddedBody
 from crdt.read_model.rows import absent_node, read_node
 from crdt.store.database import Database, store_errors
 

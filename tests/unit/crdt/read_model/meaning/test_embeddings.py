@@ -18,9 +18,9 @@ from crdt.graph.commands import (
     PutNode,
     RestoreNode,
 )
-from crdt.read_model import embeddings
-from crdt.read_model.embeddings import NewVector, UnembeddedNode
-from crdt.read_model.vector_search import VectorSearch
+from crdt.read_model.meaning import embeddings
+from crdt.read_model.meaning.embeddings import NewVector, UnembeddedNode
+from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.replica.rebuild import rebuild
 from crdt.replica.replica import Replica
 from crdt.store.database import Database

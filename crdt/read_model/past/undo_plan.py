@@ -22,7 +22,7 @@ from crdt.graph.origin import program_metadata, shown_metadata
 from crdt.graph.records import Edge, Metadata, Node, has_same, is_same
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE, GraphIndex
-from crdt.read_model.node_past import (
+from crdt.read_model.past.node_past import (
     Before,
     EdgeBefore,
     FieldsBefore,

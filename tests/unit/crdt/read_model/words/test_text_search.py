@@ -7,7 +7,7 @@ import unicodedata
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from crdt.read_model.text_search import (
+from crdt.read_model.words.text_search import (
     MAX_WORDS,
     SoughtWord,
     highlight,

@@ -11,7 +11,7 @@ import apsw
 from crdt.graph.origin import shown_metadata
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE, Node
 from crdt.read_model.rows import read_node
-from crdt.read_model.terms import index_text
+from crdt.read_model.words.terms import index_text
 from crdt.store.bodies import load_body
 
 ALL_INDEXED: Final = "DELETE FROM setting WHERE name = 'unindexed texts'"

@@ -13,6 +13,13 @@ from daemon.devices.report import DeviceReport
 from daemon.interchange.timestamps import format_time
 
 
+class NamedId(msgspec.Struct, frozen=True):
+    """A person or device."""
+
+    id: str
+    name: str
+
+
 class DeviceDocument(msgspec.Struct, frozen=True):
     """A device of the person, and whether it is in step with this one."""
 

@@ -26,7 +26,7 @@ from crdt.land.plan import (
     decode_plan,
 )
 from crdt.land.planning import Unplanned
-from crdt.read_model import embeddings
+from crdt.read_model.meaning import embeddings
 from crdt.store.database import Connection, Database, store_errors
 
 LEAST_THOUGHTS: Final = 8

@@ -3,7 +3,7 @@
 from aiohttp import web
 
 from crdt.confidential import Confidential
-from daemon.api.devices import DeviceDocument, device_document
+from daemon.api.devices.devices import DeviceDocument, device_document
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 

@@ -12,7 +12,7 @@ from crdt.graph.records import Node, is_same
 from crdt.ids import DeviceId
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import GraphIndex
-from crdt.read_model.node_past import (
+from crdt.read_model.past.node_past import (
     Before,
     EdgeBefore,
     FieldsBefore,

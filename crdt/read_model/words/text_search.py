@@ -21,7 +21,7 @@ from typing import Final
 import apsw
 import msgspec
 
-from crdt.read_model.terms import Term, find_terms, is_sign, is_word, term_forms
+from crdt.read_model.words.terms import Term, find_terms, is_sign, is_word, term_forms
 from crdt.unicode_forms import normalized
 
 MAX_WORDS: Final = 16

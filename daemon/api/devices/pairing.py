@@ -12,10 +12,10 @@ from crdt.confidential import Confidential
 from crdt.errors import ConflictError
 from crdt.ids import format_id
 from crdt.keys.identity import check_name
+from daemon.api.devices.devices import NamedId
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
-from daemon.api.state import NamedId
 from daemon.interchange.timestamps import format_time
 from daemon.pairing.joining import PairingLostError
 from daemon.pairing.pairing import InvitationStatus

@@ -19,7 +19,7 @@ import apsw
 import msgspec
 
 from crdt.index.passage_index import PLACE_BITS
-from crdt.read_model.passages import MODEL_SHIFT, drop_passages, queue_passages
+from crdt.read_model.meaning.passages import MODEL_SHIFT, drop_passages, queue_passages
 from crdt.store.bodies import load_body
 
 BODY_CHARACTERS: Final = 2_000

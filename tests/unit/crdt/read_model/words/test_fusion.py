@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from crdt.read_model.text_search import fuse_rankings
+from crdt.read_model.words.text_search import fuse_rankings
 
 RANKINGS = st.lists(
     st.lists(st.sampled_from("abcdefghij"), unique=True, max_size=10),

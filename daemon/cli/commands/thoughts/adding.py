@@ -8,8 +8,8 @@ from typing import IO, Any, Final
 import click
 
 from crdt.ids import MAX_BODY_BYTES
-from daemon.cli.commands.arranging import TAGGED, tag_nodes
 from daemon.cli.commands.completion import LOOKED_UP, NODE_KEY
+from daemon.cli.commands.thoughts.arranging import TAGGED, tag_nodes
 from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items, label_of, node_of

@@ -1,0 +1,4 @@
+"""Commands for circles: their members, contributions and consensus.
+
+Read first: `circles`.
+"""

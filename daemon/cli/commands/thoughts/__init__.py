@@ -1,0 +1,4 @@
+"""Commands that write, read, arrange and restore nodes.
+
+Read first: `writing`.
+"""
