@@ -1,6 +1,6 @@
 """The process that runs on each device, its HTTP API, and the command line.
 
 It uses all other packages; none of them imports it. `app` starts and stops everything,
-`whole` and `wiring` put the parts together; the other files at the top are used by
-several rooms. Read first: `app`, then `whole`.
+and `wiring` puts the parts together; the other files at the top are used by several
+rooms. Read first: `wiring`, then `app`.
 """

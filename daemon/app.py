@@ -1,13 +1,15 @@
 """Starts the daemon, runs it until it is told to stop, and stops it."""
 
 import asyncio
+import gc
 import logging
 import os
+import random
 import signal
 import socket
 import sys
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Coroutine, Mapping, Sequence
 from functools import partial
 from getpass import getpass
 from pathlib import Path
@@ -16,21 +18,38 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from crdt.errors import FractalityError
+from crdt.ids import format_id
 from crdt.store.database import store_errors
 from crdt.store.key_sources import StoreKey
-from daemon.access.browsers import Browsers
-from daemon.api.server import bound_socket
+from daemon.access.browsers import FIRST_CODE_MS, Browsers
+from daemon.api.page import missing_page
+from daemon.api.routes import ROUTES
+from daemon.api.server import ApiServer, bound_socket
+from daemon.api.service import Service
+from daemon.clocks import Clocks
 from daemon.home.config import Config, load_config
-from daemon.home.home import has_store, locked
+from daemon.home.home import RunRecord, has_store, locked, run_record_kept
 from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import open_key
 from daemon.home.upgrade import announce_in_terminal, upgrade_home
-from daemon.metrics import run_measured
-from daemon.open_store import open_store
-from daemon.operations.notify import notify, status
+from daemon.meaning.model_offer import offer_model
+from daemon.metrics import forget_stalls, run_measured
+from daemon.operations.backups import ScheduledBackups
+from daemon.operations.notify import (
+    ALIVE,
+    READY,
+    STOPPING,
+    notify,
+    status,
+    watchdog_interval,
+)
 from daemon.operations.watchdog import loop_watched
-from daemon.whole import serve_all
+from daemon.owner.owner import Owner
+from daemon.pairing.joining_home import HomeJoiner
+from daemon.version import VERSION
+from daemon.wiring import DaemonStart, open_daemon
 from transport.dialing.listening import bind_port
+from transport.links.switchboard import steady_ms
 
 if TYPE_CHECKING:
     from daemon.first_start import FirstStart
@@ -43,6 +62,10 @@ _SWITCH_SECONDS: Final = 0.0003
 for each packet that it receives or sends. So while another thread works on something
 long, Python's 5 ms would add up until an answer goes out."""
 
+_COLLECT_AFTER: Final = (1_000, 200, 100)
+"""Thresholds of the garbage collector. It looks at new objects often, since ten times
+as many take up to 5 ms. It looks at all rarely: after an import, that blocks the event
+loop for 30 ms."""
 _PATIENCE: Final = f"EXTEND_TIMEOUT_USEC={6 * 3600 * 1_000_000}"
 
 
@@ -131,21 +154,103 @@ async def _serve(home: Path, key: StoreKey, begin: _Start) -> _Start | None:
 async def _serve_until(
     stop: asyncio.Event, home: Path, key: StoreKey, begin: _Start
 ) -> _Start | None:
-    config = begin.config
-    listening = begin.listening or bound_socket(config.port)
-    for_peers = bind_port(config.peer_port)
-    port, peer_port = (int(each.getsockname()[1]) for each in (listening, for_peers[0]))
-    async with open_store(home, key, config, _wall_ms, _monotonic_ms) as store:
-        if begin.browsers is not None:
-            store.access.take_over(begin.browsers)
-        sys.setswitchinterval(_SWITCH_SECONDS)
-        has_joined = await serve_all(
-            store, listening, for_peers, read_config=begin.read_config, stop=stop
-        )
-    if not has_joined:
+    listening = begin.listening or bound_socket(begin.config.port)
+    clocks = Clocks(
+        wall_ms=_wall_ms,
+        steady_ms=lambda: int(steady_ms()),
+        awake_ms=_monotonic_ms,
+        randomness=os.urandom,
+        dice=random.random,
+    )
+    config, for_peers = begin.config, bind_port(begin.config.peer_port)
+    start = DaemonStart(
+        home, key, config, begin.read_config, clocks, for_peers, begin.browsers
+    )
+    peer_port = start.peer_port
+    async with (
+        open_daemon(start) as service,
+        ApiServer(service, ROUTES, listening) as server,
+    ):
+        url = f"http://127.0.0.1:{server.port}"
+        # It goes before the port is free: who has that next must not get the token.
+        with run_record_kept(home, RunRecord(os.getpid(), server.port, peer_port, url)):
+            await _run(service, config, url, stop)
+    if not service.peering.joiner.has_joined.is_set():
         return None
-    config = msgspec.structs.replace(config, port=port, peer_port=peer_port)
-    return _Start(config, begin.read_config, store.access.browsers)
+    config = msgspec.structs.replace(config, port=server.port, peer_port=peer_port)
+    return _Start(config, begin.read_config, service.access.browsers)
+
+
+async def _run(service: Service, config: Config, url: str, stop: asyncio.Event) -> None:
+    """Do what goes on beside requests, until `stop` is set."""
+    # These objects live as long as the daemon, so no collection need see them.
+    gc.freeze()
+    gc.set_threshold(*_COLLECT_AFTER)
+    sys.setswitchinterval(_SWITCH_SECONDS)
+    _print(f"Fractality {VERSION} serves {service.home} at {url}")
+    if (why := missing_page()) is not None:
+        sys.stderr.write(f"{why}\n")
+    elif sys.stdout.isatty():  # only a person can read it
+        code = service.access.browsers.issue_code(service.wall_ms(), FIRST_CODE_MS).code
+        _print(f"Open it in your browser: {url}/#open={code}")
+    notify(os.environ, READY)
+    forget_stalls()
+    async with asyncio.TaskGroup() as tasks:
+        work = _background(service, config.backup_folder, stop)
+        background = [tasks.create_task(each) for each in work]
+        await stop.wait()
+        notify(os.environ, STOPPING)
+        for task in background:
+            task.cancel()
+
+
+def _background(
+    service: Service, backup_folder: str | None, stop: asyncio.Event
+) -> Sequence[Coroutine[None, None, None]]:
+    """Return what goes on for as long as the daemon runs."""
+    peering = service.peering
+    return (
+        _keep_watchdog(),
+        _stop_with(service.owner, stop),
+        _stop_when_joined(peering.joiner, stop),
+        peering.pairing.keep_time(),
+        _keep_backups(service, backup_folder),
+        offer_model(service.downloads),
+    )
+
+
+async def _keep_watchdog() -> None:
+    """Tell systemd regularly that the event loop works."""
+    interval = watchdog_interval(os.environ, os.getpid())
+    while interval is not None:
+        notify(os.environ, ALIVE)
+        await asyncio.sleep(interval)
+
+
+async def _keep_backups(service: Service, folder: str | None) -> None:
+    """Make a backup each day if there is a folder for them."""
+    if folder is not None:
+        device = format_id(service.identity.device)
+        await ScheduledBackups(
+            Path(folder), service.home, device, service.owner, service.backing_up
+        ).keep()
+
+
+async def _stop_with(owner: Owner, stop: asyncio.Event) -> None:
+    """Stop the daemon if the owner's thread ends by a fault."""
+    await owner.wait_ended()
+    stop.set()
+
+
+async def _stop_when_joined(joiner: HomeJoiner, stop: asyncio.Event) -> None:
+    """Stop serving this device once another one that joined replaces it."""
+    await joiner.has_joined.wait()
+    stop.set()
+
+
+def _print(text: str) -> None:
+    sys.stdout.write(text + "\n")
+    sys.stdout.flush()
 
 
 def _wall_ms() -> int:

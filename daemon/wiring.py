@@ -1,29 +1,39 @@
-"""Puts the parts of a running daemon together: devices, circles, search by meaning.
+"""Opens the parts of the daemon from top to bottom, and closes them the other way.
 
-Nothing is decided here. `app` uses it to serve a home.
+Nothing is decided here. Each part gets what it needs when it is made. Who follows the
+commits or the mesh registers there.
 """
 
 import asyncio
 import os
 import socket
-from collections.abc import AsyncIterator, Callable, Sequence
+from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack, asynccontextmanager
+from functools import cache, partial
 from pathlib import Path
+from typing import TypeAlias
 
 import msgspec
 
 from consensus.embedding.embedder import Embedder
-from consensus.embedding.model_folder import find_model
 from crdt.envelope_log.reader import EnvelopeReader
-from crdt.ids import DeviceId, NodeKey
-from crdt.keys.crypto import KEY_BYTES
+from crdt.graph.scope import NodeScope
+from crdt.ids import DeviceId, NodeKey, format_id
 from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.graph_snapshot import GraphSnapshot
 from crdt.read_model.meaning.land_reader import LandReader
 from crdt.read_model.meaning.vector_search import VectorSearch
+from crdt.read_model.scoped_reader import ScopedReader
+from crdt.replica.replica import Replica
+from crdt.replica.results import Committed
 from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
-from crdt.store.settings import read_files_key, write_files_key
+from daemon.access.access import Access, open_access
+from daemon.access.browsers import Browsers
+from daemon.api.openapi import openapi_document
+from daemon.api.routes import ROUTES
+from daemon.api.service import Peering, Service
 from daemon.circles.consensus.vector_checks import VectorCheckers
 from daemon.circles.members.circles import Circles
 from daemon.circles.members.joining import JoinCircleDeps
@@ -39,19 +49,31 @@ from daemon.devices.checkpoint_spool import CheckpointSpool
 from daemon.devices.mesh import Mesh, MeshDeps
 from daemon.devices.notices import Notices
 from daemon.devices.overview import Overview
-from daemon.devices.presences import presence_frame, presence_frames, show_presence
-from daemon.files.attachments import AttachmentDeps, Attachments
-from daemon.files.exchange import FileExchange
+from daemon.devices.presences import (
+    Presences,
+    presence_frame,
+)
+from daemon.files.attachments import AttachmentDeps, Attachments, files_key
+from daemon.files.by_folder import FilesByFolder
+from daemon.files.by_relay import FilesByRelays
 from daemon.files.file_store import FileStore
-from daemon.files.relayed_files import RelayedDeps, exchange_by_relays
+from daemon.files.in_threads import AttachmentsInThreads
+from daemon.files.relay_visit import RelayedDeps
 from daemon.files.shelf import Shelf
-from daemon.folders.folders import Folders
+from daemon.folders.folders import Folders, FolderStep
 from daemon.home.config import Config
-from daemon.home.setup import Secrets
+from daemon.home.home import home_token_check
+from daemon.home.setup import Secrets, load_secrets
+from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
+from daemon.live.room import BodyStore
 from daemon.meaning.circle_models import CircleModels
 from daemon.meaning.land import Land
-from daemon.meaning.meaning import TURNED_OFF, Meaning, not_installed
+from daemon.meaning.meaning import Meaning
+from daemon.meaning.model_choice import ModelChoice, model_of
+from daemon.meaning.model_downloads import ModelDownloads
+from daemon.metrics import Metrics
+from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.owner.event_log import EventLog
 from daemon.owner.graph import Graph
 from daemon.owner.owner import Owner
@@ -64,341 +86,438 @@ from daemon.pairing.pairing import Pairing
 from daemon.recovery.asking import HANDLER_NAME as RECOVER
 from daemon.recovery.asking import answer_recovery
 from daemon.store_and_forward.box_client import reaching_as
+from daemon.store_and_forward.sealed_folder import SealedFolder
 from daemon.threads import ended_with
+from daemon.version import VERSION
 from transport.dialing.endpoint import Endpoint
 from transport.discovery.discovery import Discovery
 from transport.discovery.local_addresses import local_addresses
 from transport.discovery.tokens import TOKEN_BYTES, TokenSecrets, token_secrets
-from transport.links.ice_servers import IceServers
 from transport.relay.allowances import SpaceDevice
 
+_GraphParts: TypeAlias = tuple[
+    Access, LiveBodies, Meaning, Land, Attachments, NotesFolders
+]
 
-class PeeringDeps(msgspec.Struct, frozen=True):
-    """What the parts for other devices depend on."""
+
+class DaemonStart(msgspec.Struct, frozen=True):
+    """What a daemon is opened with."""
 
     home: Path
     key: StoreKey
-    held: Secrets
-    database: Database
-    owner: Owner
+    config: Config
+    read_config: Callable[[], Config]
+    """Returns the settings as they are now."""
     clocks: Clocks
+    for_peers: Sequence[socket.socket]
+    """Bound to the port for other devices."""
+    browsers: Browsers | None
+    """Those that are signed in already; None if only the store knows them."""
+
+    @property
+    def peer_port(self) -> int:
+        """The port for other devices."""
+        return int(self.for_peers[0].getsockname()[1])
 
 
-class Peering(msgspec.Struct):
-    """The parts for other devices: sync, pairing and circles."""
+class _Store(DaemonStart, frozen=True):
+    """The open store, on which all other parts stand."""
 
-    deps: PeeringDeps
-    mesh: Mesh
-    overview: Overview
-    notices: Notices
-    pairing: Pairing
-    joiner: HomeJoiner
+    parts: AsyncExitStack
+    """Closes all that is open."""
+    started_ms: int
+    database: Database
+    held: Secrets
+    owner: Owner
+    listeners: list[Callable[[Committed], None]]
+    """Each is told of all commits, in this order, before those who await them go on."""
+    events: EventLog
+    metrics: Metrics
+    slow_reader: GraphReader
+    threads: ThreadPoolExecutor
+
+    def run(self, work: Coroutine[None, None, None], tasks: asyncio.TaskGroup) -> None:
+        """Let work go on until the daemon closes."""
+        self.parts.callback(tasks.create_task(work).cancel)
+
+
+class _CircleParts(msgspec.Struct, frozen=True):
+    """The circles, and what connects them with the graph."""
+
     circles: Circles
-    folders: Folders
-    port: int
-    """The port of the endpoint; 0 before it listens."""
-
-    @asynccontextmanager
-    async def serving(
-        self, sockets: Sequence[socket.socket], *, is_seen: bool
-    ) -> AsyncIterator[None]:
-        """Serve other devices on bound sockets.
-
-        `is_seen` announces this device on the local network.
-        """
-        async with AsyncExitStack() as stack:
-            await stack.enter_async_context(self.mesh)
-            self.circles.pause(is_paused=self.mesh.view.is_paused)
-            await stack.enter_async_context(self.circles)
-            await stack.enter_async_context(self.folders)
-            handlers = self.circles.handlers(
-                {
-                    HANDLER_NAME: self.pairing.answer,
-                    RECOVER: self._answer_recovery,
-                    **self.mesh.handlers,
-                }
-            )
-            endpoint = await stack.enter_async_context(
-                Endpoint(sockets, handlers, streams=self.mesh.streams)
-            )
-            self.port = self.mesh.whereabouts.peer_port = endpoint.port
-            self.circles.check_now()
-            tasks = await stack.enter_async_context(asyncio.TaskGroup())
-            telling = self.notices.run(self.deps.owner, self.overview)
-            stack.callback(tasks.create_task(telling).cancel)
-            stack.callback(tasks.create_task(self._carrying_over().run()).cancel)
-            if self.folders.files is not None:
-                carrying = exchange_by_relays(self.folders.files, self._relayed_deps())
-                stack.callback(tasks.create_task(carrying).cancel)
-            if is_seen:
-                await stack.enter_async_context(self._discovery(endpoint.port))
-            yield
-
-    def _carrying_over(self) -> CarryingOver:
-        deps, is_in_step = self.deps, self.overview.is_in_step
-        return CarryingOver(deps.home, deps.key, deps.owner, is_in_step, deps.clocks)
-
-    def _relayed_deps(self) -> RelayedDeps:
-        """Return what the exchange of attachments by relays needs."""
-        mesh, view, deps = self.mesh, self.mesh.view, self.deps
-        return RelayedDeps(
-            space=deps.held.keys.space,
-            device=deps.held.identity.device,
-            relays=lambda: () if view.is_paused else view.others - view.other_devices,
-            enter=lambda relay, box: mesh.relays.enter_attachments(
-                view.member(relay), box
-            ),
-            epochs=lambda: deps.owner.replica.keys.epochs,
-            others=lambda: view.other_devices,
-            linked=lambda: mesh.links.linked,
-            wait_quiet=mesh.wait_quiet,
-            wall_ms=deps.clocks.wall_ms,
-        )
-
-    async def _answer_recovery(self, asked: bytes, _source: str) -> bytes | None:
-        roster = self.mesh.view.holding.roster
-        return answer_recovery(self.deps.held.identity, roster, asked)
-
-    @asynccontextmanager
-    async def _discovery(self, port: int) -> AsyncIterator[None]:
-        """Announce this device on the local network, and discover others."""
-        async with (
-            Discovery(
-                port, self._token_secrets, local_addresses, self.deps.clocks.wall_ms
-            ) as discovery,
-            asyncio.TaskGroup() as tasks,
-        ):
-            self.pairing.offering = lambda nameplate: discovery.offering(
-                nameplate, os.urandom(TOKEN_BYTES)
-            )
-            following = tasks.create_task(
-                self.mesh.whereabouts.follow_discovery(discovery)
-            )
-            yield
-            following.cancel()
-
-    def _token_secrets(self) -> TokenSecrets:
-        replica = self.deps.owner.replica
-        return token_secrets(
-            self.deps.held.identity.device, replica.roster.ranked, replica.keys
-        )
+    thoughts: Thoughts
+    publishing: Publishing
+    bridge: Bridge
+    checkers: VectorCheckers
 
 
-def open_peering(
-    parts: AsyncExitStack,
-    deps: PeeringDeps,
-    servers: IceServers,
-    live: LiveBodies,
-    events: EventLog,
-) -> Peering:
-    """Return the parts for other devices; `Peering.serving` starts them.
+@asynccontextmanager
+async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
+    """Open all parts, serve other devices, and yield what the API uses."""
+    async with AsyncExitStack() as parts:
+        store = await _open_store(parts, start)
+        access = await _open_access(store)
+        notices = Notices(store.events.is_awaited)
+        mesh = _make_mesh(store, notices)
+        live = await _open_live(store, mesh)
+        meaning = await _open_meaning(store)
+        land = await _open_land(store, meaning)
+        circles = await _connect_circles(store, mesh, meaning)
+        files = await _open_files(store, mesh)
+        notes = await _open_notes_folders(store, files)
+        peering = await _serve_peers(store, mesh, notices, circles.circles, files)
+        graph = access, live, meaning, land, files, notes
+        yield _service(store, graph, circles, peering)
 
-    `parts` closes what must be closed before the store.
-    """
-    notices = Notices(events.is_awaited)
-    mesh = _mesh(_mesh_parts(parts, deps, servers), notices, live)
-    clocks = deps.clocks
-    overview = Overview(mesh, deps.owner, clocks.wall_ms, clocks.randomness)
-    pairing = _pairing(deps, mesh, lambda: peering.port)
-    joiner = HomeJoiner(deps.home, deps.key, deps.owner, nearby_deps(), clocks.wall_ms)
-    circles = mesh.circles = _circles(deps, servers, mesh, lambda: peering.port)
-    folders = Folders(deps.home, deps.held.identity, deps.owner, mesh, clocks)
-    peering = Peering(
-        deps, mesh, overview, notices, pairing, joiner, circles, folders, port=0
+
+async def _open_store(parts: AsyncExitStack, start: DaemonStart) -> _Store:
+    """Open the store and start the owner's thread."""
+    clocks, metrics = start.clocks, Metrics()
+    started_ms = clocks.wall_ms()
+    database = parts.enter_context(Database(start.home, start.key.key))
+    held = load_secrets(database.writer)
+    listeners: list[Callable[[Committed], None]] = []
+
+    def tell(committed: Committed) -> None:
+        for listener in listeners:
+            listener(committed)
+
+    def log(committed: Committed) -> None:
+        metrics.commits += committed.state is not None  # else a piece of one
+        metrics.events += len(committed.events)
+        events.extend(committed.first_event, committed.events)
+
+    replica = partial(_replica, database, held, clocks)
+    owner = Owner(replica, clocks.wall_ms, clocks.awake_ms, tell)
+    await parts.enter_async_context(owner)
+    events = EventLog(owner.replica.totals.events)
+    listeners.append(log)
+    reader = parts.enter_context(GraphReader(database, owner.replica.index))
+    threads = ended_with(parts, ThreadPoolExecutor(1, "reader"))
+    return _Store(
+        **msgspec.structs.asdict(start),
+        parts=parts,
+        started_ms=started_ms,
+        database=database,
+        held=held,
+        owner=owner,
+        listeners=listeners,
+        events=events,
+        metrics=metrics,
+        slow_reader=reader,
+        threads=threads,
     )
-    return peering
 
 
-def _pairing(deps: PeeringDeps, mesh: Mesh, port: Callable[[], int]) -> Pairing:
-    clocks = deps.clocks
+def _replica(database: Database, held: Secrets, clocks: Clocks) -> Replica:
+    return Replica(
+        database,
+        held.identity,
+        held.keys,
+        randomness=clocks.randomness,
+        monotonic_ms=clocks.awake_ms,
+    )
+
+
+async def _open_access(store: _Store) -> Access:
+    def open_reader(scope: NodeScope) -> ScopedReader:
+        return ScopedReader(store.database, store.owner.replica.index, scope)
+
+    access = await open_access(store.owner, open_reader, store.clocks.randomness)
+    ended_with(store.parts, access.threads)
+    await store.parts.enter_async_context(access.keeping())
+    if store.browsers is not None:
+        access.take_over(store.browsers)
+    return access
+
+
+def _make_mesh(store: _Store, notices: Notices) -> Mesh:
+    """Return the mesh of the person's devices; `_serve_peers` lets it make links."""
+    parts, identity = store.parts, store.held.identity
+    deps = MeshDeps(
+        store.owner,
+        identity,
+        parts.enter_context(EnvelopeReader(store.database, identity.device)),
+        spool=parts.enter_context(CheckpointSpool(store.home)),
+        threads=ended_with(parts, ThreadPoolExecutor(1, "envelopes")),
+        clocks=store.clocks,
+        servers=store.config.ice,
+        peer_port=store.peer_port,
+    )
+    mesh = Mesh(deps, tell=notices.tell)
+    store.listeners.append(mesh.committed)
+    return mesh
+
+
+async def _open_live(store: _Store, mesh: Mesh) -> LiveBodies:
+    """Start to serve editors of bodies."""
+
+    async def missing(key: NodeKey, state: bytes) -> tuple[bytes, bytes]:
+        loop, ask = asyncio.get_running_loop(), store.slow_reader.body_updates_since
+        return await loop.run_in_executor(store.threads, ask, key, state)
+
+    def send(node: NodeKey, states: bytes) -> None:
+        if (presence := presence_frame(node, states)) is not None:
+            mesh.broadcast(presence)
+
+    bodies, clocks = BodyStore(store.owner.write, missing), store.clocks
+    live = LiveBodies(bodies, clocks.awake_ms, clocks.randomness(SECRET_BYTES), send)
+    store.listeners.append(live.show_commit)
+    mesh.register(Presences(live))
+    return await store.parts.enter_async_context(live)
+
+
+async def _open_meaning(store: _Store) -> Meaning:
+    """Start search by meaning."""
+    parts, owner = store.parts, store.owner
+    reader = parts.enter_context(VectorSearch(store.database, owner.replica.index))
+    threads = ended_with(parts, ThreadPoolExecutor(1, "meaning"))
+    folder, cause = model_of(store.config)
+    embedder = partial(_embedder, store)
+    meaning = Meaning(owner, reader, threads, embedder, folder, cause_if_none=cause)
+    await parts.enter_async_context(meaning)
+    store.listeners.append(meaning.committed)
+    return meaning
+
+
+def _embedder(store: _Store, folder: Path) -> Embedder:
+    return Embedder(
+        folder,
+        store.clocks.awake_ms,
+        threads=store.config.embedding_threads,
+        idle_ms=store.config.embedding_idle_seconds * 1000,
+    )
+
+
+async def _open_land(store: _Store, meaning: Meaning) -> Land:
+    parts, owner = store.parts, store.owner
+    reader = parts.enter_context(LandReader(store.database, owner.replica.index))
+    meaning.follow_vectors(reader.vectors_changed)
+    threads = ended_with(parts, ThreadPoolExecutor(1, "land"))
+    land = Land(owner, reader, threads, store.clocks.wall_ms)
+    await parts.enter_async_context(land)
+    store.listeners.append(land.committed)
+    return land
+
+
+async def _connect_circles(store: _Store, mesh: Mesh, meaning: Meaning) -> _CircleParts:
+    """Connect circles with the graph and the models; `_serve_peers` opens them."""
+    parts, owner, clocks = store.parts, store.owner, store.clocks
+    thoughts = Thoughts(meaning, owner, clocks.randomness)
+    parts.callback(thoughts.stop)
+    embedder, is_on = partial(_embedder, store), store.config.embeddings
+    models = await parts.enter_async_context(
+        CircleModels(meaning, embedder, is_on=is_on)
+    )
+    graph, records = Graph(owner, store.slow_reader, store.threads), OwnerStore(owner)
+    results = LiveResults(owner, lambda: store.events.is_followed)
+    ledger = Ledger(graph, records, clocks.wall_ms)
+    bridge = Bridge(graph, ledger, results.tell)
+    task = asyncio.create_task(results.run(bridge))
+    parts.push_async_callback(lambda: asyncio.gather(task, return_exceptions=True))
+    parts.callback(task.cancel)
+    checkers = await parts.enter_async_context(VectorCheckers(records, models.of))
+    circles = _make_circles(store, mesh, checkers, results)
+    publishing = Publishing(models.embedded, ledger, clocks.wall_ms)
+    return _CircleParts(circles, thoughts, publishing, bridge, checkers)
+
+
+def _make_circles(
+    store: _Store, mesh: Mesh, checkers: VectorCheckers, results: LiveResults
+) -> Circles:
+    def announce() -> None:
+        for announcement in circles.greeting():
+            mesh.broadcast(announcement)
+
+    circles = Circles(
+        store.held.identity,
+        OwnerStore(store.owner),
+        ParticipationDeps(
+            clocks=store.clocks,
+            servers=store.config.ice,
+            addresses=partial(own_addresses, store.peer_port),
+            announce=announce,
+            relays=mesh.relays.allowed,
+            reach_box=reaching_as(
+                SpaceDevice(store.held.keys.space, store.held.identity)
+            ),
+        ),
+        join_deps=JoinCircleDeps(store.clocks.randomness),
+        on_open=lambda circle: checkers.opened(circle.records),
+        on_change=results.changed,
+    )
+    mesh.register(circles)
+    return circles
+
+
+async def _open_files(store: _Store, mesh: Mesh) -> Attachments:
+    """Begin to keep attachments."""
+    clocks, owner, megabytes = store.clocks, store.owner, store.config.files_mb
+    key = await files_key(owner, clocks.randomness)
+    deps = AttachmentDeps(
+        owner,
+        store.parts.enter_context(GraphReader(store.database, owner.replica.index)),
+        store.home,
+        others=lambda: mesh.view.other_devices if mesh.is_running else (),
+        clocks=clocks,
+        limit=None if megabytes is None else megabytes * 1_000_000,
+    )
+    shelf = Shelf(FileStore(store.home, key, clocks.randomness), clocks.wall_ms)
+    files = Attachments(shelf, mesh, deps)
+    store.listeners.append(files.committed)
+    mesh.register(files.exchange)
+    return await store.parts.enter_async_context(files)
+
+
+async def _open_notes_folders(store: _Store, files: Attachments) -> NotesFolders:
+    """Start to keep folders with notes in step."""
+    folders = NotesFolders(
+        store.home, store.owner, store.clocks, AttachmentsInThreads(files)
+    )
+    await store.parts.enter_async_context(folders)
+    store.listeners.append(folders.committed)
+    return folders
+
+
+async def _serve_peers(
+    store: _Store, mesh: Mesh, notices: Notices, circles: Circles, files: Attachments
+) -> Peering:
+    """Begin to exchange with other devices: by links, relays and folders."""
+    home, owner, clocks = store.home, store.owner, store.clocks
+    enter, identity = store.parts.enter_async_context, store.held.identity
+    by_relays = FilesByRelays(files, _relayed_deps(store, mesh))
+    mesh.register(by_relays)
+    await enter(mesh)
+    await enter(circles)
+    step = partial(_files_by_folder, store, files)
+    folders = await enter(Folders(home, identity, owner, mesh, clocks, inner_step=step))
+    discovery = _discovery(store) if store.config.discovery else None
+    pairing = _pairing(store, mesh, discovery)
+
+    async def recover(asked: bytes, _source: str) -> bytes | None:
+        return answer_recovery(identity, mesh.view.holding.roster, asked)
+
+    own = {HANDLER_NAME: pairing.answer, RECOVER: recover, **mesh.handlers}
+    streams = {"files": files.exchange.pipe_of}
+    await enter(Endpoint(store.for_peers, circles.handlers(own), streams=streams))
+    if discovery is not None:
+        await enter(discovery)
+    overview = Overview(mesh, owner, clocks.wall_ms, clocks.randomness)
+    tasks = await enter(asyncio.TaskGroup())
+    store.run(notices.run(owner, overview), tasks)
+    store.run(
+        CarryingOver(home, store.key, owner, overview.is_in_step, clocks).run(), tasks
+    )
+    store.run(by_relays.run(), tasks)
+    if discovery is not None:
+        store.run(mesh.whereabouts.follow_discovery(discovery), tasks)
+    joiner = HomeJoiner(home, store.key, owner, nearby_deps(), clocks.wall_ms)
+    return Peering(mesh, overview, pairing, joiner, folders)
+
+
+def _relayed_deps(store: _Store, mesh: Mesh) -> RelayedDeps:
+    def relays() -> frozenset[DeviceId]:
+        view = mesh.view
+        return frozenset() if view.is_paused else view.others - view.other_devices
+
+    return RelayedDeps(
+        space=store.held.keys.space,
+        device=store.held.identity.device,
+        relays=relays,
+        enter=lambda relay, box: mesh.relays.enter_attachments(
+            mesh.view.member(relay), box
+        ),
+        epochs=lambda: store.owner.replica.keys.epochs,
+        others=lambda: mesh.view.other_devices,
+        linked=lambda: mesh.links.linked,
+        wait_quiet=mesh.wait_quiet,
+        wall_ms=store.clocks.wall_ms,
+    )
+
+
+def _files_by_folder(
+    store: _Store, files: Attachments, folder: SealedFolder
+) -> FolderStep:
+    replica = store.owner.replica
+    return FilesByFolder(
+        folder,
+        files,
+        lambda: (replica.keys.present_epoch, replica.keys.epoch),
+        store.clocks.wall_ms,
+    ).step
+
+
+def _discovery(store: _Store) -> Discovery:
+    """Return what announces this device on the local network, and discovers others."""
+
+    def secrets() -> TokenSecrets:
+        replica, device = store.owner.replica, store.held.identity.device
+        return token_secrets(device, replica.roster.ranked, replica.keys)
+
+    return Discovery(store.peer_port, secrets, local_addresses, store.clocks.wall_ms)
+
+
+def _pairing(store: _Store, mesh: Mesh, discovery: Discovery | None) -> Pairing:
+    clocks, addresses = store.clocks, partial(own_addresses, store.peer_port)
     admission = RosterAdmission(
-        owner=deps.owner,
-        identity=deps.held.identity,
-        space=deps.held.keys.space,
-        addresses=lambda: own_addresses(port()),
+        owner=store.owner,
+        identity=store.held.identity,
+        space=store.held.keys.space,
+        addresses=addresses,
         wall_ms=clocks.wall_ms,
         randomness=clocks.randomness,
         tell=mesh.roster_changed,
     )
     return Pairing(
         admission,
-        addresses=lambda: own_addresses(port()),
+        addresses=addresses,
         monotonic_ms=clocks.awake_ms,
         randomness=clocks.randomness,
-    )
-
-
-def _circles(
-    deps: PeeringDeps, servers: IceServers, mesh: Mesh, port: Callable[[], int]
-) -> Circles:
-    """Return the circles of this person, none of them open yet."""
-
-    def announce() -> None:
-        for announcement in circles.announcements():
-            mesh.broadcast(announcement)
-
-    held = deps.held
-    circles = Circles(
-        held.identity,
-        OwnerStore(deps.owner),
-        ParticipationDeps(
-            clocks=deps.clocks,
-            servers=servers,
-            addresses=lambda: own_addresses(port()) if port() else (),
-            announce=announce,
-            relays=mesh.relays.allowed,
-            reach_box=reaching_as(SpaceDevice(held.keys.space, held.identity)),
+        offering=None
+        if discovery is None
+        else lambda nameplate: discovery.offering(
+            nameplate, clocks.randomness(TOKEN_BYTES)
         ),
-        join_deps=JoinCircleDeps(deps.clocks.randomness),
-    )
-    return circles
-
-
-def _mesh_parts(
-    parts: AsyncExitStack, deps: PeeringDeps, servers: IceServers
-) -> MeshDeps:
-    """Open the readers that the mesh uses."""
-    identity, owner, clocks = deps.held.identity, deps.owner, deps.clocks
-    envelopes = parts.enter_context(EnvelopeReader(deps.database, identity.device))
-    spool = parts.enter_context(CheckpointSpool(deps.home))
-    threads = ended_with(parts, ThreadPoolExecutor(1, "envelopes"))
-    return MeshDeps(owner, identity, envelopes, threads, spool, clocks, servers)
-
-
-def _mesh(deps: MeshDeps, notices: Notices, live: LiveBodies) -> Mesh:
-    """Connect the mesh with the watchers of events and the editors of bodies."""
-
-    def tell(kind: str, peer: DeviceId) -> None:
-        notices.tell(kind, peer)
-        if kind == "peer.offline":
-            live.remove_source(peer)
-
-    mesh = Mesh(
-        deps,
-        tell=tell,
-        heard=lambda peer, presence: show_presence(live, peer, presence),
-        presences=lambda: presence_frames(live),
     )
 
-    def carry(node: NodeKey, states: bytes) -> None:
-        presence = presence_frame(node, states)
-        if presence is not None:
-            mesh.broadcast(presence)
 
-    live.send_presences = carry
-    return mesh
-
-
-class GraphSide(msgspec.Struct, frozen=True):
-    """The parts that connect the graph with the circles."""
-
-    publishing: Publishing
-    bridge: Bridge
-    watching: LiveResults
-    checkers: VectorCheckers
-
-
-@asynccontextmanager
-async def connecting_graph(
-    graph: Graph,
-    models: CircleModels,
-    wall_ms: Callable[[], int],
-    is_watched: Callable[[], bool],
-) -> AsyncIterator[GraphSide]:
-    """Yield the parts that connect the graph with the circles, and run them."""
-    watching = LiveResults(graph.owner, is_watched)
-    store = OwnerStore(graph.owner)
-    ledger = Ledger(graph, store, wall_ms)
-    bridge = Bridge(graph, ledger, watching.tell)
-    task = asyncio.create_task(watching.run(bridge))
-    try:
-        async with VectorCheckers(store, models.of) as checkers:
-            publishing = Publishing(models.embedded, ledger, wall_ms)
-            yield GraphSide(publishing, bridge, watching, checkers)
-    finally:
-        task.cancel()
-        await asyncio.gather(task, return_exceptions=True)
-
-
-async def open_files(
-    parts: AsyncExitStack, deps: PeeringDeps, mesh: Mesh, files_mb: int | None
-) -> Attachments:
-    """Begin to keep attachments, at most so many megabytes; `parts` ends it."""
-    clocks, owner = deps.clocks, deps.owner
-    key = await owner.run(lambda replica: replica.read_store(read_files_key))
-    if key is None:
-        key = clocks.randomness(KEY_BYTES)
-        await owner.run(
-            lambda replica: replica.write_store(
-                lambda store: write_files_key(store, key)
-            )
-        )
-    limit = None if files_mb is None else files_mb * 1_000_000
-    attachment_deps = AttachmentDeps(
-        owner,
-        parts.enter_context(GraphReader(deps.database, owner.replica.index)),
-        deps.home,
-        others=lambda: mesh.view.other_devices if mesh.is_running else (),
-        wall_ms=clocks.wall_ms,
-        limit=limit,
+def _service(
+    store: _Store, graph: _GraphParts, circles: _CircleParts, peering: Peering
+) -> Service:
+    access, live, meaning, land, files, notes = graph
+    database, index = store.database, store.owner.replica.index
+    model = ModelChoice(meaning, store.config, store.read_config)
+    downloads = ModelDownloads(os.environ, model.wanted, model.use_present)
+    store.parts.push_async_callback(downloads.close)
+    return Service(
+        home=store.home,
+        is_home_token=home_token_check(store.home),
+        space=format_id(store.held.keys.space_id),
+        identity=store.held.identity,
+        key_source=store.key.source,
+        owner=store.owner,
+        live_bodies=live,
+        files=files,
+        meaning=meaning,
+        use_present_model=model.use_present,
+        downloads=downloads,
+        land=land,
+        thoughts=circles.thoughts,
+        circles=circles.circles,
+        publishing=circles.publishing,
+        bridge=circles.bridge,
+        checks=circles.checkers.status,
+        reader=store.parts.enter_context(GraphReader(database, index)),
+        slow_reader=store.slow_reader,
+        threads=store.threads,
+        events=store.events,
+        access=access,
+        metrics=store.metrics,
+        peering=peering,
+        notes_folders=notes,
+        openapi=cache(lambda: openapi_document(ROUTES, VERSION)),
+        wall_ms=store.clocks.wall_ms,
+        started_ms=store.started_ms,
+        snapshot=lambda: GraphSnapshot(database, index, store.held.identity.device),
+        file_copies=files.safe_on,
     )
-    shelf = Shelf(FileStore(deps.home, key, clocks.randomness), clocks.wall_ms)
-    exchange = FileExchange(shelf, mesh, clocks, keeps_all=limit is None)
-    mesh.files = exchange
-    attachments = Attachments(shelf, exchange, attachment_deps)
-    return await parts.enter_async_context(attachments)
-
-
-async def open_land(
-    parts: AsyncExitStack,
-    database: Database,
-    owner: Owner,
-    meaning: Meaning,
-    wall_ms: Callable[[], int],
-) -> Land:
-    """Start to keep the land; `parts` ends it."""
-    reader = parts.enter_context(LandReader(database, owner.replica.index))
-    meaning.follow_vectors(reader.vectors_changed)
-    threads = ended_with(parts, ThreadPoolExecutor(1, "land"))
-    return await parts.enter_async_context(Land(owner, reader, threads, wall_ms))
-
-
-async def open_meaning(
-    parts: AsyncExitStack,
-    database: Database,
-    owner: Owner,
-    config: Config,
-    clocks: Clocks,
-) -> tuple[Meaning, Thoughts, CircleModels]:
-    """Start search by meaning, live thoughts and models; `parts` ends all."""
-    reader = parts.enter_context(VectorSearch(database, owner.replica.index))
-    threads = ended_with(parts, ThreadPoolExecutor(1, "meaning"))
-
-    def embedder(folder: Path) -> Embedder:
-        return Embedder(
-            folder,
-            clocks.awake_ms,
-            threads=config.embedding_threads,
-            idle_ms=config.embedding_idle_seconds * 1000,
-        )
-
-    folder, cause = _model_of(config)
-    meaning = Meaning(owner, reader, threads, embedder, folder, cause_if_none=cause)
-    await parts.enter_async_context(meaning)
-    thoughts = Thoughts(meaning, owner, clocks.randomness)
-    parts.callback(thoughts.stop)
-    models = CircleModels(meaning, embedder, is_on=config.embeddings)
-    return meaning, thoughts, await parts.enter_async_context(models)
-
-
-async def use_model_of(meaning: Meaning, config: Config) -> None:
-    """Let a running search by meaning use the model that the settings name now."""
-    folder, cause = _model_of(config)
-    await meaning.use(folder, cause_if_none=cause)
-
-
-def _model_of(config: Config) -> tuple[Path | None, str]:
-    """Return the folder of the model, and why nothing is embedded if there is none."""
-    if not config.embeddings:
-        return None, TURNED_OFF
-    return find_model(config.model), not_installed(config.model)

@@ -1,7 +1,7 @@
 """The parts of the daemon that the handlers of the API use."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Collection
+from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from typing import Final, TypeVar
@@ -9,7 +9,7 @@ from typing import Final, TypeVar
 import msgspec
 
 from crdt.graph.records import Node
-from crdt.ids import CircleId, DeviceId
+from crdt.ids import CircleId
 from crdt.keys.identity import Identity
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.graph_snapshot import GraphSnapshot
@@ -26,6 +26,7 @@ from daemon.devices.mesh import Mesh
 from daemon.devices.overview import Overview
 from daemon.files.attachments import Attachments
 from daemon.first_run.first_run import FirstRun
+from daemon.folders.folders import Folders
 from daemon.live.bodies import LiveBodies
 from daemon.meaning.land import Land
 from daemon.meaning.meaning import Meaning
@@ -34,8 +35,9 @@ from daemon.metrics import Metrics
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.owner.event_log import EventLog
 from daemon.owner.owner import Owner
+from daemon.pairing.joining_home import HomeJoiner
+from daemon.pairing.pairing import Pairing
 from daemon.shown_numbers import ShownNumbers
-from daemon.wiring import Peering
 from transport.rate_limit import TokenBucket
 
 Result = TypeVar("Result")
@@ -64,6 +66,16 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
 
     def end_streams(self) -> None:
         """End what would keep the server from stopping."""
+
+
+class Peering(msgspec.Struct, frozen=True):
+    """The parts for the person's other devices."""
+
+    mesh: Mesh
+    overview: Overview
+    pairing: Pairing
+    joiner: HomeJoiner
+    folders: Folders
 
 
 class Service(ServedHome, kw_only=True):
@@ -100,15 +112,8 @@ class Service(ServedHome, kw_only=True):
     """For all other reads, in `threads`."""
     threads: ThreadPoolExecutor
     """Has one thread, because only one thread at a time can use a reader."""
-    node_copies: Callable[
-        [Collection[tuple[DeviceId | None, int] | None]], list[tuple[int, bool]]
-    ]
-    """Returns how many devices hold nodes, and if another lacks them; see
-    `ReplicaState.copies`."""
     file_copies: Callable[[Node], tuple[int, bool] | None]
     """Returns the same for the file of a node, None if it has none."""
-    placement: Placement
-    """The consensus nodes of each node."""
 
     async def read(self, question: Callable[[GraphReader], Result]) -> Result:
         """Run a read that would block the event loop in the reader's thread."""
@@ -128,6 +133,11 @@ class Service(ServedHome, kw_only=True):
     def devices(self) -> Overview:
         """The state of the person's devices, as the API shows it."""
         return self.peering.overview
+
+    @property
+    def placement(self) -> Placement:
+        """The consensus nodes of each node."""
+        return self.bridge.placement
 
     def store_bytes(self) -> int:
         """Return the size of the store's files."""

@@ -24,18 +24,27 @@ class Whereabouts:
     """Keeps the address book, and passes addresses on to the links."""
 
     def __init__(
-        self, view: SpaceView, links: Links, book: AddressBook, clocks: Clocks
+        self,
+        view: SpaceView,
+        links: Links,
+        book: AddressBook,
+        clocks: Clocks,
+        *,
+        peer_port: int,
+        network_changed: Callable[[], None],
     ) -> None:
-        """Begin with the addresses in `book`."""
+        """Begin with the addresses in `book`.
+
+        `peer_port` is that of this device's endpoint, or 0. `network_changed` is called
+        when this machine woke up or has other addresses.
+        """
         self._view = view
         self._links = links
         self._clocks = clocks
         self.book = book
-        self.peer_port = 0
-        """The port of this device's endpoint; 0 while it does not listen."""
+        self._peer_port = peer_port
+        self._tell_change = network_changed
         self._discovery: Discovery | None = None
-        self.on_network_change: Callable[[], None] = lambda: None
-        """Called when this machine woke up or has other addresses."""
 
     def follow_roster(self) -> None:
         """Give the links the addresses of all present members."""
@@ -114,7 +123,7 @@ class Whereabouts:
 
     def _network_changed(self) -> None:
         self._links.network_changed()
-        self.on_network_change()
+        self._tell_change()
         if self._discovery is not None:
             self._discovery.reopen()
 
@@ -122,6 +131,6 @@ class Whereabouts:
         self._links.set_addresses(device, self.known(device))
 
     def _own(self) -> list[Address]:
-        if not self.peer_port:
+        if not self._peer_port:
             return []
-        return [Address.checked(str(ip), self.peer_port) for ip in local_addresses()]
+        return [Address.checked(str(ip), self._peer_port) for ip in local_addresses()]

@@ -2,16 +2,17 @@
 
 Everything here runs on the event loop. The owner reports commits by `committed`, peers
 send frames through their sessions, and the API passes on what the person asks for.
+Whatever else uses the links registers as a `MeshListener`.
 """
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from functools import partial
 from types import TracebackType
-from typing import Final, Protocol, Self, TypeAlias
+from typing import Final, Self, TypeAlias
 
 import msgspec
 from msgspec.structs import replace
@@ -38,12 +39,13 @@ from daemon.devices.space_view import SpaceView, read_start_state
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
 from daemon.links.calling import ENROL, SIGNAL, Reached, call
 from daemon.links.links import Links
+from daemon.links.mesh_listener import MeshListener
 from daemon.owner.owner import Owner
 from daemon.owner.reading_ahead import ReadingAhead
 from daemon.version import VERSION
 from transport.addresses import Address, parse_address
 from transport.dialing.address_book import AddressBook
-from transport.dialing.endpoint import Handler, Stream
+from transport.dialing.endpoint import Handler
 from transport.dialing.policy import DialPolicy, DialStep
 from transport.dialing.reasons import FailedDial, RelayFailure
 from transport.link import Link
@@ -52,11 +54,9 @@ from transport.links.signalling import ClockSkewError
 from transport.links.switchboard import Switchboard
 from transport.space_sync.frames import (
     Addresses,
-    AnnouncedCircles,
     FileNews,
     FilePiece,
     Forward,
-    Presence,
     ProgramVersion,
     SideFrame,
 )
@@ -79,47 +79,8 @@ class MeshDeps(msgspec.Struct, frozen=True):
     spool: CheckpointSpool
     clocks: Clocks
     servers: IceServers
-
-
-class OwnCircles(Protocol):
-    """The circles of this person, as the mesh uses them."""
-
-    def announcements(self) -> Iterable[AnnouncedCircles]:
-        """Return what to tell the person's other devices about circles."""
-
-    async def hear(self, announcement: AnnouncedCircles, /) -> None:
-        """Receive what another device of the person tells about circles."""
-
-    def network_changed(self) -> None:
-        """Note that this machine woke up or has other addresses."""
-
-    def check_now(self) -> None:
-        """Do at once what is due: this device may have other relays."""
-
-    def pause(self, *, is_paused: bool) -> None:
-        """Stop exchanging records, or resume."""
-
-    def sync_now(self) -> None:
-        """Dial every device without a link now, without waiting any longer."""
-
-
-class OwnFiles(Protocol):
-    """The attachments of this person, as the mesh uses them."""
-
-    def greeted(self, peer: DeviceId, /) -> None:
-        """Note a new link with a device."""
-
-    def agreed(self, peer: DeviceId, /) -> None:
-        """Note that a linked device knows this one, and listens. Called repeatedly."""
-
-    def left(self, peer: DeviceId, /) -> None:
-        """Note that there is no link with a device any more."""
-
-    def pipe_of(self, name: bytes, /) -> Stream | None:
-        """Return what uses a connection that a device announced by this name."""
-
-    def hear(self, peer: DeviceId, frame: FileNews | FilePiece, /) -> None:
-        """Receive what a device says about files, or a piece of one."""
+    peer_port: int = 0
+    """The port of this device's endpoint; 0 if it has none."""
 
 
 class Mesh:
@@ -130,25 +91,15 @@ class Mesh:
     whereabouts: Whereabouts
 
     def __init__(
-        self,
-        deps: MeshDeps,
-        *,
-        tell: Notice = lambda kind, peer: None,
-        heard: Callable[[DeviceId, Presence], None] = lambda peer, frame: None,
-        presences: Callable[[], Sequence[Presence]] = lambda: (),
+        self, deps: MeshDeps, *, tell: Notice = lambda kind, peer: None
     ) -> None:
         """Prepare the mesh; it makes links only once it is entered.
 
-        `tell` is called with each event of a device, `heard` with who edits which body
-        on another device. `presences` returns who edits which body here.
+        `tell` is called with each event of a device.
         """
         self._deps = deps
         self._tell = tell
-        self._heard = heard
-        self._presences = presences
-        self.circles: OwnCircles | None = None
-        """Set by `daemon.wiring`, as `files` is."""
-        self.files: OwnFiles | None = None
+        self._listeners: list[MeshListener] = []
         self._early_commit: Committed | None = None
         """The last commit that was reported before `view` existed."""
         self._helped: dict[DeviceId, bytes] = {}
@@ -156,6 +107,10 @@ class Mesh:
         self.relays: Final = RelayVisits(deps.identity, deps.owner, deps.clocks)
         self._stack = AsyncExitStack()
         self._tasks = asyncio.TaskGroup()
+
+    def register(self, listener: MeshListener) -> None:
+        """Tell a part what happens on the links; do this before the mesh is entered."""
+        self._listeners.append(listener)
 
     async def __aenter__(self) -> Self:
         """Read the state of the store, and begin to make links."""
@@ -198,9 +153,14 @@ class Mesh:
             self._converse,
             now_ms=deps.clocks.steady_ms,
         )
-        self.whereabouts = Whereabouts(self.view, self.links, book, deps.clocks)
-        if self.circles is not None:
-            self.whereabouts.on_network_change = self.circles.network_changed
+        self.whereabouts = Whereabouts(
+            self.view,
+            self.links,
+            book,
+            deps.clocks,
+            peer_port=deps.peer_port,
+            network_changed=self._network_changed,
+        )
 
     def _make_sessions(self) -> None:
         deps = self._deps
@@ -220,7 +180,7 @@ class Mesh:
             deps.clocks,
             send=self._sessions.send,
             answer=self._switchboard.answer,
-            run_in_background=self._run_in_background,
+            run_in_background=partial(self._run_in_background, "forwarding an offer"),
             linked=lambda: self._sessions.peers,
         )
 
@@ -237,10 +197,11 @@ class Mesh:
             for service in services:
                 stack.callback(service.cancel)
             self._stack = stack.pop_all()
+        self._tell_pause()
         self._follow_roster()
         # Nobody dials this device at this moment, as it was off.
         self.links.sync_now()
-        self._run_in_background(self._keep_up_roster())
+        self._keep_up_roster()
 
     async def __aexit__(
         self,
@@ -261,11 +222,6 @@ class Mesh:
         }
 
     @property
-    def streams(self) -> dict[str, Callable[[bytes], Stream | None]]:
-        """What uses connections to the endpoint, by the name of the request."""
-        return {} if self.files is None else {"files": self.files.pipe_of}
-
-    @property
     def is_running(self) -> bool:
         """Whether the mesh was entered."""
         return hasattr(self, "view")
@@ -281,7 +237,7 @@ class Mesh:
         self.view.holding = committed.state
         self._sessions.committed(committed)
         if has_new_dispute:
-            self._run_in_background(self._keep_up_roster())
+            self._keep_up_roster()
 
     def roster_changed(self, change: RosterChange) -> None:
         """Follow new statements of the roster: members and keys."""
@@ -298,14 +254,14 @@ class Mesh:
         self._sessions.statements_changed()
         self._follow_roster()
         if change.statements:
-            self._run_in_background(self._keep_up_roster())
+            self._keep_up_roster()
 
     def help_with_key(self, peer: DeviceId) -> None:
         """Give a device the key of the present epoch, as it says that it lacks it."""
         roster = self.view.holding.roster.fingerprint
         if self._helped.get(peer) != roster:
             self._helped[peer] = roster
-            self._run_in_background(self._keep_up_roster(peer))
+            self._keep_up_roster(peer)
 
     def try_address(self, text: str) -> str:
         """Also dial this address for every device that has no link; return it.
@@ -323,11 +279,15 @@ class Mesh:
         store_pause = partial(write_pause, is_paused=is_paused)
         self.view.is_paused = is_paused
         self._sessions.tell_condition()
-        self._run_in_background(
-            self._deps.owner.run(lambda replica: replica.write_store(store_pause))
-        )
-        if self.circles is not None:
-            self.circles.pause(is_paused=is_paused)
+        storing = self._deps.owner.run(lambda replica: replica.write_store(store_pause))
+        self._run_in_background("storing the pause", storing)
+        self._tell_pause()
+
+    def sync_now(self) -> None:
+        """Dial every device without a link now, without waiting any longer."""
+        self.links.sync_now()
+        for each in self._listeners:
+            each.sync_now()
 
     def broadcast(self, frame: SideFrame) -> None:
         """Send a frame that is not part of the graph to every linked device."""
@@ -355,12 +315,24 @@ class Mesh:
         """End the session with a device that breaks the rules about files."""
         self._sessions.break_off(peer)
 
+    def _tell_pause(self) -> None:
+        for each in self._listeners:
+            each.pause(is_paused=self.view.is_paused)
+
+    def _network_changed(self) -> None:
+        for each in self._listeners:
+            each.network_changed()
+
+    def _check_now(self) -> None:
+        for each in self._listeners:
+            each.check_now()
+
     def _tell_of_session(self, kind: str, peer: DeviceId) -> None:
-        if self.files is not None and not self.view.is_relay(peer):
+        for each in () if self.view.is_relay(peer) else self._listeners:
             if kind == "sync.progress":
-                self.files.agreed(peer)
+                each.agreed(peer)
             elif kind == "peer.offline":
-                self.files.left(peer)
+                each.left(peer)
         self._tell(kind, peer)
 
     def replica_of(self, peer: DeviceId) -> ReplicaOfPeer:
@@ -404,8 +376,7 @@ class Mesh:
         # A running session first tells a removed device that it was removed.
         self.links.set_wanted(self.view.others | self._sessions.peers)
         self.whereabouts.follow_roster()
-        if self.circles is not None:
-            self.circles.check_now()
+        self._check_now()
         if self.view.other_devices:
             self._switchboard.prepare()
 
@@ -417,38 +388,32 @@ class Mesh:
                 self.links.set_wanted(self.view.others | self._sessions.peers)
 
     def _greet(self, peer: DeviceId) -> None:
-        """Send version, addresses, editors and circles to a peer after its hello."""
-        if self.files is not None and not self.view.is_relay(peer):
-            self.files.greeted(peer)
+        """Send a device what it shall know after its hello."""
+        if self.view.is_relay(peer):
+            self._check_now()  # it may allow other boxes
+            return
         self._sessions.send(ProgramVersion(VERSION), peer)
         self._sessions.send(self.whereabouts.announcement(), peer)
-        for presence in self._presences():
-            self._sessions.send(presence, peer)
-        if self.circles is not None:
-            for announcement in self.circles.announcements():
-                self._sessions.send(announcement, peer)
-            if self.view.is_relay(peer):
-                self.circles.check_now()  # it may let them use other boxes
+        for each in self._listeners:
+            each.greeted(peer)
+            for frame in each.greeting():
+                self._sessions.send(frame, peer)
 
     async def _forward(self, peer: DeviceId, offer: bytes) -> bytes | None:
         return await self._signals.forward_offer(peer, offer)
 
     def _receive(self, peer: DeviceId, frame: SideFrame) -> None:
         match frame:
-            case Presence():
-                self._heard(peer, frame)
             case ProgramVersion(version):
                 self.view.record(peer).version = version
             case Addresses():
                 self.whereabouts.receive(peer, frame)
             case Forward():
                 self._signals.receive(peer, frame)
-            case AnnouncedCircles():
-                if self.circles is not None:
-                    self._run_in_background(self.circles.hear(frame))
-            case FileNews() | FilePiece():
-                if self.files is not None:
-                    self.files.hear(peer, frame)
+            case _:
+                for each in self._listeners:
+                    if (job := each.receive(peer, frame)) is not None:
+                        self._run_in_background(f"handling {type(frame).__name__}", job)
 
     def _offer_refused(self, error: PeerError) -> None:
         """Note why an offer was refused, if it is a cause that a person can mend."""
@@ -456,7 +421,10 @@ class Mesh:
             self.view.record(error.device).skew_ms = error.skew_ms
             self._tell("sync.state", error.device)
 
-    async def _keep_up_roster(self, *reported: DeviceId) -> None:
+    def _keep_up_roster(self, *reported: DeviceId) -> None:
+        self._run_in_background("making a statement", self._make_statements(reported))
+
+    async def _make_statements(self, reported: Sequence[DeviceId]) -> None:
         """State what follows from the roster: keys that members lack, and histories.
 
         `reported` are devices that say that they lack the key of the present epoch.
@@ -471,14 +439,14 @@ class Mesh:
         for change in changes:
             self.roster_changed(change)
 
-    def _run_in_background(self, job: Awaitable[None]) -> None:
-        """Run a job without waiting for it, and log its failure."""
+    def _run_in_background(self, what: str, job: Awaitable[None]) -> None:
+        """Run a job without waiting for it, and log if `what` it does fails."""
 
         async def guarded() -> None:
             try:
                 await job
             except FractalityError as error:
-                logger.warning("a statement failed: %s", type(error).__name__)
+                logger.warning("%s failed: %s", what, type(error).__name__)
 
         self._tasks.create_task(guarded())
 

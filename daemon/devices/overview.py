@@ -189,9 +189,7 @@ class Overview(msgspec.Struct, frozen=True):
 
     def sync_now(self) -> list[PlanReport]:
         """Dial every device now; return what is done about each."""
-        self.mesh.links.sync_now()
-        if self.mesh.circles is not None:
-            self.mesh.circles.sync_now()
+        self.mesh.sync_now()
         return [
             PlanReport(each.device, self.mesh.view.name(each), self._plan(each))
             for each in self._others()

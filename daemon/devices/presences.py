@@ -12,8 +12,9 @@ import msgspec
 
 from crdt.errors import PeerError, RefusedError
 from crdt.ids import MAX_KEY_BYTES, DeviceId, NodeKey, check_key
+from daemon.links.mesh_listener import MeshListener
 from daemon.live.bodies import LiveBodies
-from transport.space_sync.frames import MAX_PRESENCE_BYTES, Presence
+from transport.space_sync.frames import MAX_PRESENCE_BYTES, Presence, SideFrame
 
 
 class BodyPresence(
@@ -43,6 +44,26 @@ def show_presence(live: LiveBodies, peer: DeviceId, presence: Presence) -> None:
     with suppress(msgspec.DecodeError, UnicodeDecodeError, PeerError, RefusedError):
         told = _DECODER.decode(presence.content)
         live.receive_presences(check_key(told.node), told.states, peer)
+
+
+class Presences(MeshListener):
+    """Lets the editors here and those on linked devices see each other."""
+
+    def __init__(self, live: LiveBodies) -> None:
+        self._live = live
+
+    def greeting(self) -> Sequence[Presence]:
+        """Return who edits which body here."""
+        return presence_frames(self._live)
+
+    def receive(self, peer: DeviceId, frame: SideFrame, /) -> None:
+        """Show who edits a body on another device."""
+        if isinstance(frame, Presence):
+            show_presence(self._live, peer, frame)
+
+    def left(self, peer: DeviceId, /) -> None:
+        """Show that the editors of a device are gone."""
+        self._live.remove_source(peer)
 
 
 _DECODER: Final = msgspec.msgpack.Decoder(BodyPresence)

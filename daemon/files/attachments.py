@@ -18,13 +18,21 @@ import msgspec
 from crdt.errors import StoreError
 from crdt.graph.records import Node
 from crdt.ids import DeviceId, NodeKey
+from crdt.keys.crypto import KEY_BYTES, Randomness
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.results import Committed
-from crdt.store.settings import read_carried, read_held_files, write_held_files
+from crdt.store.settings import (
+    read_carried,
+    read_files_key,
+    read_held_files,
+    write_files_key,
+    write_held_files,
+)
+from daemon.clocks import Clocks
 from daemon.faults import logged
 from daemon.files.described import DescribedFile, described_file, hash_of
-from daemon.files.exchange import FileExchange
+from daemon.files.exchange import FileExchange, FilePeers
 from daemon.files.file_store import HeldFile
 from daemon.files.references import References, read_changed, read_files
 from daemon.files.shelf import Shelf
@@ -57,7 +65,7 @@ class AttachmentDeps(msgspec.Struct, frozen=True):
     home: Path
     others: Callable[[], Collection[DeviceId]]
     """Returns the person's other devices."""
-    wall_ms: Callable[[], int]
+    clocks: Clocks
     limit: int | None
     """How many bytes of files this device holds: those it opened last. None for all."""
 
@@ -73,15 +81,33 @@ class FileCopies(msgspec.Struct, frozen=True):
     """Whether a device lacks it that holds all files."""
 
 
+async def files_key(owner: Owner, randomness: Randomness) -> bytes:
+    """Return the key that seals the files of a home; the first start makes it."""
+    key = await owner.run(lambda replica: replica.read_store(read_files_key))
+    if key is None:
+        key = randomness(KEY_BYTES)
+        await owner.run(
+            lambda replica: replica.write_store(
+                lambda store: write_files_key(store, key)
+            )
+        )
+    return key
+
+
 class Attachments:
     """Holds the files that the graph describes, while its context is open."""
 
-    def __init__(
-        self, shelf: Shelf, exchange: FileExchange, deps: AttachmentDeps
-    ) -> None:
+    def __init__(self, shelf: Shelf, peers: FilePeers, deps: AttachmentDeps) -> None:
         """Read nothing yet."""
         self.shelf: Final = shelf
-        self.exchange: Final = exchange
+        self.exchange: Final = FileExchange(
+            shelf,
+            peers,
+            deps.clocks,
+            keeps_all=deps.limit is None,
+            lost=lambda file: self._fetch([file]),
+            changed=self._tell,
+        )
         self.references: Final = References()
         self._deps = deps
         self._changed: dict[str, None] = {}
@@ -94,7 +120,18 @@ class Attachments:
         """Set when it was tried to find out what is here."""
         self._fault: StoreError | None = None
         """Why that is not known."""
-        exchange.lost = lambda file: self._fetch([file])
+        self._listeners: list[Callable[[bool], None]] = []
+
+    def on_change(self, listener: Callable[[bool], None]) -> None:
+        """Call `listener` whenever it may have changed who lacks which file.
+
+        It is told whether the graph describes a new file.
+        """
+        self._listeners.append(listener)
+
+    def _tell(self, *, has_new: bool = False) -> None:
+        for listener in self._listeners:
+            listener(has_new)
 
     async def __aenter__(self) -> Self:
         """Begin to find out what is here and what the graph describes."""
@@ -298,6 +335,7 @@ class Attachments:
         else:
             self._fault = None
         self._is_tried.set()
+        self._tell()
 
     async def _begin(self) -> None:
         await self.shelf.load()
@@ -334,6 +372,8 @@ class Attachments:
             for file in before.difference(self.references):
                 await self.exchange.forget(file)
             self._fetch({hash_of(each.hash) for each in found.values() if each})
+            if before != (after := set(self.references)):
+                self._tell(has_new=not after <= before)
 
     async def _wait_after_fault(self, unread: dict[str, None]) -> None:
         """Let who waits go on without the `unread` nodes, and read them later."""
@@ -400,7 +440,7 @@ class Attachments:
         is_whole = not waiting_stores(self._deps.home, carried)
         described = await self.shelf.run(lambda _: self._all_described())
         held, limit = self.shelf.held, self._deps.limit
-        now_ms = self._deps.wall_ms()
+        now_ms = self._deps.clocks.wall_ms()
         removed = unneeded(held.values(), described, now_ms) if is_whole else []
         if limit is not None:
             others = self._deps.others()
@@ -417,7 +457,7 @@ class Attachments:
 
     def _all_described(self) -> set[FileHash]:
         """Return the files of all nodes, also of those in the trash."""
-        trash_ms = self._deps.wall_ms() - TRASH_MS
+        trash_ms = self._deps.clocks.wall_ms() - TRASH_MS
         return {
             hash_of(file.hash)
             for since_ms in (None, trash_ms)

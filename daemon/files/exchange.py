@@ -29,6 +29,7 @@ from daemon.files.copies import Copies
 from daemon.files.giving import Giving
 from daemon.files.pipes import GivingPipe, open_pipe
 from daemon.files.shelf import Shelf
+from daemon.links.mesh_listener import MeshListener
 from transport.addresses import Address
 from transport.dialing.endpoint import Stream
 from transport.file_sync.fetching import (
@@ -55,7 +56,7 @@ from transport.file_sync.frames import (
 )
 from transport.file_sync.piece_tree import PIECE_BYTES
 from transport.link import LinkClosedError
-from transport.space_sync.frames import FileNews, FilePiece
+from transport.space_sync.frames import FileNews, FilePiece, SideFrame
 
 logger = logging.getLogger(__name__)
 
@@ -96,13 +97,26 @@ class FilePeers(Protocol):
         """End the session with a device that breaks the rules."""
 
 
-class FileExchange:
+class FileExchange(MeshListener):
     """Fetches wanted files from linked devices, and gives them what they ask for."""
 
     def __init__(
-        self, shelf: Shelf, peers: FilePeers, clocks: Clocks, *, keeps_all: bool
+        self,
+        shelf: Shelf,
+        peers: FilePeers,
+        clocks: Clocks,
+        *,
+        keeps_all: bool,
+        lost: Callable[[FileHash], None] = lambda file: None,
+        changed: Callable[[], None] = lambda: None,
     ) -> None:
-        """Know of no device yet; `keeps_all` is told to others."""
+        """Know of no device yet; `keeps_all` is told to others.
+
+        `lost` is called when a file is damaged here and must be fetched, `changed` when
+        this device or a linked one may hold other files than before.
+        """
+        self.lost = lost
+        self._changed = changed
         self.copies: Final = Copies()
         self._shelf = shelf
         self._peers = peers
@@ -129,8 +143,6 @@ class FileExchange:
         self._untold: list[FileHash] = []
         self._moved = asyncio.Event()
         self._tasks = asyncio.TaskGroup()
-        self.lost: Callable[[FileHash], None] = lambda file: None
-        """Called when a file turned out to be damaged here and must be fetched."""
 
     async def __aenter__(self) -> Self:
         """Begin to watch the time."""
@@ -167,9 +179,11 @@ class FileExchange:
             loop = asyncio.get_running_loop()
             loop.call_later(_TELL_SECONDS, self._tell_new)
         self._untold.append(file)
+        self._changed()
 
     def dropped(self, files: Sequence[FileHash]) -> None:
         """Tell all devices that files are not here any more."""
+        self._changed()
         for start in range(0, len(files), MAX_TOLD):
             frame = FilesDropped(tuple(files[start : start + MAX_TOLD]))
             for peer in self._told:
@@ -304,6 +318,11 @@ class FileExchange:
             taking.cancel()
         self._perform(self._fetching.unlinked(peer, self._now()))
 
+    def receive(self, peer: DeviceId, frame: SideFrame, /) -> None:
+        """Handle a frame of a device if it is about files."""
+        if isinstance(frame, FileNews | FilePiece):
+            self.hear(peer, frame)
+
     def hear(self, peer: DeviceId, frame: FileNews | FilePiece, /) -> None:
         """Handle a frame of a device; one that breaks the rules ends the session."""
         if peer not in self._giving:
@@ -318,9 +337,11 @@ class FileExchange:
         match said:
             case FilesHeld():
                 self.copies.told_held(peer, said)
+                self._changed()
                 return self._fetching.told_held(peer, said, self._now())
             case FilesDropped():
                 self.copies.told_dropped(peer, said)
+                self._changed()
                 return self._fetching.told_dropped(peer, said, self._now())
             case PiecesWanted():
                 self._giving[peer][0].ask(said)

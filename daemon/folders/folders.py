@@ -6,10 +6,12 @@ Rule: each folder has a task of its own, so one that hangs holds up no other.
 import asyncio
 import logging
 import os
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 from types import TracebackType
-from typing import Final, Self
+from typing import Final, Self, TypeAlias
 
 import msgspec
 
@@ -20,9 +22,7 @@ from crdt.store.settings import SharedFolder, read_folders, write_folders
 from daemon.clocks import Clocks
 from daemon.devices.mesh import Mesh
 from daemon.faults import logged
-from daemon.files.attachments import Attachments
 from daemon.folders.exchange import FolderExchange, FolderStanding
-from daemon.folders.file_carrier import FileCarrier
 from daemon.folders.mesh_port import MeshPort
 from daemon.folders.report import FolderReport, explain_folder
 from daemon.home.upgrade import check_enrolled
@@ -34,9 +34,9 @@ from daemon.store_and_forward.disk import (
     files_of,
 )
 from daemon.store_and_forward.sealed_folder import SealedFolder
+from daemon.store_and_forward.visits import Visits
 from transport.folder_sync.carried_files import FILES_FOLDER
-from transport.folder_sync.sealed_file import FolderKeys, folder_keys
-from transport.waiting import wait_at_most
+from transport.folder_sync.sealed_file import folder_keys
 
 logger = logging.getLogger(__name__)
 
@@ -44,6 +44,7 @@ LOOK_SECONDS: Final = 3.0
 """A listing takes less than a millisecond on a disk, and some on a network."""
 SILENT_MS: Final = 60_000
 """No file takes so long, if the disk or network answers at all."""
+FolderStep: TypeAlias = Callable[[], Awaitable[None]]
 
 
 class _Used(msgspec.Struct, eq=False):
@@ -54,7 +55,9 @@ class _Used(msgspec.Struct, eq=False):
     exchange: FolderExchange
     standing: FolderStanding = msgspec.field(default_factory=FolderStanding)
     last_ms: int | None = None
-    wake: asyncio.Event = msgspec.field(default_factory=asyncio.Event)
+    visits: Visits = msgspec.field(default_factory=lambda: Visits("a folder"))
+    is_urgent: bool = False
+    """Whether the next step writes also what would wait for more."""
     tasks: "list[asyncio.Task[None]]" = []
 
 
@@ -62,17 +65,26 @@ class Folders:
     """Exchanges with all folders, and knows how each of them is."""
 
     def __init__(
-        self, home: Path, identity: Identity, owner: Owner, mesh: Mesh, clocks: Clocks
+        self,
+        home: Path,
+        identity: Identity,
+        owner: Owner,
+        mesh: Mesh,
+        clocks: Clocks,
+        *,
+        inner_step: Callable[[SealedFolder], FolderStep],
     ) -> None:
-        """Use no folder yet."""
+        """Use no folder yet.
+
+        `inner_step` returns what is done again and again in the inner folder of each.
+        """
         self._home = home
         self._identity = identity
         self._owner = owner
         self._mesh = mesh
         self._clocks = clocks
         self._used: dict[str, _Used] = {}
-        self.files: Attachments | None = None
-        """Set before the context is opened, if files shall be carried, too."""
+        self._inner_step = inner_step
 
     async def __aenter__(self) -> Self:
         """Begin with the stored folders."""
@@ -98,7 +110,8 @@ class Folders:
     def sync_now(self) -> None:
         """Look at every folder now, and write what would wait for more."""
         for each in self._used.values():
-            each.wake.set()
+            each.is_urgent = True
+            each.visits.hurry()
 
     async def add(self, text: str) -> FolderReport:
         """Use a folder from now on. Raises `InvalidError` or `ConflictError`."""
@@ -161,36 +174,20 @@ class Folders:
                 awake_ms=clocks.awake_ms,
             ),
         )
-        used.tasks = [asyncio.create_task(self._exchange(used))]
-        if self.files is not None:
-            carrier = self._carrier(folder, keys, self.files)
-            used.tasks.append(asyncio.create_task(self._carry(carrier)))
+        inner, own_thread = (
+            files_of(folder, FILES_FOLDER),
+            FolderThread(clocks.awake_ms),
+        )
+        step = self._inner_step(
+            SealedFolder(inner, own_thread, keys, clocks.randomness)
+        )
+        loops = (
+            used.visits.keep(partial(self._visit, partial(self._step, used))),
+            Visits("an inner folder").keep(partial(self._visit, step)),
+        )
+        used.tasks = [asyncio.create_task(each) for each in loops]
         self._used[folder.path] = used
         return used
-
-    def _carrier(
-        self, folder: SharedFolder, keys: FolderKeys, files: Attachments
-    ) -> FileCarrier:
-        thread = FolderThread(self._clocks.awake_ms)
-        inner = files_of(folder, FILES_FOLDER)
-        sealed = SealedFolder(inner, thread, keys, self._clocks.randomness)
-        replica = self._owner.replica
-        return FileCarrier(
-            sealed,
-            keys,
-            files,
-            lambda: (replica.keys.present_epoch, replica.keys.epoch),
-            self._clocks.wall_ms,
-        )
-
-    async def _carry(self, carrier: FileCarrier) -> None:
-        while True:
-            if not self._mesh.view.is_paused:
-                try:
-                    await carrier.step()
-                except Exception as error:  # noqa: BLE001  # it is tried again
-                    logger.warning("files were not carried: %s", logged(error))
-            await asyncio.sleep(LOOK_SECONDS)
 
     async def _end(self, path: str) -> None:
         for task in self._used.pop(path).tasks:
@@ -198,21 +195,19 @@ class Folders:
             with suppress(asyncio.CancelledError):
                 await task
 
-    async def _exchange(self, used: _Used) -> None:
-        while True:
-            is_urgent = used.wake.is_set()
-            used.wake.clear()
-            if not self._mesh.view.is_paused:
-                await self._step(used, is_urgent=is_urgent)
-            await wait_at_most(used.wake, LOOK_SECONDS)
-
-    async def _step(self, used: _Used, *, is_urgent: bool) -> None:
+    async def _visit(self, step: FolderStep) -> float:
+        """Do a step; return when to look again, for no folder tells of its changes."""
         try:
-            used.standing = await used.exchange.step(is_urgent=is_urgent)
+            if not self._mesh.view.is_paused:
+                await step()
         except Exception as error:  # noqa: BLE001  # it is tried again
             # If the store of this device failed, `status` says so.
             logger.warning("a folder was left: %s", logged(error))
-            return
+        return LOOK_SECONDS
+
+    async def _step(self, used: _Used) -> None:
+        is_urgent, used.is_urgent = used.is_urgent, False
+        used.standing = await used.exchange.step(is_urgent=is_urgent)
         if used.standing.fault is None:
             used.last_ms = self._clocks.wall_ms()
         self._note_devices()

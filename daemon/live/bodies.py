@@ -19,7 +19,7 @@ MAX_EDITORS: Final = 256
 class LiveBodies:
     """Puts clients into rooms, and passes every commit to the rooms that it concerns.
 
-    Presences can be exchanged with other devices. `send_presences`, if set, is called
+    Presences can be exchanged with other devices. `send_presences` is called
     on the event loop with (node key, awareness update) when clients here change, and
     must not wait. `receive_presences` applies an update of another device, and
     `remove_source` removes the clients of that device. Nothing of this is stored.
@@ -27,10 +27,14 @@ class LiveBodies:
     """
 
     def __init__(
-        self, store: BodyStore, monotonic_ms: Callable[[], int], secret: bytes
+        self,
+        store: BodyStore,
+        monotonic_ms: Callable[[], int],
+        secret: bytes,
+        send_presences: Callable[[NodeKey, bytes], None] = lambda key, states: None,
     ) -> None:
         """Open no room yet."""
-        self.send_presences: Callable[[NodeKey, bytes], None] | None = None
+        self.send_presences = send_presences
         self._store = store
         self._monotonic_ms = monotonic_ms
         self._secret = secret
@@ -69,7 +73,7 @@ class LiveBodies:
                 key,
                 self._store,
                 self._monotonic_ms,
-                self._send_presences,
+                self.send_presences,
                 self._secret,
             )
             self._rooms[key] = room
@@ -135,7 +139,3 @@ class LiveBodies:
         """Forget a room, so that the next client gets a new one."""
         if self._rooms.get(room.key) is room:
             del self._rooms[room.key]
-
-    def _send_presences(self, key: NodeKey, presences: bytes) -> None:
-        if self.send_presences is not None:
-            self.send_presences(key, presences)

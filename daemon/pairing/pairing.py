@@ -109,12 +109,13 @@ class Pairing:
         addresses: Callable[[], Sequence[str]],
         monotonic_ms: Callable[[], int],
         randomness: Callable[[int], bytes],
+        offering: Offering | None = None,
     ) -> None:
         """Open no invitation yet; `addresses` returns those of this device."""
         self._admission = admission
         self._addresses = addresses
-        self.offering: Offering | None = None
-        """Set while this device can be discovered on the local network."""
+        self.offering = offering
+        """None if this device cannot be discovered on the local network."""
         self._offered = ExitStack()
         self._monotonic_ms = monotonic_ms
         self._randomness = randomness

@@ -74,7 +74,7 @@ class SealedFolder:
         """Know of no file yet. `dice` makes names and salts."""
         self._files = files
         self._in_thread = in_thread
-        self._keys = keys
+        self.keys = keys
         self._dice = dice
         self._names: dict[str, FileName | None] = {}
         self._entries: dict[str, FolderEntry] = {}
@@ -101,7 +101,7 @@ class SealedFolder:
         sizes = await self._in_thread(self._files.sizes)
         known = self._names
         self._names = {
-            text: known[text] if text in known else read_name(self._keys, text)
+            text: known[text] if text in known else read_name(self.keys, text)
             for text in sizes
         }
         self._entries = {
@@ -135,7 +135,7 @@ class SealedFolder:
             sealed = self._files.read(text, MAX_FILE_BYTES)
             if not sealed:
                 raise _AbsentError("A file of the folder is gone, or empty.")
-            return open_file(self._keys, name, kind, sealed)
+            return open_file(self.keys, name, kind, sealed)
 
         return read
 
@@ -156,11 +156,11 @@ class SealedFolder:
         """Write a new file, durably. Its name begins with `nonce`, by default any."""
         is_manifest = kind in (FileKind.MANIFEST, FileKind.WISHES)
         dice = self._dice if nonce is None else lambda _: nonce
-        name = new_name(self._keys, dice, is_manifest=is_manifest)
+        name = new_name(self.keys, dice, is_manifest=is_manifest)
         text, salt = file_text(name), self._dice(SALT_BYTES)
 
         def write() -> int:
-            sealed = seal_file(self._keys, name, kind, records, salt)
+            sealed = seal_file(self.keys, name, kind, records, salt)
             self._files.write(text, sealed)
             return len(sealed)
 

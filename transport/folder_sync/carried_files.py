@@ -22,10 +22,6 @@ from transport.folder_sync.sealed_file import FILE_BYTES, NONCE_BYTES, FolderKey
 
 FILES_FOLDER: Final = "files"
 """The folder inside the shared one. Without it a listing of the latter took longer."""
-MAX_CARRIED_BYTES: Final = 64 * 1024 * 1024
-"""Larger files wait for a link."""
-ROOM_BYTES: Final = 256 * 1024 * 1024
-"""What all files in the folder take at most: clouds have little room."""
 MAX_WISHES: Final = 1_024
 RENEWED_MS: Final = 7 * 86_400_000
 """A list is written again after this time, so that it does not look abandoned."""
@@ -52,21 +48,6 @@ def read_wishes(records: Sequence[bytes]) -> Wishes:
     if len(records) != 1:
         raise MalformedError(_NO_FORMAT)
     return read_msgpack(_DECODER, records[0], _NO_FORMAT)
-
-
-def wishes_for(lacking: Iterable[tuple[int, bytes]], now_ms: int) -> Wishes:
-    """Return the wishes of a device: as many files as the folder has room for.
-
-    `lacking` has (size, hash) of the files that it lacks.
-    """
-    files: list[bytes] = []
-    room = ROOM_BYTES
-    for size, file in sorted(lacking):
-        room -= size
-        if len(files) == MAX_WISHES or size > MAX_CARRIED_BYTES or room < 0:
-            break
-        files.append(file)
-    return Wishes(1, now_ms, tuple(files))
 
 
 def is_current(own: Wishes, wanted: Wishes) -> bool:

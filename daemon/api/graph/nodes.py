@@ -85,7 +85,7 @@ def documents(call: Call, nodes: Sequence[Node]) -> list[shapes.NodeDocument]:
     keys = [node.key for node in nodes]
     call.shown.update(keys)
     figures = service.reader.figures(keys, service.wall_ms())
-    copies = service.node_copies([each.envelope for each in figures])
+    copies = service.devices.safe_on([each.envelope for each in figures])
     return [
         shapes.node_document(
             node,

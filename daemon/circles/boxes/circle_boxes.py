@@ -9,7 +9,6 @@ Specification: docs/protocol/circle-box.md. Rules of this file:
 """
 
 import asyncio
-import logging
 from collections import defaultdict
 from collections.abc import Callable, Collection, Sequence
 from contextlib import AbstractAsyncContextManager, suppress
@@ -38,13 +37,9 @@ from daemon.store_and_forward.box_client import (
     ReachBox,
     entered,
 )
+from daemon.store_and_forward.visits import Visits
 from transport.waiting import wait_at_most
 
-logger = logging.getLogger(__name__)
-
-FIRST_PAUSE_SECONDS: Final = 2.0
-MAX_PAUSE_SECONDS: Final = 600.0
-"""Between two tries with a relay that does not answer, or has no room."""
 REREAD_SECONDS: Final = 3600.0
 """After this time, refused items are read again: an author may have room now."""
 
@@ -91,8 +86,7 @@ class CircleBoxes:
     def check_now(self) -> None:
         """Try every relay at once: the network or a pause may have changed."""
         for each in self._visits.values():
-            each.changed.set()
-            each.retry.set()
+            each.visits.hurry()
 
     async def run(self) -> None:
         """Keep in step with each relay of the circle, until cancelled."""
@@ -143,9 +137,9 @@ class RelayVisitor:
         """The epoch whose box this device wanted to use last."""
         self._left: set[tuple[EpochKey, frozenset[bytes]]] = set()
         """By which statements a former epoch leads on, as far as they are there."""
-        self.changed: Final = asyncio.Event()
+        self.visits: Final = Visits("an exchange by a relay")
+        self._changed = self.visits.is_due
         """Set when the box or the records of this device have changed."""
-        self.retry: Final = asyncio.Event()
         self.is_in_step = False
 
     def note(self, change: RecordsChange) -> None:
@@ -154,35 +148,31 @@ class RelayVisitor:
             for view in self._views.values():
                 view.refused.clear()
         self._note_step(is_in_step=False)
-        self.changed.set()
+        self.visits.wake()
 
     async def keep_in_step(self, is_wanted: Callable[[], bool]) -> None:
         """Visit the relay until the circle uses it no longer.
 
         Then it is visited once more, so that others find there what the circle uses.
         """
-        pause = FIRST_PAUSE_SECONDS
-        while True:
+
+        async def visit() -> float | None:
+            epoch = self._epoch()
+            if epoch is None:
+                return None
             try:
-                await self._visit(is_wanted)
-                pause = FIRST_PAUSE_SECONDS
-            except FractalityError as error:
-                logger.info("no exchange by a relay: %s", type(error).__name__)
-                await wait_at_most(self.retry, pause)
-                self.retry.clear()
-                pause = min(2 * pause, MAX_PAUSE_SECONDS)
+                await self._exchange(epoch, is_wanted)
+            except FractalityError:
+                if is_wanted():
+                    raise
             finally:
                 self._note_step(is_in_step=False)
-            if not is_wanted():
-                return
+            return 0
 
-    async def _visit(self, is_wanted: Callable[[], bool]) -> None:
+        await self.visits.keep(visit, is_wanted)
+
+    async def _exchange(self, epoch: EpochKey, is_wanted: Callable[[], bool]) -> None:
         """Exchange until another epoch begins, or this device may not."""
-        epoch = self._epoch()
-        if epoch is None:
-            await self.changed.wait()
-            self.changed.clear()
-            return
         membership = self._records.membership
         keys = BoxKeys.of_epoch(self._records.circle, epoch)
         contents = BoxContents(self._records, keys, lambda: self._use().kinds)
@@ -199,15 +189,15 @@ class RelayVisitor:
             view = self._views[epoch]
             await client.reserve_room(self._former_boxes())
             while not is_over():
-                self.changed.clear()
+                self._changed.clear()
                 is_last = not is_wanted()
                 await self._leave_ways_on()
                 await bring_in_step(client, view, contents, is_over)
                 if is_last:
                     return
-                if not self.changed.is_set():
+                if not self._changed.is_set():
                     self._note_step(is_in_step=True)
-                if not await wait_at_most(self.changed, REREAD_SECONDS):
+                if not await wait_at_most(self._changed, REREAD_SECONDS):
                     view.refused.clear()
 
     def _epoch(self) -> EpochKey | None:
@@ -228,7 +218,7 @@ class RelayVisitor:
 
     def _entered(self, keys: BoxKeys) -> AbstractAsyncContextManager[BoxClient]:
         enter, is_own = self._enter, self._is_own()
-        return entered(enter, self._relay, keys, self.changed, is_own=is_own)
+        return entered(enter, self._relay, keys, self._changed, is_own=is_own)
 
     def _is_own(self) -> bool:
         """Whether this person has the allowance: then a card of theirs names it."""

@@ -14,12 +14,12 @@ from itertools import product
 from typing import Final, Protocol, TypeAlias
 
 from crdt.circle_records.box_keys import BoxKeys, SealedItem
-from crdt.errors import FractalityError, PeerError, StoreError
+from crdt.errors import FractalityError, PeerError
 from crdt.ids import CircleId
 from daemon.circles.boxes.circle_relays import CircleRelay
 from daemon.store_and_forward.box_client import BoxClient, BoxView, ReachBox, entered
+from daemon.store_and_forward.visits import Visits
 from transport.pairing.circle_messages import CircleJoinRequest
-from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
 
@@ -72,27 +72,23 @@ class TicketBoxes:
         self._views: defaultdict[tuple[CircleRelay, bytes], BoxView] = defaultdict(
             BoxView
         )
-        self._retry = asyncio.Event()
+        self._visits = Visits("a look for requests")
 
     def check_now(self) -> None:
         """Look for requests at once."""
-        self._retry.set()
+        self._visits.hurry()
 
     async def run(self) -> None:
         """Look for requests again and again, until cancelled."""
-        while True:
-            self._retry.clear()
+        await self._visits.keep(self._look_everywhere)
+
+    async def _look_everywhere(self) -> float:
+        for ticket, relay in product(await self._desk.open_tickets(), self._relays()):
             try:
-                tickets = await self._desk.open_tickets()
-            except StoreError as error:
-                logger.warning("tickets were not read: %s", type(error).__name__)
-                tickets = ()
-            for ticket, relay in product(tickets, self._relays()):
-                try:
-                    await self._look(relay, ticket)
-                except FractalityError as error:
-                    logger.info("no requests by a relay: %s", type(error).__name__)
-            await wait_at_most(self._retry, LOOK_SECONDS)
+                await self._look(relay, ticket)
+            except FractalityError as error:
+                logger.info("no requests by a relay: %s", type(error).__name__)
+        return LOOK_SECONDS
 
     async def _look(self, relay: CircleRelay, ticket: bytes) -> None:
         """Answer the new requests in the box of a ticket."""

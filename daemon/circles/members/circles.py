@@ -8,7 +8,7 @@ Rules of this file:
 
 import asyncio
 import logging
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from types import TracebackType
@@ -18,7 +18,7 @@ from consensus.rule.parameters import Preset
 from crdt.circle_records.card import make_card
 from crdt.circle_records.items import ItemKind
 from crdt.errors import ConflictError, FractalityError, NotFoundError
-from crdt.ids import CircleId, SpaceId
+from crdt.ids import CircleId, DeviceId, SpaceId
 from crdt.keys.crypto import KEY_BYTES
 from crdt.keys.identity import Identity
 from crdt.roster.circle_keys import (
@@ -49,11 +49,12 @@ from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import CircleStore
 from daemon.faults import places
 from daemon.links.calling import ENROL, SIGNAL
+from daemon.links.mesh_listener import MeshListener
 from daemon.threads import ended_with
 from transport.dialing.endpoint import Handler
 from transport.pairing.circle_ticket import parse_ticket
 from transport.rate_limit import TokenBucket
-from transport.space_sync.frames import AnnouncedCircles, OwnCircle
+from transport.space_sync.frames import AnnouncedCircles, OwnCircle, SideFrame
 
 logger = logging.getLogger(__name__)
 
@@ -64,7 +65,7 @@ _SPACE_BYTES: Final = 16
 _LEAST_PREFIX: Final = 4
 
 
-class Circles:
+class Circles(MeshListener):
     """All circles that this person is or was in."""
 
     def __init__(
@@ -74,8 +75,13 @@ class Circles:
         deps: ParticipationDeps,
         *,
         join_deps: JoinCircleDeps,
+        on_open: Callable[[Circle], None] = lambda circle: None,
+        on_change: Callable[[Circle], None] = lambda circle: None,
     ) -> None:
-        """Open nothing yet."""
+        """Open nothing yet.
+
+        `on_open` is called once for each circle, and then `on_change` at each change.
+        """
         self._identity = identity
         self._store = store
         self._deps = deps
@@ -89,14 +95,11 @@ class Circles:
             QUESTIONS_AT_ONCE, QUESTIONS_PER_SECOND, deps.clocks.steady_ms()
         )
         self._threads = ThreadPoolExecutor(1, "consensus")
-        self._circle_deps = CircleDeps(store, deps, self._threads, self._notify)
+        self._circle_deps = CircleDeps(store, deps, self._threads, on_change)
         self.waiting: Final = WaitingJoins(self._waiting_deps(), self._tasks)
         """Requests of this person that wait at relays."""
         self._is_paused = False
-        self.on_change: Callable[[Circle], None] = lambda circle: None
-        """Called whenever something changes in a circle."""
-        self.on_open: Callable[[Circle], None] = lambda circle: None
-        """Called once for each circle, before any change of it."""
+        self._on_open = on_open
 
     async def __aenter__(self) -> Self:
         """Open the circles of the store, and begin to take part in them."""
@@ -247,6 +250,7 @@ class Circles:
         self._is_paused = is_paused
         for circle in self._circles.values():
             circle.participation.pause(is_paused=is_paused)
+            circle.check_relays()
 
     def sync_now(self) -> None:
         """Dial every device that has no link now."""
@@ -266,9 +270,13 @@ class Circles:
         for circle in self._circles.values():
             circle.participation.check_now()
 
-    def announcements(self) -> Iterable[AnnouncedCircles]:
+    def greeting(self) -> Iterable[AnnouncedCircles]:
         """Return frames that describe the circles to the person's other devices."""
         return announcements(each.own for each in self._circles.values())
+
+    def receive(self, _peer: DeviceId, frame: SideFrame, /) -> Awaitable[None] | None:
+        """Return the job of following what another device says about circles."""
+        return self.hear(frame) if isinstance(frame, AnnouncedCircles) else None
 
     async def hear(self, announcement: AnnouncedCircles) -> None:
         """Join or leave circles as another device of the person did."""
@@ -334,9 +342,9 @@ class Circles:
         circle = Circle(stored, records, self._circle_deps)
         circle.participation.pause(is_paused=self._is_paused)
         self._circles[circle.id] = circle
-        self.on_open(circle)
+        self._on_open(circle)
         self._running[circle.id] = self._tasks.create_task(self._run(circle))
-        self._notify(circle)
+        self._circle_deps.changed(circle)
         return circle
 
     async def _run(self, circle: Circle) -> None:
@@ -367,9 +375,6 @@ class Circles:
             if question is not None:
                 return await circle.inviting.answer(question)
         return None
-
-    def _notify(self, circle: Circle) -> None:
-        self.on_change(circle)
 
     def _stop(self) -> None:
         for task in self._running.values():

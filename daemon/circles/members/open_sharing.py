@@ -18,12 +18,13 @@ from consensus.records.anchor import (
     sign_anchor,
 )
 from crdt.circle_records.items import ItemKind
-from crdt.errors import ConflictError, FractalityError
+from crdt.errors import ConflictError
 from crdt.ids import AuthorKey
 from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.circle_roster import ReadingRelay, founding_of, reading_relay
 from crdt.roster.statement import Statement
 from daemon.circles.records.records import CircleRecords
+from daemon.store_and_forward.visits import Visits
 from transport.dialing.reasons import RelayFailure
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import (
@@ -31,7 +32,6 @@ from transport.relay.relay_address import (
     parse_relay_address,
     parse_relay_invitation,
 )
-from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:  # it loads OpenSSL
     from transport.relay.sharing import OpenRelay
@@ -40,8 +40,7 @@ SHARED: Final = (ItemKind.STATEMENT, ItemKind.CONTRIBUTION, ItemKind.VOTE)
 """Cards stay among the members: they have addresses."""
 GATHER_SECONDS: Final = 2.0
 """Changes within this time are brought together."""
-FIRST_PAUSE_SECONDS: Final = 10.0
-MAX_PAUSE_SECONDS: Final = 1800.0
+_PAUSES: Final = (10.0, 1800.0)
 _SHARING: Final = "transport.relay.sharing"
 _OPEN_TEXT: Final = (
     "This circle is open: the relay at {} reads all thoughts, votes and pseudonyms in"
@@ -62,23 +61,32 @@ class OpenSharing:
     ) -> None:
         """Bring nothing yet, and nothing while `is_paused` says so."""
         self._is_paused = is_paused
-        self._gather_seconds = gather_seconds
         self.reader: Final = reader
         self.has_everything = False
         """Whether the relay has all that this device has."""
-        self.cause: str | None = None
-        """The reason why the last visit failed."""
         self._records = records
-        self._is_due = asyncio.Event()
-        self._is_due.set()
-        self._retry = asyncio.Event()
+        self._visits = Visits(
+            "sharing a circle", gather_seconds=gather_seconds, pauses=_PAUSES
+        )
         self._stack = AsyncExitStack()
+
+    @property
+    def cause(self) -> str | None:
+        """The reason why the relay lacks records, if one is known."""
+        if self._is_paused() and not self.has_everything:
+            return "syncing is paused"
+        fault = self._visits.fault
+        return (
+            None
+            if fault is None
+            else str(fault.failure if isinstance(fault, RelayError) else fault)
+        )
 
     async def __aenter__(self) -> Self:
         """Begin to bring records."""
         async with AsyncExitStack() as stack:
             tasks = await stack.enter_async_context(asyncio.TaskGroup())
-            stack.callback(tasks.create_task(self._keep_bringing()).cancel)
+            stack.callback(tasks.create_task(self._visits.keep(self._visit)).cancel)
             self._stack = stack.pop_all()
         return self
 
@@ -89,37 +97,17 @@ class OpenSharing:
     def changed(self) -> None:
         """Note that there may be new records."""
         self.has_everything = False
-        self._is_due.set()
+        self._visits.wake()
 
     def check_now(self) -> None:
         """Try again at once: the network or a pause may have changed."""
-        self._retry.set()
+        if not self.has_everything:
+            self._visits.hurry()
 
-    async def _rest(self, seconds: float) -> None:
-        await wait_at_most(self._retry, seconds)
-        self._retry.clear()
-
-    async def _keep_bringing(self) -> None:
-        pause = FIRST_PAUSE_SECONDS
-        while True:
-            await self._is_due.wait()
-            await asyncio.sleep(self._gather_seconds)
-            if self._is_paused():
-                self.cause = "syncing is paused"
-                await self._rest(FIRST_PAUSE_SECONDS)
-                continue
-            self._is_due.clear()
-            try:
-                await self._bring()
-            except FractalityError as error:
-                cause = error.failure if isinstance(error, RelayError) else error
-                self.cause = str(cause)
-                await self._rest(pause)
-                pause = min(2 * pause, MAX_PAUSE_SECONDS)
-                self._is_due.set()
-            else:
-                self.cause, pause = None, FIRST_PAUSE_SECONDS
-                self.has_everything = not self._is_due.is_set()
+    async def _visit(self) -> None:
+        if not self._is_paused():
+            await self._bring()
+            self.has_everything = not self._visits.is_due.is_set()
 
     async def _bring(self) -> None:
         records = self._records

@@ -26,6 +26,7 @@ from daemon.circles.members.joining import (
 from daemon.circles.records.store import CircleStore
 from daemon.faults import places
 from daemon.store_and_forward.box_client import BoxClient, ReachBox, entered
+from daemon.store_and_forward.visits import Visits
 from transport.pairing.circle_joining import (
     REFUSAL_TEXTS,
     CircleJoiner,
@@ -44,8 +45,6 @@ from transport.waiting import first_answer, wait_at_most
 logger = logging.getLogger(__name__)
 
 LOOK_SECONDS: Final = 600.0
-FIRST_PAUSE_SECONDS: Final = 2.0
-MAX_PAUSE_SECONDS: Final = 600.0
 
 
 class WaitingCircle(msgspec.Struct, frozen=True):
@@ -175,16 +174,17 @@ class WaitingJoins:
 
         Raises `NotAdmittedError`.
         """
-        pause = FIRST_PAUSE_SECONDS
-        while True:
+
+        async def visit() -> JoinedCircle | NotAdmittedError:
             try:
                 return await self._visit(waiting, relay)
-            except NotAdmittedError:
-                raise
-            except FractalityError as error:
-                logger.info("no answer by a relay: %s", type(error).__name__)
-            await asyncio.sleep(pause)
-            pause = min(2 * pause, MAX_PAUSE_SECONDS)
+            except NotAdmittedError as refusal:  # an answer: nothing is tried again
+                return refusal
+
+        answer = await Visits("a request by a relay").succeed(visit)
+        if isinstance(answer, NotAdmittedError):
+            raise answer
+        return answer
 
     async def _visit(self, waiting: _Waiting, relay: CircleRelay) -> JoinedCircle:
         ticket, nonce = waiting.application.ticket, waiting.request.nonce

@@ -62,11 +62,11 @@ class Disk:
 
 
 @asynccontextmanager
-async def living() -> AsyncIterator[Disk]:
+async def living(send_presences=lambda key, told: None) -> AsyncIterator[Disk]:
     """Keep bodies live on such a store until everybody has left."""
     disk = Disk()
     store = BodyStore(disk.edit, disk.missing)
-    live = LiveBodies(store, lambda: disk.now_ms, SECRET)
+    live = LiveBodies(store, lambda: disk.now_ms, SECRET, send_presences)
     disk.live = live
     async with live:
         yield disk

@@ -23,7 +23,6 @@ from daemon.clocks import Clocks
 from daemon.files import attachments
 from daemon.files.attachments import AttachmentDeps, Attachments
 from daemon.files.described import describe_unkept, hash_of
-from daemon.files.exchange import FileExchange
 from daemon.files.file_store import FileStore
 from daemon.files.in_threads import AttachmentsInThreads
 from daemon.files.references import read_changed
@@ -72,11 +71,10 @@ class Home:
             GraphReader(device.database, replica.index),
             device.home,
             others=lambda: others,
-            wall_ms=clocks.wall_ms,
+            clocks=clocks,
             limit=None,
         )
-        exchange = FileExchange(shelf, Nobody(), clocks, keeps_all=True)
-        self.attachments = Attachments(shelf, exchange, deps)
+        self.attachments = Attachments(shelf, Nobody(), deps)
 
     def _tell(self, committed: Committed) -> None:
         self.attachments.committed(committed)

@@ -48,11 +48,12 @@ async def test_presence_reaches_everybody() -> None:
 
 async def test_presence_is_carried_between_devices() -> None:
     """What clients here show goes out once; what comes in is shown and not repeated."""
-    async with living() as disk, joined(disk) as (room, editor):
-        carried: list[tuple[NodeKey, object]] = []
-        disk.live.send_presences = lambda key, told: carried.append(
-            (key, decode_presences(told))
-        )
+    carried: list[tuple[NodeKey, object]] = []
+
+    def carry(key: NodeKey, told: bytes) -> None:
+        carried.append((key, decode_presences(told)))
+
+    async with living(send_presences=carry) as disk, joined(disk) as (room, editor):
         await send(room, editor, YPresences((HERE,)))
         there = YPresence(2, 0, "{}")
         disk.live.receive_presences(KEY, encode_presences([there]), "other device")

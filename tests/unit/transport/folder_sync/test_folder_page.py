@@ -8,12 +8,13 @@ from typing import Final
 from crdt.keys.crypto import SigningKey, device_id
 from crdt.keys.space_keys import epoch_key
 from daemon.folders import exchange, manifests
+from transport.file_sync.plan import MAX_LEFT_BYTES, ROOM_BYTES
 from transport.folder_sync import carried_files, manifest, sealed_file, writing
 from transport.folder_sync.carried_files import (
+    Wishes,
     encode_wishes,
     part_nonce,
     seal_part,
-    wishes_for,
 )
 from transport.folder_sync.manifest import Manifest, StoredFile, sign_manifest
 from transport.folder_sync.sealed_file import (
@@ -84,7 +85,7 @@ def test_the_example_is_what_the_code_writes() -> None:
 def test_attachments_are_as_the_example_says() -> None:
     """Their lists and parts are the same bytes on all devices."""
     epoch, file = epoch_key(b"\x02" * 32), counting(32)
-    wishes = wishes_for([(9, file)], 1_800_000_000_000)
+    wishes = Wishes(1, 1_800_000_000_000, (file,))
     part = seal_part(epoch, file, 0, b"a picture")
     found = {
         "wishes": encode_wishes(wishes).hex(),
@@ -105,6 +106,7 @@ def test_the_limits_are_those_of_the_code() -> None:
         for name, value in vars(module).items()
         if LIMITS.fullmatch(name) and isinstance(value, int)
     }
+    own |= {"MAX_LEFT_BYTES": MAX_LEFT_BYTES, "ROOM_BYTES": ROOM_BYTES}
     formats = {"NONCE_BYTES", "TAG_BYTES", "SALT_BYTES", "MAX_SEQUENCE"}
 
     rows = re.findall(r"^\| `(\w+)` \| ([\d,]+) \|", PAGE, re.MULTILINE)

@@ -36,7 +36,7 @@ def folder() -> Iterator[Path]:
 
 async def tell(speaker: Home, listener: Home) -> None:
     """Carry what a device tells the person's other one."""
-    for told in speaker.circles.announcements():
+    for told in speaker.circles.greeting():
         await listener.circles.hear(told)
 
 

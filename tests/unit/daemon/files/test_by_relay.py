@@ -12,10 +12,12 @@ from crdt.circle_records.box_keys import SealedItem
 from crdt.graph.commands import PutNode
 from crdt.ids import DeviceId
 from crdt.keys.space_keys import epoch_key
-from daemon.files import relayed_files
+from daemon.files import by_relay, relay_visit
+from daemon.files.by_relay import FilesByRelays
 from daemon.files.described import file_metadata
-from daemon.files.relayed_files import RelayedDeps, exchange_by_relays
+from daemon.files.relay_visit import RelayedDeps
 from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.store_and_forward import visits
 from tests.support.circles.box_relay import BoxesInMemory, BoxRelay
 from tests.support.links.links import MemoryLink
 from tests.support.replicas.replicas import SPACE_KEYS, Device, scratch_folder
@@ -138,8 +140,10 @@ class LosingRelay(BoxRelay):
 @pytest.fixture(autouse=True)
 def _quick(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let nobody wait for seconds."""
-    monkeypatch.setattr(relayed_files, "LOOK_SECONDS", 0.01)
-    monkeypatch.setattr(relayed_files, "MAX_PAUSE_SECONDS", 0.01)
+    monkeypatch.setattr(relay_visit, "LOOK_SECONDS", 0.01)
+    monkeypatch.setattr(by_relay, "GATHER_SECONDS", 0.01)
+    monkeypatch.setattr(visits, "FIRST_PAUSE_SECONDS", 0.01)
+    monkeypatch.setattr(visits, "MAX_PAUSE_SECONDS", 0.01)
 
 
 @asynccontextmanager
@@ -179,7 +183,7 @@ async def visiting(
         wait_quiet=at_once,
         wall_ms=lambda: home.now_ms,
     )
-    task = asyncio.create_task(exchange_by_relays(home.attachments, deps))
+    task = asyncio.create_task(FilesByRelays(home.attachments, deps).run())
     yield
     task.cancel()
     await asyncio.gather(task, return_exceptions=True)
@@ -277,7 +281,6 @@ async def test_a_new_need_ends_the_pause_after_a_failure(
     class FailingOnce(BoxRelay):
         async def reach_attachments(self, relay: DeviceId, box: bytes) -> EnteredBox:
             if failures:
-                monkeypatch.setattr(relayed_files, "LOOK_SECONDS", 0.01)
                 raise failures.pop()
             return await super().reach_attachments(relay, box)
 
@@ -285,8 +288,8 @@ async def test_a_new_need_ends_the_pause_after_a_failure(
     async with asyncio.timeout(60), homes() as (laptop, _):
         await added(laptop, b"a film")
         await until(lambda: laptop.attachments.awaited([PHONE]))
-        monkeypatch.setattr(relayed_files, "LOOK_SECONDS", LONG_SECONDS)
-        monkeypatch.setattr(relayed_files, "MAX_PAUSE_SECONDS", LONG_SECONDS)
+        monkeypatch.setattr(visits, "FIRST_PAUSE_SECONDS", LONG_SECONDS)
+        monkeypatch.setattr(visits, "MAX_PAUSE_SECONDS", LONG_SECONDS)
         async with visiting(laptop, LAPTOP, relay):
             await until(lambda: not failures)
             await added(laptop, b"another film", "another")

@@ -8,14 +8,15 @@ from typing import Final
 import pytest
 
 from crdt.keys.space_keys import EpochKey, epoch_key
-from daemon.folders import file_carrier
-from daemon.folders.file_carrier import FileCarrier
+from daemon.files import by_folder
+from daemon.files.by_folder import FilesByFolder
 from daemon.store_and_forward.sealed_folder import SealedFolder
 from tests.support.replicas.replicas import dice, identity
 from tests.support.simulation.folder_swarm import CarriedFiles, at_once
 from tests.support.simulation.loop import simulate
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
+from transport.file_sync.plan import MAX_LEFT_BYTES
 from transport.folder_sync import carried_files
 from transport.folder_sync.sealed_file import folder_keys
 
@@ -40,9 +41,8 @@ class Device:
         roll = dice(f"files {self.number}")
         sealed = SealedFolder(self.folder, at_once, keys, roll)
         known = {each.id: each for each in self.epochs}
-        self._carrier = FileCarrier(
+        self._files = FilesByFolder(
             sealed,
-            keys,
             self,
             lambda: (self.epochs[-1], known.get),
             lambda: self.now_ms,
@@ -51,7 +51,7 @@ class Device:
     def step(self) -> None:
         """Look at the folder a minute later."""
         self.now_ms += MINUTE
-        simulate(self._carrier.step())
+        simulate(self._files.step())
 
     def unreachable(self) -> list[WantedFile]:
         return [each for each in self.lacking if each.hash not in self.held]
@@ -73,7 +73,7 @@ class Device:
 def _small(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let a part have a few bytes."""
     monkeypatch.setattr(carried_files, "FILE_BYTES", 10)
-    monkeypatch.setattr(file_carrier, "FILE_BYTES", 10)
+    monkeypatch.setattr(by_folder, "FILE_BYTES", 10)
 
 
 def given(giver: Device, taker: Device, content: bytes) -> FileHash:
@@ -106,7 +106,7 @@ def test_nothing_is_written_that_nobody_lacks() -> None:
     folder = CarriedFiles()
     laptop, phone = Device(0, folder), Device(1, folder)
     laptop.held[FileHash(bytes(32))] = b"held by both"
-    large = carried_files.MAX_CARRIED_BYTES + 1
+    large = MAX_LEFT_BYTES + 1
     phone.lacking.append(WantedFile(FileHash(bytes(32)), large, bytes(32)))
 
     for each in (laptop, phone, laptop, phone):

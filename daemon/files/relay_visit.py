@@ -1,4 +1,4 @@
-"""Leaves attachments at relays for devices that are off, and takes them from there.
+"""Carries out the plan for attachments in the box at a relay, during one visit.
 
 Specification: docs/protocol/files.md, "By a relay". Rules of this file:
 
@@ -12,7 +12,6 @@ Specification: docs/protocol/files.md, "By a relay". Rules of this file:
 """
 
 import asyncio
-import logging
 from collections import deque
 from collections.abc import (
     Awaitable,
@@ -28,7 +27,7 @@ from typing import Final
 import msgspec
 
 from crdt.circle_records.box_keys import BoxKeys
-from crdt.errors import FractalityError, NotFoundError, PeerError, StoreError
+from crdt.errors import NotFoundError, PeerError, StoreError
 from crdt.ids import DeviceId, SpaceId
 from crdt.keys.space_keys import EpochKey
 from daemon.files.attachments import Attachments
@@ -37,8 +36,8 @@ from daemon.store_and_forward.box_client import (
     BoxClient,
     BoxRefusedError,
     BoxView,
-    talking,
 )
+from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import (
     MAX_TOLD,
     FileFrame,
@@ -48,6 +47,12 @@ from transport.file_sync.frames import (
     PieceGiven,
     PiecesWanted,
 )
+from transport.file_sync.plan import (
+    MAX_LEFT_BYTES,
+    FileNeeds,
+    files_to_ask,
+    plan_files,
+)
 from transport.file_sync.relayed import (
     LeftKind,
     news_name,
@@ -56,23 +61,15 @@ from transport.file_sync.relayed import (
     seal_news,
     seal_piece,
 )
-from transport.folder_sync.carried_files import MAX_CARRIED_BYTES, wishes_for
 from transport.link import LinkClosedError
 from transport.relay.allowances import EnteredBox
-from transport.relay.box_frames import MAX_PIECE_BYTES, BoxRefusal
+from transport.relay.box_frames import BoxRefusal
 from transport.waiting import wait_at_most
 
-logger = logging.getLogger(__name__)
-
 LOOK_SECONDS: Final = 3.0
-"""How often a device looks whether it has to do something at a relay."""
+"""During a visit, the plan is made anew after this time."""
 LINGER_SECONDS: Final = 30.0
 """A device that lacks nothing leaves a relay after this time without any work."""
-REVISIT_SECONDS: Final = 600.0
-"""Then it comes again, to learn what others have taken or lack."""
-MAX_PAUSE_SECONDS: Final = 600.0
-"""Between two tries with a relay that does not answer, or takes no attachments. A new
-need ends the pause."""
 RECENT_MS: Final = 30 * 86_400_000
 """Files that were used in this time are left without being asked for."""
 AGAIN_SECONDS: Final = 86_400.0
@@ -100,67 +97,8 @@ class RelayedDeps(msgspec.Struct, frozen=True):
     wall_ms: Callable[[], int]
 
 
-async def exchange_by_relays(files: Attachments, deps: RelayedDeps) -> None:
-    """Exchange files by each relay, until cancelled."""
-    running: dict[DeviceId, asyncio.Task[None]] = {}
-    async with asyncio.TaskGroup() as tasks:
-        while True:
-            relays = frozenset(deps.relays()) if files.keeps_all else frozenset()
-            for gone in running.keys() - relays:
-                running.pop(gone).cancel()
-            for new in relays - running.keys():
-                needs = FileNeeds(files, deps)
-                running[new] = tasks.create_task(_keep_visiting(new, needs))
-            await asyncio.sleep(LOOK_SECONDS)
-
-
-async def _keep_visiting(relay: DeviceId, needs: "FileNeeds") -> None:
-    """Visit a relay whenever there is a reason, until cancelled."""
-    clock = asyncio.get_running_loop().time
-    pause, next_visit, next_try = LOOK_SECONDS, 0.0, 0.0
-    known = frozenset[FileHash]()
-    tried: tuple[Collection[FileHash], Mapping[FileHash, int]] = known, {}
-    while True:
-        awaited, lacking = needs.awaited(), needs.lacking()
-        is_due = awaited and (awaited != known or clock() >= next_visit)
-        may_try = clock() >= next_try or (awaited, lacking) != tried
-        if may_try and (is_due or lacking or needs.has_news()):
-            try:
-                await _visit(relay, needs)
-            except FractalityError as error:
-                logger.info("no files by a relay: %s", type(error).__name__)
-                pause = min(2 * pause, MAX_PAUSE_SECONDS)
-                next_try, tried = clock() + pause, (awaited, lacking)
-            else:
-                pause, next_visit = LOOK_SECONDS, clock() + REVISIT_SECONDS
-                known = needs.awaited()
-        await asyncio.sleep(LOOK_SECONDS)
-
-
-async def _visit(relay: DeviceId, needs: "FileNeeds") -> None:
-    """Exchange files until nothing is left to do, or another epoch begins."""
-    deps, wake = needs.deps, asyncio.Event()
-    *former, present = (
-        BoxKeys.of_attachments(deps.space, each) for each in deps.epochs()
-    )
-    box = await deps.enter(relay, _box_id(present))
-    exchange = needs.files.exchange
-    async with talking(box, wake, MAX_PIECE_BYTES) as client:
-        await client.reserve_room([*map(_box_id, former)])
-        visit = RelayVisit(relay, needs, present, client, wake)
-        exchange.relay_linked(relay, visit.ask)
-        try:
-            await visit.run()
-        finally:
-            exchange.relay_left(relay)
-
-
-def _box_id(keys: BoxKeys) -> bytes:
-    return keys.signing_key().public_key
-
-
-class FileNeeds:
-    """Which files this device lacks, and which others do."""
+class RelayKnowledge:
+    """What this device knows of the files at one relay, from visit to visit."""
 
     def __init__(self, files: Attachments, deps: RelayedDeps) -> None:
         """Know of no wishes yet."""
@@ -176,15 +114,9 @@ class FileNeeds:
         None if that visit has not ended in order, and before the first one.
         """
 
-    def lacking(self) -> Mapping[FileHash, int]:
-        """Return what this device wants of relays: files that no linked device has.
-
-        Returns their sizes, the smallest first.
-        """
-        unreachable = self.files.unreachable(by_relays=False)
-        sizes = {each.hash: each.size for each in unreachable}
-        wishes = wishes_for(((size, file) for file, size in sizes.items()), 0)
-        return {FileHash(file): sizes[FileHash(file)] for file in wishes.files}
+    def lacking(self) -> tuple[FileHash, ...]:
+        """Return what this device asks for: files that no linked device has."""
+        return files_to_ask(self.files.unreachable(by_relays=False))
 
     def awaited(self) -> frozenset[FileHash]:
         """Return the files here that a device lacks which has no link."""
@@ -201,15 +133,16 @@ class FileNeeds:
         """Return the files that others shall know to be here, always in one order."""
         return tuple(sorted(each.hash for each in self.recent()[:MAX_TOLD]))
 
-    def to_give(self) -> list[HeldFile]:
-        """Return the files to leave at a relay: first those that somebody asks for."""
+    def needs(self) -> FileNeeds:
+        """Return who lacks which files. Nothing is left for linked devices."""
         wished = frozenset[FileHash]().union(*self.wished.values())
-        found = [
-            each
-            for each in self._awaited()
-            if each.hash in wished or self._is_recent(each)
-        ]
-        return sorted(found, key=lambda each: each.hash not in wished)
+        awaited = self._awaited()
+        return FileNeeds(
+            lacking=self.files.unreachable(by_relays=False),
+            wished=[each.hash for each in awaited if each.hash in wished],
+            awaited=[each.hash for each in awaited if self._is_recent(each)],
+            elsewhere=[each.hash for each in self.files.awaited(self.deps.others())],
+        )
 
     def may_leave(self, first_piece: bytes) -> bool:
         """Whether to leave a file of which pieces are missing at the relay.
@@ -232,7 +165,7 @@ class FileNeeds:
 
     def _awaited(self) -> list[HeldFile]:
         found = self.files.awaited(self._absent())
-        return [each for each in found if each.size <= MAX_CARRIED_BYTES]
+        return [each for each in found if each.size <= MAX_LEFT_BYTES]
 
     def _absent(self) -> frozenset[DeviceId]:
         return frozenset(self.deps.others()) - frozenset(self.deps.linked())
@@ -247,15 +180,15 @@ class RelayVisit:
     def __init__(
         self,
         relay: DeviceId,
-        needs: FileNeeds,
+        known: RelayKnowledge,
         keys: BoxKeys,
         client: BoxClient,
         wake: asyncio.Event,
     ) -> None:
         """Do nothing yet. `wake` is set when something has changed."""
         self._relay = relay
-        self._needs = needs
-        self._exchange = needs.files.exchange
+        self._known = known
+        self._exchange = known.files.exchange
         self._keys = keys
         self._client = client
         self._wake = wake
@@ -269,7 +202,7 @@ class RelayVisit:
         """Whether the relay had no room for a piece."""
         self._is_silenced = False
         """Whether it had no room for what this device says."""
-        self._to_give: Iterator[HeldFile] = iter(())
+        self._to_give: Iterator[tuple[FileHash, int]] = iter(())
         self._chosen_s = -LOOK_SECONDS
         """When `_to_give` was chosen."""
         self._names: dict[tuple[FileHash, int], Sequence[bytes]] = {}
@@ -284,20 +217,20 @@ class RelayVisit:
 
         Raises the errors of `BoxClient`, also if the relay took no news to the end.
         """
-        clock, epochs = asyncio.get_running_loop().time, self._needs.deps.epochs
+        clock, epochs = asyncio.get_running_loop().time, self._known.deps.epochs
         present, worked = epochs()[-1], clock()
-        self._needs.told = None
+        self._known.told = None
         await self._look()
         await self._say()  # before pieces take all the room
         while epochs()[-1] == present:
             if await self._work():
                 worked = clock()
-            elif self._needs.lacking() or clock() - worked < LINGER_SECONDS:
+            elif self._known.lacking() or clock() - worked < LINGER_SECONDS:
                 await wait_at_most(self._wake, LOOK_SECONDS)
             elif self._is_silenced:
                 raise BoxRefusedError(BoxRefusal.FULL)
             else:
-                self._needs.told = present, frozenset(self._needs.to_tell())
+                self._known.told = present, frozenset(self._known.to_tell())
                 return
 
     async def _work(self) -> bool:
@@ -308,16 +241,26 @@ class RelayVisit:
         if self._asked:
             await self._take(self._asked.popleft())
             return True
-        self._offer()
-        return await self._give() or await self._say() or await self._remove()
+        if await self._give():
+            return True
+        plan = plan_files(
+            self._known.needs(), self._known.files.held_size, self._is_there
+        )
+        self._offer(plan.take)
+        self._to_give = iter(plan.leave.items())
+        self._chosen_s = asyncio.get_running_loop().time()
+        return await self._give() or await self._say() or await self._remove(plan.keep)
+
+    def _is_there(self, file: WantedFile) -> bool:
+        return self._view.names.issuperset(self._pieces(file.hash, file.size))
 
     async def _look(self) -> None:
         """Read what other devices say, if it is new."""
         arrived = await self._client.list(self._view)
-        own = self._needs.deps.device
+        own = self._known.deps.device
         devices = {
             news_name(self._keys, kind, device): device
-            for device in (own, *self._needs.deps.others())
+            for device in (own, *self._known.deps.others())
             for kind in (LeftKind.HELD, LeftKind.LACKED)
         }
         news = arrived & devices.keys() - self._said.keys()
@@ -345,21 +288,16 @@ class RelayVisit:
                 copies.told_held(device, said)
             case FilesDropped(files):
                 copies.told_lacked(device, said)
-                wished = self._needs.wished
+                wished = self._known.wished
                 for new in set(files).difference(wished.get(device, ())):
-                    self._needs.seen.pop(piece_names(self._keys, new, 0)[0], None)
+                    self._known.seen.pop(piece_names(self._keys, new, 0)[0], None)
                 wished[device] = files
             case _:
                 pass
 
-    def _offer(self) -> None:
+    def _offer(self, files: Collection[WantedFile]) -> None:
         """Tell the exchange of files which ones can be fetched here."""
-        names = self._view.names
-        there = {
-            file: size
-            for file, size in self._needs.lacking().items()
-            if names.issuperset(self._pieces(file, size))
-        }
+        there = {each.hash: each.size for each in files}
         if there != self._offered:
             self._offered = there
             self._exchange.relay_holds(self._relay, there)
@@ -380,19 +318,19 @@ class RelayVisit:
             self._exchange.relay_lacks(self._relay, file)
 
     async def _give(self) -> bool:
-        """Leave the next file that somebody lacks; return whether there was one."""
+        """Leave the next file of a fresh plan; return whether there was one."""
         now_s = asyncio.get_running_loop().time()
-        if now_s - self._chosen_s >= LOOK_SECONDS:
-            self._to_give, self._chosen_s = iter(self._needs.to_give()), now_s
-        for held in () if self._is_full else self._to_give:
-            names = self._pieces(held.hash, held.size)
+        if self._is_full or now_s - self._chosen_s >= LOOK_SECONDS:
+            return False
+        for file, size in self._to_give:
+            names = self._pieces(file, size)
             if self._view.names.issuperset(names):
-                self._needs.seen[names[0]] = now_s
+                self._known.seen[names[0]] = now_s
                 continue
-            if not self._needs.may_leave(names[0]):
+            if not self._known.may_leave(names[0]):
                 continue
             try:
-                await self._give_pieces(held, names)
+                await self._give_pieces(file, size, names)
             except BoxRefusedError:
                 self._is_full = True
                 return False
@@ -401,7 +339,9 @@ class RelayVisit:
             return True
         return False
 
-    async def _give_pieces(self, held: HeldFile, names: Sequence[bytes]) -> None:
+    async def _give_pieces(
+        self, file: FileHash, size: int, names: Sequence[bytes]
+    ) -> None:
         """Leave the pieces that the relay lacks, until others are wanted here."""
         for index, name in enumerate(names):
             if name in self._view.names:
@@ -409,21 +349,20 @@ class RelayVisit:
             if self._asked:
                 return
             with suppress(LinkClosedError):
-                await self._needs.deps.wait_quiet(self._relay)
-            content, proof = await self._exchange.read_piece(held.hash, index)
-            piece = PieceGiven(held.hash, index, proof, content)
-            item = seal_piece(self._keys, name, piece, held.size)
+                await self._known.deps.wait_quiet(self._relay)
+            content, proof = await self._exchange.read_piece(file, index)
+            piece = PieceGiven(file, index, proof, content)
+            item = seal_piece(self._keys, name, piece, size)
             await self._client.store(self._view, [item])
-        self._needs.seen[names[0]] = asyncio.get_running_loop().time()
+        self._known.seen[names[0]] = asyncio.get_running_loop().time()
 
-    async def _remove(self) -> bool:
+    async def _remove(self, keep: Collection[FileHash]) -> bool:
         """Remove the pieces of files that nobody lacks; return whether there were."""
-        others, lacks = self._needs.deps.others(), self._exchange.copies.lacks
         there = self._view.names
         needless = [
             self._pieces(held.hash, held.size)
-            for held in self._needs.recent()
-            if self._pieces(held.hash, 0)[0] in there and not lacks(held.hash, others)
+            for held in self._known.recent()
+            if held.hash not in keep and self._pieces(held.hash, 0)[0] in there
         ]
         if not needless:
             return False
@@ -446,13 +385,13 @@ class RelayVisit:
 
         A full relay may take it after `_remove`, or when others have made room.
         """
-        here = self._needs.to_tell()
+        here = self._known.to_tell()
         has_said = False
         for kind, said in (
             (LeftKind.HELD, FilesHeld(here, is_first=False, keeps_all=True)),
-            (LeftKind.LACKED, FilesDropped(tuple(self._needs.lacking()))),
+            (LeftKind.LACKED, FilesDropped(self._known.lacking())),
         ):
-            name = news_name(self._keys, kind, self._needs.deps.device)
+            name = news_name(self._keys, kind, self._known.deps.device)
             is_there = name in self._view.names
             if self._is_silenced or (is_there and self._said.get(name) == said):
                 continue

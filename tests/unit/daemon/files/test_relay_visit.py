@@ -10,9 +10,9 @@ import pytest
 from crdt.circle_records.box_keys import BoxKeys, SealedItem
 from crdt.graph.commands import PutNode
 from crdt.ids import DeviceId
-from daemon.files import relayed_files
+from daemon.files import relay_visit
 from daemon.files.in_threads import AttachmentsInThreads
-from daemon.files.relayed_files import FileNeeds, RelayedDeps, RelayVisit
+from daemon.files.relay_visit import RelayedDeps, RelayKnowledge, RelayVisit
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.store_and_forward.box_client import BoxClient, BoxView
 from tests.support.replicas.replicas import SPACE_KEYS
@@ -104,7 +104,7 @@ async def visited(home: Home, visits: int) -> tuple[TidiedBox, CountingKeys]:
     )
     wake = asyncio.Event()
     box, keys = TidiedBox(wake), CountingKeys.of_attachments(SPACE_KEYS.space, epoch)
-    needs = FileNeeds(home.attachments, deps)
+    needs = RelayKnowledge(home.attachments, deps)
     for _ in range(visits):
         client = cast("BoxClient", box)
         async with asyncio.timeout(20):
@@ -115,8 +115,8 @@ async def visited(home: Home, visits: int) -> tuple[TidiedBox, CountingKeys]:
 @pytest.fixture(autouse=True)
 def quick(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let a device leave a relay as soon as it has nothing to do."""
-    monkeypatch.setattr(relayed_files, "LINGER_SECONDS", 0)
-    monkeypatch.setattr(relayed_files, "LOOK_SECONDS", 0.01)
+    monkeypatch.setattr(relay_visit, "LINGER_SECONDS", 0)
+    monkeypatch.setattr(relay_visit, "LOOK_SECONDS", 0.01)
 
 
 async def test_a_file_that_another_device_removes_is_not_left_again_and_again() -> None:

@@ -1,4 +1,4 @@
-"""Brings attachments to one folder, and takes them from there.
+"""Carries out the plan for attachments in one shared folder.
 
 Specification: docs/protocol/folder.md. Rules of this file:
 
@@ -7,7 +7,7 @@ Specification: docs/protocol/folder.md. Rules of this file:
 """
 
 import logging
-from collections.abc import AsyncIterator, Callable, Collection
+from collections.abc import AsyncIterator, Callable, Collection, Mapping
 from contextlib import suppress
 from typing import Final, Protocol
 
@@ -17,9 +17,8 @@ from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 from daemon.store_and_forward.sealed_folder import SealedFolder
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
+from transport.file_sync.plan import ROOM_BYTES, FileNeeds, FilePlan, plan_files
 from transport.folder_sync.carried_files import (
-    MAX_CARRIED_BYTES,
-    ROOM_BYTES,
     Wishes,
     by_nonce,
     encode_wishes,
@@ -30,9 +29,8 @@ from transport.folder_sync.carried_files import (
     read_wishes,
     seal_part,
     wished,
-    wishes_for,
 )
-from transport.folder_sync.sealed_file import FILE_BYTES, FileKind, FolderKeys
+from transport.folder_sync.sealed_file import FILE_BYTES, FileKind
 
 logger = logging.getLogger(__name__)
 
@@ -57,20 +55,19 @@ class CarriedAttachments(Protocol):
         """Store a file durably; return whether it is the right one."""
 
 
-class FileCarrier:
+class FilesByFolder:
     """Brings the attachments of this device and one folder into step."""
 
     def __init__(
         self,
         folder: SealedFolder,
-        keys: FolderKeys,
         files: CarriedAttachments,
         epochs: Callable[[], tuple[EpochKey, Callable[[bytes], EpochKey | None]]],
         wall_ms: Callable[[], int],
     ) -> None:
         """Do nothing yet. `epochs` returns the present key, and finds others by id."""
         self._folder = folder
-        self._keys = keys
+        self._keys = folder.keys
         self._files = files
         self._epochs = epochs
         self._wall_ms = wall_ms
@@ -83,13 +80,30 @@ class FileCarrier:
         try:
             await self._folder.look()
             await self._read_lists()
-            await self._take()
-            wanted = await self._wish()
-            await self._give(wanted)
+            plan = self._plan()
+            if plan.take:
+                await self._take(plan.take)
+                plan = self._plan()
+            await self._ask(plan.ask)
+            await self._leave(plan.leave)
         except FolderFaultError as error:
             if error.fault is not FolderFault.FULL:
                 return
-        await self._tidy()
+            plan = self._plan()
+        await self._tidy(plan)
+
+    def _plan(self) -> FilePlan:
+        names, own = by_nonce(self._folder.names), self._folder.own
+        others = (each for name, each in self._lists.items() if name not in own)
+        asked = [FileHash(each) for each in wished(others, self._wall_ms())]
+        return plan_files(
+            FileNeeds(self._files.unreachable(), asked),
+            self._files.held_size,
+            lambda file: (
+                bool(names)
+                and all(found_parts(names, self._keys, file.hash, file.size))
+            ),
+        )
 
     async def _read_lists(self) -> None:
         there = self._folder.manifests
@@ -101,16 +115,14 @@ class FileCarrier:
             except PeerError:
                 logger.debug("a list of files is not whole yet")
 
-    async def _take(self) -> None:
+    async def _take(self, files: Collection[WantedFile]) -> None:
         now_ms, names = self._wall_ms(), by_nonce(self._folder.names)
-        for file in self._files.unreachable() if self._folder.sizes else ():
-            if file.size > MAX_CARRIED_BYTES:
+        for file in files:
+            if now_ms - self._tried.get(file.hash, 0) < _RETRY_MS:
                 continue
-            parts = found_parts(names, self._keys, file.hash, file.size)
-            whole = [name for name in parts if name is not None]
-            is_late = now_ms - self._tried.get(file.hash, 0) < _RETRY_MS
-            if len(whole) < len(parts) or is_late:
-                continue
+            whole = [
+                *filter(None, found_parts(names, self._keys, file.hash, file.size))
+            ]
             self._tried[file.hash] = now_ms
             try:
                 if not await self._files.take(file, self._content(file.hash, whole)):
@@ -128,26 +140,27 @@ class FileCarrier:
             records = await self._folder.open(name, FileKind.PART)
             yield open_part(epoch_of, file, index, records)
 
-    async def _wish(self) -> list[FileHash]:
-        """Say what this device lacks, if that is new; return what others lack."""
-        now_ms, own = self._wall_ms(), self._folder.own
-        lacking = ((file.size, file.hash) for file in self._files.unreachable())
-        wishes = wishes_for(lacking, now_ms)
-        known = [each for name, each in self._lists.items() if name in own]
-        if wishes.files and not any(is_current(each, wishes) for each in known):
+    async def _ask(self, files: tuple[FileHash, ...]) -> None:
+        """Say what this device lacks, if that is new."""
+        if files and not self._own_lists(files):
+            wishes = Wishes(1, self._wall_ms(), files)
             stored = await self._folder.write(FileKind.WISHES, [encode_wishes(wishes)])
             self._lists[stored.name] = wishes
-        others = (each for name, each in self._lists.items() if name not in own)
-        return [FileHash(each) for each in wished(others, now_ms)]
 
-    async def _give(self, wanted: Collection[FileHash]) -> None:
+    def _own_lists(self, files: tuple[FileHash, ...]) -> set[bytes]:
+        """Return the names of this device's lists that ask for just these files."""
+        wishes, own = Wishes(1, self._wall_ms(), files), self._folder.own
+        return {
+            name
+            for name in own & self._lists.keys()
+            if is_current(self._lists[name], wishes)
+        }
+
+    async def _leave(self, files: Mapping[FileHash, int]) -> None:
         """Write the parts that the folder lacks, as long as there is room."""
         used = sum(size for _, size in self._folder.sizes)
         names = by_nonce(self._folder.names)
-        for file in wanted:
-            size = self._files.held_size(file)
-            if size is None:
-                continue
+        for file, size in files.items():
             parts = found_parts(names, self._keys, file, size)
             for index, name in enumerate(parts):
                 start = index * FILE_BYTES
@@ -168,18 +181,10 @@ class FileCarrier:
         nonce = part_nonce(self._keys, file, index)
         await self._folder.write(FileKind.PART, records, nonce)
 
-    async def _tidy(self) -> None:
+    async def _tidy(self, plan: FilePlan) -> None:
         """Delete own files that nobody needs any more."""
-        now_ms = self._wall_ms()
-        lists, own_names = self._lists, self._folder.own
-        own = {name: each for name, each in lists.items() if name in own_names}
-        lacking = ((file.size, file.hash) for file in self._files.unreachable())
-        wishes = wishes_for(lacking, now_ms)
-        listed = {name for name, each in own.items() if is_current(each, wishes)}
-        others = (each for name, each in lists.items() if name not in own)
-        names = by_nonce(self._folder.names)
-        for file in wished(others, now_ms):
-            size = self._files.held_size(FileHash(file)) or 0
-            found = found_parts(names, self._keys, file, size)
-            listed |= {name for name in found if name is not None}
-        await self._folder.tidy(listed, now_ms, _SPARE_MS)
+        listed, names = self._own_lists(plan.ask), by_nonce(self._folder.names)
+        for file in plan.keep:
+            size = plan.leave.get(file, 0)
+            listed.update(filter(None, found_parts(names, self._keys, file, size)))
+        await self._folder.tidy(listed, self._wall_ms(), _SPARE_MS)
