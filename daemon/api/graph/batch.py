@@ -9,7 +9,7 @@ from itertools import takewhile
 from typing import Any, Final
 
 import msgspec
-from aiohttp import hdrs, web
+from aiohttp import web
 
 from crdt.errors import FractalityError
 from crdt.replica.replica import Replica
@@ -35,8 +35,6 @@ REQUEST_BYTES: Final = 16
 _PAUSE_SECONDS: Final = 0.1
 _BLOCK_BYTES: Final = 64 * 1024
 _FASTEST: Final = 1
-_SHORT_BYTES: Final = 16 * 1024
-"""A request up to this size needs no groups. Most are so: a person writes one thing."""
 
 
 class LineProblem(msgspec.Struct, frozen=True):
@@ -109,9 +107,6 @@ class Answer:
 @route("POST /v1/batch", "Execute a stream of commands", {200: NDJSON}, stream=NDJSON)
 async def post_batch(call: Call) -> web.StreamResponse:
     """Execute commands in order; commands that are reported as applied are durable."""
-    content = call.request.content
-    if content.is_eof() and 0 < content.total_bytes <= _SHORT_BYTES:
-        return await _answer_short(call.service, content.read_nowait())
     answer = Answer(call.request)
     applied = failed = 0
     line = 1
@@ -129,20 +124,6 @@ async def post_batch(call: Call) -> web.StreamResponse:
         await answer.add(encode_line(LineProblem(line, problem_of(error))))
         return await answer.end(Done(done=False, applied=applied, failed=failed + 1))
     return await answer.end(Done(done=True, applied=applied, failed=failed))
-
-
-async def _answer_short(service: Service, content: bytes) -> web.Response:
-    """Execute all commands of a short request, which has come as a whole."""
-    request = secrets.token_bytes(REQUEST_BYTES)
-    try:
-        applied, lines = await _apply(service, content.split(b"\n"), 1, request)
-        done = Done(done=True, applied=applied.count, failed=len(applied.refusals))
-    except FractalityError as error:
-        lines = encode_line(LineProblem(1, problem_of(error)))
-        done = Done(done=False, applied=0, failed=1)
-    return web.Response(
-        body=lines + encode_line(done), headers={hdrs.CONTENT_TYPE: NDJSON}
-    )
 
 
 async def _apply(
