@@ -38,9 +38,9 @@ from consensus.embedding.numpy_encoder import NumpyEncoder
 from consensus.embedding.published_models import PUBLISHED
 from consensus.embedding.tensor_file import Tensor
 from consensus.embedding.worker_messages import MAX_TEXTS
-from crdt.index.quantised_vectors import from_bytes, quantise, resonances
+from crdt.index.quantised_vectors import from_bytes, quantise
 from crdt.index.sign_index import SignIndex
-from crdt.read_model.meaning.vector_search import CANDIDATES
+from crdt.read_model.meaning.ranking import CANDIDATES
 from daemon.home.setup import initialise
 
 STATEMENTS: Final = "polis_comments.jsonl"
@@ -204,7 +204,8 @@ def _recall(exact: Tensor) -> float:
             best = set(np.argsort(-near)[:_NEAR].tolist())
             one = rows[number].tobytes()
             found = signs.candidates(one, states, count)
-            ranked = resonances(rows[found], one)
+            some = rows[found].astype(np.float32)
+            ranked = some @ rows[number] / np.linalg.norm(some, axis=1)
             hits += len(best & {found[at] for at in np.argsort(-ranked)[:_NEAR]})
         recall = round(hits / (len(asked) * _NEAR), 4)
         _tell("recall@20", texts=total, candidates=count, recall=recall)

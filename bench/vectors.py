@@ -20,6 +20,7 @@ from consensus.embedding.model_folder import find_model
 from consensus.embedding.worker_messages import MAX_TEXTS
 from crdt.index.quantised_vectors import from_bytes, quantise
 from crdt.read_model.meaning import embeddings
+from crdt.read_model.meaning.ranking import VectorQuery
 from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.read_model.saved_index import load_index
 from crdt.store.database import Database
@@ -132,7 +133,7 @@ def _questions(
     for place, number in enumerate(asked.tolist()):
         one = vectors[number]
         started = time.perf_counter()
-        found = reader.nearest(one.tobytes(), model=1, limit=_NEAR)
+        found = reader.nearest(VectorQuery(one.tobytes(), 1), _NEAR)
         seconds = time.perf_counter() - started
         keys.append(found[0][0].key)
         if place == 0:

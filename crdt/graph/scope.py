@@ -1,5 +1,7 @@
 """Limits what a program may use to some types and networks of nodes."""
 
+from typing import Self
+
 import msgspec
 
 
@@ -10,6 +12,14 @@ class NodeScope(msgspec.Struct, frozen=True):
     """Empty for all types."""
     networks: tuple[str, ...] = ()
     """Empty for all networks."""
+
+    @classmethod
+    def of(cls, node_type: str | None = None, network: str | None = None) -> Self:
+        """Return the scope of one type in one network; None stands for all."""
+        return cls(
+            () if node_type is None else (node_type,),
+            () if network is None else (network,),
+        )
 
     def includes(self, node_type: str, network: str) -> bool:
         """Whether it includes nodes of this type in this network."""

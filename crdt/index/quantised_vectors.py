@@ -1,4 +1,4 @@
-"""Embeddings quantised to int8 numbers, and the cosine similarity of two of them.
+"""Embeddings quantised to int8 numbers.
 
 Rules of this file:
 1. A vector is its int8 bytes, made once where the text was embedded. All results follow
@@ -26,16 +26,3 @@ def quantise(embeddings: "npt.NDArray[np.float32]") -> Vectors:
 def from_bytes(content: bytes, count: int) -> Vectors:
     """Return `count` vectors of one model, whose bytes are concatenated."""
     return np.frombuffer(content, np.int8).reshape(count, len(content) // (count or 1))
-
-
-def resonances(vectors: Vectors, query: bytes) -> "npt.NDArray[np.float64]":
-    """Return the cosine of each vector with `query`, 0 where it is negative."""
-    left = vectors.astype(np.float32)
-    right = np.frombuffer(query, np.int8).astype(np.float32)
-    lengths = np.sqrt(np.einsum("ij,ij->i", left, left, dtype=np.float64))
-    length = float(np.sqrt(right.astype(np.float64) @ right))
-    products = (left @ right).astype(np.float64)
-    scale = lengths * length
-    cosines = np.divide(products, scale, out=np.zeros_like(products), where=scale > 0)
-    clipped: npt.NDArray[np.float64] = np.clip(cosines, 0.0, 1.0)
-    return clipped

@@ -3,7 +3,7 @@
 This is binary quantisation. The signs of a vector of 384 numbers take 48 bytes; the
 number of bits that differ (Hamming distance) tells roughly how far apart two vectors
 point. A search through 100,000 nodes takes a millisecond, and
-`crdt.read_model.meaning.vector_search` then ranks the candidates exactly.
+`crdt.read_model.meaning.ranking` then ranks the candidates.
 
 Rules of this file:
 1. One thread writes, any may read: columns are replaced whole when they grow.

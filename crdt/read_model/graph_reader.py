@@ -1,33 +1,25 @@
-"""Answers all questions about a graph except those about meaning.
+"""Reads a graph: runs each query of this room with a connection and the index.
 
+The queries themselves are in the files beside it, and meaning has a reader of its own.
 A reader has a connection of its own and sees only committed states. Give each thread a
 reader of its own. A thread that must not wait, such as an event loop, should only read
 by key.
 """
 
-import heapq
-import json
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
-from typing import Any, Final, Self
+from typing import Final, Self
 
 import apsw
-import msgspec
 
 from crdt.errors import NotFoundError
-from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE, Edge, Node
-from crdt.ids import KEY_END, DeviceId, EdgeId, NodeKey
+from crdt.graph.records import Edge, Node
+from crdt.graph.scope import NodeScope
+from crdt.ids import DeviceId, EdgeId, NodeKey
 from crdt.index import traversal
 from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
-from crdt.index.liveliest import liveliest
 from crdt.index.nearness import NearbyNode, NearbyQuery, most_energetic
-from crdt.index.trends import (
-    EARLIER_WINDOWS,
-    DetectedTrend,
-    PulseHistory,
-    detect_trends,
-)
 from crdt.read_model.networks import (
     Network,
     check_network,
@@ -40,16 +32,22 @@ from crdt.read_model.node_figures import (
     numbers_of_missing,
     read_figures,
 )
+from crdt.read_model.node_lists import (
+    RecentQuery,
+    TimePlace,
+    read_by_key,
+    read_liveliest,
+    read_recent,
+)
 from crdt.read_model.past.history import (
     HistoryEntry,
     NodeVersion,
     read_entries,
     read_version,
 )
-from crdt.read_model.past.node_past import IN_TRASH_SINCE, FieldsBefore
+from crdt.read_model.past.node_past import FieldsBefore
 from crdt.read_model.past.undo_plan import StoredGraph, UndoPlan, plan_undo
 from crdt.read_model.past_energy import ActiveDay, active_days, energies_at
-from crdt.read_model.recent_nodes import RecentQuery, TimePlace, read_recent
 from crdt.read_model.rows import (
     NODE_COLUMNS,
     absent_node,
@@ -58,16 +56,9 @@ from crdt.read_model.rows import (
     read_weight,
     to_node,
 )
-from crdt.read_model.stream_history import read_history
-from crdt.read_model.streams import Bucket, Point, known_since, mean_points, pulse_times
-from crdt.read_model.words.text_index import properties
-from crdt.read_model.words.text_search import (
-    SoughtWord,
-    find_matches,
-    highlight,
-    parts,
-    words,
-)
+from crdt.read_model.stream_history import Trend, read_history, read_trends
+from crdt.read_model.streams import Bucket, Point, mean_points
+from crdt.read_model.words.hits import Hit, find_hits
 from crdt.store.bodies import body_updates_since, load_body
 from crdt.store.database import Database, store_errors
 from crdt.vectors import VersionVector
@@ -77,24 +68,6 @@ _BY_KEY: Final = f"SELECT {NODE_COLUMNS} FROM node WHERE key = ? AND state = 1"
 
 SHOWN_CHANGES: Final = 20
 """So many nodes are named before an undo."""
-
-
-class Hit(msgspec.Struct, frozen=True):
-    """One result of a search."""
-
-    node: Node
-    score: float
-    """The relevance, above 0 and at most 1."""
-    highlight: str | None
-    """HTML excerpt with the words found in `mark` elements."""
-
-
-class Trend(msgspec.Struct, frozen=True):
-    """A node with a trend in its history, and its present number of links."""
-
-    node: Node
-    pattern: DetectedTrend
-    links: int
 
 
 class GraphReader:
@@ -178,34 +151,15 @@ class GraphReader:
         With `in_trash`, these are deleted ones, of whose deletion this device heard
         since `deleted_since_ms`.
         """
-        # The indexes node_by_type and node_by_network leave out default values. SQLite
-        # uses them only if the statement itself excludes these values.
-        state = TRASHED if in_trash else VISIBLE
-        conditions = ["key > ?", "key >= ?", "key < ?", f"state = {state}"]
-        values: list[Any] = [after, prefix, prefix + KEY_END]
-        if node_type is not None:
-            conditions.append("type = ?")
-            values.append(node_type)
-            if node_type != DEFAULT_NODE_TYPE:
-                conditions.append(f"type != '{DEFAULT_NODE_TYPE}'")
-        if network is not None:
-            conditions.append("network = ?")
-            values.append(network)
-            if network != DEFAULT_NETWORK:
-                conditions.append(f"network != '{DEFAULT_NETWORK}'")
-        if updated_since_ms is not None:
-            conditions.append("updated_ms >= ?")
-            values.append(updated_since_ms)
-        if in_trash:
-            conditions.append(IN_TRASH_SINCE)
-            values += (deleted_since_ms, deleted_since_ms)
         with store_errors():
-            rows = self._connection.execute(
-                f"SELECT {NODE_COLUMNS} FROM node WHERE {' AND '.join(conditions)}"
-                " ORDER BY key LIMIT ?",
-                (*values, limit),
-            ).fetchall()
-        return [to_node(row) for row in rows]
+            return read_by_key(
+                self._connection,
+                NodeScope.of(node_type, network),
+                (after, prefix),
+                limit,
+                updated_since_ms=updated_since_ms,
+                deleted_since_ms=deleted_since_ms if in_trash else None,
+            )
 
     def recent_nodes(
         self, query: RecentQuery, *, limit: int, after: TimePlace | None = None
@@ -218,20 +172,8 @@ class GraphReader:
 
     def liveliest_nodes(self, now_ms: int, limit: int) -> list[Node]:
         """Return the nodes with the most energy, the most energetic first."""
-        count = limit
-        while True:
-            numbers = liveliest(self._index, now_ms, count)
-            with store_errors():
-                rows = self._connection.execute(
-                    f"SELECT id, {NODE_COLUMNS} FROM node WHERE state = {VISIBLE}"
-                    " AND id IN (SELECT value FROM json_each(?))",
-                    (json.dumps(numbers),),
-                )
-                nodes = {number: to_node(columns) for number, *columns in rows}
-            if len(nodes) >= limit or len(numbers) < count:
-                found = (nodes[number] for number in numbers if number in nodes)
-                return list(islice(found, limit))
-            count *= 8  # This reader shows only some of the nodes.
+        with store_errors():
+            return read_liveliest(self._connection, self._index, now_ms, limit)
 
     def energies_at(self, time_ms: int, limit: int) -> list[tuple[int, float]]:
         """Return (number, ATP) of the nodes that were most energetic at a time."""
@@ -468,29 +410,15 @@ class GraphReader:
         With `all_words` a node must have every word. Of equally relevant nodes, the one
         with more energy comes first.
         """
-        wanted = words(query)
-        if not wanted:
-            return []
-
-        def find() -> dict[int, float]:
-            place = limit, node_type, network
-            return find_matches(self._connection, wanted, *place, all_words=all_words)
-
         with store_errors():
-            found = find()
-            if not found and (smaller := parts(wanted)):
-                wanted = smaller
-                found = find()
-        best = heapq.nsmallest(
-            limit,
-            found.items(),
-            key=lambda item: (-item[1], -self._index.atp(item[0], now_ms), -item[0]),
-        )
-        return [
-            Hit(node, score, self._excerpt(number, node, wanted))
-            for number, score in best
-            for node in self._present([number])
-        ]
+            return find_hits(
+                self._connection,
+                query,
+                limit,
+                (node_type, network),
+                all_words=all_words,
+                energy=lambda number: self._index.atp(number, now_ms),
+            )
 
     def body(self, key: str) -> str:
         """Return the long text of a visible node, empty if it has none."""
@@ -526,32 +454,7 @@ class GraphReader:
     def trends(self, window_ms: int, now_ms: int) -> tuple[list[Trend], int]:
         """Return the nodes that rise, fall or burst, and how many tests were made."""
         with store_errors():
-            since = known_since(self._connection)
-            if since is None:
-                return [], 0
-            start = now_ms - (EARLIER_WINDOWS + 1) * window_ms
-            histories = [
-                PulseHistory(number, times, max(since, node.created_ms))
-                for number, times in pulse_times(self._connection, start, now_ms)
-                for node in self._present([number])
-            ]
-        found, asked = detect_trends(histories, window_ms, now_ms)
-        moving = [
-            Trend(node, pattern, sum(1 for _ in self._index.links(pattern.node)))
-            for pattern in found
-            for node in self._present([pattern.node])
-        ]
-        return moving, asked
-
-    def _excerpt(
-        self, number: int, node: Node, wanted: Sequence[SoughtWord]
-    ) -> str | None:
-        found = highlight(node.label, wanted)
-        if found is None and node.has_body:
-            text = load_body(self._connection, number, 1).text()
-            found = highlight(text, wanted)
-        excerpts = (highlight(line, wanted) for line in properties(node))
-        return found or next(filter(None, excerpts), None)
+            return read_trends(self._connection, self._index, window_ms, now_ms)
 
     def _shown(self, network: str | None) -> Callable[[int], bool] | None:
         """Return which nodes a walk may use, by number; None for all."""

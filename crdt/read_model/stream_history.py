@@ -1,4 +1,4 @@
-"""Reads the whole history of a node: from the store and from archive files.
+"""Reads histories of energy, from the store and archive files, and their trends.
 
 Rule: each read sees one committed state, because archiving moves history from the store
 to a file.
@@ -7,16 +7,57 @@ to a file.
 from pathlib import Path
 
 import apsw
+import msgspec
 
+from crdt.graph.records import Node
+from crdt.index.graph_index import GraphIndex
+from crdt.index.trends import (
+    EARLIER_WINDOWS,
+    DetectedTrend,
+    PulseHistory,
+    detect_trends,
+)
+from crdt.read_model.rows import read_node
 from crdt.read_model.stream_archive import old_streams
 from crdt.read_model.streams import (
     Bucket,
     Point,
     Sums,
+    known_since,
     mean_points,
+    pulse_times,
     read_points,
     read_sums,
 )
+
+
+class Trend(msgspec.Struct, frozen=True):
+    """A node with a trend in its history, and its present number of links."""
+
+    node: Node
+    pattern: DetectedTrend
+    links: int
+
+
+def read_trends(
+    connection: apsw.Connection, index: GraphIndex, window_ms: int, now_ms: int
+) -> tuple[list[Trend], int]:
+    """Return the nodes that rise, fall or burst, and how many tests were made."""
+    since = known_since(connection)
+    if since is None:
+        return [], 0
+    start = now_ms - (EARLIER_WINDOWS + 1) * window_ms
+    histories = [
+        PulseHistory(number, times, max(since, node.created_ms))
+        for number, times in pulse_times(connection, start, now_ms)
+        if (node := read_node(connection, number)) and node.deleted_ms is None
+    ]
+    found, asked = detect_trends(histories, window_ms, now_ms)
+    return [
+        Trend(node, pattern, sum(1 for _ in index.links(pattern.node)))
+        for pattern in found
+        if (node := read_node(connection, pattern.node)) and node.deleted_ms is None
+    ], asked
 
 
 def read_history(

@@ -37,8 +37,6 @@ from daemon.owner.owner import Owner
 
 _OF_NODES: Final = frozenset({"node.changed", "node.deleted", "pulse", "edit.lost"})
 _OF_EDGES: Final = frozenset({"edge.changed", "edge.deleted"})
-_FOUND: Final = 1_000
-"""So many nodes are found by meaning, before those outside the scope are left out."""
 
 
 class ProgramWriter:
@@ -151,26 +149,20 @@ class ProgramMeaning:
         self._meaning = meaning
         self._reader = reader
 
+    @property
+    def is_on(self) -> bool:
+        """Whether there is a model, see `Meaning`."""
+        return self._meaning.is_on
+
     async def question(self, text: str, timeout_seconds: float) -> EmbeddedQuestion:
         """Return a search text as a vector, see `Meaning`."""
         return await self._meaning.question(text, timeout_seconds)
 
     async def find(
-        self,
-        question: EmbeddedQuestion,
-        limit: int,
-        node_type: str | None = None,
-        network: str | None = None,
+        self, question: EmbeddedQuestion, limit: int, *scopes: NodeScope
     ) -> list[MeantNode]:
         """Return the nodes of which the label or a passage is nearest, best first."""
-        scope = self._reader.scope
-        found = await self._meaning.find(
-            question,
-            max(limit, _FOUND),
-            node_type or _only(scope.types),
-            network or _only(scope.networks),
-        )
-        return [each for each in found if self._includes(each.node)][:limit]
+        return await self._meaning.find(question, limit, self._reader.scope, *scopes)
 
     async def passages(
         self, question: EmbeddedQuestion, found: Sequence[MeantNode]
@@ -187,22 +179,12 @@ class ProgramMeaning:
         return await self._meaning.resonances(question, granted)
 
     async def resonant(
-        self, key: str, limit: int, threshold: float, network: str | None = None
+        self, key: str, limit: int, threshold: float, *scopes: NodeScope
     ) -> list[tuple[Node, float]]:
         """Return the nodes nearest in meaning to a node, best first."""
         self._reader.node(key)
-        found = await self._meaning.resonant(
-            key,
-            max(limit, _FOUND),
-            threshold,
-            network or _only(self._reader.scope.networks),
-        )
-        return [(node, near) for node, near in found if self._includes(node)][:limit]
+        scopes = (self._reader.scope, *scopes)
+        return await self._meaning.resonant(key, limit, threshold, *scopes)
 
     def _includes(self, node: Node) -> bool:
         return self._reader.scope.includes(node.type, node.network)
-
-
-def _only(names: Sequence[str]) -> str | None:
-    """Return the one name if there is just one: then the search itself looks for it."""
-    return names[0] if len(names) == 1 else None

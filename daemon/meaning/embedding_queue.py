@@ -8,6 +8,10 @@ Rules of this file:
 2. If a batch crashes the embedding process, its texts are tried one by one. So a text
    that causes crashes is found and skipped after some tries, and the others go on.
 3. Every failure is followed by a pause and another try.
+4. Embedding gives way to writes, for which somebody waits. While they go on, only one
+   batch is embedded now and then.
+5. After a write the newest nodes come first, so that a new thought is soon found. The
+   others follow from the oldest on: in the other order they take nearly twice the disk.
 """
 
 import asyncio
@@ -42,6 +46,10 @@ TRIES: Final = 3
 """How often a text may crash the process before it is left without a vector."""
 PASSAGES_AT_ONCE: Final = 2
 """So few that a question hardly waits for them: each takes about 0.1 s."""
+QUIET_SECONDS: Final = 0.3
+"""Embedding goes on when nobody has written for so long."""
+PATIENCE_SECONDS: Final = 5.0
+"""The longest time for which a batch gives way."""
 _PROGRESS_SECONDS: Final = 1.0
 _AFTER_FAULT_SECONDS: Final = 5.0
 _LEAST_PAUSE_SECONDS: Final = 0.1
@@ -111,10 +119,12 @@ class EmbeddingQueue:
 
     async def _run(self) -> None:
         while True:
-            self._changed.clear()
+            has_news = self._changed.is_set()
+            if has_news:
+                await self._give_way()
             pause = 0.0
             try:
-                is_more = await self._embed_some()
+                is_more = await self._embed_some(has_news=has_news)
             except WorkerLostError:
                 is_more = True
             except NoModelError:
@@ -126,10 +136,18 @@ class EmbeddingQueue:
             elif not is_more:
                 await self._changed.wait()
 
+    async def _give_way(self) -> None:
+        """Wait until the writes have ended, but not for ever."""
+        with suppress(TimeoutError):
+            async with asyncio.timeout(PATIENCE_SECONDS):
+                while self._changed.is_set() or self._owner.is_busy():
+                    self._changed.clear()
+                    await asyncio.sleep(QUIET_SECONDS)
+
     def _pause_seconds(self) -> float:
         return max(self.embedder.pause_ms() / 1000, _LEAST_PAUSE_SECONDS)
 
-    async def _embed_some(self) -> bool:
+    async def _embed_some(self, *, has_news: bool) -> bool:
         """Embed one batch; return whether more waits."""
         model = await self._present_model()
         if model is None:
@@ -138,7 +156,7 @@ class EmbeddingQueue:
             return False
         size = 1 if self._one_by_one else MAX_TEXTS
         queued = await self._read(
-            lambda reader: reader.next_in_queue(model.number, size)
+            lambda reader: reader.next_in_queue(model.number, size, newest=has_news)
         )
         if not queued:
             await self._replace_others(model)

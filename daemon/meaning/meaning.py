@@ -26,8 +26,10 @@ from consensus.embedding.published_models import ENGLISH, near_enough
 from consensus.embedding.worker_life import WorkerState
 from consensus.errors import NoModelError
 from crdt.graph.records import Node
+from crdt.graph.scope import NodeScope
 from crdt.read_model.meaning.embeddings import StoredModel
 from crdt.read_model.meaning.passages import Passage
+from crdt.read_model.meaning.ranking import VectorQuery
 from crdt.read_model.meaning.vector_search import MeantNode, VectorSearch
 from crdt.replica.results import Committed
 from daemon.meaning.embedding_queue import PROGRESS, EmbeddingQueue
@@ -45,6 +47,11 @@ _CACHED: Final = 500
 _FORMER_GONE: Final = (
     "The model was replaced, and the former one is gone, so its vectors cannot be"
     " searched. Search by meaning works again when the new one has embedded all texts."
+)
+NO_EXTENSION: Final = (
+    "Search by meaning is off, because this Python cannot load the SQLite extension"
+    " sqlite-vec. Search by words works. Install the package sqlite-vec, or use another"
+    " Python."
 )
 TOO_LONG: Final = "The model did not answer in time; try again in a few seconds."
 
@@ -68,7 +75,7 @@ class MeaningStatus(msgspec.Struct, frozen=True):
     queued: int
     """How many labels and how many long bodies wait to be embedded."""
     cause: str | None
-    """The reason why there are no new vectors, in words for a person."""
+    """Why there are no new vectors or no search by meaning, in words for a person."""
 
 
 class Embedding(msgspec.Struct, frozen=True):
@@ -190,6 +197,8 @@ class Meaning:
         tag = None if model is None else model.tag.hex()
         if self._queue is None:
             return MeaningStatus("off", tag, queued, self._off_cause)
+        if not self._reader.can_rank:
+            return MeaningStatus("off", tag, queued, NO_EXTENSION)
         life = self._queue.embedder.life
         state: str = self._queue.embedder.state
         if state == WorkerState.READY and queued:
@@ -203,6 +212,7 @@ class Meaning:
         """
         if self._queue is None:
             raise NoModelError(self._off_cause)
+        self._check_ranking()
         model = await self.read(VectorSearch.answering_model)
         if model is None:
             raise NoModelError(self._queue.embedder.life.cause or NOT_YET)
@@ -227,29 +237,18 @@ class Meaning:
         self, question: EmbeddedQuestion, limit: int
     ) -> list[tuple[Node, float]]:
         """Return (node, resonance) of the nodes nearest in meaning, best first."""
-        return await self.read(
-            lambda reader: reader.nearest(
-                question.vector, model=question.model, limit=limit
-            )
-        )
+        query = VectorQuery(question.vector, question.model)
+        return await self.read(lambda reader: reader.nearest(query, limit))
 
     async def find(
-        self,
-        question: EmbeddedQuestion,
-        limit: int,
-        node_type: str | None = None,
-        network: str | None = None,
+        self, question: EmbeddedQuestion, limit: int, *scopes: NodeScope
     ) -> list[MeantNode]:
-        """Return the nodes of which the label or a passage is nearest, best first."""
-        return await self.read(
-            lambda reader: reader.find(
-                question.vector,
-                model=question.model,
-                limit=limit,
-                node_type=node_type,
-                network=network,
-            )
-        )
+        """Return the nodes of which the label or a passage is nearest, best first.
+
+        They are in each of the scopes.
+        """
+        query = VectorQuery(question.vector, question.model, scopes)
+        return await self.read(lambda reader: reader.find(query, limit))
 
     async def passages(
         self, question: EmbeddedQuestion, found: Sequence[MeantNode]
@@ -267,20 +266,20 @@ class Meaning:
         self, question: EmbeddedQuestion, keys: Sequence[str]
     ) -> dict[str, float]:
         """Return the resonance of some nodes; those without vectors are absent."""
-        return await self.read(
-            lambda reader: reader.resonances(question.vector, question.model, keys)
-        )
+        query = VectorQuery(question.vector, question.model)
+        return await self.read(lambda reader: reader.resonances(query, keys))
 
     async def resonant(
-        self, key: str, limit: int, threshold: float, network: str | None = None
+        self, key: str, limit: int, threshold: float, *scopes: NodeScope
     ) -> list[tuple[Node, float]]:
         """Return the nodes nearest in meaning to a node, best first.
 
         Raises `NotFoundError`, or `NoModelError` if it has no vector yet.
         """
+        self._check_ranking()
         found = await self.read(
             lambda reader: reader.resonant(
-                key, limit=limit, threshold=threshold, network=network
+                key, limit=limit, threshold=threshold, scopes=scopes
             )
         )
         if found is None:
@@ -296,6 +295,10 @@ class Meaning:
         if found is None:
             raise NoModelError((await self.status()).cause or NOT_YET)
         return found
+
+    def _check_ranking(self) -> None:
+        if not self._reader.can_rank:
+            raise NoModelError(NO_EXTENSION)
 
     async def _begin(self, folder: Path | None) -> None:
         """Embed the texts that wait by the model in a folder; without one stop."""

@@ -6,7 +6,7 @@ from contextlib import ExitStack
 import pytest
 
 from tests.compat.fixtures import FIXTURES, answered, answers, copied, graph, trash
-from tests.compat.programs import LAST_RELEASE, TODAY, ask
+from tests.compat.programs import LAST_RELEASE, TODAY, WITH_MODEL, ask
 from tests.support.daemons.daemons import Api, wait_until
 from tests.support.daemons.device_groups import peer_port
 from tests.support.relay.backups import documented_commands, run_in_shell
@@ -33,6 +33,21 @@ def check_whole(daemon, name):
         assert now[part] == said[part]
     assert set(now["devices"]) >= set(said["devices"])
     assert trash(daemon.home) == {each["key"]: each["label"] for each in said["trash"]}
+
+
+def test_stored_vectors_are_searched(tmp_path, ending):
+    """Without the model first: so it is the vectors of the release that answer."""
+    home = copied(LAST_RELEASE, "laptop", tmp_path / "laptop")
+    laptop = TODAY.serve(ending, home)
+    near = laptop.api.get("/v1/nodes/mill/resonant", threshold=0)["items"]
+    assert len(near) > 2
+    assert 1 >= near[0]["resonance"] > near[-1]["resonance"]
+    laptop.stop()
+
+    laptop = TODAY.serve(ending, home, **WITH_MODEL)
+    label = laptop.api.get("/v1/nodes/weir")["label"]
+    hit, *_ = laptop.api.get("/v1/search", q=label, mode="vector")["items"]
+    assert (hit["node"]["key"], hit["resonance"] > 0.5) == ("weir", True)
 
 
 def test_homes_open_whole_and_go_on_syncing(tmp_path, ending):

@@ -260,3 +260,36 @@ def test_a_program_finds_meaning_in_its_scope_only(api: Api) -> None:
     assert "secret" not in keys(program.get("/v1/nodes/cat/resonant", **near)["items"])
     assert program.request("GET", "/v1/nodes/secret/resonant").status == 404
     api.request("DELETE", "/v1/nodes/secret")
+
+
+def test_words_find_where_the_extension_cannot_be_loaded(tmp_path):
+    """The status says so, and so does each search by meaning, also to a program."""
+    package = tmp_path / "packages" / "sqlite_vec"
+    package.mkdir(parents=True)
+    (package / "__init__.py").touch()
+    (package / "vec0.so").write_text("for another processor")
+    make_home(tmp_path / "home")
+    variables = environment(
+        FRACTALITY_EMBEDDINGS="true", PYTHONPATH=str(package.parent)
+    )
+    daemon = Daemon(tmp_path / "home", variables=variables, is_forked=False)
+    api = daemon.start("--no-discovery").api
+    try:
+        api.put_node("cat", "My cat sleeps all day")
+        token = api.request("POST", "/v1/programs", {"name": "helper"}).document[
+            "token"
+        ]
+
+        status = api.get("/v1/status")["embeddings"]
+
+        assert status["state"] == "off"
+        assert "sqlite-vec" in status["cause"]
+        for asker in (api, Api(api.port, token)):
+            found = asker.get("/v1/search", q="cat")
+            assert (keys(found["items"]), found["cause"]) == (["cat"], status["cause"])
+            for path in ("/v1/search?q=cat&mode=vector", "/v1/nodes/cat/resonant"):
+                answer = asker.request("GET", path)
+                assert answer.document["detail"] == status["cause"]
+    finally:
+        assert daemon.stop() == 0
+    assert "Traceback" not in daemon.log

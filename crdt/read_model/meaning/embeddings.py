@@ -124,11 +124,12 @@ def queue_length(connection: apsw.Connection) -> int:
 
 
 def next_in_queue(
-    connection: apsw.Connection, model: int, limit: int
+    connection: apsw.Connection, model: int, limit: int, *, newest: bool = True
 ) -> list[UnembeddedNode]:
-    """Return some queued nodes, the newest nodes first."""
+    """Return the newest or the oldest queued nodes."""
+    order = "DESC" if newest else "ASC"
     rows: list[tuple[int]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
-        "SELECT node FROM embedding_queue ORDER BY node DESC LIMIT ?", (limit,)
+        f"SELECT node FROM embedding_queue ORDER BY node {order} LIMIT ?", (limit,)
     ).fetchall()
     found: list[UnembeddedNode] = []
     for (node,) in rows:
@@ -168,7 +169,8 @@ def store_vectors(
     gone: list[int] = []
     kept: list[NewVector] = []
     texts: dict[int, str | None] = {}
-    for each in made:
+    # SQLite fills pages only if rows come in rising order.
+    for each in sorted(made, key=lambda each: each.node):
         text = text_of(connection, each.node)
         if _hash(text) != each.text_hash:
             continue

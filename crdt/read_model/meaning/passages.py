@@ -11,7 +11,6 @@ Rules of this file:
 """
 
 import hashlib
-import json
 import re
 from collections.abc import Mapping, Sequence
 from typing import Final
@@ -172,19 +171,6 @@ def store_passages(
     zero = _rows(model, 0)[0]
     found = {row - zero: vector for row, (_, vector) in after.items() if vector}
     return PassageChange(body.node, [*found], b"".join(found.values()))
-
-
-def passage_vectors(
-    connection: apsw.Connection, model: int, numbers: Sequence[int]
-) -> tuple[list[int], bytes]:
-    """Return (numbers, concatenated vectors) of those passages that have a vector."""
-    zero = _rows(model, 0)[0]
-    found: list[tuple[int, bytes]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
-        "SELECT id, vector FROM passage"
-        " WHERE id IN (SELECT value FROM json_each(?)) AND vector != x''",
-        (json.dumps([zero + number for number in numbers]),),
-    ).fetchall()
-    return [row - zero for row, _ in found], b"".join(vector for _, vector in found)
 
 
 def all_passages(

@@ -2,7 +2,7 @@
 
 A reader has a connection of its own and is used by one thread. The first query reads
 the signs of all vectors from the store. After that the owner's thread passes new
-vectors to `apply`.
+vectors to `apply`. The signs only choose candidates; `ranking` decides.
 """
 
 import threading
@@ -12,25 +12,30 @@ from typing import Final, Self
 import msgspec
 
 from crdt.graph.records import Node
+from crdt.graph.scope import NodeScope
 from crdt.index.clusters import find_clusters
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.index.passage_index import PLACE_BITS, PassageIndex
-from crdt.index.quantised_vectors import from_bytes, resonances
+from crdt.index.quantised_vectors import from_bytes
 from crdt.index.sign_index import SignIndex
 from crdt.read_model.meaning import embeddings, passages
 from crdt.read_model.meaning.embeddings import NewVector, StoredModel, UnembeddedNode
 from crdt.read_model.meaning.passages import Passage, PassageChange, UnembeddedBody
+from crdt.read_model.meaning.ranking import (
+    LABELS,
+    PASSAGES,
+    RankedVector,
+    VectorQuery,
+    VectorTable,
+    load_extension,
+    nearest_vectors,
+    rank_vectors,
+)
 from crdt.read_model.rows import absent_node, read_node
 from crdt.store.database import Database, store_errors
 
-CANDIDATES: Final = 400
-CANDIDATE_DIVISOR: Final = 1_000
-"""Number of candidates that are ranked exactly: `CANDIDATES`, or the number of vectors
-divided by `CANDIDATE_DIVISOR` if greater. See docs/decisions/vector-index.md."""
 MAX_CLUSTERED_NODES: Final = 100_000
 """Of a larger graph only the oldest nodes are clustered."""
-MAX_CANDIDATES: Final = 6_400
-"""Limit of candidates for a query that wants only one node type or one network."""
 _READ_AT_ONCE: Final = 10_000
 
 
@@ -50,6 +55,8 @@ class VectorSearch:
     def __init__(self, database: Database, index: GraphIndex) -> None:
         """Open a reader of an open database."""
         self._connection = database.reader()
+        self.can_rank: Final = load_extension(self._connection)
+        """Whether sqlite-vec is there: all questions about resonance need it."""
         self._index = index
         self._lock = threading.Lock()
         self._signs: SignIndex | None = None
@@ -71,10 +78,14 @@ class VectorSearch:
         """Close the connection."""
         self._connection.close()
 
-    def next_in_queue(self, model: int, limit: int) -> list[UnembeddedNode]:
+    def next_in_queue(
+        self, model: int, limit: int, *, newest: bool = True
+    ) -> list[UnembeddedNode]:
         """Return some queued nodes that need a new vector."""
         with store_errors():
-            return embeddings.next_in_queue(self._connection, model, limit)
+            return embeddings.next_in_queue(
+                self._connection, model, limit, newest=newest
+            )
 
     def next_body(self, model: int, limit: int) -> UnembeddedBody | None:
         """Return a queued body, with at most `limit` passages that need a vector."""
@@ -117,65 +128,32 @@ class VectorSearch:
             self._signs = None
             self._pending.clear()
 
-    def nearest(
-        self,
-        query: bytes,
-        *,
-        model: int,
-        limit: int,
-        node_type: str | None = None,
-        network: str | None = None,
-        threshold: float = 0.0,
-        without: int = 0,
-    ) -> list[tuple[Node, float]]:
+    def nearest(self, query: VectorQuery, limit: int) -> list[tuple[Node, float]]:
         """Return (node, resonance) of the nodes nearest in meaning, best first.
 
-        `query` is a vector of `model`; the result is empty if another model answers.
+        The result is empty if another model answers than that of the query.
         """
-        signs, answering = self._loaded()
-        if answering is None or answering.number != model or limit == 0:
-            return []
-        count = max(CANDIDATES, signs.count // CANDIDATE_DIVISOR, 4 * limit)
-        states = bytes(self._index.states)
-        while True:
-            numbers = signs.candidates(query, states, count)
-            found: list[tuple[Node, float]] = []
-            for number, resonance in self._ranked(answering, numbers, query):
-                if resonance < threshold or len(found) == limit:
-                    break
-                if number != without:
-                    found += self._fitting(number, resonance, node_type, network)
-            if (
-                (node_type is None and network is None)
-                or len(found) == limit
-                or len(numbers) < count
-                or count >= MAX_CANDIDATES
-            ):
-                return found
-            count *= 4
+        return [
+            (node, each.resonance)
+            for each in self._nearest(LABELS, query, limit)
+            for node in self._present(each.number, query.scopes)
+        ]
 
-    def find(
-        self,
-        query: bytes,
-        *,
-        model: int,
-        limit: int,
-        node_type: str | None = None,
-        network: str | None = None,
-    ) -> list[MeantNode]:
-        """Return the nodes with the nearest labels or passages, best first.
-
-        It takes the same arguments as `nearest`.
-        """
-        labels = self.nearest(
-            query, model=model, limit=limit, node_type=node_type, network=network
-        )
-        found = {node.key: MeantNode(node, near, None) for node, near in labels}
-        for each in self._by_passage(query, model, limit, node_type, network):
-            known = found.get(each.node.key)
-            if known is None or known.resonance < each.resonance:
-                found[each.node.key] = each
-        return sorted(found.values(), key=lambda each: -each.resonance)[:limit]
+    def find(self, query: VectorQuery, limit: int) -> list[MeantNode]:
+        """Return the nodes with the nearest labels or passages, best first."""
+        best: dict[int, tuple[float, int | None]] = {
+            each.number: (each.resonance, None)
+            for each in self._nearest(LABELS, query, limit)
+        }
+        for each in self._nearest(PASSAGES, query, limit):
+            known = best.get(each.number >> PLACE_BITS)
+            if known is None or known[0] < each.resonance:
+                best[each.number >> PLACE_BITS] = each.resonance, each.number
+        return [
+            MeantNode(node, *best[number])
+            for number in sorted(best, key=lambda number: -best[number][0])[:limit]
+            for node in self._present(number, query.scopes)
+        ]
 
     def read_passages(self, model: int, numbers: Sequence[int]) -> dict[int, Passage]:
         """Return passages by number, without those whose body has changed since."""
@@ -187,7 +165,12 @@ class VectorSearch:
         return {number: each for number, each in found.items() if each is not None}
 
     def resonant(
-        self, key: str, *, limit: int, threshold: float, network: str | None = None
+        self,
+        key: str,
+        *,
+        limit: int,
+        threshold: float,
+        scopes: Sequence[NodeScope] = (),
     ) -> list[tuple[Node, float]] | None:
         """Return the nodes nearest in meaning to a visible node, with their resonance.
 
@@ -203,14 +186,8 @@ class VectorSearch:
             query = embeddings.vector_of(self._connection, model.number, number)
         if not query:
             return None if query is None else []
-        return self.nearest(
-            query,
-            model=model.number,
-            limit=limit,
-            threshold=threshold,
-            network=network,
-            without=number,
-        )
+        found = self.nearest(VectorQuery(query, model.number, scopes, number), limit)
+        return [(node, near) for node, near in found if near >= threshold]
 
     def regions(self) -> list[tuple[list[Node], list[str]]] | None:
         """Return (central nodes, keys of all nodes) of each cluster, the largest first.
@@ -231,83 +208,46 @@ class VectorSearch:
         key = self._index.keys.key
         return [
             (
-                [
-                    node
-                    for number in cluster.central
-                    for node, _ in self._fitting(number, 1.0)
-                ],
+                [node for number in cluster.central for node in self._present(number)],
                 [key(number) for number in cluster.nodes],
             )
             for cluster in found
         ]
 
-    def resonances(
-        self, query: bytes, model: int, keys: Sequence[str]
-    ) -> dict[str, float]:
+    def resonances(self, query: VectorQuery, keys: Sequence[str]) -> dict[str, float]:
         """Return the resonance of each of these nodes that has a vector, by key."""
-        answering = self._loaded()[1]
-        if answering is None or answering.number != model:
-            return {}
-        numbers = [self._index.keys.number(key) for key in keys]
-        by_number = dict(self._ranked(answering, numbers, query))
-        return {
-            key: by_number[number]
-            for key, number in zip(keys, numbers, strict=True)
-            if number in by_number
-        }
-
-    def _by_passage(
-        self,
-        query: bytes,
-        model: int,
-        limit: int,
-        node_type: str | None,
-        network: str | None,
-    ) -> list[MeantNode]:
-        """Return the nodes with the nearest passages, each with its nearest one."""
-        answering, index = self._loaded()[1], self._passages
-        if answering is None or answering.number != model or not index.count:
-            return []
-        is_any = node_type is None and network is None
-        least = CANDIDATES if is_any else MAX_CANDIDATES
-        count = max(least, index.count // CANDIDATE_DIVISOR, 4 * limit)
-        numbers = index.candidates(query, bytes(self._index.states), count)
+        numbers = {self._index.keys.number(key): key for key in keys}
         with store_errors():
-            held = passages.passage_vectors(self._connection, model, numbers)
-        best: dict[int, tuple[int, float]] = {}
-        for number, near in _by_resonance(*held, query):
-            best.setdefault(number >> PLACE_BITS, (number, near))
-        found: list[MeantNode] = []
-        for node_number, (number, near) in best.items():
-            if len(found) == limit:
-                break
-            found += [
-                MeantNode(node, near, number)
-                for node, _ in self._fitting(node_number, near, node_type, network)
-            ]
-        return found
+            found = rank_vectors(self._connection, LABELS, query, [*numbers])
+        return {numbers[each.number]: each.resonance for each in found}
 
-    def _fitting(
-        self,
-        number: int,
-        resonance: float,
-        node_type: str | None = None,
-        network: str | None = None,
-    ) -> list[tuple[Node, float]]:
+    def _nearest(
+        self, table: VectorTable, query: VectorQuery, limit: int
+    ) -> list[RankedVector]:
+        labels, answering = self._loaded()
+        if answering is None or answering.number != query.model:
+            return []
+        signs = labels if table is LABELS else self._passages
+        with store_errors():
+            return nearest_vectors(
+                self._connection,
+                table,
+                query,
+                limit,
+                total=signs.count,
+                candidates=lambda count: signs.candidates(
+                    query.vector, bytes(self._index.states), count
+                ),
+            )
+
+    def _present(self, number: int, scopes: Sequence[NodeScope] = ()) -> list[Node]:
+        """Return the node, unless it has left the graph or a scope meanwhile."""
         with store_errors():
             node = read_node(self._connection, number)
         if node is None or node.deleted_ms is not None:
             return []
-        fits = node_type in (None, node.type) and network in (None, node.network)
-        return [(node, resonance)] if fits else []
-
-    def _ranked(
-        self, model: StoredModel, numbers: Sequence[int], query: bytes
-    ) -> list[tuple[int, float]]:
-        """Return (number, resonance) by the exact cosine, best first."""
-        with store_errors():
-            held = embeddings.vectors_of(self._connection, model.number, numbers)
-        return _by_resonance(*held, query)
+        is_in = all(each.includes(node.type, node.network) for each in scopes)
+        return [node] if is_in else []
 
     def _loaded(self) -> tuple[SignIndex, StoredModel | None]:
         """Return the signs of the answering model, read from the store if need be."""
@@ -368,13 +308,3 @@ class VectorSearch:
         if self._model is not None and model == self._model.number:
             self._passages.remove([change.node])
             self._passages.put(change.numbers, change.vectors)
-
-
-def _by_resonance(
-    numbers: Sequence[int], vectors: bytes, query: bytes
-) -> list[tuple[int, float]]:
-    """Return (number, resonance) of concatenated vectors, best first."""
-    if not len(numbers):
-        return []
-    near = resonances(from_bytes(vectors, len(numbers)), query).tolist()
-    return sorted(zip(numbers, near, strict=True), key=lambda item: (-item[1], item))

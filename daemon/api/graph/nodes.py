@@ -28,8 +28,8 @@ from crdt.graph.records import Node, pack_record
 from crdt.graph.schema import MAX_TIME_MS
 from crdt.ids import MAX_BODY_BYTES, NodeKey, check_key, format_id
 from crdt.index.nearness import NearbyQuery
+from crdt.read_model.node_lists import RecentQuery, TimeOrder, TimePlace
 from crdt.read_model.past.node_past import TRASH_MS
-from crdt.read_model.recent_nodes import RecentQuery, TimeOrder, TimePlace
 from crdt.read_model.streams import Point
 from crdt.replica.execution import Outcome
 from crdt.store.programs import Program

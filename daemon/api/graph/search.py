@@ -8,9 +8,11 @@ from aiohttp import web
 from consensus.errors import EmbeddingError
 from consensus.rule.result import ConsensusNode
 from consensus.views.movement import Movement
+from crdt.graph.scope import NodeScope
 from crdt.ids import CircleId
-from crdt.read_model.graph_reader import Hit, Trend
 from crdt.read_model.meaning.vector_search import MeantNode
+from crdt.read_model.stream_history import Trend
+from crdt.read_model.words.hits import Hit
 from crdt.read_model.words.text_search import fuse_rankings
 from daemon.api import shapes
 from daemon.api.graph.nodes import documents
@@ -62,7 +64,10 @@ async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
 async def get_resonant(call: Call, query: shapes.ResonantQuery) -> web.Response:
     """Return the nodes closest in meaning to a node, the closest first."""
     found = await call.service.meaning.resonant(
-        call.path["key"], query.limit, query.threshold, query.network
+        call.path["key"],
+        query.limit,
+        query.threshold,
+        NodeScope.of(network=query.network),
     )
     shown = documents(call, [node for node, _ in found])
     items = [
@@ -203,7 +208,8 @@ async def _meant(
     call: Call, query: shapes.SearchQuery, question: EmbeddedQuestion, limit: int
 ) -> list[MeantNode]:
     """Return the nodes that are near enough to the question in meaning."""
-    found = await call.service.meaning.find(question, limit, query.type, query.network)
+    scope = NodeScope.of(query.type, query.network)
+    found = await call.service.meaning.find(question, limit, scope)
     least = question.least if query.threshold is None else query.threshold
     return [each for each in found if each.resonance >= least]
 

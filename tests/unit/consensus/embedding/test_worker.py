@@ -22,7 +22,7 @@ from consensus.embedding.published_models import (
     PublishedModel,
 )
 from consensus.errors import NoModelError
-from crdt.index.quantised_vectors import from_bytes, resonances
+from crdt.index.quantised_vectors import from_bytes
 
 GOLDEN: Final[dict[str, Any]] = json.loads(
     Path(__file__).parents[3].joinpath("vectors", "sentences.json").read_text()
@@ -71,10 +71,11 @@ async def test_vectors_are_those_of_the_library(model: PublishedModel) -> None:
 def test_a_sentence_is_near_its_translations() -> None:
     """The model of many languages knows which sentences mean the same."""
     english, _, other, *translations = GOLDEN["vectors"][MULTILINGUAL.name][:9]
-    vectors = [*map(base64.b64decode, (other, *translations))]
-    rows = from_bytes(b"".join(vectors), len(vectors))
+    vectors = [*map(base64.b64decode, (english, other, *translations))]
+    rows = from_bytes(b"".join(vectors), len(vectors)).astype(float)
+    rows /= (rows**2).sum(axis=1, keepdims=True) ** 0.5
 
-    far, *near = resonances(rows, base64.b64decode(english))
+    far, *near = rows[1:] @ rows[0]
 
     assert min(near) > 0.6 > 0.2 > far
 

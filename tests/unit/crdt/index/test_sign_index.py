@@ -4,7 +4,7 @@ import numpy as np
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from crdt.index.quantised_vectors import from_bytes, quantise, resonances
+from crdt.index.quantised_vectors import from_bytes, quantise
 from crdt.index.sign_index import SignIndex
 
 DIMENSION = 384
@@ -90,14 +90,14 @@ def test_quantised_vectors_keep_their_cosine() -> None:
     floats /= np.linalg.norm(floats, axis=1, keepdims=True)
     quantised = quantise(floats)
 
-    near = resonances(quantised, quantised[0].tobytes())
+    units = quantised / np.linalg.norm(quantised, axis=1, keepdims=True)
 
     assert np.abs(quantised).max(axis=1).tolist() == [127] * 200
-    assert np.allclose(near, np.clip(floats @ floats[0], 0, 1), atol=0.005)
+    assert np.allclose(units @ units[0], floats @ floats[0], atol=0.005)
 
 
-def test_a_vector_of_zeros_is_near_nothing() -> None:
+def test_a_vector_of_zeros_stays_zeros() -> None:
     """Nothing is divided by nothing."""
     zeros = quantise(np.zeros((2, DIMENSION), np.float32))
 
-    assert resonances(zeros, zeros[0].tobytes()).tolist() == [0.0, 0.0]
+    assert not zeros.any()

@@ -25,7 +25,7 @@ from crdt.graph.commands import (
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey, edge_id
 from crdt.read_model.graph_reader import GraphReader
-from crdt.read_model.recent_nodes import RecentQuery, TimeOrder
+from crdt.read_model.node_lists import RecentQuery, TimeOrder
 from tests.support.replicas.histories import KEYS, Step, histories, perform
 from tests.support.replicas.replicas import Device, content, scratch_folder
 

@@ -20,7 +20,7 @@ from crdt.graph.scope import NodeScope
 from crdt.ids import NodeKey, edge_id
 from crdt.index.nearness import NearbyQuery
 from crdt.read_model.graph_reader import GraphReader
-from crdt.read_model.recent_nodes import RecentQuery
+from crdt.read_model.node_lists import RecentQuery
 from crdt.read_model.scoped_reader import ScopedReader
 from tests.support.replicas.replicas import Device, scratch_folder
 

@@ -234,6 +234,7 @@ async def test_a_text_that_no_process_survives_is_left_out(text: str) -> None:
         async with desk(place / "home", model_folder(place)) as it:
             await it.put(bread="bake bread", odd=text, bus="the bus is late")
             await it.caught_up()
+            await until(lambda: not it.meaning.embedder.pause_ms())  # if it came last
 
             assert await it.near("late bus") == ["bus"]
             assert await it.near("bread") == ["bread"]

@@ -20,6 +20,7 @@ from crdt.graph.commands import (
 )
 from crdt.read_model.meaning import embeddings
 from crdt.read_model.meaning.embeddings import NewVector, UnembeddedNode
+from crdt.read_model.meaning.ranking import VectorQuery
 from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.replica.rebuild import rebuild
 from crdt.replica.replica import Replica
@@ -80,13 +81,9 @@ class Shelf:
 
     def near(self, text: str, limit: int = 3) -> list[str]:
         answering = self.reader.answering_model()
-        found = self.reader.nearest(
-            vector(text),
-            model=0 if answering is None else answering.number,
-            limit=limit,
-            threshold=0.2,
-        )
-        return [node.key for node, _ in found]
+        query = VectorQuery(vector(text), 0 if answering is None else answering.number)
+        found = self.reader.nearest(query, limit)
+        return [node.key for node, near in found if near >= 0.2]
 
 
 @contextmanager
@@ -288,7 +285,11 @@ def test_a_rebuilt_store_embeds_only_what_it_must() -> None:
 def answers(reader: VectorSearch, text: str) -> list[tuple[str, float]]:
     answering = reader.answering_model()
     number = 0 if answering is None else answering.number
-    found = reader.nearest(vector(text), model=number, limit=3, threshold=0.2)
+    found = [
+        each
+        for each in reader.nearest(VectorQuery(vector(text), number), 3)
+        if each[1] >= 0.2
+    ]
     return [(node.key, near) for node, near in found]
 
 

@@ -4,8 +4,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdt.graph.commands import DeleteNode, PatchNode, PutBody, PutNode, RestoreNode
+from crdt.graph.scope import NodeScope
 from crdt.read_model.meaning import passages
 from crdt.read_model.meaning.passages import MAX_PASSAGES, PASSAGE_BYTES, cut
+from crdt.read_model.meaning.ranking import VectorQuery
 from crdt.read_model.meaning.vector_search import VectorSearch
 from tests.support.circles.stand_in_model import vector
 from tests.unit.crdt.read_model.meaning.test_embeddings import (
@@ -39,7 +41,7 @@ def found(reader: VectorSearch, text: str) -> list[tuple[str, str | None]]:
     """Return the keys of the nodes near a text, each with its nearest passage."""
     model = reader.answering_model()
     assert model is not None
-    hits = reader.find(vector(text), model=model.number, limit=3)
+    hits = reader.find(VectorQuery(vector(text), model.number), 3)
     texts = reader.read_passages(
         model.number, [each.passage for each in hits if each.passage]
     )
@@ -163,7 +165,7 @@ def test_only_the_network_that_is_asked_for_is_searched() -> None:
 
         def keys(node_type: str) -> list[str]:
             asked = held.reader.find(
-                vector("w5"), model=1, limit=3, node_type=node_type
+                VectorQuery(vector("w5"), 1, [NodeScope.of(node_type)]), 3
             )
             return [each.node.key for each in asked if each.resonance > 0.4]
 

@@ -1,13 +1,17 @@
-"""Lists nodes by the time of their last change or of their creation, latest first."""
+"""Lists nodes by key, by energy, or by the time of their change or creation."""
 
+import json
+from collections.abc import Iterable
 from typing import Any, Final, Literal, TypeAlias
 
 import apsw
 import msgspec
 
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE, Node
+from crdt.graph.scope import NodeScope
 from crdt.ids import KEY_END
-from crdt.index.graph_index import TRASHED, VISIBLE
+from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
+from crdt.index.liveliest import liveliest
 from crdt.read_model.past.node_past import IN_TRASH_SINCE
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 
@@ -36,6 +40,75 @@ class RecentQuery(msgspec.Struct, frozen=True):
     in_trash: bool = False
     deleted_since_ms: int = 0
     """Of a node in the trash: when this device heard of it at the earliest."""
+
+
+def scope_conditions(scopes: Iterable[NodeScope]) -> tuple[list[str], list[str]]:
+    """Return the SQL conditions for a node that is in each scope, and their values."""
+    conditions: list[str] = []
+    values: list[str] = []
+    for scope in scopes:
+        for column, names, usual in (
+            ("type", scope.types, DEFAULT_NODE_TYPE),
+            ("network", scope.networks, DEFAULT_NETWORK),
+        ):
+            if names:
+                conditions.append(f"{column} IN ({', '.join('?' * len(names))})")
+                values += names
+            # The indexes node_by_type and node_by_network leave out default values.
+            # SQLite uses them only if the statement itself excludes these values.
+            if names and usual not in names:
+                conditions.append(f"{column} != '{usual}'")
+    return conditions, values
+
+
+def read_by_key(
+    connection: apsw.Connection,
+    scope: NodeScope,
+    keys: tuple[str, str],
+    limit: int,
+    *,
+    updated_since_ms: int | None,
+    deleted_since_ms: int | None,
+) -> list[Node]:
+    """Return nodes in key order. `keys` has the key before them, and their prefix.
+
+    With `deleted_since_ms`, they are those in the trash.
+    """
+    after, prefix = keys
+    conditions, names = scope_conditions([scope])
+    state = VISIBLE if deleted_since_ms is None else TRASHED
+    conditions += ("key > ?", "key >= ?", "key < ?", f"state = {state}")
+    values: list[Any] = [*names, after, prefix, prefix + KEY_END]
+    if updated_since_ms is not None:
+        conditions.append("updated_ms >= ?")
+        values.append(updated_since_ms)
+    if deleted_since_ms is not None:
+        conditions.append(IN_TRASH_SINCE)
+        values += (deleted_since_ms, deleted_since_ms)
+    rows = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE {' AND '.join(conditions)}"
+        " ORDER BY key LIMIT ?",
+        (*values, limit),
+    )
+    return [to_node(row) for row in rows]
+
+
+def read_liveliest(
+    connection: apsw.Connection, index: GraphIndex, now_ms: int, limit: int
+) -> list[Node]:
+    """Return the nodes with the most energy, the most energetic first."""
+    count = limit
+    while True:
+        numbers = liveliest(index, now_ms, count)
+        rows = connection.execute(
+            f"SELECT id, {NODE_COLUMNS} FROM node WHERE state = {VISIBLE}"
+            " AND id IN (SELECT value FROM json_each(?))",
+            (json.dumps(numbers),),
+        )
+        nodes = {number: to_node(columns) for number, *columns in rows}
+        if len(nodes) >= limit or len(numbers) < count:
+            return [nodes[number] for number in numbers if number in nodes][:limit]
+        count *= 8  # `node` is a view of only some of the nodes
 
 
 def read_recent(

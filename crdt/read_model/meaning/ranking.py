@@ -1,0 +1,157 @@
+"""Ranks stored vectors by their cosine with a question, in SQL, by sqlite-vec.
+
+The filters stand in the same statement, so a node that does not pass them takes no
+place in the result. See docs/decisions/vector-index.md.
+"""
+
+import json
+from collections.abc import Callable, Sequence
+from importlib.util import find_spec
+from pathlib import Path
+from typing import Any, Final, Literal
+
+import apsw
+import msgspec
+
+from crdt.graph.scope import NodeScope
+from crdt.index.graph_index import VISIBLE
+from crdt.index.passage_index import PLACE_BITS
+from crdt.read_model.meaning.passages import MODEL_SHIFT
+from crdt.read_model.node_lists import scope_conditions
+
+FEW_VECTORS: Final = 10_000
+"""So many are all ranked. Of more, the signs choose at most so many candidates."""
+CANDIDATES: Final = 400
+CANDIDATE_DIVISOR: Final = 1_000
+"""The signs choose `CANDIDATES` at first, or one in so many vectors if that is more."""
+_DIGITS: Final = 6
+"""sqlite-vec computes with 32 bits; further digits of a resonance would be noise."""
+_DISTANCE: Final = "ifnull(vec_distance_cosine(vec_int8(v.vector), vec_int8(?)), 1.0)"
+"""A vector of zeros has no direction: it is near nothing."""
+
+
+class VectorTable(msgspec.Struct, frozen=True):
+    """A table of vectors; the number of a row is `node << place_bits | place`."""
+
+    name: str
+    place_bits: int
+
+
+LABELS: Final = VectorTable("vector", 0)
+PASSAGES: Final = VectorTable("passage", PLACE_BITS)
+
+
+class VectorQuery(msgspec.Struct, frozen=True):
+    """A vector of a model, and which nodes may be found by it."""
+
+    vector: bytes
+    model: int
+    scopes: Sequence[NodeScope] = ()
+    """A node must be in each of them."""
+    without: int = 0
+    """The number of a node that is left out."""
+
+
+class RankedVector(msgspec.Struct, frozen=True):
+    """The nearest vector of one node."""
+
+    number: int
+    resonance: float
+    compared: int
+    """How many vectors of that node were compared."""
+
+
+def load_extension(connection: apsw.Connection) -> bool:
+    """Give a connection the functions of sqlite-vec; return whether that worked."""
+    # To import the package would load a second SQLite, which Python may lack.
+    package = find_spec("sqlite_vec")
+    if package is None or package.origin is None:
+        return False
+    try:
+        connection.enable_load_extension(enable=True)
+        try:
+            connection.load_extension(str(Path(package.origin).with_name("vec0")))
+        finally:
+            connection.enable_load_extension(enable=False)
+    except (AttributeError, apsw.Error):  # SQLite can be built without extensions
+        return False
+    return True
+
+
+def nearest_vectors(
+    connection: apsw.Connection,
+    table: VectorTable,
+    query: VectorQuery,
+    limit: int,
+    *,
+    total: int,
+    candidates: Callable[[int], Sequence[int]],
+) -> list[RankedVector]:
+    """Return the nearest vectors of `limit` nodes, or of all that may be found.
+
+    The table has `total` vectors, and `candidates` returns the numbers of so many that
+    are probably the nearest. If too few of them pass the filters, it takes more, and in
+    the end all vectors that pass.
+    """
+    if total <= FEW_VECTORS:
+        return _ranked(connection, table, query, "vectors", limit)
+    count = max(CANDIDATES, total // CANDIDATE_DIVISOR, 4 * limit)
+    enough = count // 2  # among fewer, the signs would miss some of the nearest
+    while count <= FEW_VECTORS:
+        found = rank_vectors(connection, table, query, candidates(count))
+        if len(found) >= limit and sum(each.compared for each in found) >= enough:
+            return found[:limit]
+        count *= 4
+    return _ranked(connection, table, query, "nodes", limit)
+
+
+def rank_vectors(
+    connection: apsw.Connection,
+    table: VectorTable,
+    query: VectorQuery,
+    numbers: Sequence[int],
+) -> list[RankedVector]:
+    """Return the nearest of these vectors for each node that may be found."""
+    return _ranked(connection, table, query, numbers, len(numbers))
+
+
+def _ranked(
+    connection: apsw.Connection,
+    table: VectorTable,
+    query: VectorQuery,
+    source: Sequence[int] | Literal["vectors", "nodes"],
+    limit: int,
+) -> list[RankedVector]:
+    """Return the best first; `source` says whether SQL walks some or all vectors.
+
+    To walk all nodes instead is faster if few of them pass the filters.
+    """
+    bits = table.place_bits
+    zero = query.model << MODEL_SHIFT << bits
+    vectors = f"{table.name} v"
+    to_node = f"CROSS JOIN node ON node.id = (v.id - {zero}) >> {bits}"
+    chosen = []
+    if source == "vectors":
+        end = zero + (1 << MODEL_SHIFT << bits)
+        rows = f"{vectors} {to_node} AND v.id >= {zero} AND v.id < {end}"
+    elif source == "nodes":
+        first = f"{zero} + (node.id << {bits})"
+        rows = f"node CROSS JOIN {vectors} ON v.id >= {first}"
+        rows += f" AND v.id < {first} + {1 << bits}"
+    else:
+        rows = f"(SELECT value FROM json_each(?)) CROSS JOIN {vectors}"
+        rows += f" ON v.id = {zero} + value {to_node}"
+        chosen = [json.dumps(source)]
+    conditions, names = scope_conditions(query.scopes)
+    # A label has one vector, and to group these would only cost time.
+    best, group = ("min({}), count(*)", "GROUP BY node.id") if bits else ("{}, 1", "")
+    found: list[Any] = connection.execute(
+        f"SELECT v.id - {zero}, {best.format(_DISTANCE)} FROM {rows}"
+        f" WHERE state = {VISIBLE} AND node.id != ? AND length(v.vector) > 0"
+        f" AND {' AND '.join(['true', *conditions])} {group} ORDER BY 2, 1 LIMIT ?",
+        (query.vector, *chosen, query.without, *names, limit),
+    ).fetchall()
+    return [
+        RankedVector(number, round(max(0.0, 1.0 - distance), _DIGITS), compared)
+        for number, distance, compared in found
+    ]
