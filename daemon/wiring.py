@@ -83,8 +83,8 @@ from daemon.pairing.joining import HANDLER_NAME
 from daemon.pairing.joining_home import HomeJoiner
 from daemon.pairing.nearby import nearby_deps, own_addresses
 from daemon.pairing.pairing import Pairing
-from daemon.recovery.asking import HANDLER_NAME as RECOVER
-from daemon.recovery.asking import answer_recovery
+from daemon.recovery.roster_request import HANDLER_NAME as RECOVER
+from daemon.recovery.roster_request import answer_recovery
 from daemon.store_and_forward.box_client import reaching_as
 from daemon.store_and_forward.sealed_folder import SealedFolder
 from daemon.threads import ended_with

@@ -36,7 +36,7 @@ from daemon.files.exchange import FileExchange, FilePeers
 from daemon.files.file_store import HeldFile
 from daemon.files.references import References, read_changed, read_files
 from daemon.files.shelf import Shelf
-from daemon.files.tidying import superfluous_files, unneeded
+from daemon.files.unneeded_files import superfluous_files, unneeded
 from daemon.home.home_exchange import waiting_stores
 from daemon.owner.owner import Owner
 from transport.file_sync.fetching import WantedFile

@@ -26,7 +26,7 @@ from crdt.ids import DeviceId
 from crdt.keys.crypto import KEY_BYTES
 from daemon.clocks import Clocks
 from daemon.files.copies import Copies
-from daemon.files.giving import Giving
+from daemon.files.piece_requests import Giving
 from daemon.files.pipes import GivingPipe, open_pipe
 from daemon.files.shelf import Shelf
 from daemon.links.mesh_listener import MeshListener

@@ -4,8 +4,8 @@ import msgspec
 
 from crdt.ids import NodeKey
 from crdt.store.notes_folders import AgreedNote, FileMark
+from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.note_paths import item_at
-from daemon.notes_folders.notes_graph import NotesGraph
 
 
 class Agreements:

@@ -7,14 +7,14 @@ from crdt.errors import InvalidError
 from crdt.store.notes_folders import FileMark, content_digest
 from daemon.interchange.markdown.note_text import check_whole
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
+from daemon.notes_folders.graph.notes_graph import ReadNote
 from daemon.notes_folders.notes_disk import (
     BlockedFileError,
     NoteChangedError,
     NotesDisk,
 )
-from daemon.notes_folders.notes_graph import ReadNote
 from daemon.notes_folders.planning import FileNow
-from daemon.notes_folders.settling import SettlingFiles
+from daemon.notes_folders.settled_files import SettlingFiles
 
 SETTLED_MS: Final = 60
 """A file that is the same for so long is not being written any more."""

@@ -14,6 +14,7 @@ from crdt.ids import NodeKey
 from crdt.store.notes_folders import UNMARKED, AgreedNote, PlannedWrite, content_digest
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
+from daemon.notes_folders.graph.notes_graph import NodeAsNote, NotesGraph
 from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.notes_disk import (
     BlockedFileError,
@@ -21,7 +22,6 @@ from daemon.notes_folders.notes_disk import (
     NoteChangedError,
     NotesDisk,
 )
-from daemon.notes_folders.notes_graph import NodeAsNote, NotesGraph
 from daemon.notes_folders.planning import MoveFile, NodeNow, WriteFile
 
 

@@ -35,6 +35,7 @@ from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.file_writes import FileWrites
+from daemon.notes_folders.graph.notes_graph import NotesGraph, ReadNote
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.note_paths import (
     is_kept_note,
@@ -42,7 +43,6 @@ from daemon.notes_folders.note_paths import (
 from daemon.notes_folders.notes_disk import (
     NotesDisk,
 )
-from daemon.notes_folders.notes_graph import NotesGraph, ReadNote
 from daemon.notes_folders.planning import (
     FileNow,
     Forget,

@@ -28,7 +28,7 @@ from daemon.notes_folders.report import NotesFolderReport, report_of
 from daemon.owner.owner import Owner
 
 if TYPE_CHECKING:
-    from daemon.notes_folders.keeping import KeptFolder
+    from daemon.notes_folders.kept_folder import KeptFolder
 
 Answer = TypeVar("Answer")
 _MARK_BYTES: Final = 4
@@ -97,7 +97,7 @@ class NotesFolders:
 
         Raises `InvalidError` or `ConflictError`.
         """
-        from daemon.notes_folders.adding import checked_folder, known_sources
+        from daemon.notes_folders.folder_checks import checked_folder, known_sources
         from daemon.notes_folders.sources import source_of
 
         if source is not None and not is_source_name(source):
@@ -174,7 +174,7 @@ class NotesFolders:
         self._used[used.folder.path] = used
         if used.folder.is_paused:
             return
-        from daemon.notes_folders.keeping import kept_folder
+        from daemon.notes_folders.kept_folder import kept_folder
 
         used.kept = kept_folder(
             used.number,

@@ -6,8 +6,8 @@ from collections.abc import Collection, Container, Mapping
 from crdt.ids import NodeKey
 from crdt.store.notes_folders import AgreedNote, content_digest
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
+from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.notes_disk import NotesDisk
-from daemon.notes_folders.notes_graph import NotesGraph
 from daemon.notes_folders.planning import FileNow, NodeNow, NoteMoved, moved_note
 from daemon.sources.renames import BY_LINES, similar
 

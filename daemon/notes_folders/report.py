@@ -9,7 +9,7 @@ from crdt.store.notes_folders import NotesFolder
 from daemon.store_and_forward.disk import FolderFault
 
 if TYPE_CHECKING:
-    from daemon.notes_folders.keeping import KeptFolder
+    from daemon.notes_folders.kept_folder import KeptFolder
 
 _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
     FolderFault.ABSENT: (

@@ -15,7 +15,7 @@ from typing import Final
 from crdt.keys.crypto import PersonKeys
 from crdt.keys.identity import Identity
 from crdt.store.settings import SharedFolder
-from daemon.recovery.asking import ask_device
+from daemon.recovery.roster_request import ask_device
 from daemon.recovery.source import FoundStatements, NothingFoundError, RecoverySource
 from daemon.store_and_forward.disk import (
     FolderFaultError,

@@ -1,4 +1,4 @@
-"""The files of a folder as relay: names that tell nothing, and sealed contents.
+"""The files of a shared folder: names that tell nothing, and sealed contents.
 
 Specification: docs/protocol/folder.md. Rules of this file:
 

@@ -1,6 +1,6 @@
-"""A link with flow control, over any carrier of reliable, ordered 16 KiB messages.
+"""A link with flow control, over any wire of reliable, ordered 16 KiB messages.
 
-Specification: docs/protocol/link.md. It has no task of its own: the carrier calls
+Specification: docs/protocol/link.md. It has no task of its own: the wire calls
 `deliver`, a timer checks liveness, and only `send` and `receive` wait.
 """
 
@@ -34,7 +34,7 @@ HIGH_WATER_BYTES: Final = {Channel.CONTROL: 256 * 1024, Channel.BULK: 64 * 1024}
 """A sender waits while this much is buffered: buffered bulk also delays control."""
 
 
-class Carrier(Protocol):
+class LinkWire(Protocol):
     """A connection that carries the messages of a link, and is closed with it."""
 
     def send(self, channel: Channel, message: bytes) -> None:
@@ -51,13 +51,13 @@ class Carrier(Protocol):
 
 
 class ChunkedLink:
-    """One end of a link; its carrier calls `deliver`, `wake_senders` and `end`."""
+    """One end of a link; its wire calls `deliver`, `wake_senders` and `end`."""
 
     def __init__(
         self,
         peer: DeviceId,
         kind: LinkKind,
-        carrier: Carrier,
+        wire: LinkWire,
         now_ms: Callable[[], float],
     ) -> None:
         self.peer: Final = peer
@@ -65,7 +65,7 @@ class ChunkedLink:
         self.bytes_out = 0
         self.bytes_in = 0
         self.on_suspicion: Callable[[], None] = lambda: None
-        self._carrier = carrier
+        self._wire = wire
         self._now_ms = now_ms
         self._ended: LinkEnd | None = None
         self._send_locks = {channel: asyncio.Lock() for channel in Channel}
@@ -137,11 +137,11 @@ class ChunkedLink:
         return frame
 
     async def aclose(self) -> None:
-        """End the link and wait until its carrier is closed."""
+        """End the link and wait until its wire is closed."""
         self.end(LinkEnd.CLOSED_HERE)
         for frames in self._frames.values():
             frames.clear()
-        await self._carrier.aclose()
+        await self._wire.aclose()
 
     def deliver(self, channel: Channel, encoded: bytes) -> None:
         """Handle a message of the peer."""
@@ -153,7 +153,7 @@ class ChunkedLink:
             self.end(LinkEnd.MISBEHAVED)
 
     def wake_senders(self) -> None:
-        """Let waiting senders check again: the carrier's buffer has room."""
+        """Let waiting senders check again: the wire's buffer has room."""
         self._has_room.set()
 
     def end(self, end: LinkEnd) -> None:
@@ -165,7 +165,7 @@ class ChunkedLink:
             self._timer.cancel()
         self._arrived.set()
         self._has_room.set()
-        self._carrier.abort()
+        self._wire.abort()
 
     def _handle(self, channel: Channel, message: LinkMessage) -> None:
         now_ms, was_suspect = self._now_ms(), self.is_suspect
@@ -181,7 +181,7 @@ class ChunkedLink:
                 self._send_windows[of_channel].credit(taken)
                 self._has_room.set()
             case Ping(number):
-                self._carrier.send(Channel.CONTROL, encode_message(Pong(number)))
+                self._wire.send(Channel.CONTROL, encode_message(Pong(number)))
             case Pong(number):
                 self._liveness.note_pong(number, now_ms)
             case Bind():
@@ -206,14 +206,14 @@ class ChunkedLink:
 
     def _may_send(self, channel: Channel, size: int) -> bool:
         has_room = self._send_windows[channel].has_room(size)
-        return has_room and self._carrier.buffered(channel) < HIGH_WATER_BYTES[channel]
+        return has_room and self._wire.buffered(channel) < HIGH_WATER_BYTES[channel]
 
     def _send_credit(self, credit: Credit | None) -> None:
         if credit is not None and self._ended is None:
             self._send_message(Channel.CONTROL, credit)
 
     def _send_message(self, channel: Channel, message: LinkMessage) -> None:
-        self._carrier.send(channel, encode_message(message))
+        self._wire.send(channel, encode_message(message))
         self._liveness.note_sent(self._now_ms())
         self._set_timer()
 
@@ -235,7 +235,7 @@ class ChunkedLink:
                 return
             case LivenessAction.PING:
                 ping = Ping(self._liveness.number)
-                self._carrier.send(Channel.CONTROL, encode_message(ping))
+                self._wire.send(Channel.CONTROL, encode_message(ping))
             case LivenessAction.WAIT:
                 pass
             case action:

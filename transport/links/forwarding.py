@@ -1,4 +1,4 @@
-"""Relayed signalling: common peers forward offers and answers between two devices.
+"""Forwarded signalling: common peers forward offers and answers between two devices.
 
 Specification: docs/protocol/forwarding.md. Offers and answers are sealed to their
 receiver. A device that forwards them learns who wants to reach whom, and nothing else.

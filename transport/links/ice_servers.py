@@ -1,6 +1,6 @@
 """Settings of the STUN and TURN servers that help devices to connect; none by default.
 
-A STUN server tells a device its public address. A TURN server relays the packets of two
+A STUN server tells a device its public address. A TURN server passes the packets of two
 devices that cannot connect directly; it cannot decrypt them.
 """
 

@@ -351,7 +351,7 @@ class Switchboard:
             except BaseException:
                 connection.abort()
                 raise
-            if transport is not None and connection.is_relayed:
+            if transport is not None and connection.is_by_turn:
                 self._turn_transports.remove(transport)
                 self._turn_transports.insert(0, transport)
                 return connection

@@ -64,7 +64,7 @@ def new_certificate() -> Certificate:
 
 
 class RtcConnection:
-    """One attempt to connect to a peer; if it succeeds, the carrier of a link."""
+    """One attempt to connect to a peer; if it succeeds, the wire of a link."""
 
     def __init__(
         self,
@@ -98,7 +98,7 @@ class RtcConnection:
         await asyncio.shield(self._gathering)
 
     @property
-    def is_relayed(self) -> bool:
+    def is_by_turn(self) -> bool:
         """Whether this end has an address on a TURN server."""
         candidates = self._gatherer.getLocalCandidates()
         return any(candidate.type == "relay" for candidate in candidates)

@@ -26,7 +26,6 @@ from transport.relay.allowances import (
     allowances_of,
     attachments_account,
 )
-from transport.relay.carrier import open_link
 from transport.relay.connection import MessageSocket, SecureConnection
 from transport.relay.greeting import (
     MAX_PAGE_BYTES,
@@ -53,6 +52,7 @@ from transport.relay.greeting import (
     sign_exporter,
     verify_exporter,
 )
+from transport.relay.wire import open_link
 
 GREETING_SECONDS: Final = 10
 """A visitor has this time to say who it is and what it wants."""

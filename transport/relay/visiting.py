@@ -20,7 +20,6 @@ from transport.dialing.reasons import RelayFailure
 from transport.frame_codec import UnknownVersionError
 from transport.link import Link
 from transport.relay.allowances import EnteredBox, SpaceDevice
-from transport.relay.carrier import open_link
 from transport.relay.connection import MessageSocket, SecureConnection
 from transport.relay.failures import REFUSALS, RelayError
 from transport.relay.greeting import (
@@ -49,6 +48,7 @@ from transport.relay.greeting import (
 )
 from transport.relay.relay_address import RelayAddress, RelayInvitation
 from transport.relay.websocket import WebSocket
+from transport.relay.wire import open_link
 
 ANSWER_SECONDS: Final = 15
 """The relay has this time for the handshake and its answer, or for each page."""

@@ -14,7 +14,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
 from daemon.circles.members.joining import NobodyAnswersError
 from daemon.circles.members.overview import CircleView, MemberView
-from daemon.circles.members.waiting import WaitingCircle
+from daemon.circles.members.waiting_joins import WaitingCircle
 from daemon.interchange.timestamps import format_time
 
 _ONE = 10_000

@@ -32,7 +32,7 @@ from crdt.roster.circle_membership import CircleMembership
 from crdt.roster.circle_roster import ReadingRelay, decode_founding, found_circle
 from crdt.roster.statement import Statement, decode_statement
 from crdt.store.circles import StoredCircle, read_circles
-from daemon.circles.members.announcing import announcements
+from daemon.circles.members.announcements import announcements
 from daemon.circles.members.circle import Circle, CircleDeps
 from daemon.circles.members.joining import (
     HANDLER_NAME,
@@ -44,7 +44,7 @@ from daemon.circles.members.joining import (
 )
 from daemon.circles.members.open_sharing import check_blind, found_at
 from daemon.circles.members.participation import ParticipationDeps
-from daemon.circles.members.waiting import WaitingJoinDeps, WaitingJoins
+from daemon.circles.members.waiting_joins import WaitingJoinDeps, WaitingJoins
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import CircleStore
 from daemon.faults import places

@@ -25,7 +25,13 @@ from crdt.roster.circle_keys import CircleIdentity
 from crdt.roster.circle_roster import is_present, person
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.records.records import CircleRecords
-from daemon.links.showing import COMPLAINT, MAX_HASHES, Heads, decode_answered, lacking
+from daemon.links.shown_statements import (
+    COMPLAINT,
+    MAX_HASHES,
+    Heads,
+    decode_answered,
+    lacking,
+)
 
 _ASKED: Final = b"fractality/1 circle introduction\0"
 _ANSWERED: Final = b"fractality/1 circle introduction answer\0"

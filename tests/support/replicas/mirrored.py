@@ -18,12 +18,12 @@ from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from crdt.store.notes_folders import FileMark, NotesFolder
 from daemon.files.described import file_metadata
-from daemon.notes_folders.attachment_graph import AttachmentGraph
-from daemon.notes_folders.attachment_mirror import AttachmentMirror
+from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
+from daemon.notes_folders.attachments.attachment_mirror import AttachmentMirror
+from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.mirror import Mirror
 from daemon.notes_folders.notes_disk import NameRefusedError, NotesDisk
-from daemon.notes_folders.notes_graph import NotesGraph
-from daemon.notes_folders.settling import EMPTIED_MS
+from daemon.notes_folders.settled_files import EMPTIED_MS
 from tests.support.replicas.exchanging import give, running
 from tests.support.replicas.replicas import Device
 from transport.file_sync.fetching import WantedFile

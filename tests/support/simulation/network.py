@@ -127,8 +127,8 @@ class SimWire:
         self._is_cut = False
         clock = asyncio.get_running_loop().time
         self.links: Final = (
-            SimLink(called, "webrtc", _Carrier(self, 0), lambda: clock() * 1000),
-            SimLink(caller, "webrtc", _Carrier(self, 1), lambda: clock() * 1000),
+            SimLink(called, "webrtc", _Wire(self, 0), lambda: clock() * 1000),
+            SimLink(caller, "webrtc", _Wire(self, 1), lambda: clock() * 1000),
         )
         net.wires.append(self)
 
@@ -168,7 +168,7 @@ class SimWire:
             net.after(at_ms - net.now_ms, hear)
 
 
-class _Carrier:
+class _Wire:
     """Takes what one end of a link says."""
 
     def __init__(self, wire: SimWire, end: int) -> None:

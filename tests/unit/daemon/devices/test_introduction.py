@@ -29,7 +29,7 @@ from daemon.devices.introduction import (
     Introductions,
     own_statements,
 )
-from daemon.links.showing import (
+from daemon.links.shown_statements import (
     LARGEST_SHOWN,
     MAX_HASHES,
     MAX_SHOWN,

@@ -27,7 +27,7 @@ from daemon.files.file_store import FileStore
 from daemon.files.in_threads import AttachmentsInThreads
 from daemon.files.references import read_changed
 from daemon.files.shelf import Shelf
-from daemon.files.tidying import GRACE_MS
+from daemon.files.unneeded_files import GRACE_MS
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.owner.owner import Owner
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder

@@ -14,7 +14,7 @@ from crdt.ids import DeviceId
 from daemon.clocks import Clocks
 from daemon.files.exchange import FileExchange
 from daemon.files.file_store import FileStore
-from daemon.files.giving import MAX_WAITING
+from daemon.files.piece_requests import MAX_WAITING
 from daemon.files.shelf import Shelf
 from tests.support.replicas.replicas import scratch_folder
 from tests.support.simulation.loop import simulate, wakes_in_an_hour

@@ -18,7 +18,7 @@ from crdt.graph.commands import (
 from crdt.graph.origin import Origin
 from crdt.ids import NodeKey
 from crdt.read_model.origins import read_origins
-from daemon.notes_folders.settling import EMPTIED_MS
+from daemon.notes_folders.settled_files import EMPTIED_MS
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, MortalDisk, exchange
 

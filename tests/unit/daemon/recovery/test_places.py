@@ -9,8 +9,8 @@ from crdt.errors import InvalidError
 from crdt.ids import SpaceId
 from crdt.keys.crypto import person_keys
 from crdt.keys.identity import new_identity
-from daemon.recovery.asking import HANDLER_NAME, answer_recovery
 from daemon.recovery.places import source_at
+from daemon.recovery.roster_request import HANDLER_NAME, answer_recovery
 from daemon.recovery.source import FoundStatements, NothingFoundError
 from tests.support.links.relay_visits import ModelKeeper, relay_server
 from tests.support.replicas.roster_language import ENTROPY, SPACE, device, tell

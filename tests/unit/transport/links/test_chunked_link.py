@@ -13,7 +13,7 @@ from transport.links.chunks import MAX_MESSAGE_BYTES, Channel
 
 
 class Wire:
-    """A carrier in memory: its messages reach the other end at once, unless cut."""
+    """A wire in memory: its messages reach the other end at once, unless cut."""
 
     def __init__(self) -> None:
         self.is_cut = False

@@ -11,7 +11,7 @@ from crdt.errors import MalformedError
 from crdt.ids import SpaceId
 from tests.support.links.relay_visits import RELAY_KEYS
 from transport.frame_codec import UnknownVersionError
-from transport.relay import carrier, connection, greeting, receiving, visiting
+from transport.relay import connection, greeting, receiving, visiting, wire
 from transport.relay.allowances import allowances_of
 from transport.relay.greeting import (
     BoxEntered,
@@ -102,7 +102,7 @@ def test_the_format_is_golden(name: str) -> None:
 
 def test_the_page_says_what_the_code_does() -> None:
     """The page has each kind of message, and each limit as it is in force."""
-    for module in (carrier, connection, greeting, receiving, visiting):
+    for module in (wire, connection, greeting, receiving, visiting):
         for name, value in vars(module).items():
             if name.startswith("MAX_") or name.endswith("_SECONDS"):
                 assert f"| `{name}` | {value:,} |" in PAGE, name

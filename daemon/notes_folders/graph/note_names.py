@@ -24,8 +24,8 @@ from daemon.interchange.markdown.note_paths import note_origin
 from daemon.interchange.markdown.notes import SUFFIX, key_of
 from daemon.interchange.markdown.relabelling import relabelling
 from daemon.interchange.tar import ArchivedFile
+from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.notes_folders.planning import GiveItem
-from daemon.notes_folders.shown_notes import ShownNotes
 from daemon.sources.changed_notes import SourceNotes
 from daemon.sources.source_keys import visible_node
 

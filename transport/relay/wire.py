@@ -33,14 +33,14 @@ def open_link(connection: SecureConnection, peer: DeviceId) -> Link:
 
     From now on, the connection belongs to the link, and is closed with it.
     """
-    carrier = _Carrier(connection)
-    link = ChunkedLink(peer, "relay", carrier, steady_ms)
-    carrier.start(link)
+    wire = _Wire(connection)
+    link = ChunkedLink(peer, "relay", wire, steady_ms)
+    wire.start(link)
     return link
 
 
-class _Carrier:
-    """The carrier of one link."""
+class _Wire:
+    """The wire of one link."""
 
     _link: ChunkedLink
     _tasks: tuple[asyncio.Task[None], asyncio.Task[None]]

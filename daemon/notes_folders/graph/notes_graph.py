@@ -39,14 +39,14 @@ from crdt.store.notes_folders import (
 )
 from daemon.interchange.markdown import reader
 from daemon.interchange.tar import ArchivedFile
-from daemon.notes_folders import first_meetings, old_copies
-from daemon.notes_folders.adopting import adopted
-from daemon.notes_folders.former_texts import FormerText, FormerTexts, text_before
+from daemon.notes_folders.graph import first_meetings, old_copies
+from daemon.notes_folders.graph.attached_files import adopted
+from daemon.notes_folders.graph.former_texts import FormerText, FormerTexts, text_before
+from daemon.notes_folders.graph.note_names import NewNames
+from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.notes_folders.in_owner import InOwner, in_groups
-from daemon.notes_folders.note_names import NewNames
 from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.planning import GiveItem, NodeNow
-from daemon.notes_folders.shown_notes import ShownNotes
 from daemon.sources.changed_notes import SourceNotes, is_as_read
 from daemon.sources.reading import ReadingOptions, SourceReading
 from daemon.sources.source_keys import any_node, visible_node

@@ -6,7 +6,7 @@ from typing import TypeAlias
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from daemon.notes_folders.attachment_planning import (
+from daemon.notes_folders.attachments.attachment_planning import (
     Todo,
     is_kept_attachment,
     is_known,

@@ -5,7 +5,7 @@ import os
 from crdt.ids import DeviceId
 from daemon.files.copies import Copies
 from daemon.files.file_store import HeldFile
-from daemon.files.tidying import GRACE_MS, superfluous_files, unneeded
+from daemon.files.unneeded_files import GRACE_MS, superfluous_files, unneeded
 from transport.file_sync.frames import FileHash, FilesDropped, FilesHeld
 
 FILES = [FileHash(bytes([number]) * 32) for number in range(4)]

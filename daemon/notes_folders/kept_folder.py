@@ -12,13 +12,16 @@ import msgspec
 from crdt.ids import NodeKey, has_control_characters
 from crdt.store.notes_folders import NotesFolder
 from daemon.clocks import Clocks
-from daemon.notes_folders.attachment_graph import AttachmentGraph
-from daemon.notes_folders.attachment_mirror import AttachmentMirror, FileBytes
+from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
+from daemon.notes_folders.attachments.attachment_mirror import (
+    AttachmentMirror,
+    FileBytes,
+)
+from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.mirror import Mirror
 from daemon.notes_folders.mirror_thread import MirrorThread
 from daemon.notes_folders.notes_disk import NotesDisk
-from daemon.notes_folders.notes_graph import NotesGraph
 from daemon.notes_folders.watching import Watcher
 from daemon.sources.foreign_files import CONFLICT_COPY, is_conflict_copy
 from daemon.sources.vanishing import GoneNotes

@@ -4,7 +4,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdt.ids import CircleId
-from daemon.circles.members.announcing import announcements
+from daemon.circles.members.announcements import announcements
 from transport.space_sync.frames import MAX_CIRCLES, OwnCircle, decode, encode
 
 

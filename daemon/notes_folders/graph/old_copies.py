@@ -15,7 +15,7 @@ from crdt.store.notes_folders import (
     write_agreed,
 )
 from daemon.interchange.tar import ArchivedFile
-from daemon.notes_folders.first_meetings import former_owners, former_self
+from daemon.notes_folders.graph.first_meetings import former_owners, former_self
 from daemon.notes_folders.in_owner import InOwner, in_groups
 from daemon.notes_folders.note_paths import item_at
 

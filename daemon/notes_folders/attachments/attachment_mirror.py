@@ -20,8 +20,8 @@ from crdt.ids import NodeKey
 from crdt.store.agreed_files import AgreedFile
 from crdt.store.notes_folders import UNMARKED, FileMark
 from daemon.interchange.markdown.attachments import media_type_of
-from daemon.notes_folders.attachment_graph import AttachmentGraph, NodeFile
-from daemon.notes_folders.attachment_planning import (
+from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph, NodeFile
+from daemon.notes_folders.attachments.attachment_planning import (
     Todo,
     is_kept_attachment,
     is_known,
@@ -35,7 +35,7 @@ from daemon.notes_folders.notes_disk import (
     NoteChangedError,
     NotesDisk,
 )
-from daemon.notes_folders.settling import SettlingFiles
+from daemon.notes_folders.settled_files import SettlingFiles
 from daemon.sources.vanishing import GoneNotes, Question
 
 SETTLED_MS: Final = 300

@@ -7,7 +7,7 @@ import pytest
 from crdt.keys.crypto import person_keys
 from crdt.keys.identity import Identity, new_identity
 from crdt.roster.roster import Roster
-from daemon.recovery.asking import HANDLER_NAME, answer_recovery, ask_device
+from daemon.recovery.roster_request import HANDLER_NAME, answer_recovery, ask_device
 from daemon.recovery.source import FoundStatements, NothingFoundError
 from tests.support.replicas.roster_language import ENTROPY, World, device, tell
 from transport.addresses import Address

@@ -29,7 +29,13 @@ from crdt.keys.crypto import (
 from crdt.keys.identity import Enrolment, Identity, verify_enrolment
 from crdt.roster.roster import Roster
 from crdt.roster.statement import Statement, read_statement
-from daemon.links.showing import COMPLAINT, MAX_HASHES, Heads, decode_answered, lacking
+from daemon.links.shown_statements import (
+    COMPLAINT,
+    MAX_HASHES,
+    Heads,
+    decode_answered,
+    lacking,
+)
 from daemon.recovery.source import FoundStatements, NothingFoundError
 from transport.addresses import Address
 from transport.dialing.endpoint import PostError, post

@@ -186,7 +186,9 @@ def test_a_device_without_history_knows_an_old_copy(
     three: list[WithPictures], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A device that is just paired gets only how all is now."""
-    monkeypatch.setattr("daemon.notes_folders.first_meetings._past", lambda *_: [])
+    monkeypatch.setattr(
+        "daemon.notes_folders.graph.first_meetings._past", lambda *_: []
+    )
     laptop, phone, _ = three
     for number in range(3):
         for name in ("edited", "renamed", "deleted"):

@@ -31,8 +31,11 @@ from crdt.store.notes_folders import FileMark, NotesFolder
 from daemon.files.described import FILE_FIELD, described_file
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import FILE_TYPE
-from daemon.notes_folders import first_meetings, old_copies
-from daemon.notes_folders.attachment_planning import is_kept_attachment, with_replaced
+from daemon.notes_folders.attachments.attachment_planning import (
+    is_kept_attachment,
+    with_replaced,
+)
+from daemon.notes_folders.graph import first_meetings, old_copies
 from daemon.notes_folders.in_owner import InOwner
 from daemon.sources.known_notes import found_by_others, moved_attachment
 from daemon.sources.parts import ReadItem
