@@ -11,7 +11,6 @@ import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
 from crdt.graph.commands import (
-    AddNode,
     DeleteEdge,
     DeleteNode,
     Executable,
@@ -53,17 +52,6 @@ class ProgramWriter:
         """
         self._check(command)
         return await self._owner.write(command)
-
-    async def attach(self, file: AddNode, to: PutEdge, request: bytes) -> bool:
-        """Add the node of a new file, and attach it to a thought of the scope.
-
-        The node itself can be outside: it belongs to the thought. See `Owner.attach`.
-        """
-        self._reader.node(to.source)
-        if self._reader.has(file.key) or self._reader.is_hidden(file.key):
-            message = "This key is used already. Choose another one."
-            raise ConflictError(message)
-        return await self._owner.attach(file, to, request)
 
     def _check(self, command: Executable) -> None:
         """Raise a `RefusedError` unless a program may do this."""

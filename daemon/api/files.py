@@ -192,7 +192,7 @@ async def post_attached(call: Call, query: AttachQuery) -> web.Response:
     metadata = file_metadata(added, kind)
     node = AddNode(key, name, FILE_TYPE, metadata, thought.network)
     edge = PutEdge(thought.key, key, ATTACHED)
-    is_new = await call.service.owner.attach(node, edge, os.urandom(REQUEST_BYTES))
+    is_new = await call.service.files.attach(node, edge, os.urandom(REQUEST_BYTES))
     call.shown.add(key)
     described = describe(added, kind)
     document = shapes.AttachedFile(

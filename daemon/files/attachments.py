@@ -15,7 +15,8 @@ from typing import Final, Self
 
 import msgspec
 
-from crdt.errors import StoreError
+from crdt.errors import RefusedError, StoreError
+from crdt.graph.commands import AddNode, DeleteNode, PutEdge
 from crdt.graph.records import Node
 from crdt.ids import DeviceId, NodeKey
 from crdt.keys.crypto import KEY_BYTES, Randomness
@@ -200,6 +201,25 @@ class Attachments:
             raise
         self.note_added(file)
         return file
+
+    async def attach(self, file: AddNode, to: PutEdge, request: bytes) -> bool:
+        """Add the node of a file and its edge, unless they are there.
+
+        `request` is a new name, so that both are undone together. Returns whether the
+        edge is new. Raises the `RefusedError`.
+        """
+        added, linked = await self._deps.owner.run(
+            lambda replica: replica.apply(
+                (file, to), self._deps.clocks.wall_ms(), request
+            )
+        )
+        if isinstance(added, RefusedError):
+            raise added
+        if isinstance(linked, RefusedError):  # its thought went during the upload
+            if added.is_created:
+                await self._deps.owner.write(DeleteNode(file.key))
+            raise linked
+        return linked.is_created
 
     def note_added(self, file: WantedFile) -> None:
         """Note a file that was added to the store in another way, as by an import."""

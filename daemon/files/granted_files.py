@@ -2,6 +2,8 @@
 
 from collections.abc import AsyncIterator
 
+from crdt.errors import ConflictError
+from crdt.graph.commands import AddNode, PutEdge
 from crdt.read_model.scoped_reader import ScopedReader
 from daemon.files.attachments import Attachments
 from daemon.files.described import DescribedFile
@@ -24,6 +26,17 @@ class GrantedFiles:
     async def add(self, chunks: AsyncIterator[bytes]) -> WantedFile:
         """Store a file, see `Attachments`."""
         return await self._files.add(chunks)
+
+    async def attach(self, file: AddNode, to: PutEdge, request: bytes) -> bool:
+        """Add the node of a new file, and attach it to a thought of the scope.
+
+        The node itself can be outside: it belongs to the thought.
+        """
+        self._reader.node(to.source)
+        if self._reader.has(file.key) or self._reader.is_hidden(file.key):
+            message = "This key is used already. Choose another one."
+            raise ConflictError(message)
+        return await self._files.attach(file, to, request)
 
     def read(self, file: WantedFile, start: int, end: int) -> AsyncIterator[bytes]:
         """Yield bytes of a file that `find` has found."""

@@ -7,7 +7,7 @@ from crdt.errors import InvalidError
 from crdt.store.notes_folders import FileMark, content_digest
 from daemon.interchange.markdown.note_text import check_whole
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
-from daemon.notes_folders.graph.notes_graph import ReadNote
+from daemon.notes_folders.graph.file_intake import ReadNote
 from daemon.notes_folders.notes_disk import (
     BlockedFileError,
     NoteChangedError,

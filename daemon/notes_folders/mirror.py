@@ -35,7 +35,8 @@ from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.file_writes import FileWrites
-from daemon.notes_folders.graph.notes_graph import NotesGraph, ReadNote
+from daemon.notes_folders.graph.file_intake import ReadNote
+from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.note_paths import (
     is_kept_note,
@@ -438,7 +439,7 @@ class Mirror:
                 item = "" if agreed and agreed.node in self._nodes else self._item(each)
                 read.append(msgspec.structs.replace(found, agreed=agreed, item=item))
         new: list[NodeKey] = []
-        for file, taken in zip(read, self._graph.take(read), strict=True):
+        for file, taken in zip(read, self._graph.intake.take(read), strict=True):
             if isinstance(taken, RefusedError):
                 self._untaken[file.path] = str(taken)
                 continue
@@ -481,7 +482,7 @@ class Mirror:
                         held[each.path] = found
                     yield found
 
-        self._untaken |= dict(self._graph.take_many(files(), self._disk.name))
+        self._untaken |= dict(self._graph.intake.take_many(files(), self._disk.name))
         for paths in in_groups(list(digests), _MANY):
             read = [self._files.read(path, held.pop(path, None)) for path in paths]
             same = [
@@ -490,7 +491,7 @@ class Mirror:
                 if each is not None
                 and content_digest(each.content) == digests[each.path]
             ]
-            for agreed, node in self._graph.agree(same):
+            for agreed, node in self._graph.intake.agree(same):
                 self._agreed.agree(agreed)
                 self._agreed.unsaved.pop(agreed.node, None)
                 if node is not None:

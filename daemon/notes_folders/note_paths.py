@@ -25,6 +25,16 @@ def is_kept_note(path: str) -> bool:
     return is_note(path) and not is_foreign(path)
 
 
+def is_kept_attachment(path: str) -> bool:
+    """Whether a file is an attachment that is kept in step: whole, and not hidden."""
+    return (
+        not is_note(path)
+        and is_safe_path(path)
+        and not any(part.startswith(".") for part in path.split("/"))
+        and not is_foreign(path)
+    )
+
+
 def second_version(path: str, digest: bytes) -> str:
     """Return the path for a version of a note that lost its name to a newer one."""
     return f"{path[: -len(SUFFIX)]} (conflicted copy {digest.hex()[:6]}){SUFFIX}"

@@ -28,7 +28,7 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.errors import PeerError, RefusedError, StoreError
-from crdt.graph.commands import AddNode, DeleteNode, Executable, PutEdge
+from crdt.graph.commands import Executable
 from crdt.replica.execution import Outcome
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
@@ -156,23 +156,6 @@ class Owner:
         done: asyncio.Future[Sequence[Outcome | RefusedError]]
         done = self._loop.create_future()
         return await self._hand_over(_Writes(commands, done), done)
-
-    async def attach(self, file: AddNode, to: PutEdge, request: bytes) -> bool:
-        """Add the node of a file and its edge, unless they are there.
-
-        `request` is a new name, so that both are undone together. Returns whether the
-        edge is new. Raises the `RefusedError`.
-        """
-        added, linked = await self.run(
-            lambda replica: replica.apply((file, to), self._wall_ms(), request)
-        )
-        if isinstance(added, RefusedError):
-            raise added
-        if isinstance(linked, RefusedError):  # its thought went during the upload
-            if added.is_created:
-                await self.write(DeleteNode(file.key))
-            raise linked
-        return linked.is_created
 
     def is_shared(self) -> bool:
         """Whether somebody wrote in the last seconds, who should not wait long."""

@@ -11,10 +11,8 @@ import msgspec
 
 from crdt.errors import InvalidError
 from crdt.graph.commands import (
-    DropItem,
     Executable,
     ImportEdge,
-    MoveItem,
     PatchNode,
     PutBody,
     PutEdge,
@@ -188,14 +186,6 @@ class SourceNotes:
         """Return the node of each item."""
         self._refresh()
         return self._keys.by_item
-
-    def drop(self, item: str) -> Executable:
-        """Return what follows when a note is gone: see `DropItem`."""
-        return DropItem(source=self.source, item=item)
-
-    def rename(self, item: str, to: str) -> Executable:
-        """Return what follows when a note only has another path."""
-        return MoveItem(source=self.source, item=item, to=to)
 
     def is_free(self, name: str, key: NodeKey) -> bool:
         """Whether no link by this name means another note or file than this one."""

@@ -69,11 +69,16 @@ class WholeDigest(msgspec.Struct, frozen=True):
     digest: str
 
 
-HeldPart: TypeAlias = (
-    IfAbsent | PutEdge | ImportEdge | ItemLinks | GoneEdge | WholeDigest
+Part: TypeAlias = (
+    ReadItem
+    | RecordFailure
+    | IfAbsent
+    | PutEdge
+    | ImportEdge
+    | ItemLinks
+    | GoneEdge
+    | WholeDigest
 )
-"""What waits until all items are read."""
-Part: TypeAlias = ReadItem | RecordFailure | HeldPart
 
 
 def parts(imported: Iterable[Imported]) -> Iterator[Part]:

@@ -8,17 +8,17 @@ Rules of this file:
 3. A trial takes the same steps and changes nothing.
 """
 
-from collections import Counter, defaultdict
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
 from typing import Final
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import ConflictError, RefusedError
 from crdt.graph.commands import (
     DropItem,
-    ImportEdge,
     MoveItem,
     SourceCommand,
     TakeItem,
@@ -38,13 +38,10 @@ from daemon.interchange.fitting import EdgeCommand
 from daemon.interchange.markdown.attachments import FILE_TYPE, attachment_key, told_by
 from daemon.interchange.markdown.notes import SUFFIX, is_note, key_of
 from daemon.interchange.records import (
-    GoneEdge,
-    IfAbsent,
     Imported,
     KnownNotes,
     RecordFailure,
 )
-from daemon.sources.held_links import HeldLinks
 from daemon.sources.importing import (
     ImportProgress,
     ImportStep,
@@ -54,10 +51,10 @@ from daemon.sources.importing import (
     PassedOverError,
     Vanished,
 )
-from daemon.sources.items import effect_of, link_taking, taking
+from daemon.sources.items import effect_of, taking
 from daemon.sources.known_notes import found_by_others, known_notes
 from daemon.sources.naming import source_name
-from daemon.sources.parts import HeldPart, Part, ReadItem, WholeDigest, parts
+from daemon.sources.parts import Part, ReadItem, WholeDigest, parts
 from daemon.sources.renames import renamed
 from daemon.sources.source_keys import (
     SourceIdentity,
@@ -67,9 +64,8 @@ from daemon.sources.source_keys import (
     identify_by_most,
     visible_node,
 )
+from daemon.sources.source_links import SourceLinks
 from daemon.sources.stand_ins import (
-    LinkNeeds,
-    StandIns,
     needed_again,
     unneeded,
 )
@@ -82,8 +78,6 @@ _GROUP: Final = 1_000
 """So many items are written together; the first ones tell which source it is."""
 _FIRST_GROUP: Final = 100
 """The same in an empty graph, which has no source. So the owner begins early."""
-_LINKS: Final = 5_000
-"""So many links are written together."""
 _MOST_HELD: Final = 64_000_000
 """Characters of new items that wait, in case they are old ones with other names."""
 
@@ -152,9 +146,7 @@ class SourceReading:
         """Nodes that were there before notes of an export were read."""
         self._unlinked: set[str] = set()
         """Nodes to which an item links no longer."""
-        self._gone_links = defaultdict[str, list[ImportEdge]](list)
-        self._stand_ins = StandIns()
-        self._links = HeldLinks()
+        self._links = SourceLinks(self._nodes)
 
     @property
     def unchanged(self) -> int:
@@ -211,8 +203,10 @@ class SourceReading:
                     case RecordFailure(place=place, detail=detail):
                         self._unread.add(place)
                         refusals.append(ItemRefusal(place, PassedOverError(detail)))
+                    case WholeDigest(digest=digest):
+                        self._options = replace(self._options, digest=digest)
                     case _:
-                        self._hold(part)
+                        self._links.hold(part)
                 if len(group) + len(refusals) >= self._group:
                     yield Meanwhile(partial(self._take, items=group, refusals=refusals))
                     group, refusals = [], []
@@ -221,40 +215,12 @@ class SourceReading:
             fault = error
         yield partial(self._take, items=group, refusals=refusals)
         yield self._take_new
-        for links in self._grouped_links():
+        for links in self._links.groups(self._taken_keys):
             yield Meanwhile(partial(self._take_links, links=links))
         yield self._link_others
         if fault is not None:
             raise fault
         yield self._finish
-
-    def _hold(self, part: HeldPart) -> None:
-        """Keep what waits until all items are read."""
-        match part:
-            case IfAbsent(node=node):
-                self._stand_ins.add(node)
-            case GoneEdge(edge=gone):
-                self._gone_links[gone.source].append(gone)
-            case WholeDigest(digest=digest):
-                self._options = msgspec.structs.replace(self._options, digest=digest)
-            case _:
-                if part.source in self._stand_ins:
-                    self._stand_ins.add_edges(part)
-                else:
-                    self._links.add(part)
-
-    def _grouped_links(self) -> Iterator[dict[str, list[EdgeCommand]]]:
-        """Yield all links by the node in the file at which they begin."""
-        unlinked = set(self._taken_keys)
-        group, count = dict[str, list[EdgeCommand]](), 0
-        for source, links in self._links.drain():
-            group[source] = links
-            unlinked.discard(source)
-            count += len(links)
-            if count >= _LINKS:
-                yield group
-                group, count = {}, 0
-        yield group | {key: [] for key in unlinked}
 
     def _look_up(self, replica: Replica) -> ImportProgress:
         """Find out which notes need not be read again, and which files are known."""
@@ -287,7 +253,7 @@ class SourceReading:
     def _know_notes(self, replica: Replica) -> None:
         """Let links lead to notes that are not read now."""
         notes = {key_of(each.path): each for each in known_notes(replica, self.source)}
-        self.known.notes = [msgspec.structs.replace(e, key=k) for k, e in notes.items()]
+        self.known.notes = [replace(e, key=k) for k, e in notes.items()]
         if self._options.has_only_notes:
             self._nodes |= {k: (e.path + SUFFIX, e.key) for k, e in notes.items()}
 
@@ -367,9 +333,7 @@ class SourceReading:
             refused += odd
         self.items += len(items)
         progress = self._apply(replica, commands)
-        return msgspec.structs.replace(
-            progress, refusals=[*refused, *progress.refusals]
-        )
+        return replace(progress, refusals=[*refused, *progress.refusals])
 
     def _take_new(self, replica: Replica) -> ImportProgress:
         """Take new items; what has the text of one that is gone is the same one."""
@@ -421,64 +385,18 @@ class SourceReading:
     def _take_links(
         self, replica: Replica, links: dict[str, list[EdgeCommand]]
     ) -> ImportProgress:
-        commands: list[SourceCommand] = []
-        refusals: list[ItemRefusal] = []
-        others: list[EdgeCommand] = []
-        for source, group in links.items():
-            item, key = self._nodes.get(source, ("", None))
-            needs = LinkNeeds()
-            mapped, unknown = self._mapped(source, key, group, needs)
-            refusals += unknown
-            if key is None:
-                others += mapped
-                continue
-            kept = [each for each in mapped if isinstance(each, ImportEdge)]
-            written = [*kept, *self._gone_links[source]]
-            take = link_taking(self.source, item, key, mapped, needs)
-            commands.append(
-                msgspec.structs.replace(
-                    take,
-                    is_trial=self._options.is_trial,
-                    written=written if key in self._exported else (),
-                )
-            )
+        takes, others, refusals = self._links.commands(
+            self.source, self._keys, links, self._exported
+        )
+        is_trial = self._options.is_trial
+        commands = [replace(each, is_trial=is_trial) for each in takes]
         progress = self._apply(replica, commands)
-        return msgspec.structs.replace(
+        return replace(
             progress,
             applied=0,
             changed=progress.changed + self._add_others(replica, others),
             refusals=[*refusals, *progress.refusals],
         )
-
-    def _mapped(
-        self,
-        source: str,
-        key: NodeKey | None,
-        links: Sequence[EdgeCommand],
-        needs: LinkNeeds,
-    ) -> tuple[list[EdgeCommand], list[ItemRefusal]]:
-        """Return links between nodes of the graph, and those to or from no node.
-
-        `key` is the node at which they begin, None if it is no item.
-        """
-        found = self._keys.of_other(source) if key is None else key
-        mapped: list[EdgeCommand] = []
-        refusals: list[ItemRefusal] = []
-        for link in links:
-            target = self._target(link.target, needs)
-            if target is None or found is None:
-                what = f"edge from '{link.source}' to '{link.target}'"
-                end = f"'{source}' (from)" if found is None else f"'{link.target}' (to)"
-                detail = f"There is no node {end}."
-                refusals.append(ItemRefusal(what, PassedOverError(detail)))
-            elif target != found or link.target == link.source:
-                is_same = link.source == found and link.target == target
-                mapped.append(
-                    link
-                    if is_same
-                    else msgspec.structs.replace(link, source=found, target=target)
-                )
-        return mapped, refusals
 
     def _add_others(self, replica: Replica, links: Sequence[EdgeCommand]) -> int:
         """Add edges that begin at nodes which are no items; return how many are new.
@@ -489,14 +407,6 @@ class SourceReading:
             return 0
         outcomes = replica.apply(links, self._wall_ms(), self._request)
         return sum(isinstance(each, Outcome) and each.is_changed for each in outcomes)
-
-    def _target(self, key: str, needs: LinkNeeds) -> NodeKey | None:
-        """Return the node that a link means; add it to `needs` if it may lack."""
-        if key in self._nodes:
-            return self._nodes[key][1]
-        if key in self._stand_ins:
-            return self._stand_ins.need(key, self._keys, needs)
-        return self._keys.of_other(key)
 
     def _link_others(self, replica: Replica) -> ImportProgress:
         """Let notes that were skipped link to new ones that they named before."""
@@ -536,7 +446,7 @@ class SourceReading:
                     request=self._request,
                 )
             )
-        return msgspec.structs.replace(progress, applied=0)
+        return replace(progress, applied=0)
 
     def _tidy(self, replica: Replica) -> None:
         """Remove tags and the like that nothing links to, or bring them back."""

@@ -32,11 +32,11 @@ from daemon.files.described import FILE_FIELD, described_file
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.notes_folders.attachments.attachment_planning import (
-    is_kept_attachment,
     with_replaced,
 )
 from daemon.notes_folders.graph import first_meetings, old_copies
 from daemon.notes_folders.in_owner import InOwner
+from daemon.notes_folders.note_paths import is_kept_attachment
 from daemon.sources.known_notes import found_by_others, moved_attachment
 from daemon.sources.parts import ReadItem
 from daemon.sources.source_keys import (

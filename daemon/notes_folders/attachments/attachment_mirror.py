@@ -23,12 +23,11 @@ from daemon.interchange.markdown.attachments import media_type_of
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph, NodeFile
 from daemon.notes_folders.attachments.attachment_planning import (
     Todo,
-    is_kept_attachment,
     is_known,
     other_path,
     todo,
 )
-from daemon.notes_folders.note_paths import folded, item_at
+from daemon.notes_folders.note_paths import folded, is_kept_attachment, item_at
 from daemon.notes_folders.notes_disk import (
     BlockedFileError,
     NameRefusedError,

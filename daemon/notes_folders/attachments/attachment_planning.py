@@ -10,10 +10,6 @@ from collections.abc import Collection
 from enum import Enum, auto
 from typing import Final
 
-from daemon.interchange.markdown.notes import is_note
-from daemon.notes_folders.note_paths import is_safe_path
-from daemon.sources.foreign_files import is_foreign
-
 _MAX_BEFORE: Final = 16
 _DIGITS: Final = 16
 _MARK_DIGITS: Final = 6
@@ -71,13 +67,3 @@ def other_path(path: str, hash_: str) -> str:
     """Return the path for the other one of two files; it is the same on all devices."""
     start, ending = posixpath.splitext(path)
     return f"{start} (other version {hash_[:_MARK_DIGITS]}){ending}"
-
-
-def is_kept_attachment(path: str) -> bool:
-    """Whether a file is an attachment that is kept in step: whole, and not hidden."""
-    return (
-        not is_note(path)
-        and is_safe_path(path)
-        and not any(part.startswith(".") for part in path.split("/"))
-        and not is_foreign(path)
-    )

@@ -13,8 +13,7 @@ from crdt.read_model.origins import item_keys
 from crdt.replica.replica import Replica
 from daemon.files.described import described_file
 from daemon.interchange.markdown.attachments import ATTACHED
-from daemon.notes_folders.attachments.attachment_planning import is_kept_attachment
-from daemon.notes_folders.note_paths import folded
+from daemon.notes_folders.note_paths import folded, is_kept_attachment
 from daemon.sources.source_keys import visible_node
 
 

@@ -12,7 +12,7 @@ import apsw
 import pytest
 
 from crdt.errors import NotFoundError, StoreError
-from crdt.graph.commands import DeleteNode, PutNode
+from crdt.graph.commands import AddNode, DeleteNode, PutEdge, PutNode
 from crdt.graph.records import Metadata, Node
 from crdt.ids import DeviceId, NodeKey, format_id
 from crdt.read_model.graph_reader import GraphReader
@@ -104,6 +104,17 @@ async def test_until_it_is_known_where_a_file_is_one_device_counts() -> None:
     async with running() as home:
         file = describe_unkept([CONTENT], "image/png")
         assert home.attachments.safe_on(describing(file)) == (1, False)
+
+
+async def test_a_file_without_its_thought_is_not_left_over() -> None:
+    """The thought can go while its file is uploaded."""
+    async with running() as home:
+        with pytest.raises(NotFoundError):
+            await home.attachments.attach(
+                AddNode("file", "x"), PutEdge("gone", "file", "attachment"), b"1"
+            )
+
+        assert home.owner.replica.totals.nodes == 0
 
 
 async def test_an_import_adds_files_and_an_export_reads_them() -> None:

@@ -11,7 +11,7 @@ from typing import Final
 import pytest
 
 from crdt.errors import DiskFullError, NotFoundError, RefusedError, StoreError
-from crdt.graph.commands import AddNode, AnyCommand, PutBody, PutEdge, PutNode
+from crdt.graph.commands import AnyCommand, PutBody, PutEdge, PutNode
 from crdt.graph.events import Event
 from crdt.replica.execution import Outcome
 from crdt.replica.replica import Replica
@@ -162,18 +162,6 @@ async def test_a_refusal_is_raised_and_leaves_the_others() -> None:
                 await bad
             kinds = [type(outcome) for outcome in await all_of]
             assert kinds == [Outcome, NotFoundError, Outcome]
-
-
-async def test_a_file_without_its_thought_is_not_left_over() -> None:
-    """The thought can go while its file is uploaded."""
-    with scratch_folder() as home:
-        async with owning(home) as (owner, _, _):
-            with pytest.raises(NotFoundError):
-                await owner.attach(
-                    AddNode("file", "x"), PutEdge("gone", "file", "attachment"), b"1"
-                )
-
-            assert owner.replica.totals.nodes == 0
 
 
 async def test_writes_that_wait_share_one_commit() -> None:

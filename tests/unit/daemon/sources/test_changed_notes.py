@@ -6,7 +6,7 @@ from functools import partial
 import pytest
 
 from crdt.errors import InvalidError
-from crdt.graph.commands import PutBody, PutEdge
+from crdt.graph.commands import DropItem, MoveItem, PutBody, PutEdge
 from crdt.graph.origin import is_unused
 from crdt.read_model.rows import read_node
 from daemon.interchange.tar import ArchivedFile
@@ -76,13 +76,13 @@ def test_what_a_person_wrote_before_there_was_a_note_stays(it: Readings) -> None
 def test_a_note_is_renamed_and_removed(it: Readings) -> None:
     """Links to it lead to the same node under its new name."""
     folder = SourceNotes(it.replica, "notes")
-    it.do(folder.rename("b.md", "old/mill.md"))
+    it.do(MoveItem(source=folder.source, item="b.md", to="old/mill.md"))
 
     assert save(it, folder, "a", "[[old/mill]]") == "a"
     assert it.targets("a") == {"b"}
     assert it.item("b") == ("notes", "old/mill.md")
 
-    it.do(folder.drop("old/mill.md"))
+    it.do(DropItem(source=folder.source, item="old/mill.md"))
     assert it.node("b") is None
 
 

@@ -5,8 +5,7 @@ from pathlib import Path
 import pytest
 
 from daemon.cli.folder import find_notes
-from daemon.notes_folders.attachments.attachment_planning import is_kept_attachment
-from daemon.notes_folders.note_paths import is_kept_note
+from daemon.notes_folders.note_paths import is_kept_attachment, is_kept_note
 from daemon.sources.foreign_files import PLACEHOLDER, is_conflict_copy
 
 COPIES = [

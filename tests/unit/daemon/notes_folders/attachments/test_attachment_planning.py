@@ -8,12 +8,12 @@ from hypothesis import strategies as st
 
 from daemon.notes_folders.attachments.attachment_planning import (
     Todo,
-    is_kept_attachment,
     is_known,
     other_path,
     todo,
     with_replaced,
 )
+from daemon.notes_folders.note_paths import is_kept_attachment
 
 FILES = st.one_of(st.none(), st.sampled_from("abc"))
 

@@ -1,0 +1,246 @@
+"""Takes the files of a folder into the graph, in the thread that owns the replica.
+
+What a file gives and what was agreed on it are written in one transaction. So after a
+kill nothing is read twice, and no text is merged with itself.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from typing import Final
+
+import msgspec
+
+from crdt.errors import RefusedError
+from crdt.graph.commands import (
+    RestoreNode,
+    SaidItem,
+)
+from crdt.graph.origin import as_dated, origin_of
+from crdt.graph.records import Metadata
+from crdt.ids import NodeKey
+from crdt.replica.replica import Replica
+from crdt.store.given_items import read_given
+from crdt.store.notes_folders import (
+    AgreedNote,
+    FileMark,
+    NotesFolder,
+    content_digest,
+)
+from daemon.interchange.markdown import reader
+from daemon.interchange.tar import ArchivedFile
+from daemon.notes_folders.graph import first_meetings
+from daemon.notes_folders.graph.folder_source import FolderSource
+from daemon.notes_folders.graph.former_texts import text_before
+from daemon.notes_folders.in_owner import InOwner
+from daemon.notes_folders.note_paths import item_at
+from daemon.notes_folders.planning import NodeNow
+from daemon.sources.changed_notes import is_as_read
+from daemon.sources.reading import ReadingOptions, SourceReading
+from daemon.sources.source_keys import any_node, visible_node
+
+_LATE_MS: Final = 2_000
+"""If a change is taken sooner, the time of its node is that of the file."""
+
+
+class ReadNote(msgspec.Struct, frozen=True):
+    """A file that is to be taken into the graph."""
+
+    path: str
+    mark: FileMark
+    content: bytes
+    agreed: AgreedNote | None = None
+    """What was agreed on before, None for a new file."""
+    item: str = ""
+    """The item of a new file, if it is not what its path says."""
+
+
+class FileIntake:
+    """Takes changed and new files of one folder. All methods block."""
+
+    def __init__(
+        self,
+        in_owner: InOwner,
+        source: FolderSource,
+        settings: NotesFolder,
+        wall_ms: Callable[[], int],
+    ) -> None:
+        """Take nothing yet."""
+        self._in_owner = in_owner
+        self._source = source
+        self._settings = settings
+        self._wall_ms = wall_ms
+
+    def take(
+        self, read: Sequence[ReadNote]
+    ) -> list[AgreedNote | NodeKey | RefusedError]:
+        """Take files into the graph, and agree on each, in one transaction.
+
+        If something else than the file was changed, too, `state` is empty. If a file
+        belongs to another node by now, nothing is done, and that node is returned.
+        """
+
+        def take(replica: Replica) -> list[AgreedNote | NodeKey | RefusedError]:
+            notes = self._source.notes(replica)
+            notes.follow(())
+            if any(each.agreed is None for each in read):
+                notes.find_untold()
+            taken: list[AgreedNote | NodeKey | RefusedError] = []
+            for each in read:
+                try:
+                    taken.append(self._take(replica, each))
+                except RefusedError as error:
+                    taken.append(error)
+            return taken
+
+        return self._in_owner(take)
+
+    def take_many(
+        self, read: Iterator[ReadNote], name: str
+    ) -> Iterator[tuple[str, str]]:
+        """Take many new files of a folder called `name`; links may lead to any of them.
+
+        Yields (path, reason) for those that cannot be taken. `agree` follows.
+        """
+        options = ReadingOptions(
+            file_name=name, source=self._source.name, has_only_notes=True
+        )
+        request = b"folder %d %d" % (self._source.folder, self._wall_ms())
+        reading = SourceReading(options, self._wall_ms, request)
+
+        def files() -> Iterator[ArchivedFile]:
+            for each in read:
+                reading.own[item_at(each.path)] = _dated(each)
+                yield ArchivedFile(item_at(each.path), each.content)
+
+        for step in reading.steps(reader.commands(files(), reading.known)):
+            for refusal in self._in_owner(step).refusals:
+                yield refusal.item, str(refusal.error)
+        self._source.forget_notes()  # it knows none of these
+
+    def agree(
+        self, read: Sequence[ReadNote]
+    ) -> list[tuple[AgreedNote, NodeNow | None]]:
+        """Agree on files that `take_many` took as they are; others are left out.
+
+        Returns the agreements, and how their nodes are now.
+        """
+
+        def agree(replica: Replica) -> list[tuple[AgreedNote, NodeNow | None]]:
+            keys = self._source.notes(replica).keys()
+            found = [each for each in read if self._is_taken(replica, keys, each)]
+            agreed = [
+                self._agreed(replica, each, keys[item_at(each.path)]) for each in found
+            ]
+            contents = [
+                (note.node, file.content)
+                for file, (note, _) in zip(found, agreed, strict=True)
+            ]
+            self._source.write(replica, [note for note, _ in agreed], contents)
+            return agreed
+
+        return self._in_owner(agree)
+
+    def _take(self, replica: Replica, read: ReadNote) -> AgreedNote | NodeKey:
+        notes, agreed = self._source.notes(replica), read.agreed
+        item, mixed = _item_of(replica, read), None
+        if agreed is not None and first_meetings.has_mixture(replica, agreed.node):
+            mixed, agreed, item = agreed, None, read.item or item_at(read.path)
+            self._source.left[item] = mixed.node
+        if agreed is None and (known := notes.keys().get(item)) is not None:
+            first_meetings.set_apart(
+                replica, self._source.name, [known], self._wall_ms()
+            )
+        if agreed is not None and notes.keys().get(item) != agreed.node:
+            owner = notes.keys().get(item, agreed.node)
+            if visible_node(replica, owner) is not None:
+                return owner
+            # Several nodes of this item are in the trash; this one has the file.
+            self._source.write(replica, commands=[RestoreNode(agreed.node)])
+            if notes.keys().get(item) != agreed.node:
+                agreed = None
+        said, is_alone = self._said(replica, item, read.content, agreed)
+        own = partial(self._own, replica, read, item, is_new=agreed is None)
+        taken = notes.take(ArchivedFile(item, read.content), own)
+        digest = content_digest(read.content)
+        found = AgreedNote(taken.key, item, read.path, read.mark, digest, b"")
+        contents = [(taken.key, read.content)]
+        gone = [] if read.agreed is None else [read.agreed.node]
+        commands = [notes.with_former_links(said, taken), *taken.commands]
+        if mixed is not None:
+            commands += first_meetings.parting(
+                replica, self._source.folder, mixed, taken
+            )
+        self._source.write(replica, [found], contents, gone=gone, commands=commands)
+        self._source.former.forget(taken.key)
+        notes.follow([taken.key])
+        now = self._source.shown.now(replica, taken.key)
+        is_alone = is_alone and agreed is not None
+        if now and (
+            is_alone or self._source.shown.content(replica, now.key) == read.content
+        ):
+            return msgspec.structs.replace(found, state=now.state)
+        return found
+
+    def _own(
+        self, replica: Replica, read: ReadNote, item: str, key: NodeKey, *, is_new: bool
+    ) -> Metadata:
+        """Return what the node of a file learns about it, beside what it says."""
+        if is_new or read.agreed is None:
+            made = first_meetings.birth_marks(replica, self._settings, key, item)
+            return _dated(read) | made
+        is_late = abs(self._wall_ms() - read.mark.time_ns // 1_000_000) > _LATE_MS
+        edited = first_meetings.edit_marks(replica, read.agreed, read.mark)
+        return edited | (_dated(read) if is_late else {})
+
+    def _said(
+        self, replica: Replica, item: str, content: bytes, agreed: AgreedNote | None
+    ) -> tuple[SaidItem, bool]:
+        """Return what a file said before, and whether its node is still like that."""
+        said = SaidItem(source=self._source.name, item=item)
+        if agreed is None:
+            return said, True
+        before, now = (
+            self._source.content(replica, agreed),
+            self._source.shown.now(replica, agreed.node),
+        )
+        is_alone = now is not None and now.state == agreed.state
+        if before is None:
+            return said, is_alone
+        former = self._source.former.known(agreed.node, self._wall_ms())
+        base = text_before(content, before, former)
+        said = self._source.notes(replica).said(ArchivedFile(item, base))
+        return said, is_alone and base == before
+
+    def _agreed(
+        self, replica: Replica, read: ReadNote, key: NodeKey
+    ) -> tuple[AgreedNote, NodeNow | None]:
+        """Return the agreement on a file that was just read, and its node."""
+        now = self._source.shown.now(replica, key)
+        item, digest = item_at(read.path), content_digest(read.content)
+        is_same = now is not None and is_as_read(replica, self._source.name, item)
+        state = now.state if now is not None and is_same else b""
+        return AgreedNote(key, item, read.path, read.mark, digest, state), now
+
+    def _is_taken(
+        self, replica: Replica, keys: Mapping[str, NodeKey], read: ReadNote
+    ) -> bool:
+        """Whether the graph has taken a file with just these bytes."""
+        item = item_at(read.path)
+        given = replica.read_store(
+            partial(read_given, source=self._source.name, item=item)
+        )
+        digest = content_digest(read.content)
+        return item in keys and given is not None and given.content == digest
+
+
+def _item_of(replica: Replica, read: ReadNote) -> str:
+    """Return the item of a file: that of its node, if it has one."""
+    if read.agreed is None:
+        return read.item or item_at(read.path)
+    node = any_node(replica, read.agreed.node)
+    origin = None if node is None else origin_of(node)
+    return read.agreed.item if origin is None else origin.item
+
+
+def _dated(read: ReadNote) -> Metadata:
+    return as_dated(content_digest(read.content), read.mark.time_ns // 1_000_000)

@@ -1,0 +1,102 @@
+"""The source of one folder: what is known of its notes, and the one way to write it."""
+
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
+from typing import Any, Final
+
+from crdt.errors import RefusedError
+from crdt.graph.commands import (
+    DeleteNode,
+    Executable,
+    MergeNode,
+    SetOrigin,
+    TakeItem,
+)
+from crdt.ids import NodeKey
+from crdt.replica.execution import Outcome
+from crdt.replica.replica import Replica
+from crdt.store.notes_folders import (
+    AgreedNote,
+    NotesFolder,
+    forget_agreed,
+    read_content,
+    write_agreed,
+)
+from daemon.notes_folders.graph.former_texts import FormerTexts
+from daemon.notes_folders.graph.shown_notes import ShownNotes
+from daemon.sources.changed_notes import SourceNotes
+from daemon.sources.stand_ins import unneeded
+
+
+class FolderSource:
+    """Used in the thread that owns the replica."""
+
+    def __init__(
+        self, folder: int, settings: NotesFolder, wall_ms: Callable[[], int]
+    ) -> None:
+        """Read nothing yet; `folder` is the number of the folder in the store."""
+        self.folder: Final = folder
+        self.name: Final = settings.source
+        self.shown: Final = ShownNotes(
+            self.name, has_new_thoughts=settings.has_new_thoughts
+        )
+        self.former: Final = FormerTexts()
+        self.left: dict[str, NodeKey] = {}
+        """Which node had a name last; links by this name may still lead to it."""
+        self._wall_ms = wall_ms
+        self._notes: SourceNotes | None = None
+
+    def notes(self, replica: Replica) -> SourceNotes:
+        """Return the notes of the source."""
+        if self._notes is None:
+            self._notes = SourceNotes(replica, self.name)
+        return self._notes
+
+    def forget_notes(self) -> None:
+        """Let `notes` begin anew."""
+        self._notes = None
+
+    def content(self, replica: Replica, note: AgreedNote) -> bytes | None:
+        """Return the bytes that were agreed on last."""
+        return replica.read_store(partial(read_content, folder=self.folder, note=note))
+
+    def write(
+        self,
+        replica: Replica,
+        notes: Sequence[AgreedNote] = (),
+        contents: Sequence[tuple[NodeKey, bytes]] = (),
+        *,
+        gone: Sequence[NodeKey] = (),
+        commands: Iterable[Executable] = (),
+    ) -> None:
+        """Write agreements and changes of the graph in one transaction.
+
+        Raises a `RefusedError` and writes nothing if a note cannot be taken: else its
+        file would count as agreed on, and the node would be written over it.
+        """
+        asked = list(commands)
+
+        def agree(store: Any, outcomes: Sequence[Outcome | RefusedError] = ()) -> None:
+            for command, outcome in zip(asked, outcomes, strict=True):
+                if isinstance(command, TakeItem) and isinstance(outcome, RefusedError):
+                    raise outcome
+            forget_agreed(store, self.folder, gone)
+            write_agreed(store, self.folder, notes, contents)
+
+        if not asked:
+            replica.write_store(agree)
+            return
+        outcomes = replica.apply(asked, self._wall_ms(), beside=agree)
+        renamed = (
+            e for e in asked if isinstance(e, SetOrigin | DeleteNode | MergeNode)
+        )
+        self.notes(replica).follow([NodeKey(each.key) for each in renamed])
+        unlinked = [
+            key
+            for each in outcomes
+            if isinstance(each, Outcome)
+            for key in each.unlinked
+        ]
+        unused = unneeded(replica, unlinked)
+        if unused:
+            replica.apply(unused, self._wall_ms())
