@@ -9,11 +9,12 @@ import signal
 import socket
 import sys
 import time
-from collections.abc import Callable, Coroutine, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Mapping
+from contextlib import AsyncExitStack
 from functools import partial
 from getpass import getpass
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 import msgspec
 
@@ -27,11 +28,13 @@ from daemon.api.routes import ROUTES
 from daemon.api.server import ApiServer, bound_socket
 from daemon.api.service import Service
 from daemon.clocks import Clocks
+from daemon.first_start import FirstRunEnd, make_device
 from daemon.home.config import Config, load_config
 from daemon.home.home import RunRecord, has_store, locked, run_record_kept
 from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import open_key
 from daemon.home.upgrade import announce_in_terminal, upgrade_home
+from daemon.lifetime import run_with
 from daemon.meaning.model_offer import offer_model
 from daemon.metrics import forget_stalls, run_measured
 from daemon.operations.backups import ScheduledBackups
@@ -44,15 +47,10 @@ from daemon.operations.notify import (
     watchdog_interval,
 )
 from daemon.operations.watchdog import loop_watched
-from daemon.owner.owner import Owner
-from daemon.pairing.joining_home import HomeJoiner
 from daemon.version import VERSION
 from daemon.wiring import DaemonStart, open_daemon
-from transport.dialing.listening import bind_port
+from transport.dialing.endpoint import bind_port
 from transport.links.switchboard import steady_ms
-
-if TYPE_CHECKING:
-    from daemon.first_start import FirstStart
 
 logger = logging.getLogger(__name__)
 
@@ -83,10 +81,8 @@ def run(home: Path, flags: Mapping[str, object]) -> int:
     if config.relay is not None:
         logger.warning("The setting 'relay' has no effect: use 'fractality relay add'.")
     ask_passphrase = _ask_passphrase if sys.stdin.isatty() else None
-    first: FirstStart | None = None
+    first = None
     if not has_store(home):
-        from daemon.first_start import FirstRunEnd, make_device
-
         first = make_device(home, config, ask_passphrase)
         if first is not None and first.ending is FirstRunEnd.STOPPED:
             return STOPPED
@@ -195,28 +191,18 @@ async def _run(service: Service, config: Config, url: str, stop: asyncio.Event) 
         _print(f"Open it in your browser: {url}/#open={code}")
     notify(os.environ, READY)
     forget_stalls()
-    async with asyncio.TaskGroup() as tasks:
-        work = _background(service, config.backup_folder, stop)
-        background = [tasks.create_task(each) for each in work]
+    async with AsyncExitStack() as parts:
+        await run_with(
+            parts,
+            _keep_watchdog(),
+            _stop_after(service.owner.wait_ended, stop),  # its thread ends by a fault
+            _stop_after(service.peering.joiner.has_joined.wait, stop),
+            service.peering.pairing.keep_time(),
+            _keep_backups(service, config.backup_folder),
+            offer_model(service.downloads),
+        )
         await stop.wait()
         notify(os.environ, STOPPING)
-        for task in background:
-            task.cancel()
-
-
-def _background(
-    service: Service, backup_folder: str | None, stop: asyncio.Event
-) -> Sequence[Coroutine[None, None, None]]:
-    """Return what goes on for as long as the daemon runs."""
-    peering = service.peering
-    return (
-        _keep_watchdog(),
-        _stop_with(service.owner, stop),
-        _stop_when_joined(peering.joiner, stop),
-        peering.pairing.keep_time(),
-        _keep_backups(service, backup_folder),
-        offer_model(service.downloads),
-    )
 
 
 async def _keep_watchdog() -> None:
@@ -236,15 +222,10 @@ async def _keep_backups(service: Service, folder: str | None) -> None:
         ).keep()
 
 
-async def _stop_with(owner: Owner, stop: asyncio.Event) -> None:
-    """Stop the daemon if the owner's thread ends by a fault."""
-    await owner.wait_ended()
-    stop.set()
-
-
-async def _stop_when_joined(joiner: HomeJoiner, stop: asyncio.Event) -> None:
-    """Stop serving this device once another one that joined replaces it."""
-    await joiner.has_joined.wait()
+async def _stop_after(
+    wait: Callable[[], Awaitable[object]], stop: asyncio.Event
+) -> None:
+    await wait()
     stop.set()
 
 

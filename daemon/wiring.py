@@ -7,7 +7,7 @@ commits or the mesh registers there.
 import asyncio
 import os
 import socket
-from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
+from collections.abc import AsyncIterator, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack, asynccontextmanager
 from functools import cache, partial
@@ -64,6 +64,7 @@ from daemon.folders.folders import Folders, FolderStep
 from daemon.home.config import Config
 from daemon.home.home import home_token_check
 from daemon.home.setup import Secrets, load_secrets
+from daemon.lifetime import ended_with, run_apart, run_with
 from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
 from daemon.live.room import BodyStore
@@ -87,7 +88,6 @@ from daemon.recovery.roster_request import HANDLER_NAME as RECOVER
 from daemon.recovery.roster_request import answer_recovery
 from daemon.store_and_forward.box_client import reaching_as
 from daemon.store_and_forward.sealed_folder import SealedFolder
-from daemon.threads import ended_with
 from daemon.version import VERSION
 from transport.dialing.endpoint import Endpoint
 from transport.discovery.discovery import Discovery
@@ -135,10 +135,6 @@ class _Store(DaemonStart, frozen=True):
     metrics: Metrics
     slow_reader: GraphReader
     threads: ThreadPoolExecutor
-
-    def run(self, work: Coroutine[None, None, None], tasks: asyncio.TaskGroup) -> None:
-        """Let work go on until the daemon closes."""
-        self.parts.callback(tasks.create_task(work).cancel)
 
 
 class _CircleParts(msgspec.Struct, frozen=True):
@@ -313,9 +309,7 @@ async def _connect_circles(store: _Store, mesh: Mesh, meaning: Meaning) -> _Circ
     results = LiveResults(owner, lambda: store.events.is_followed)
     ledger = Ledger(graph, records, clocks.wall_ms)
     bridge = Bridge(graph, ledger, results.tell)
-    task = asyncio.create_task(results.run(bridge))
-    parts.push_async_callback(lambda: asyncio.gather(task, return_exceptions=True))
-    parts.callback(task.cancel)
+    run_apart(parts, results.run(bridge))
     checkers = await parts.enter_async_context(VectorCheckers(records, models.of))
     circles = _make_circles(store, mesh, checkers, results)
     publishing = Publishing(models.embedded, ledger, clocks.wall_ms)
@@ -400,17 +394,14 @@ async def _serve_peers(
     own = {HANDLER_NAME: pairing.answer, RECOVER: recover, **mesh.handlers}
     streams = {"files": files.exchange.pipe_of}
     await enter(Endpoint(store.for_peers, circles.handlers(own), streams=streams))
+    overview = Overview(mesh, owner, clocks.wall_ms, clocks.randomness)
+    carrying = CarryingOver(home, store.key, owner, overview.is_in_step, clocks)
+    await run_with(
+        store.parts, notices.run(owner, overview), carrying.run(), by_relays.run()
+    )
     if discovery is not None:
         await enter(discovery)
-    overview = Overview(mesh, owner, clocks.wall_ms, clocks.randomness)
-    tasks = await enter(asyncio.TaskGroup())
-    store.run(notices.run(owner, overview), tasks)
-    store.run(
-        CarryingOver(home, store.key, owner, overview.is_in_step, clocks).run(), tasks
-    )
-    store.run(by_relays.run(), tasks)
-    if discovery is not None:
-        store.run(mesh.whereabouts.follow_discovery(discovery), tasks)
+        await run_with(store.parts, mesh.whereabouts.follow_discovery(discovery))
     joiner = HomeJoiner(home, store.key, owner, nearby_deps(), clocks.wall_ms)
     return Peering(mesh, overview, pairing, joiner, folders)
 

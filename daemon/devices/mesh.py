@@ -11,8 +11,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from functools import partial
-from types import TracebackType
-from typing import Final, Self, TypeAlias
+from typing import Final, TypeAlias
 
 import msgspec
 from msgspec.structs import replace
@@ -37,6 +36,7 @@ from daemon.devices.roster_upkeep import provide_keys, state_splits
 from daemon.devices.sessions import Sessions
 from daemon.devices.space_view import SpaceView, read_start_state
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
+from daemon.lifetime import DaemonPart, run_with
 from daemon.links.calling import ENROL, SIGNAL, Reached, call
 from daemon.links.links import Links
 from daemon.links.mesh_listener import MeshListener
@@ -83,7 +83,7 @@ class MeshDeps(msgspec.Struct, frozen=True):
     """The port of this device's endpoint; 0 if it has none."""
 
 
-class Mesh:
+class Mesh(DaemonPart):
     """Holds the links, the sessions and the state of every other device."""
 
     view: SpaceView
@@ -105,14 +105,13 @@ class Mesh:
         self._helped: dict[DeviceId, bytes] = {}
         """The roster by which each device was last helped that lacks a key."""
         self.relays: Final = RelayVisits(deps.identity, deps.owner, deps.clocks)
-        self._stack = AsyncExitStack()
         self._tasks = asyncio.TaskGroup()
 
     def register(self, listener: MeshListener) -> None:
         """Tell a part what happens on the links; do this before the mesh is entered."""
         self._listeners.append(listener)
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Read the state of the store, and begin to make links."""
         deps = self._deps
         self._early_commit = None
@@ -128,8 +127,16 @@ class Mesh:
             self.view.records[device] = PeerRecord(dict(vector), heard_ms)
         self._make_links(AddressBook.from_stored(start.addresses))
         self._make_sessions()
-        await self._begin()
-        return self
+        parts.push_async_callback(self._save)
+        for part in (self._tasks, self._switchboard, self.links):
+            await parts.enter_async_context(part)
+        watching = self.whereabouts.watch_network(self._sessions.retry_storing)
+        await run_with(parts, self._keep_saving(), watching)
+        self._tell_pause()
+        self._follow_roster()
+        # Nobody dials this device at this moment, as it was off.
+        self.links.sync_now()
+        self._keep_up_roster()
 
     def _make_links(self, book: AddressBook) -> None:
         deps = self._deps
@@ -183,35 +190,6 @@ class Mesh:
             run_in_background=partial(self._run_in_background, "forwarding an offer"),
             linked=lambda: self._sessions.peers,
         )
-
-    async def _begin(self) -> None:
-        async with AsyncExitStack() as stack:
-            await stack.enter_async_context(self._tasks)
-            await stack.enter_async_context(self._switchboard)
-            await stack.enter_async_context(self.links)
-            watching = self.whereabouts.watch_network(self._sessions.retry_storing)
-            services = [
-                self._tasks.create_task(self._keep_saving()),
-                self._tasks.create_task(watching),
-            ]
-            for service in services:
-                stack.callback(service.cancel)
-            self._stack = stack.pop_all()
-        self._tell_pause()
-        self._follow_roster()
-        # Nobody dials this device at this moment, as it was off.
-        self.links.sync_now()
-        self._keep_up_roster()
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """End every session and link; store acknowledgements and addresses."""
-        await self._stack.aclose()
-        await self._save()
 
     @property
     def handlers(self) -> dict[str, Handler]:

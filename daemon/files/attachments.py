@@ -10,8 +10,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iter
 from contextlib import AsyncExitStack, suppress
 from functools import partial
 from pathlib import Path
-from types import TracebackType
-from typing import Final, Self
+from typing import Final
 
 import msgspec
 
@@ -39,6 +38,7 @@ from daemon.files.references import References, read_changed, read_files
 from daemon.files.shelf import Shelf
 from daemon.files.unneeded_files import superfluous_files, unneeded
 from daemon.home.home_exchange import waiting_stores
+from daemon.lifetime import DaemonPart, run_apart
 from daemon.owner.owner import Owner
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
@@ -95,7 +95,7 @@ async def files_key(owner: Owner, randomness: Randomness) -> bytes:
     return key
 
 
-class Attachments:
+class Attachments(DaemonPart):
     """Holds the files that the graph describes, while its context is open."""
 
     def __init__(self, shelf: Shelf, peers: FilePeers, deps: AttachmentDeps) -> None:
@@ -134,25 +134,14 @@ class Attachments:
         for listener in self._listeners:
             listener(has_new)
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Begin to find out what is here and what the graph describes."""
-        async with AsyncExitStack() as stack:
-            await stack.enter_async_context(self.shelf)
-            await stack.enter_async_context(self.exchange)
-            self._task = asyncio.create_task(self._keep())
-            self._stack = stack.pop_all()
-        return self
+        parts.push_async_callback(self._save_at_end)
+        await parts.enter_async_context(self.shelf)
+        await parts.enter_async_context(self.exchange)
+        run_apart(parts, self._keep())
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Stop."""
-        self._task.cancel()
-        await asyncio.gather(self._task, return_exceptions=True)
-        await self._stack.aclose()
+    async def _save_at_end(self) -> None:
         # A store refuses this once its device has joined anew; that one has to start.
         with suppress(StoreError):
             await self._save()

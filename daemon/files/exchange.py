@@ -7,12 +7,11 @@ Everything here runs on the event loop. What is asked of whom is decided by
 import asyncio
 import logging
 from collections.abc import Callable, Iterable, Sequence
-from contextlib import suppress
+from contextlib import AsyncExitStack, suppress
 from functools import partial
 from hmac import compare_digest
 from itertools import count
-from types import TracebackType
-from typing import Final, Protocol, Self, assert_never
+from typing import Final, Protocol, assert_never
 
 from crdt.errors import (
     DamagedError,
@@ -29,6 +28,7 @@ from daemon.files.copies import Copies
 from daemon.files.piece_requests import Giving
 from daemon.files.pipes import GivingPipe, open_pipe
 from daemon.files.shelf import Shelf
+from daemon.lifetime import DaemonPart
 from daemon.links.mesh_listener import MeshListener
 from transport.addresses import Address
 from transport.dialing.endpoint import Stream
@@ -97,7 +97,7 @@ class FilePeers(Protocol):
         """End the session with a device that breaks the rules."""
 
 
-class FileExchange(MeshListener):
+class FileExchange(DaemonPart, MeshListener):
     """Fetches wanted files from linked devices, and gives them what they ask for."""
 
     def __init__(
@@ -144,23 +144,15 @@ class FileExchange(MeshListener):
         self._moved = asyncio.Event()
         self._tasks = asyncio.TaskGroup()
 
-    async def __aenter__(self) -> Self:
-        """Begin to watch the time."""
-        await self._tasks.__aenter__()
-        self._clock = self._tasks.create_task(self._keep_time())
-        return self
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Watch the time. What was fetched in part stays for the next start."""
+        await parts.enter_async_context(self._tasks)
+        parts.callback(self._leave_all)
+        parts.callback(self._tasks.create_task(self._keep_time()).cancel)
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Stop; what was fetched in part stays for the next start."""
-        self._clock.cancel()
+    def _leave_all(self) -> None:
         for peer in list(self._giving):
             self.left(peer)
-        await self._tasks.__aexit__(None, None, None)
 
     def want(self, file: WantedFile) -> None:
         """Fetch a file as soon as a linked device holds it, unless it is here."""

@@ -3,10 +3,11 @@
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from types import TracebackType
-from typing import Final, Self, TypeVar
+from contextlib import AsyncExitStack
+from typing import Final, TypeVar
 
 from daemon.files.file_store import FileStore, HeldFile
+from daemon.lifetime import DaemonPart
 from transport.file_sync.frames import FileHash
 
 Result = TypeVar("Result")
@@ -15,7 +16,7 @@ _NOTED_MS: Final = 60_000
 """How exactly the time of the last use is known."""
 
 
-class Shelf:
+class Shelf(DaemonPart):
     """Knows which files are whole and durable here, and uses the disk in a thread."""
 
     def __init__(self, store: FileStore, wall_ms: Callable[[], int]) -> None:
@@ -25,19 +26,10 @@ class Shelf:
         self._wall_ms = wall_ms
         self._threads = ThreadPoolExecutor(1, "files")
 
-    async def __aenter__(self) -> Self:
-        """Read nothing yet."""
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Close the files after all work on them."""
-        await self.run(FileStore.close)
-        self._threads.shutdown()
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Read nothing yet; the files are closed after all work on them."""
+        parts.callback(self._threads.shutdown)
+        parts.push_async_callback(self.run, FileStore.close)
 
     async def load(self) -> None:
         """Find out which files are here."""

@@ -7,11 +7,10 @@ import asyncio
 import logging
 import os
 from collections.abc import Awaitable, Callable
-from contextlib import suppress
+from contextlib import AsyncExitStack, suppress
 from functools import partial
 from pathlib import Path
-from types import TracebackType
-from typing import Final, Self, TypeAlias
+from typing import Final, TypeAlias
 
 import msgspec
 
@@ -26,6 +25,7 @@ from daemon.folders.exchange import FolderExchange, FolderStanding
 from daemon.folders.mesh_port import MeshPort
 from daemon.folders.report import FolderReport, explain_folder
 from daemon.home.upgrade import check_enrolled
+from daemon.lifetime import DaemonPart
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.disk import (
     FolderFault,
@@ -61,7 +61,7 @@ class _Used(msgspec.Struct, eq=False):
     tasks: "list[asyncio.Task[None]]" = []
 
 
-class Folders:
+class Folders(DaemonPart):
     """Exchanges with all folders, and knows how each of them is."""
 
     def __init__(
@@ -86,19 +86,14 @@ class Folders:
         self._used: dict[str, _Used] = {}
         self._inner_step = inner_step
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Begin with the stored folders."""
+        parts.push_async_callback(self._stop)
         stored = await self._owner.run(lambda each: each.read_store(read_folders))
         for folder in stored:
             self._begin(folder)
-        return self
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
+    async def _stop(self) -> None:
         """Stop; what is half written vanishes with the next start."""
         for path in list(self._used):
             await self._end(path)

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any, Self
+from typing import TYPE_CHECKING, Any, Self
 
 import msgspec
 
@@ -37,8 +37,6 @@ from crdt.keys.space_keys import (
 )
 from crdt.read_model.stream_archive import unpack_backup
 from crdt.replica.backup import open_backup, read_record
-from crdt.replica.restore import create_store_from_backup
-from crdt.replica.upgrading import convert_legacy
 from crdt.store.database import (
     DATABASE_NAME,
     Connection,
@@ -55,7 +53,6 @@ from crdt.store.key_sources import (
     has_store_key,
     set_passphrase,
 )
-from crdt.store.legacy_store import LegacyStore
 from daemon.home.config import speaks_english, write_model
 from daemon.home.home import (
     CONFIG_NAME,
@@ -65,6 +62,9 @@ from daemon.home.home import (
     make_private,
     unfinished_folder,
 )
+
+if TYPE_CHECKING:
+    from crdt.store.legacy_store import LegacyStore
 
 AskPassphrase = Callable[[], str]
 
@@ -153,6 +153,10 @@ def restore(
     person's, and `DamagedError` if the backup is damaged. A later failure leaves a home
     without a store.
     """
+    # These load Yjs, which the other commands here do not wait for.
+    from crdt.replica.restore import create_store_from_backup
+    from crdt.store.legacy_store import LegacyStore
+
     identity = new_device(parse_phrase(words), name)
     with open_backup(file, identity.backup_key()) as backup:
         legacy = LegacyStore(backup) if is_legacy(backup) else None
@@ -173,9 +177,11 @@ def restore(
 
 
 def write_converted(
-    legacy: LegacyStore, folder: Path, key: bytes, identity: Identity
+    legacy: "LegacyStore", folder: Path, key: bytes, identity: Identity
 ) -> None:
     """Write the store of a device with all that a legacy store holds."""
+    from crdt.replica.upgrading import convert_legacy
+
     now_ms = time.time_ns() // 1_000_000
     convert_legacy(
         legacy, folder, key, identity, randomness=secrets.token_bytes, now_ms=now_ms

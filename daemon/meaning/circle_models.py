@@ -8,8 +8,7 @@ import asyncio
 from collections.abc import Callable, Sequence
 from contextlib import AsyncExitStack
 from pathlib import Path
-from types import TracebackType
-from typing import Protocol, Self
+from typing import Protocol
 
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.model_folder import find_model
@@ -20,6 +19,7 @@ from consensus.embedding.published_models import (
 )
 from consensus.errors import NoModelError
 from consensus.rule.parameters import Preset
+from daemon.lifetime import DaemonPart
 from daemon.meaning.meaning import TOO_LONG, Embedding
 
 
@@ -39,7 +39,7 @@ def serves(own_tag: bytes | None, model: PublishedModel) -> bool:
     return own_tag == model.tag
 
 
-class CircleModel:
+class CircleModel(DaemonPart):
     """A published model, for all circles that need it."""
 
     def __init__(
@@ -56,20 +56,11 @@ class CircleModel:
         self._make_embedder = make_embedder
         self._is_on = is_on
         self._embedder: Embedder | None = None
-        self._stack = AsyncExitStack()
+        self._process = AsyncExitStack()
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Start no process yet."""
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Stop the process, if there is one."""
-        await self._stack.aclose()
+        parts.push_async_callback(self._process.aclose)
 
     async def present_tag(self) -> bytes | None:
         """Return the tag of the model, None if it is not installed."""
@@ -107,11 +98,11 @@ class CircleModel:
                 )
                 raise NoModelError(message)
             self._embedder = self._make_embedder(folder)
-            await self._stack.enter_async_context(self._embedder)
+            await self._process.enter_async_context(self._embedder)
         return self._embedder
 
 
-class CircleModels:
+class CircleModels(DaemonPart):
     """Has the models for all presets, while its context is open."""
 
     def __init__(
@@ -126,22 +117,11 @@ class CircleModels:
             CircleModel(model, own, make_embedder, is_on=is_on)
             for model in (ENGLISH, MULTILINGUAL)
         )
-        self._stack = AsyncExitStack()
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Start no process yet."""
         for model in (self._english, self._multilingual):
-            await self._stack.enter_async_context(model)
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Stop all processes."""
-        await self._stack.aclose()
+            await parts.enter_async_context(model)
 
     def of(self, preset: Preset) -> CircleModel:
         """Return the model for circles with a preset."""

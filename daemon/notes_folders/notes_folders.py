@@ -6,9 +6,9 @@ parts that read files are imported when there is a folder.
 
 import asyncio
 from collections.abc import Callable
+from contextlib import AsyncExitStack
 from pathlib import Path
-from types import TracebackType
-from typing import TYPE_CHECKING, Final, Self, TypeVar
+from typing import TYPE_CHECKING, Final, TypeVar
 
 import msgspec
 
@@ -24,6 +24,7 @@ from crdt.store.notes_folders import (
 )
 from daemon.clocks import Clocks
 from daemon.files.in_threads import AttachmentsInThreads
+from daemon.lifetime import DaemonPart
 from daemon.notes_folders.report import NotesFolderReport, report_of
 from daemon.owner.owner import Owner
 
@@ -43,7 +44,7 @@ class _Used(msgspec.Struct, eq=False):
     kept: "KeptFolder | None" = None
 
 
-class NotesFolders:
+class NotesFolders(DaemonPart):
     """Keeps folders in step while its context is open."""
 
     def __init__(
@@ -56,20 +57,15 @@ class NotesFolders:
         self._files = files
         self._used: dict[str, _Used] = {}
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Begin with the stored folders."""
         self._loop = asyncio.get_running_loop()
+        parts.push_async_callback(self._stop)
         stored = await self._owner.run(lambda each: each.read_store(read_notes_folders))
         for number, folder in stored.items():
             self._begin(_Used(number, folder))
-        return self
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
+    async def _stop(self) -> None:
         """Stop; what is half written is known at the next start."""
         await asyncio.gather(*(self._end(each) for each in self._used.values()))
 

@@ -16,9 +16,8 @@ import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import Executor
-from contextlib import contextmanager, suppress
-from types import TracebackType
-from typing import Final, Self, TypeAlias, TypeVar
+from contextlib import AsyncExitStack, contextmanager, suppress
+from typing import Final, TypeAlias, TypeVar
 
 import msgspec
 
@@ -30,6 +29,7 @@ from consensus.rule.resonance import Resonance
 from consensus.rule.result import ConsensusNode, Result
 from crdt.errors import FractalityError
 from crdt.ids import CircleId
+from daemon.lifetime import DaemonPart
 from daemon.memory import return_free_memory, uncollected
 from daemon.single_flight import SingleFlight
 
@@ -119,7 +119,7 @@ class _ComputedResult(msgspec.Struct, frozen=True):
     near: NodesNear
 
 
-class CircleConsensus:
+class CircleConsensus(DaemonPart):
     """The consensus of one circle, computed on this device when somebody asks."""
 
     def __init__(
@@ -152,16 +152,11 @@ class CircleConsensus:
         self._catching_up = SingleFlight(self._catch_up)
         self._idle: asyncio.TimerHandle | None = None
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Start nothing: the first question does."""
-        return self
+        parts.push_async_callback(self._stop)
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
+    async def _stop(self) -> None:
         """Stop the computation; cancel those who wait for it."""
         if self._idle is not None:
             self._idle.cancel()

@@ -11,8 +11,7 @@ import logging
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
-from types import TracebackType
-from typing import Final, Self
+from typing import Final
 
 from consensus.rule.parameters import Preset
 from crdt.circle_records.card import make_card
@@ -48,9 +47,9 @@ from daemon.circles.members.waiting_joins import WaitingJoinDeps, WaitingJoins
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import CircleStore
 from daemon.faults import places
+from daemon.lifetime import DaemonPart, ended_with
 from daemon.links.calling import ENROL, SIGNAL
 from daemon.links.mesh_listener import MeshListener
-from daemon.threads import ended_with
 from transport.dialing.endpoint import Handler
 from transport.pairing.circle_ticket import parse_ticket
 from transport.rate_limit import TokenBucket
@@ -65,7 +64,7 @@ _SPACE_BYTES: Final = 16
 _LEAST_PREFIX: Final = 4
 
 
-class Circles(MeshListener):
+class Circles(DaemonPart, MeshListener):
     """All circles that this person is or was in."""
 
     def __init__(
@@ -88,7 +87,6 @@ class Circles(MeshListener):
         self._join_deps = join_deps
         self._circles: dict[CircleId, Circle] = {}
         self._tasks = asyncio.TaskGroup()
-        self._stack = AsyncExitStack()
         self._running: dict[CircleId, asyncio.Task[None]] = {}
         self._opening = asyncio.Lock()
         self._questions = TokenBucket(
@@ -101,30 +99,22 @@ class Circles(MeshListener):
         self._is_paused = False
         self._on_open = on_open
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Open the circles of the store, and begin to take part in them."""
-        async with AsyncExitStack() as stack:
-            ended_with(stack, self._threads)
-            await stack.enter_async_context(self._tasks)
-            stack.callback(self._stop)
-            stack.callback(self.waiting.stop)
-            self._stack = stack.pop_all()
+        parts.push_async_callback(self._close_records)
+        ended_with(parts, self._threads)
+        await parts.enter_async_context(self._tasks)
+        parts.callback(self._stop)
+        parts.callback(self.waiting.stop)
         for stored in await self._store.read(read_circles):
             try:
                 await self._open(stored)
             except FractalityError as error:
                 logger.error("a circle was not opened: %s", type(error).__name__)  # noqa: TRY400  # no content
         await self.waiting.resume()
-        return self
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """End every link, and wait for changes that were begun."""
-        await self._stack.aclose()
+    async def _close_records(self) -> None:
+        """Wait for changes that were begun."""
         for circle in self._circles.values():
             await circle.records.close()
 

@@ -11,14 +11,14 @@ import asyncio
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import AsyncExitStack
 from functools import partial
-from types import TracebackType
-from typing import Final, Self
+from typing import Final
 
 from crdt.ids import DeviceId
 from crdt.roster.circle_keys import CircleIdentity
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.members.neighbours import farther, neighbours
 from daemon.clocks import Clocks
+from daemon.lifetime import DaemonPart, run_with
 from daemon.links.calling import Introducing, call
 from daemon.links.links import Links
 from transport.dialing.address_book import AddressBook, AddressOrigin
@@ -36,7 +36,7 @@ TURN_SECONDS: Final = 20.0
 """How long some distant devices are tried before it is the turn of others."""
 
 
-class Connecting:
+class Connecting(DaemonPart):
     """Keeps links with devices of one circle."""
 
     def __init__(
@@ -69,30 +69,16 @@ class Connecting:
             self._run_link,
             now_ms=clocks.steady_ms,
         )
-        self._stack = AsyncExitStack()
         self._is_open = False
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Begin to dial known devices."""
-        async with AsyncExitStack() as stack:
-            tasks = await stack.enter_async_context(asyncio.TaskGroup())
-            await stack.enter_async_context(self._switchboard)
-            await stack.enter_async_context(self.links)
-            stack.callback(tasks.create_task(self._keep_choosing()).cancel)
-            self._stack = stack.pop_all()
+        await parts.enter_async_context(self._switchboard)
+        await parts.enter_async_context(self.links)
+        await run_with(parts, self._keep_choosing())
         self._is_open = True
+        parts.callback(setattr, self, "_is_open", False)  # noqa: FBT003  # a value
         self._choose_links()
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """End every link."""
-        self._is_open = False
-        await self._stack.aclose()
 
     async def answer(self, sealed: bytes, source: str) -> bytes | None:
         """Return the answer to an offer, None if it is not from a member's device."""

@@ -8,7 +8,7 @@ import asyncio
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from importlib import import_module
-from typing import TYPE_CHECKING, Final, Self
+from typing import TYPE_CHECKING, Final
 
 from consensus.records.anchor import (
     VERSION,
@@ -24,6 +24,7 @@ from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.circle_roster import ReadingRelay, founding_of, reading_relay
 from crdt.roster.statement import Statement
 from daemon.circles.records.records import CircleRecords
+from daemon.lifetime import DaemonPart, run_with
 from daemon.store_and_forward.visits import Visits
 from transport.dialing.reasons import RelayFailure
 from transport.relay.failures import RelayError
@@ -49,7 +50,7 @@ _OPEN_TEXT: Final = (
 )
 
 
-class OpenSharing:
+class OpenSharing(DaemonPart):
     """Keeps the relay of one open circle up to date."""
 
     def __init__(
@@ -68,7 +69,6 @@ class OpenSharing:
         self._visits = Visits(
             "sharing a circle", gather_seconds=gather_seconds, pauses=_PAUSES
         )
-        self._stack = AsyncExitStack()
 
     @property
     def cause(self) -> str | None:
@@ -82,17 +82,8 @@ class OpenSharing:
             else str(fault.failure if isinstance(fault, RelayError) else fault)
         )
 
-    async def __aenter__(self) -> Self:
-        """Begin to bring records."""
-        async with AsyncExitStack() as stack:
-            tasks = await stack.enter_async_context(asyncio.TaskGroup())
-            stack.callback(tasks.create_task(self._visits.keep(self._visit)).cancel)
-            self._stack = stack.pop_all()
-        return self
-
-    async def __aexit__(self, *error: object) -> None:
-        """End a visit that is under way."""
-        await self._stack.aclose()
+    async def _start(self, parts: AsyncExitStack) -> None:
+        await run_with(parts, self._visits.keep(self._visit))
 
     def changed(self) -> None:
         """Note that there may be new records."""

@@ -13,8 +13,7 @@ import logging
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import AsyncExitStack
 from functools import partial
-from types import TracebackType
-from typing import Final, Self
+from typing import Final
 
 import msgspec
 
@@ -47,6 +46,7 @@ from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.sync_port import RecordsOfPeer, RecordsOfPeerDeps
 from daemon.clocks import Clocks
+from daemon.lifetime import DaemonPart, run_with
 from daemon.store_and_forward.box_client import ReachBox, reaching_as
 from transport.circle_sync.actions import CircleEnd, CircleNews
 from transport.circle_sync.frames import CircleSetState, SetSummary
@@ -86,7 +86,7 @@ class ParticipationDeps(msgspec.Struct, frozen=True):
         return with_relays(self.addresses(), own_relays(self.relays(), circle, named))
 
 
-class Participation:
+class Participation(DaemonPart):
     """Takes part in one circle with this device."""
 
     def __init__(
@@ -124,33 +124,18 @@ class Participation:
         self.boxes: Final = CircleBoxes(
             records, deps.reach_box, self._box_use, self._is_due.set
         )
-        self._stack = AsyncExitStack()
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Begin to dial the devices of members."""
         for card in self._records.sets.cards:
             if card.author == self._author:
                 self._own[card.device] = card
-        async with AsyncExitStack() as stack:
-            await stack.enter_async_context(self.connecting)
-            tasks = await stack.enter_async_context(asyncio.TaskGroup())
-            stack.callback(tasks.create_task(self._keep_checking()).cancel)
-            stack.callback(tasks.create_task(self.boxes.run()).cancel)
-            self._stack = stack.pop_all()
+        await parts.enter_async_context(self.connecting)
+        await run_with(parts, self._keep_checking(), self.boxes.run())
         self._follow()
         if self._own:
             # A device that joined has a card already. The others find it by that.
             self._deps.announce()
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """End every session and link."""
-        await self._stack.aclose()
 
     def _new_sessions(self) -> CircleSessions:
         deps = RecordsOfPeerDeps(

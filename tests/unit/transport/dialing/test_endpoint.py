@@ -10,13 +10,14 @@ from transport.addresses import Address
 from transport.dialing import endpoint as endpoints
 from transport.dialing.endpoint import (
     Endpoint,
+    PortInUseError,
     PostError,
     PostFailure,
+    bind_port,
     network_of,
     post,
 )
 from transport.dialing.http_messages import format_request, format_response
-from transport.dialing.listening import PortInUseError, bind_port
 from transport.links.switchboard import Switchboard
 
 SILENCE = format_response(None)
