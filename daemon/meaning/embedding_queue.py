@@ -8,8 +8,8 @@ Rules of this file:
 2. If a batch crashes the embedding process, its texts are tried one by one. So a text
    that causes crashes is found and skipped after some tries, and the others go on.
 3. Every failure is followed by a pause and another try.
-4. Embedding gives way to writes, for which somebody waits. While they go on, only one
-   batch is embedded now and then.
+4. Embedding gives way to writes, for which somebody waits. While they go on, only a
+   small batch is embedded now and then.
 5. After a write the newest nodes come first, so that a new thought is soon found. The
    others follow from the oldest on: in the other order they take nearly twice the disk.
 """
@@ -50,6 +50,8 @@ QUIET_SECONDS: Final = 0.3
 """Embedding goes on when nobody has written for so long."""
 PATIENCE_SECONDS: Final = 5.0
 """The longest time for which a batch gives way."""
+TEXTS_BESIDE_WRITES: Final = 16
+"""The size of a batch after that time: it takes about 0.15 s."""
 _PROGRESS_SECONDS: Final = 1.0
 _AFTER_FAULT_SECONDS: Final = 5.0
 _LEAST_PAUSE_SECONDS: Final = 0.1
@@ -120,11 +122,11 @@ class EmbeddingQueue:
     async def _run(self) -> None:
         while True:
             has_news = self._changed.is_set()
-            if has_news:
-                await self._give_way()
+            is_quiet = not has_news or await self._give_way()
+            size = MAX_TEXTS if is_quiet else TEXTS_BESIDE_WRITES
             pause = 0.0
             try:
-                is_more = await self._embed_some(has_news=has_news)
+                is_more = await self._embed_some(size, has_news=has_news)
             except WorkerLostError:
                 is_more = True
             except NoModelError:
@@ -136,25 +138,27 @@ class EmbeddingQueue:
             elif not is_more:
                 await self._changed.wait()
 
-    async def _give_way(self) -> None:
-        """Wait until the writes have ended, but not for ever."""
+    async def _give_way(self) -> bool:
+        """Wait for the end of the writes, but not for ever; return whether it came."""
         with suppress(TimeoutError):
             async with asyncio.timeout(PATIENCE_SECONDS):
                 while self._changed.is_set() or self._owner.is_busy():
                     self._changed.clear()
                     await asyncio.sleep(QUIET_SECONDS)
+            return True
+        return False
 
     def _pause_seconds(self) -> float:
         return max(self.embedder.pause_ms() / 1000, _LEAST_PAUSE_SECONDS)
 
-    async def _embed_some(self, *, has_news: bool) -> bool:
+    async def _embed_some(self, size: int, *, has_news: bool) -> bool:
         """Embed one batch; return whether more waits."""
         model = await self._present_model()
         if model is None:
             if await self._read(VectorSearch.queue_length):
                 await self.embedder.embed(["probe"])  # raises what is wrong
             return False
-        size = 1 if self._one_by_one else MAX_TEXTS
+        size = 1 if self._one_by_one else size
         queued = await self._read(
             lambda reader: reader.next_in_queue(model.number, size, newest=has_news)
         )

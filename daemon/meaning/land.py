@@ -25,6 +25,7 @@ from crdt.land.planning import Laid, Unplanned, draw_plan
 from crdt.read_model.meaning.land_reader import LandReader, write_places
 from crdt.replica.results import Committed
 from daemon.meaning.meaning import EmbeddedQuestion
+from daemon.memory import return_free_memory
 from daemon.owner.owner import Owner
 
 logger = logging.getLogger(__name__)
@@ -162,6 +163,7 @@ class Land:
                 await self._lay_out_if_due()
                 await self._read(LandReader.prepare)
                 await self._save_places()
+                await self._read(_release_memory)
             except FractalityError as error:
                 logger.warning("the land was not laid out: %s", type(error).__name__)
 
@@ -184,6 +186,7 @@ class Land:
             return
         former = self._reader.plan
         if former.beacons:
+            await self._read(_release_memory)
             # Other devices notice it, too. The first one is enough.
             await asyncio.sleep(secrets.randbelow(_SPREAD_SECONDS))
         thoughts, total, numbers = found
@@ -208,6 +211,11 @@ class Land:
     async def _read(self, question: Callable[[LandReader], Result]) -> Result:
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._threads, question, self._reader)
+
+
+def _release_memory(reader: LandReader) -> None:
+    reader.drop_cache()
+    return_free_memory()
 
 
 def _planned(

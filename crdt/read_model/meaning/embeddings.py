@@ -265,14 +265,16 @@ def vector_checks(connection: apsw.Connection, model: int) -> tuple[list[int], b
 
     The bytes are other ones when the text of the node has changed, but for rare chance.
     """
-    rows: list[tuple[int, bytes]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
+    rows: Iterable[Any] = connection.execute(
         "SELECT id, text_hash FROM vector WHERE id > ? AND id < ? AND vector != x''"
         " ORDER BY id",
         (_row(model, 0), _row(model + 1, 0)),
-    ).fetchall()
-    first = _row(model, 0)
-    checks = b"".join(text_hash[:2].ljust(2, b"\0") for _, text_hash in rows)
-    return [row - first for row, _ in rows], checks
+    )
+    nodes, checks = [], bytearray()
+    for row, text_hash in rows:
+        nodes.append(row - _row(model, 0))
+        checks += text_hash[:2].ljust(2, b"\0")
+    return nodes, bytes(checks)
 
 
 def sample_vectors(

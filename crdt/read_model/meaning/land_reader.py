@@ -38,7 +38,8 @@ _GROWTH_WHILE_BUSY: Final = 8
 """A plan holds until there are so many times as many thoughts."""
 _SAMPLE: Final = 10_000
 """So many thoughts are enough to plan a land."""
-_AT_ONCE: Final = 10_000
+_AT_ONCE: Final = 500
+"""So many vectors are placed together; as floats, each takes 4 kB meanwhile."""
 _LEAST_UNSAVED: Final = 50
 _UNSAVED_FRACTION: Final = 20
 """Places are saved when so many, and such a part of all, are new."""
@@ -162,6 +163,10 @@ class LandReader:
         """
         if len(self._index.keys) <= _PREPARED:
             self._refresh()
+
+    def drop_cache(self) -> None:
+        """Forget the pages that were read: most are not needed again."""
+        self._connection.release_memory()
 
     def regions(self) -> list[tuple[LandRegion, int]]:
         """Return each region, and how many thoughts it has."""
