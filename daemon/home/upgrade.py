@@ -12,7 +12,6 @@ from pathlib import Path
 from typing import Final
 
 from crdt.errors import ConflictError, DiskFullError
-from crdt.replica.upgrading import migrate_copy
 from crdt.roster.roster import Roster
 from crdt.store.database import (
     DATABASE_NAME,
@@ -24,7 +23,6 @@ from crdt.store.database import (
     store_errors,
     verify_commits,
 )
-from crdt.store.legacy_store import LegacyStore
 from crdt.store.settings import LeftBehind
 from daemon.home.home import BEFORE_UPGRADE_NAME, unfinished_folder
 from daemon.home.home_exchange import install_joined_device, mark_upgraded
@@ -59,6 +57,9 @@ def upgrade_home(
     something to do afterwards. It may raise, to prevent the upgrade. After a
     `StoreError` nothing is changed.
     """
+    from crdt.replica.upgrading import migrate_copy
+    from crdt.store.legacy_store import LegacyStore
+
     if not is_outdated(home, key):
         return
     try:

@@ -15,15 +15,18 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from datetime import UTC, date, datetime
 from pathlib import Path
-from typing import IO, Final
+from typing import IO, TYPE_CHECKING, Final
 
 from crdt.errors import FractalityError
-from crdt.replica.replica import Replica
 from crdt.store.key_sources import RECORD_NAME
 from crdt.store.private_files import write_private
 from daemon.home.home import BACKED_UP_NAME, BACKUP_NAME, FILES_NAME
 from daemon.operations.finding import CheckFailedError
-from daemon.owner.owner import Owner
+
+if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
+    from crdt.replica.replica import Replica
+    from daemon.owner.owner import Owner
+
 
 OLD_DAYS: Final = 30
 _DAY_SECONDS: Final = 24 * 3600
@@ -55,7 +58,7 @@ def superfluous(days: Iterable[date]) -> set[date]:
     return set(latest_first) - kept
 
 
-def back_up(replica: Replica, home: Path, now_ms: int) -> IO[bytes]:
+def back_up(replica: "Replica", home: Path, now_ms: int) -> IO[bytes]:
     """Return an open backup whose file is deleted, so that a crash leaves none."""
     path = home / BACKUP_NAME
     # A daemon that was killed between the next two steps has left one.
@@ -145,7 +148,7 @@ class ScheduledBackups:
     """Writes one backup a day into a folder, while the daemon runs."""
 
     def __init__(
-        self, folder: Path, home: Path, device: str, owner: Owner, lock: asyncio.Lock
+        self, folder: Path, home: Path, device: str, owner: "Owner", lock: asyncio.Lock
     ) -> None:
         """`device` is the id of this one; others may use the same folder.
 

@@ -14,13 +14,11 @@ from collections.abc import Iterator, Mapping
 from getpass import getpass
 from importlib.metadata import version
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from consensus.embedding.model_folder import find_model
 from crdt.errors import ConflictError, NotFoundError, StoreInUseError
-from crdt.replica.rebuild import rebuild as rebuild_read_model
 from crdt.store.database import Database
-from crdt.store.journal import Totals
 from crdt.store.key_sources import AskPassphrase
 from daemon.client import DaemonAbsentError, connect
 from daemon.home.config import Config, load_config
@@ -43,6 +41,10 @@ from daemon.operations.finding import CheckFailedError, Finding, check
 from daemon.operations.store_examination import examine_store
 from daemon.operations.systemctl import Machine, Scope, ServiceError, this_machine
 
+if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
+    from crdt.store.journal import Totals
+
+
 LEAST_FREE_BYTES: Final = 1 << 30
 _ANSWER_SECONDS: Final = 5.0
 _MIB: Final = 1 << 20
@@ -62,12 +64,14 @@ def examine(
     return list(_examine(home, environment, machine))
 
 
-def rebuild(home: Path, *, environment: Mapping[str, str] = os.environ) -> Totals:
+def rebuild(home: Path, *, environment: Mapping[str, str] = os.environ) -> "Totals":
     """Build the read model (lists, text search, counts, digest) anew from the shards.
 
     Returns the new counts. Raises `NotFoundError` if there is no device, and
     `StoreInUseError` while a daemon runs; then nothing is changed.
     """
+    from crdt.replica.rebuild import rebuild as rebuild_read_model
+
     if not has_store(home):
         raise NotFoundError(f"There is no device in {home}; nothing was changed.")
     with locked(home):

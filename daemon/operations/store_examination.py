@@ -24,7 +24,6 @@ from crdt.store.database import (
     verify_store,
 )
 from crdt.store.key_sources import KEY_FILE_NAME, AskPassphrase, KeySource
-from crdt.store.legacy_store import LegacyStore
 from crdt.store.settings import read_carried
 from daemon.home.home import has_store
 from daemon.home.home_exchange import former_stores, waiting_stores
@@ -119,6 +118,8 @@ def _is_legacy(connection: Connection) -> bool:
 
 
 def _legacy(connection: Connection, home: Path) -> str:
+    from crdt.store.legacy_store import LegacyStore
+
     with store_errors():
         return announcement(home, LegacyStore(connection).left_behind(), " ")
 

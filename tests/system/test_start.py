@@ -1,5 +1,6 @@
 """The daemon imports heavy libraries only once somebody needs them."""
 
+import subprocess
 import sys
 from pathlib import Path
 from typing import Final
@@ -31,3 +32,20 @@ def test_a_device_alone_loads_no_library_for_peers_or_files(tmp_path: Path) -> N
 
     assert "aiohttp.web" in loaded
     assert loaded & NOT_YET == set()
+
+
+def test_commands_that_only_open_the_store_load_neither_yjs_nor_numpy(tmp_path):
+    """Who makes a device or examines one does not wait for them."""
+    program = sys.executable, "-X", "importtime", PROGRAM, "--home", tmp_path / "home"
+    for command in (["init", "--key-file", "--yes"], ["doctor"]):
+        told = subprocess.run(
+            [*program, *command],
+            capture_output=True,
+            text=True,
+            check=False,
+            env={"HOME": str(tmp_path)},
+        )
+
+        loaded = {line.rpartition("|")[2].strip() for line in told.stderr.splitlines()}
+        assert "apsw" in loaded
+        assert loaded & {"numpy", "pycrdt"} == set()
