@@ -64,6 +64,9 @@ class KeptSpace:
 
     def __post_init__(self) -> None:
         self.forwarder = Forwarder(self.relay)
+        self.is_writing = asyncio.Event()
+        """While it is cleared, envelopes wait before they are kept."""
+        self.is_writing.set()
 
     @property
     def roster(self) -> Roster:
@@ -155,6 +158,7 @@ class _Port:
     held: Mapping[DeviceId, int] = field(default_factory=dict)
 
     async def keep(self, envelopes: Sequence[bytes]) -> StoredEnvelopes:
+        await self.space.is_writing.wait()
         new: list[tuple[DeviceId, int, bytes]] = []
         refused: dict[DeviceId, tuple[DeviceId, int, RefusalCode]] = {}
         for encoded in envelopes:

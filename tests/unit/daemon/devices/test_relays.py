@@ -153,16 +153,16 @@ async def test_a_relay_that_lost_its_data_gets_it_again(around: Around) -> None:
     await until(lambda: seen(here).is_safe)
     kept = around.relay.spaces[SPACE]
     (exchange,) = kept.exchanges.values()
+    own = here.mesh.view.identity.device
+    lost = kept.envelopes.pop(own)
+    kept.is_writing.clear()
 
-    kept.envelopes.clear()
     exchange.stop()
     await until(lambda: not seen(here).is_safe)
+    kept.is_writing.set()
     await until(lambda: seen(here).is_safe)
 
-    assert (
-        sum(map(len, kept.envelopes.values()))
-        == here.owner.replica.vector[here.mesh.view.identity.device]
-    )
+    assert kept.envelopes[own] == lost
 
 
 async def test_a_relay_that_invents_is_called_so(around: Around) -> None:
