@@ -148,11 +148,11 @@ bench: install $(ENGLISH) postgresql ## Measure; one line of JSON per case, then
 	timeout 2h $(PYTHON_HERE) -m bench
 
 .PHONY: compare
-compare: install $(ENGLISH) $(COMPARED) ## Do the same work with Yjs and its server; a table with both.
+compare: install $(ENGLISH) $(COMPARED) releases ## Do the same work with the last release and with Yjs.
 	$(PYTHON_HERE) -m bench.compare
 
 .PHONY: figures
-figures: install $(ENGLISH) $(DEVELOPING) $(COMPARED) postgresql chromium ## Write the figures of the manual anew; ARGS="--million".
+figures: install $(ENGLISH) $(DEVELOPING) $(COMPARED) postgresql chromium releases ## Write the figures of the manual anew; ARGS="--million".
 	$(PYTHON_HERE) -m bench.figures $(ARGS)
 
 .PHONY: lock

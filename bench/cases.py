@@ -1,6 +1,5 @@
 """Measures one device: start, import, HTTP requests, and reads inside the process."""
 
-import json
 import random
 import time
 from collections.abc import Callable, Iterator, Sequence
@@ -9,7 +8,7 @@ from tempfile import TemporaryDirectory
 from typing import Final, TypeVar
 from urllib.parse import quote
 
-from bench.generator import Vocabulary, batch_lines, key
+from bench.generator import Vocabulary, batch_lines, key, node_lines
 from bench.process import DaemonProcess
 from bench.report import Figure, spread
 from crdt.index.graph_index import VISIBLE
@@ -25,7 +24,8 @@ _MEGABYTE: Final = 1_000_000
 _STARTS: Final = 10
 _READS: Final = 2_000
 _WRITES: Final = 300
-_SINGLE_WRITES: Final = 1_000
+_AWAITED_WRITES: Final = 500
+_TIDYING_SECONDS: Final = 10
 _SEARCHES: Final = 100
 _PATHS: Final = 20
 _IN_PROCESS: Final = 20_000
@@ -51,7 +51,8 @@ def measure(home: Path, nodes: int, seed: int) -> Iterator[Figure]:
     with DaemonProcess(home) as daemon:
         yield from _import(daemon, nodes, seed)
         yield from _requests(daemon, nodes, seed)
-        yield from _single_writes(daemon, nodes)
+        writes = awaited_writes(daemon, nodes, seed)
+        yield Figure("awaited write of a node with two edges", nodes, "/s", writes)
     yield Figure("stop", nodes, "s", daemon.stop_seconds)
     with DaemonProcess(home) as daemon:
         yield Figure("cold start to first answer", nodes, "s", daemon.start_seconds)
@@ -72,7 +73,7 @@ def _import(daemon: DaemonProcess, nodes: int, seed: int) -> Iterator[Figure]:
     yield Figure("import by batch", nodes, "commands/s", done["applied"] / seconds)
     stall = daemon.metric("event_loop_longest_stall_seconds")
     yield Figure("longest stall of the event loop", nodes, "ms", stall * 1000)
-    _settle(daemon)
+    time.sleep(_TIDYING_SECONDS)
     yield Figure("RSS after import", nodes, "MB", _resident(daemon))
 
 
@@ -128,30 +129,20 @@ def _requests(daemon: DaemonProcess, nodes: int, seed: int) -> Iterator[Figure]:
         yield spread(name, nodes, "ms", _timed(case, count, 1000))
 
 
-def _single_writes(daemon: DaemonProcess, nodes: int) -> Iterator[Figure]:
-    """Write nodes with two edges each, and wait for each before the next one."""
-
-    def write(number: int) -> None:
-        new = f"single-{number}"
-        commands = (
-            {"op": "put_node", "key": new, "label": f"A single thought, {number}"},
-            {"op": "put_edge", "from": new, "to": key(number % nodes)},
-            {"op": "put_edge", "from": new, "to": key(number * 7 % nodes), "type": "x"},
-        )
-        lines = "\n".join(map(json.dumps, commands)).encode()
-        done = daemon.send_lines("/v1/batch", lines)
-        if done["applied"] != len(commands):
+def awaited_writes(daemon: DaemonProcess, nodes: int, seed: int) -> float:
+    """Write nodes with two edges, each after the last one; return how many a second."""
+    rng, vocabulary = random.Random(f"writes {seed}"), Vocabulary(seed)
+    bodies = []
+    for number in range(_AWAITED_WRITES):
+        targets = [key(rng.randrange(nodes)) for _ in range(2)]
+        lines = node_lines(f"single-{seed}-{number}", targets, rng, vocabulary)
+        bodies.append("".join(lines).encode())
+    started = time.perf_counter()
+    for body in bodies:
+        if daemon.send_lines("/v1/batch", body)["failed"]:
             message = "a single write failed"
             raise RuntimeError(message)
-
-    used, started = daemon.processor_seconds(), time.perf_counter()
-    for number in range(_SINGLE_WRITES):
-        write(number)
-    seconds = time.perf_counter() - started
-    used = daemon.processor_seconds() - used
-    case = "awaited write of a node with two edges"
-    yield Figure(case, nodes, "writes/s", _SINGLE_WRITES / seconds)
-    yield Figure(f"{case}, processor time", nodes, "ms", used / _SINGLE_WRITES * 1000)
+    return _AWAITED_WRITES / (time.perf_counter() - started)
 
 
 def _in_process(home: Path, nodes: int, seed: int) -> Iterator[Figure]:
@@ -194,14 +185,6 @@ def _timed_with(case: Callable[[Item], object], items: Sequence[Item]) -> list[f
     """Return how many microseconds the call with each item took."""
     upcoming = iter(items)
     return _timed(lambda: case(next(upcoming)), len(items), 1e6)
-
-
-def _settle(daemon: DaemonProcess) -> None:
-    """Wait until maintenance is done: the memory of the daemon no longer changes."""
-    before = -1.0
-    while before != (now := _resident(daemon)):
-        before = now
-        time.sleep(1.0)
 
 
 def _resident(daemon: DaemonProcess) -> float:

@@ -12,13 +12,14 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, Final
 
-from bench.generator import Vocabulary, batch_lines, key
-from bench.process import PROGRAM, DaemonProcess
+from bench.generator import Vocabulary, batch_lines, key, node_lines
+from bench.process import DaemonProcess
 from bench.report import Figure, spread
 from daemon.home.setup import initialise
 
 _EDITS: Final = 200
 _EDITS_A_SECOND: Final = 20
+_REST_SECONDS: Final = 0.5
 _OFFLINE_EDITS: Final = 1_000
 _MESH: Final = 8
 _IDLE_LINKS: Final = 3
@@ -62,7 +63,8 @@ def pair(inviter: DaemonProcess, home: Path) -> None:
     invitation = inviter.ask("POST", "/v1/pairing", {})
     joined = subprocess.run(
         (
-            *PROGRAM, "--home", str(home), "--json", "join", invitation["code"],
+            *inviter.program[-1:], "--home", str(home), "--json", "join",
+            invitation["code"],
             "--at", f"127.0.0.1:{inviter.peer_port}", "--name", home.name, "--key-file",
         ),
         env=dict(os.environ),
@@ -121,21 +123,27 @@ def _live_and_apart(folder: Path, seed: int) -> Iterator[Figure]:
 def live_edits(
     laptop: DaemonProcess, phone: DaemonProcess, seed: int, count: int = _EDITS
 ) -> list[float]:
-    """Return for each edit the milliseconds until the other device's API reports it."""
+    """Return for each new label the milliseconds until the other device reports it."""
     rng, words = random.Random(seed), Vocabulary(seed)
+    names = [f"live-{number}" for number in range(count)]
+    lines = (line for name in names for line in node_lines(name, (), rng, words))
+    laptop.send_lines("/v1/batch", "".join(lines).encode())
+    last = laptop.ask("GET", f"/v1/nodes/{names[-1]}")["label"].encode()
+    wait_until(lambda: last in phone.fetch(f"/v1/nodes/{names[-1]}"))
+    time.sleep(_REST_SECONDS)
     seen: dict[str, float] = {}
     everything = threading.Event()
     watcher = threading.Thread(
         target=_watch, args=(phone, seen, everything, count), daemon=True
     )
     watcher.start()
+    time.sleep(_REST_SECONDS)  # until it follows the events
     sent: dict[str, float] = {}
     begun = time.perf_counter()
-    for number in range(count):
+    for number, name in enumerate(names):
         time.sleep(max(0.0, begun + number / _EDITS_A_SECOND - time.perf_counter()))
-        name = f"live-{number}"
         sent[name] = time.perf_counter()
-        laptop.ask("PUT", f"/v1/nodes/{name}", {"label": words.sentence(rng)})
+        laptop.ask("PATCH", f"/v1/nodes/{name}", {"label": words.sentence(rng)})
     everything.wait(_TIMEOUT_SECONDS)
     return [(seen[name] - moment) * 1000 for name, moment in sent.items()]
 
@@ -236,7 +244,7 @@ def _first_sync(folder: Path, nodes: int, seed: int) -> Iterator[Figure]:
                 stack.enter_context(_reading(each, nodes)) for each in (laptop, phone)
             ]
             wait_until(lambda: in_step((laptop, phone)), every=SELDOM_SECONDS)
-            seconds = time.perf_counter() - started - phone.ready_seconds
+            seconds = time.perf_counter() - started - phone.start_seconds
             stack.close()
             for case, taken in zip(_READS_MEANWHILE, reading, strict=True):
                 yield spread(case, nodes, "ms", taken)

@@ -59,9 +59,9 @@ _ONE_DEVICE: Final = {
     "List of the latest changes": "latest changes by HTTP",
     _WORD: "text search, one word",
     "Search by meaning, with the question's vector given": "search by meaning",
-    "Start until a node is read": "cold start to first answer",
+    "Start until it answers": "cold start to first answer",
     _MEMORY: "RSS after start",
-    "Disk, without vectors": "disk",
+    "Disk, before the vectors are there": "disk",
 }
 _NEW_DEVICE: Final = {
     _FIRST_SYNC: "first sync to a new device, both durable",
@@ -137,7 +137,7 @@ def main() -> None:
     blocks = {
         "machine": method,
         "figures": "\n".join(("| | |", "|---|---|", *lines)),
-        "Yjs": compare(1 if arguments.quick else _TURNS),
+        "Yjs": compare(1, _QUICK) if arguments.quick else compare(_TURNS),
     }
     page = filled((REPOSITORY / PAGE).read_text(), blocks)
     readme = filled((REPOSITORY / README).read_text(), {"figures": headlines(page)})

@@ -2,12 +2,14 @@
 
 import json
 import random
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from itertools import accumulate
 from typing import Final
 
+from mnemonic import Mnemonic
+
 _WORDS: Final = 20_000
-_LABEL_WORDS: Final = 7
+_LABEL_WORDS: Final = 5, 12
 _LINES_A_CHUNK: Final = 500
 
 
@@ -17,24 +19,28 @@ def key(number: int) -> str:
 
 
 class Vocabulary:
-    """Random words; a few are frequent and most are rare (Zipf's law)."""
+    """A few frequent English words and many rare made-up ones (Zipf's law)."""
 
     def __init__(self, seed: int) -> None:
         """Make the words."""
         rng = random.Random(f"words {seed}")
         syllables = [c + v for c in "bdfgklmnprstvz" for v in "aeiou"]
-        self.words = [
-            "".join(rng.choices(syllables, k=rng.randint(2, 4))) for _ in range(_WORDS)
+        self.words = list(Mnemonic("english").wordlist)
+        rng.shuffle(self.words)
+        self.words += [
+            "".join(rng.choices(syllables, k=rng.randint(2, 4)))
+            for _ in range(_WORDS - len(self.words))
         ]
         self._weights = list(accumulate(1 / (rank + 10) for rank in range(_WORDS)))
 
-    def sentence(self, rng: random.Random, count: int = _LABEL_WORDS) -> str:
-        """Return some words."""
+    def sentence(self, rng: random.Random, count: int | None = None) -> str:
+        """Return some words; without `count`, as many as a label has."""
+        count = rng.randint(*_LABEL_WORDS) if count is None else count
         return " ".join(rng.choices(self.words, cum_weights=self._weights, k=count))
 
 
 def batch_lines(nodes: int, seed: int) -> Iterator[bytes]:
-    """Yield chunks of `POST /v1/batch` lines: nodes, then two edges for each."""
+    """Yield chunks of `POST /v1/batch` lines: each node, then its two edges."""
     rng = random.Random(f"graph {seed}")
     vocabulary = Vocabulary(seed)
     chunk: list[str] = []
@@ -46,21 +52,20 @@ def batch_lines(nodes: int, seed: int) -> Iterator[bytes]:
     yield "".join(chunk).encode()
 
 
+def node_lines(
+    name: str, targets: Sequence[str], rng: random.Random, vocabulary: Vocabulary
+) -> Iterator[str]:
+    """Yield the line of a node, and of an edge to each of at most two targets."""
+    metadata = {"source": "bench", "rank": rng.randrange(100)}
+    label = vocabulary.sentence(rng)
+    node = {"op": "put_node", "key": name, "label": label, "metadata": metadata}
+    yield json.dumps(node) + "\n"
+    for kind, target in zip(("child", "related"), targets, strict=False):
+        ends = {"op": "put_edge", "from": name, "to": target, "type": kind}
+        yield json.dumps(ends | {"metadata": {"rank": rng.randrange(100)}}) + "\n"
+
+
 def _lines(nodes: int, rng: random.Random, vocabulary: Vocabulary) -> Iterator[str]:
     for number in range(nodes):
-        fields: dict[str, object] = {
-            "op": "put_node",
-            "key": key(number),
-            "label": vocabulary.sentence(rng),
-        }
-        if number % 3 == 0:
-            fields["metadata"] = {"source": "bench", "rank": number % 100}
-        yield json.dumps(fields) + "\n"
-    for number in range(nodes):
-        for kind in ("child", "related"):
-            # Any node but this one.
-            target = key((number + rng.randrange(1, max(nodes, 2))) % nodes)
-            yield (
-                f'{{"op":"put_edge","from":"{key(number)}","to":"{target}",'
-                f'"type":"{kind}"}}\n'
-            )
+        earlier = [key(rng.randrange(number)) for _ in range(2 if number else 0)]
+        yield from node_lines(key(number), earlier, rng, vocabulary)

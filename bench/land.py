@@ -39,7 +39,7 @@ def measure_land(home: Path, nodes: int) -> Iterator[Figure]:
     """Let a daemon lay out a store with vectors, and yield the figures."""
     if find_model(None) is None:
         return  # then the store has no vectors
-    with DaemonProcess(home) as daemon:
+    with DaemonProcess(home, embeddings=False) as daemon:  # its vectors are made up
         started = time.perf_counter()
         daemon.fetch("/v1/land")
         yield Figure("first land", nodes, "s", time.perf_counter() - started)

@@ -3,7 +3,6 @@
 import http.client
 import json
 import os
-import re
 import signal
 import subprocess
 import sys
@@ -15,53 +14,6 @@ from typing import Any, Final, Self
 
 PROGRAM: Final = (str(Path(sys.executable).with_name("fractality")),)
 _START_SECONDS: Final = 60.0
-_READ_BYTES: Final = 64 * 1024
-_HEAD_END: Final = b"\r\n\r\n"
-_LENGTH: Final = re.compile(rb"\r\nContent-Length: (\d+)", re.IGNORECASE)
-
-
-class _Connection(http.client.HTTPConnection):
-    """Can send a short request in one piece, as browsers do."""
-
-    def ask(self, method: str, path: str, body: bytes | None, headers: Any) -> bytes:
-        """Send a request; return the body of the answer, or raise `RuntimeError`.
-
-        The library would take longer to read the headers of a short answer than the
-        daemon takes to decode a request.
-        """
-        if self.sock is None:
-            self.connect()
-        lines = [f"{method} {path} HTTP/1.1", f"Host: {self.host}:{self.port}"]
-        lines += [f"{name}: {value}" for name, value in headers.items()]
-        lines += [f"Content-Length: {len(body or b'')}", "", ""]
-        self.sock.sendall("\r\n".join(lines).encode() + (body or b""))
-        head, begun = self._read_until(_HEAD_END)
-        status = int(head[9:12])
-        if status >= 400 and status != 503:
-            message = f"{method} {path.split('?')[0]}: {status}"
-            raise RuntimeError(message)
-        length = _LENGTH.search(head)
-        size = int(length[1]) if length else 0
-        while len(begun) < size:
-            begun += self._read()
-        if b"connection: close" in head.lower():
-            self.close()
-        return begun
-
-    def _read_until(self, end: bytes) -> tuple[bytes, bytes]:
-        """Return what comes before `end`, and what came behind it so far."""
-        found = b""
-        while end not in found:
-            found += self._read()
-        before, _, behind = found.partition(end)
-        return before, behind
-
-    def _read(self) -> bytes:
-        found: bytes = self.sock.recv(_READ_BYTES)
-        if not found:
-            message = "the daemon closed the connection"
-            raise RuntimeError(message)
-        return found
 
 
 def processor_seconds(process: int) -> float:
@@ -83,25 +35,25 @@ class DaemonProcess:
         self,
         home: Path,
         *,
-        embeddings: bool = False,
+        embeddings: bool = True,
         program: Sequence[str] = PROGRAM,
         variables: Mapping[str, str] | None = None,
     ) -> None:
         """Store the arguments. Without embeddings, no model uses the processor."""
         self.home = home
         self._embeddings = embeddings
-        self._program = program
+        self.program = program
         self._variables = variables or {}
         self.peer_port = 0
         """Port for other devices; it stays the same after a restart."""
 
     def __enter__(self) -> Self:
-        """Start the daemon and wait for its first answer."""
+        """Start the daemon and wait until all its routes answer."""
         (self.home / "run.json").unlink(missing_ok=True)
         started = time.perf_counter()
         self._process = subprocess.Popen(
             (
-                *self._program,
+                *self.program,
                 "run",
                 "--port",
                 "0",
@@ -119,9 +71,6 @@ class DaemonProcess:
         )
         self._wait_until_serving(started + _START_SECONDS)
         self.start_seconds = time.perf_counter() - started
-        self.ask("GET", "/healthz")
-        self.ready_seconds = time.perf_counter() - started
-        """When it answers all requests, and not only reads of nodes."""
         return self
 
     def __exit__(
@@ -150,7 +99,7 @@ class DaemonProcess:
     def ask(self, method: str, path: str, body: object = None) -> Any:
         """Send one request and return the decoded answer."""
         encoded = None if body is None else json.dumps(body).encode()
-        content = self.connection.ask(method, path, encoded, self._headers)
+        content = self._request(method, path, encoded)
         return json.loads(content) if content else None
 
     def fetch(self, path: str) -> bytes:
@@ -192,7 +141,7 @@ class DaemonProcess:
 
     def send_lines(self, path: str, lines: bytes) -> Any:
         """Send a short body in one piece; return the last line of the answer."""
-        answer = self.connection.ask("POST", path, lines, self._headers)
+        answer = self._request("POST", path, lines)
         return json.loads(answer.splitlines()[-1])
 
     def metric(self, name: str) -> float:
@@ -203,6 +152,16 @@ class DaemonProcess:
                 return float(line.split()[1])
         message = f"there is no metric {name}"
         raise LookupError(message)
+
+    def _request(self, method: str, path: str, body: bytes | None) -> bytes:
+        """Return the body of the answer, or raise `RuntimeError`."""
+        self.connection.request(method, path, body, self._headers)
+        answer = self.connection.getresponse()
+        content = answer.read()
+        if answer.status >= 400 and answer.status != 503:
+            message = f"{method} {path.split('?')[0]}: {answer.status}"
+            raise RuntimeError(message)
+        return content
 
     def _wait_until_serving(self, deadline: float) -> None:
         while time.perf_counter() < deadline:
@@ -217,8 +176,8 @@ class DaemonProcess:
                 "Content-Type": "application/json",
             }
             self.port, self.peer_port = record["port"], record["peer_port"]
-            self.connection = _Connection("127.0.0.1", self.port)
-            self.ask("GET", "/v1/nodes?limit=1")
+            self.connection = http.client.HTTPConnection("127.0.0.1", self.port)
+            self.ask("GET", "/healthz")
             return
         message = "the daemon did not start"
         raise TimeoutError(message)

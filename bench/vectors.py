@@ -85,6 +85,7 @@ def _fill(
 ) -> npt.NDArray[np.int8]:
     """Store a vector for each node row; return all vectors, in order."""
     connection = database.writer
+    connection.execute("DELETE FROM vector")  # those that the model has made so far
     model = embeddings.add_model(connection, b"bench---", "").number
     everything = np.empty((count, real.shape[1]), np.int8)
     for start in range(0, count, _AT_ONCE):

@@ -1,7 +1,6 @@
-"""Compares Fractality with Yjs, y-websocket and LevelDB: `python -m bench.compare`.
+"""Compares Fractality with its last release and with Yjs: `python -m bench.compare`.
 
-Both do the same work in turns, a few times. Prints a table in Markdown: the median of
-each case, and the least and the largest value in brackets.
+All do the same work in turns, a few times. Prints a table in Markdown.
 """
 
 import argparse
@@ -11,16 +10,25 @@ import subprocess
 import sys
 from collections import defaultdict
 from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from statistics import median, quantiles
-from tempfile import TemporaryDirectory
+from tempfile import TemporaryDirectory, mkdtemp
 from typing import Final, NamedTuple
 
-from bench.compare.ours import measure_ours
+from bench.compare.ours import Contender, measure_new, measure_settled, settled_pair
 from bench.generator import batch_lines
+from bench.process import PROGRAM
 from bench.report import machine, rounded
 
 NODES: Final = 10_000
+RELEASE: Final = "501b8976"
+_RELEASED: Final = Path(sys.prefix, "releases", RELEASE, "bin", "fractality")
+CONTENDERS: Final = {
+    "Fractality": Contender(PROGRAM),
+    "without the model": Contender(PROGRAM, embeddings=False),
+    RELEASE: Contender((str(_RELEASED),)),
+}
 _HERE: Final = Path(__file__).parent
 _Values = dict[str, list[float]]
 
@@ -43,10 +51,9 @@ CASES: Final = (
     Case("All in one go, stored", "nodes/s", "import", "import"),
     Case("First sync of a new device, stored", "s", "sync", "sync"),
     Case("1,000 edits on each of two devices apart, equal", "s", "apart", "apart"),
-    Case("Start of the process until a node is read", "s", "start", "start"),
+    Case("Start of the process until it answers", "s", "start", "start"),
     Case("Memory after that", "MB", "memory", "memory"),
-    Case("Disk", "MB", "disk", "disk"),
-    Case("Disk after each label was written anew 5 times", "MB", *2 * ["overwritten"]),
+    Case("Disk at rest", "MiB", "disk", "disk"),
 )
 
 
@@ -54,28 +61,45 @@ def main() -> None:
     """Measure in turns, and print the table."""
     parser = argparse.ArgumentParser(prog="python -m bench.compare")
     parser.add_argument("--turns", type=int, default=3)
+    parser.add_argument("--nodes", type=int, default=NODES)
     arguments = parser.parse_args()
-    table = compare(arguments.turns)
+    table = compare(arguments.turns, arguments.nodes)
     load = " ".join(f"{each:.1f}" for each in os.getloadavg())
     sys.stdout.write(f"{machine()}\nload at the end: {load}\n\n{table}\n")
 
 
-def compare(turns: int) -> str:
+def compare(turns: int, nodes: int = NODES) -> str:
     """Measure in turns, and return the table."""
-    ours: _Values = defaultdict(list)
+    ours: list[_Values] = [defaultdict(list) for _ in CONTENDERS]
     theirs: _Values = defaultdict(list)
-    for turn in range(turns):
-        lines = b"".join(batch_lines(NODES, turn)).decode().splitlines()
-        with TemporaryDirectory(prefix="fractality-compare-") as folder:
-            _add(theirs, _measure_theirs(Path(folder), lines))
-            _add(ours, measure_ours(Path(folder), lines, turn))
-    rows = (_row(case, ours[case.ours], theirs[case.theirs]) for case in CASES)
-    return "\n".join(("| | Fractality | Yjs |", "|---|---|---|", *rows))
+    graph = [*batch_lines(nodes, 0)]
+    with TemporaryDirectory(prefix="fractality-compare-") as root:
+
+        def folder() -> Path:
+            return Path(mkdtemp(dir=root))
+
+        contenders = CONTENDERS.values()
+        with ThreadPoolExecutor() as threads:  # no time is taken meanwhile
+            pairs = [
+                *threads.map(lambda c: settled_pair(c, folder(), graph), contenders)
+            ]
+        for turn in range(turns):
+            _add(theirs, _measure_theirs(folder(), graph))
+            for values, contender in zip(ours, contenders, strict=True):
+                _add(values, measure_new(contender, folder(), graph, nodes))
+            for values, devices in zip(ours, pairs, strict=True):
+                _add(values, measure_settled(devices, nodes, turn))
+    rows = (
+        _row(case, [*(each[case.ours] for each in ours), theirs[case.theirs]])
+        for case in CASES
+    )
+    head = f"| | {' | '.join(CONTENDERS)} | Yjs |"
+    return "\n".join((head, "|---" * (len(CONTENDERS) + 2) + "|", *rows))
 
 
-def _measure_theirs(folder: Path, lines: Sequence[str]) -> _Values:
+def _measure_theirs(folder: Path, graph: Sequence[bytes]) -> _Values:
     commands = folder / "commands"
-    commands.write_text("\n".join(lines))
+    commands.write_bytes(b"".join(graph))
     (folder / "yjs").mkdir()
     program = ("node", "theirs.mjs", str(folder / "yjs"), str(commands))
     done = subprocess.run(program, cwd=_HERE, stdout=subprocess.PIPE, check=True)
@@ -88,9 +112,14 @@ def _add(all_values: _Values, values: _Values) -> None:
         all_values[name] += found
 
 
-def _row(case: Case, ours: Sequence[float], theirs: Sequence[float]) -> str:
-    cells = (_cell(case, each) for each in (ours, theirs))
-    return f"| {case.text} | {' | '.join(cells)} |"
+def _row(case: Case, columns: Sequence[Sequence[float]]) -> str:
+    """Return our figure, and of each other one its median and our ratio to it."""
+    ours, *others = columns
+    cells = (
+        f"{rounded(median(each))} (**{median(ours) / median(each):.2f}**)"
+        for each in others
+    )
+    return f"| {case.text} | {_cell(case, ours)} | {' | '.join(cells)} |"
 
 
 def _cell(case: Case, values: Sequence[float]) -> str:
@@ -99,7 +128,7 @@ def _cell(case: Case, values: Sequence[float]) -> str:
         p99 = quantiles(values, n=100)[-1]
         return f"{rounded(median(values))} {case.unit} (p99 {rounded(p99)})"
     middle, least, most = map(rounded, (median(values), min(values), max(values)))
-    return f"{middle} {case.unit} ({least} to {most})"
+    return f"{middle} {case.unit}" + (f" ({least} to {most})" if least != most else "")
 
 
 if __name__ == "__main__":

@@ -5,7 +5,6 @@ import { Level } from "level";
 import { compactedSize, seconds, StoredGraph } from "./graph.mjs";
 
 const SINGLE_WRITES = 500;
-const OVERWRITES = 5;
 
 // LevelDB flushes nothing to the disk unless it is asked to.
 class FlushingLevel extends Level {
@@ -32,7 +31,6 @@ export async function measureAlone(folder, commands) {
     memory: [JSON.parse(started)[1]],
     write: [await singleWrites(`${folder}-written`, commands, nodes)],
     flushed: [await singleWrites(`${folder}-flushed`, commands, nodes, FlushingLevel)],
-    overwritten: [await overwritten(`${folder}-overwritten`, commands, nodes)],
   };
 }
 
@@ -43,29 +41,15 @@ async function singleWrites(folder, commands, nodes, level = Level) {
   const taken = await seconds(async () => {
     for (let number = 0; number < SINGLE_WRITES; number++) {
       const from = `single-${number}`;
+      const [one, other] = [1, 7].map((step) => nodes[(number * step) % nodes.length]);
+      const metadata = { rank: number % 100 };
       await graph.write([
-        { op: "put_node", key: from, label: `A single thought, ${number}` },
-        { op: "put_edge", from, to: nodes[number].key },
-        { op: "put_edge", from, to: nodes[number * 7].key, type: "x" },
+        { ...one, key: from },
+        { op: "put_edge", from, to: one.key, metadata },
+        { op: "put_edge", from, to: other.key, type: "related", metadata },
       ]);
     }
   });
   await graph.close();
   return SINGLE_WRITES / taken;
-}
-
-// How many MB the store has after each label was written anew, several times.
-async function overwritten(folder, commands, nodes) {
-  const graph = new StoredGraph(folder);
-  await graph.write(commands);
-  for (let turn = 0; turn < OVERWRITES; turn++) {
-    const patches = nodes.map(({ key, label }) => ({
-      op: "patch_node",
-      key,
-      label: `${label} ${turn}`,
-    }));
-    await graph.write(patches);
-  }
-  await graph.close();
-  return compactedSize(folder);
 }

@@ -14,7 +14,7 @@ export function write(document, commands) {
   const edges = document.getMap("edges");
   document.transact(() => {
     for (const { op, key, label, metadata, from, to, type = "child" } of commands) {
-      if (op === "put_edge") edges.set(`${from} ${type} ${to}`, 1);
+      if (op === "put_edge") edges.set(`${from} ${type} ${to}`, { weight: 1, ...metadata });
       else if (op === "patch_node") nodes.get(key).set("label", label);
       else nodes.set(key, new Y.Map(Object.entries({ label, ...metadata })));
     }
@@ -41,14 +41,14 @@ export class StoredGraph {
   }
 }
 
-// Remove from a closed store all that is not needed; return its size in MB.
+// Remove from a closed store all that is not needed; return its size in MiB.
 export async function compactedSize(folder) {
   const store = new LeveldbPersistence(folder);
   await store.flushDocument(NAME);
   await store._transact((level) => level.compactRange(["v1"], ["v1_sw"]));
   await store.destroy();
   const sizes = readdirSync(folder).map((name) => statSync(join(folder, name)).size);
-  return sizes.reduce((sum, size) => sum + size, 0) / 1e6;
+  return sizes.reduce((sum, size) => sum + size, 0) / 2 ** 20;
 }
 
 export async function seconds(work) {

@@ -1,13 +1,13 @@
 """Does the work of the comparison with Fractality: real daemons, by their API."""
 
-import json
-import shutil
+import subprocess
+import sys
 import time
-from collections.abc import Iterable, Iterator
-from contextlib import ExitStack
+from collections.abc import Sequence
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
+from bench.cases import awaited_writes
 from bench.devices import (
     SELDOM_SECONDS,
     edit_apart,
@@ -16,95 +16,101 @@ from bench.devices import (
     pair,
     wait_until,
 )
-from bench.generator import key
 from bench.process import DaemonProcess
-from daemon.home.setup import initialise
 
 LIVE_EDITS: Final = 100
-SINGLE_WRITES: Final = 500
-OVERWRITES: Final = 5
-_LINES_A_CHUNK: Final = 500
+MEBIBYTE: Final = 2**20
 _MEGABYTE: Final = 1_000_000
+_TIDYING_SECONDS: Final = 12
+_MODEL: Final = Path(sys.prefix, "share", "fractality", "models", "english")
 
 
-def measure_ours(folder: Path, lines: list[str], seed: int) -> dict[str, list[float]]:
-    """Return the values of each case; `lines` are the commands that make the graph."""
-    laptop = folder / "laptop"
-    initialise(laptop, laptop.name, "key-file", None)
-    nodes = [each for each in map(json.loads, lines) if each["op"] == "put_node"]
-    with DaemonProcess(laptop) as daemon:
-        seconds = _write(daemon, lines)
-    alone = folder / "alone"
-    shutil.copytree(laptop, alone)
-    with DaemonProcess(alone) as daemon:
+class Contender(NamedTuple):
+    """A version of Fractality, with its model or without."""
+
+    program: Sequence[str]
+    embeddings: bool = True
+
+    def daemon(self, home: Path) -> DaemonProcess:
+        """Return the daemon of a home; it does not run yet."""
+        variables = {"FRACTALITY_MODEL": str(_MODEL)}  # a release has none of its own
+        return DaemonProcess(
+            home, embeddings=self.embeddings, program=self.program, variables=variables
+        )
+
+    def first_device(self, home: Path) -> DaemonProcess:
+        """Make a home, and return its daemon."""
+        command = *self.program, "--home", str(home), "init", "--key-file", "--yes"
+        subprocess.run(command, capture_output=True, check=True)
+        return self.daemon(home)
+
+
+class Pair(NamedTuple):
+    """Two devices that have the graph with all its vectors."""
+
+    laptop: DaemonProcess
+    phone: DaemonProcess
+    disk: float
+    """What the laptop needs at rest, in MiB."""
+
+
+def settled_pair(contender: Contender, folder: Path, graph: Sequence[bytes]) -> Pair:
+    """Make two devices, and wait until they have nothing more to do."""
+    with contender.first_device(folder / "laptop") as laptop:
+        _import(laptop, graph)
+        pair(laptop, folder / "phone")
+        with contender.daemon(folder / "phone") as phone:
+            wait_until(lambda: in_step((laptop, phone)), every=1)
+            _wait_for_vectors(laptop, phone)
+            time.sleep(_TIDYING_SECONDS)
+    size = sum(each.stat().st_size for each in laptop.home.rglob("*"))
+    return Pair(laptop, phone, size / MEBIBYTE)
+
+
+def measure_new(
+    contender: Contender, folder: Path, graph: Sequence[bytes], nodes: int
+) -> dict[str, list[float]]:
+    """Measure how a first and a second device get the graph."""
+    with contender.first_device(folder / "laptop") as laptop:
+        seconds = _import(laptop, graph)
+        pair(laptop, folder / "phone")
+        with contender.daemon(folder / "phone") as phone:
+            sync = wait_until(lambda: in_step((laptop, phone)), every=SELDOM_SECONDS)
+    return {"import": [nodes / seconds], "sync": [sync]}
+
+
+def measure_settled(devices: Pair, nodes: int, seed: int) -> dict[str, list[float]]:
+    """Measure the daily work of two devices; they are settled again afterwards."""
+    with devices.laptop as laptop:
         found = {
-            "import": [len(nodes) / seconds],
-            "disk": [_size(laptop)],
-            "start": [daemon.start_seconds],
-            "memory": [daemon.metric("resident_bytes") / _MEGABYTE],
-            "flushed": [_single_writes(daemon)],
+            "disk": [devices.disk],
+            "start": [laptop.start_seconds],
+            "memory": [laptop.metric("resident_bytes") / _MEGABYTE],
         }
-        for turn in range(OVERWRITES):
-            _write(daemon, (_patch(node, turn) for node in nodes))
-    return found | {"overwritten": [_size(alone)]} | _together(laptop, folder, seed)
+        with devices.phone as phone:
+            wait_until(lambda: in_step((laptop, phone)))
+            _wait_for_vectors(laptop, phone)
+            found["live"] = live_edits(laptop, phone, seed, LIVE_EDITS)
+            wait_until(lambda: in_step((laptop, phone)))
+            edit_apart(laptop, phone, seed)
+            found["apart"] = [wait_until(lambda: in_step((laptop, phone)))]
+            _wait_for_vectors(laptop, phone)
+        found["flushed"] = [awaited_writes(laptop, nodes, seed)]
+    return found
 
 
-def _together(laptop: Path, folder: Path, seed: int) -> dict[str, list[float]]:
-    """Measure what two devices do; one of them has the graph."""
-    with ExitStack() as running:
-        here = running.enter_context(DaemonProcess(laptop))
-        pair(here, folder / "phone")
-        begun = time.perf_counter()
-        there = running.enter_context(DaemonProcess(folder / "phone"))
-        wait_until(lambda: in_step((here, there)), every=SELDOM_SECONDS)
-        sync = time.perf_counter() - begun - there.ready_seconds
-        live = live_edits(here, there, seed, LIVE_EDITS)
-        wait_until(lambda: in_step((here, there)))
-        edit_apart(here, there, seed)
-        apart = wait_until(lambda: in_step((here, there)))
-        return {"sync": [sync], "live": live, "apart": [apart]}
-
-
-def _write(daemon: DaemonProcess, lines: Iterable[str]) -> float:
-    """Send commands as one batch; return how many seconds it took."""
+def _import(daemon: DaemonProcess, graph: Sequence[bytes]) -> float:
+    """Send the graph as one batch; return how many seconds it took."""
     begun = time.perf_counter()
-    done = daemon.stream("/v1/batch", _chunks(lines))
+    done = daemon.stream("/v1/batch", graph)
     assert done["done"], done
     assert not done["failed"], done
     return time.perf_counter() - begun
 
 
-def _chunks(lines: Iterable[str]) -> Iterator[bytes]:
-    chunk: list[str] = []
-    for line in lines:
-        chunk.append(f"{line}\n")
-        if len(chunk) == _LINES_A_CHUNK:
-            yield "".join(chunk).encode()
-            chunk = []
-    yield "".join(chunk).encode()
+def _wait_for_vectors(*daemons: DaemonProcess) -> None:
+    def is_done(daemon: DaemonProcess) -> bool:
+        status = daemon.ask("GET", "/v1/status")["embeddings"]
+        return status["state"] == "off" or not status["queued"]
 
-
-def _patch(node: dict[str, str], turn: int) -> str:
-    label = f"{node['label']} {turn}"
-    return json.dumps({"op": "patch_node", "key": node["key"], "label": label})
-
-
-def _single_writes(daemon: DaemonProcess) -> float:
-    """Return how many nodes with two edges a second are written, one by one."""
-    begun = time.perf_counter()
-    for number in range(SINGLE_WRITES):
-        new = f"single-{number}"
-        commands = (
-            {"op": "put_node", "key": new, "label": f"A single thought, {number}"},
-            {"op": "put_edge", "from": new, "to": key(number)},
-            {"op": "put_edge", "from": new, "to": key(number * 7), "type": "x"},
-        )
-        done = daemon.send_lines(
-            "/v1/batch", "\n".join(map(json.dumps, commands)).encode()
-        )
-        assert done["applied"] == len(commands), done
-    return SINGLE_WRITES / (time.perf_counter() - begun)
-
-
-def _size(folder: Path) -> float:
-    return sum(each.stat().st_size for each in folder.rglob("*")) / _MEGABYTE
+    wait_until(lambda: all(map(is_done, daemons)), every=0.25)

@@ -79,18 +79,19 @@ function size(document) {
 async function liveEdits(here, there) {
   const begun = new Map();
   const taken = [];
+  const keys = [...here.getMap("nodes").keys()];
   const all = new Promise((resolve) => {
-    there.getMap("nodes").observe(({ keysChanged }) => {
-      for (const key of keysChanged) {
+    there.getMap("nodes").observeDeep((events) => {
+      for (const [key] of events.map(({ path }) => path)) {
         if (begun.has(key)) taken.push(performance.now() - begun.get(key));
       }
       if (taken.length === LIVE_EDITS) resolve();
     });
   });
   for (let number = 0; number < LIVE_EDITS; number++) {
-    const key = `live-${number}`;
+    const key = keys[number];
     begun.set(key, performance.now());
-    write(here, [{ op: "put_node", key, label: `Seen at once, ${number}` }]);
+    write(here, [{ op: "patch_node", key, label: `An edit that is seen at once, number ${number}` }]);
     await new Promise((resolve) => setTimeout(resolve, LIVE_EVERY_MS));
   }
   await all;
