@@ -7,10 +7,8 @@ the `check_` or `parse_` function of its type.
 import base64
 import binascii
 import hashlib
-from collections.abc import Callable, Iterable, Sequence
-from contextlib import suppress
+from collections.abc import Iterable, Sequence
 from functools import lru_cache
-from importlib import import_module
 from typing import Final, NewType
 
 from crdt.errors import InvalidError
@@ -141,27 +139,12 @@ def edge_ids(edges: Sequence[tuple[NodeKey, str, NodeKey]]) -> list[EdgeId]:
 
 def _edge_digest(edge: tuple[NodeKey, str, NodeKey]) -> bytes:
     """Return the part of an id that follows the hash of the source."""
-    return _sha256("\x1f".join(edge).encode()).digest()[:_EDGE_HASH_BYTES]
+    return hashlib.sha256("\x1f".join(edge).encode()).digest()[:_EDGE_HASH_BYTES]
 
 
 def _url_safe(identity: bytes) -> str:
     encoded = binascii.b2a_base64(identity, newline=False)
     return encoded.translate(_URL_SAFE).decode()
-
-
-def _short_sha256() -> Callable[[bytes], "hashlib._Hash"]:
-    """Return the SHA-256 that is in Python itself, if it is.
-
-    For a short text it takes half as long as that of OpenSSL, which `hashlib` prefers.
-    """
-    for module in ("_sha2", "_sha256"):  # Python 3.12 has the first one
-        with suppress(ImportError):
-            own: Callable[[bytes], hashlib._Hash] = import_module(module).sha256
-            return own
-    return hashlib.sha256
-
-
-_sha256: Final = _short_sha256()
 
 
 @lru_cache(maxsize=16)
@@ -173,8 +156,8 @@ def _hmac_halves(secret: bytes) -> tuple["hashlib._Hash", "hashlib._Hash"]:
     """
     block = secret.ljust(_SHA256_BLOCK_BYTES, b"\0")
     return (
-        _sha256(bytes(byte ^ 0x36 for byte in block)),
-        _sha256(bytes(byte ^ 0x5C for byte in block)),
+        hashlib.sha256(bytes(byte ^ 0x36 for byte in block)),
+        hashlib.sha256(bytes(byte ^ 0x5C for byte in block)),
     )
 
 

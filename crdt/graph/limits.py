@@ -57,8 +57,8 @@ def are_plain_nodes(nodes: Collection[PutNode]) -> bool:
     keys = [node.key for node in nodes]
     labels = [node.label for node in nodes]
     if not (all(keys) and all(labels)) or (
-        max(map(len, keys)) * _MOST_BYTES > MAX_KEY_BYTES
-        or max(map(len, labels)) * _MOST_BYTES > MAX_LABEL_BYTES
+        max(map(len, keys), default=0) * _MOST_BYTES > MAX_KEY_BYTES
+        or max(map(len, labels), default=0) * _MOST_BYTES > MAX_LABEL_BYTES
         or not "".join(keys).isprintable()
     ):
         return False

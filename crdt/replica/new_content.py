@@ -12,7 +12,6 @@ from functools import partial
 from itertools import chain
 from typing import Final
 
-from crdt.envelopes.payload import BodyChange
 from crdt.graph import digest, energy
 from crdt.graph.digest import unpack_elements
 from crdt.graph.events import Event
@@ -24,9 +23,6 @@ from crdt.index.graph_index import VISIBLE
 from crdt.read_model.rows import node_state, read_edges
 from crdt.replica.read_shards import ReadShards
 from crdt.replica.write_batch import WriteBatch
-from crdt.store.devices import OWN_DEVICE
-from crdt.store.editors import claim_editors
-from crdt.yjs.derived_clients import first_update
 
 _NO_ACCUMULATORS: Final = ()
 
@@ -76,11 +72,13 @@ def stage_nodes(
     return numbers
 
 
-def stage_unknown_nodes(batch: WriteBatch, nodes: Sequence[Node]) -> None:
-    """Stage plain nodes whose keys are unknown, each once."""
-    numbers = batch.add_ghosts([node.key for node in nodes])
+def stage_unknown_nodes(batch: WriteBatch, nodes: Sequence[Node]) -> dict[str, int]:
+    """Stage plain nodes whose keys are unknown, each once; return their numbers."""
+    keys = [node.key for node in nodes]
+    numbers = batch.add_ghosts(keys)
     elements = digest.node_elements(batch.keys.digest_key, nodes)
     _stage_plain(batch, dict(zip(numbers, nodes, strict=True)), sum(elements))
+    return dict(zip(keys, numbers, strict=True))
 
 
 def _is_plain(node: Node) -> bool:
@@ -140,23 +138,6 @@ def _count_revealed(batch: WriteBatch, numbers: Sequence[int]) -> None:
     present = [edge for edge in counted if not edge.is_deleted]
     totals.edges += len(present)
     totals.added += sum(digest.edge_elements(batch.keys.digest_key, present))
-
-
-def stage_first_texts(
-    batch: WriteBatch, texts: Sequence[tuple[int, NodeKey, str]]
-) -> None:
-    """Stage the texts of nodes that were just staged: (number, key, text)."""
-    clients: list[int] = []
-    for number, key, text in texts:
-        author = key if batch.has_others else batch.client_id
-        client, update = first_update(text, author)
-        clients.append(client)
-        edit = BodyChange(key, update)
-        hashes = batch.bodies.begin(number, text, update)
-        batch.changes.append(edit)
-        batch.set_body(number, text, hashes, (edit,))
-    if batch.has_others:
-        claim_editors(batch.connection, clients, OWN_DEVICE)
 
 
 def stage_edges(

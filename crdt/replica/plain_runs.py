@@ -1,20 +1,20 @@
-"""Creates the nodes or the edges of many commands at once, as in an import.
+"""Creates the nodes and edges of many commands at once, as in an import.
 
 All commands of a run are checked together, and each step treats all of them before the
 next one begins. So most of the time goes to loops inside the interpreter and its
 libraries, not to calls of functions.
 
-Rule: if a command is refused, or does more than create one new node or edge, nothing is
-staged. `crdt.replica.creating` then carries out the run one by one.
+Rule: all that comes of a run is as if its commands were carried out one by one. If one
+is refused, or does more than create one new node or edge, nothing is staged here.
 """
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from typing import TypeAlias
+from typing import Final, TypeAlias, TypeVar
 
 from crdt.envelopes.payload import ShardChange
 from crdt.graph import limits
-from crdt.graph.commands import PutEdge, PutNode
+from crdt.graph.commands import Executable, PutEdge, PutNode
 from crdt.graph.digest import edge_elements
 from crdt.graph.energy import KEY_PREFIX
 from crdt.graph.records import UNLISTED, Edge, Node
@@ -28,57 +28,84 @@ from crdt.replica.write_batch import WriteBatch
 from crdt.yjs.profile import EDGES, NODES
 from crdt.yjs.update import encode_entries
 
+LEAST_RUN: Final = 16
+"""Fewer commands take less time one by one."""
+Item = TypeVar("Item")
 _EdgeName: TypeAlias = tuple[NodeKey, str, NodeKey]
 """(source, type, target)."""
 
 
-def create_nodes(batch: WriteBatch, run: Sequence[PutNode]) -> list[Outcome] | None:
-    """Stage the nodes of all commands, or return None and stage nothing."""
-    keys = [NodeKey(command.key) for command in run]
-    if not (limits.are_plain_nodes(run) and _are_new(batch.index, keys)):
+def is_creation(command: Executable) -> bool:
+    """Whether a command can be part of a run."""
+    return type(command) in {PutNode, PutEdge}
+
+
+def create_all(batch: WriteBatch, run: Sequence[Executable]) -> list[Outcome] | None:
+    """Stage the nodes and edges of all commands, or return None and stage nothing."""
+    put_nodes = [each for each in run if isinstance(each, PutNode)]
+    put_edges = [each for each in run if isinstance(each, PutEdge)]
+    keys = [NodeKey(each.key) for each in put_nodes]
+    if not _are_new(batch.index, keys) or not limits.are_plain_nodes(put_nodes):
+        return None
+    numbers = _earlier_ends(batch, run)
+    if numbers is None or not limits.are_plain_edges(put_edges):
         return None
     now_ms = batch.now_ms
+    edges = _new_edges(batch, put_edges, numbers)
     nodes = [
         Node(key, each.label, each.type, each.metadata, each.network, now_ms, now_ms, 1)
-        for key, each in zip(keys, run, strict=True)
+        for key, each in zip(keys, put_nodes, strict=True)
     ]
-    entries = encode_entries(NODES, *new_nodes_entries(nodes, batch.client_id))
-    shards = shards_of(batch.keys.shard_secret, keys)
-    if not _write(batch, shards, entries):
+    if edges is None or not _write(batch, nodes, edges):
         return None
-    stage_unknown_nodes(batch, nodes)
-    return [Outcome(key, is_created=True) for key in keys]
+    first = len(batch.events)
+    numbers |= stage_unknown_nodes(batch, nodes)
+    stage_edges(batch, edges, numbers, edge_elements(batch.keys.digest_key, edges))
+    batch.past.note_new_edges([numbers[each.source] for each in edges], edges)
+    batch.events[first:] = _in_order(run, batch.events[first:], len(nodes))
+    return [Outcome(each.key, is_created=True) for each in batch.events[first:]]
 
 
-def create_edges(batch: WriteBatch, run: Sequence[PutEdge]) -> list[Outcome] | None:
-    """Stage the edges of all commands, or return None and stage nothing."""
+def _in_order(run: Sequence[Executable], found: list[Item], nodes: int) -> list[Item]:
+    """Return what stands for the nodes and then for the edges, as the run has them."""
+    of_nodes, of_edges = iter(found[:nodes]), iter(found[nodes:])
+    return [next(of_nodes if isinstance(each, PutNode) else of_edges) for each in run]
+
+
+def _earlier_ends(
+    batch: WriteBatch, run: Sequence[Executable]
+) -> dict[str, int] | None:
+    """Return the nodes that edges need from before the run; None if one is missing."""
+    made: set[str] = set()
+    needed: dict[NodeKey, None] = {}
+    for command in run:
+        if isinstance(command, PutNode):
+            made.add(command.key)
+        elif isinstance(command, PutEdge):
+            for end in command.source, command.target:
+                if end not in made:
+                    needed[NodeKey(end)] = None
+    numbers = batch.index.keys.find_all(needed)
+    is_missing = len(numbers) < len(needed) or hidden_nodes(batch, numbers.values())
+    return None if is_missing else numbers
+
+
+def _new_edges(
+    batch: WriteBatch, run: Sequence[PutEdge], numbers: Mapping[str, int]
+) -> list[Edge] | None:
+    """Return the edges of commands, None if one of them is not new."""
     names = [(NodeKey(each.source), each.type, NodeKey(each.target)) for each in run]
-    sources = dict.fromkeys([name[0] for name in names])
-    ends = sources | dict.fromkeys([name[2] for name in names])
-    numbers = batch.index.keys.find_all(ends)
-    if len(numbers) < len(ends) or hidden_nodes(batch, numbers.values()):
+    if _has_edge(batch.index, names, numbers):
         return None
-    if not limits.are_plain_edges(run) or _has_edge(batch.index, names, numbers):
-        return None
-    ids = edge_ids(names)
+    ids, now_ms = edge_ids(names), batch.now_ms
     if len(set(ids)) < len(ids) or batch.early.has_any(ids):
         return None
-    now_ms = batch.now_ms
-    edges = [
+    return [
         Edge(
             identity, source, target, kind, each.weight + 0.0, each.metadata, now_ms, 1
         )
         for identity, (source, kind, target), each in zip(ids, names, run, strict=True)
     ]
-    entries = encode_entries(EDGES, *new_edges_entries(edges))
-    found = shards_of(batch.keys.shard_secret, sources)
-    shards = dict(zip(sources, found, strict=True))
-    if not _write(batch, [shards[name[0]] for name in names], entries):
-        return None
-    elements = edge_elements(batch.keys.digest_key, edges)
-    stage_edges(batch, edges, numbers, elements)
-    batch.past.note_new_edges([numbers[name[0]] for name in names], edges)
-    return [Outcome(identity, is_created=True) for identity in ids]
 
 
 def _are_new(index: GraphIndex, keys: Sequence[NodeKey]) -> bool:
@@ -96,22 +123,25 @@ def _has_edge(
     index: GraphIndex, names: Iterable[_EdgeName], numbers: Mapping[str, int]
 ) -> bool:
     """Whether the index has one of these edges, in any state."""
-    sources = {name[0] for name in names}
-    begun = {source for source in sources if index.edges.outgoing(numbers[source])}
-    return bool(begun) and any(
+    return any(
         index.find_edge(numbers[source], kind, numbers[target])
         for source, kind, target in names
-        if source in begun
+        if source in numbers and target in numbers
     )
 
 
-def _write(
-    batch: WriteBatch, shards: Iterable[ShardNumber], entries: Sequence[bytes]
-) -> bool:
-    """Write each entry into its shard, unless one shard may get too much at once."""
+def _write(batch: WriteBatch, nodes: Sequence[Node], edges: Sequence[Edge]) -> bool:
+    """Write the entries into their shards, unless one would get too much at once."""
+    entries = [
+        *encode_entries(NODES, *new_nodes_entries(nodes, batch.client_id)),
+        *encode_entries(EDGES, *new_edges_entries(edges)),
+    ]
+    owners = [*(each.key for each in nodes), *(each.source for each in edges)]
+    keys = dict.fromkeys(owners)
+    shards = dict(zip(keys, shards_of(batch.keys.shard_secret, keys), strict=True))
     found: defaultdict[ShardNumber, list[bytes]] = defaultdict(list)
-    for shard, entry in zip(shards, entries, strict=True):
-        found[shard].append(entry)
+    for key, entry in zip(owners, entries, strict=True):
+        found[shards[key]].append(entry)
     most = max(map(len, found.values())) * max(map(len, entries))
     if most <= PIECE_CHARACTERS:
         updates = batch.shards.create_all(found)

@@ -9,6 +9,7 @@ Rules of this file:
 
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from contextlib import suppress
+from itertools import groupby
 from pathlib import Path
 from typing import Final, TypeVar
 
@@ -33,7 +34,6 @@ from crdt.replica.checkpoint_reader import (
     InstalledPart,
 )
 from crdt.replica.checkpoint_writer import write_checkpoint
-from crdt.replica.creating import Creating
 from crdt.replica.execution import Outcome
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.handing_over import late_edits
@@ -42,6 +42,7 @@ from crdt.replica.inbox import Inbox
 from crdt.replica.joined_texts import separations
 from crdt.replica.maintenance import Maintenance
 from crdt.replica.merging_versions import merge_versions
+from crdt.replica.plain_runs import LEAST_RUN, create_all, is_creation
 from crdt.replica.pruning import Pruning
 from crdt.replica.results import Committed, ReplicaState
 from crdt.replica.taking import carry_out
@@ -56,8 +57,6 @@ from crdt.store.text_versions import unmerged_nodes
 from crdt.vectors import ChainHead, VersionVector
 
 Found = TypeVar("Found")
-_FEW: Final = 4
-"""So few commands are carried out one by one: to look at them together takes longer."""
 _SHRINKING_STEPS: Final = 8
 """At the end of a run, nobody should wait for more."""
 
@@ -265,17 +264,20 @@ class Replica:
         `StoreError` if the transaction fails; then no command was executed.
         """
         outcomes: list[Outcome | RefusedError] = []
-        commands = list(commands)
         with self._writer.batch(OWN_DEVICE, now_ms) as batch:
-            is_long = request is not None and len(commands) > _FEW
-            if request is not None and is_long:
-                outcomes += Creating(batch, request).carry_out_all(commands)
-            for command in () if is_long else commands:
-                batch.past.begin(request)
-                try:
-                    outcomes.append(carry_out(batch, command))
-                except RefusedError as refusal:
-                    outcomes.append(refusal)
+            for are_creations, found in groupby(commands, is_creation):
+                run = list(found)
+                if are_creations and request is not None and len(run) >= LEAST_RUN:
+                    batch.past.begin(request)
+                    if created := create_all(batch, run):
+                        outcomes += created
+                        continue
+                for command in run:
+                    batch.past.begin(request)
+                    try:
+                        outcomes.append(carry_out(batch, command))
+                    except RefusedError as refusal:
+                        outcomes.append(refusal)
             beside(self._connection, outcomes)
         return outcomes
 

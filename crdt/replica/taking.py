@@ -6,8 +6,7 @@ Rules of this file:
 3. A refused command has staged nothing, as in `crdt.replica.execution`.
 """
 
-from collections.abc import Callable, Mapping, Sequence
-from functools import partial
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 import msgspec
@@ -22,7 +21,6 @@ from crdt.graph.commands import (
     ImportEdge,
     ImportNode,
     MoveItem,
-    PlainCommand,
     PutBody,
     PutEdge,
     PutNode,
@@ -48,10 +46,8 @@ from crdt.replica.execution import (
     checked_node,
     execute,
     import_node,
-    made_node,
     put_node,
 )
-from crdt.replica.new_content import stage_first_texts
 from crdt.replica.text_merging import (
     forget_given_text,
     guess_given_text,
@@ -69,7 +65,6 @@ from crdt.store.given_items import (
     read_given,
     write_given,
     write_given_links,
-    write_new_given,
 )
 
 _NO_TEXT: Final = text_tag("")
@@ -81,7 +76,7 @@ def carry_out(batch: WriteBatch, command: Executable) -> Outcome:
         case TakeItem():
             return _take_item(batch, command)
         case TakeLinks():
-            return take_links(batch, command, partial(execute, batch))
+            return _take_links(batch, command)
         case SaidItem():
             return _said_item(batch, command)
         case DropItem():
@@ -129,47 +124,6 @@ def _present_links(batch: WriteBatch, number: int) -> dict[LinkPlace, ItemLink]:
         for edge in edges
         if edge is not None and not edge.is_deleted
     }
-
-
-def made_by_item(batch: WriteBatch, command: TakeItem) -> Node | None:
-    """Return the node that an item makes if its key is new, or None if more is to do.
-
-    Raises a `RefusedError` if it is not valid.
-    """
-    node = command.node
-    if command.is_trial or (isinstance(node, ImportNode) and node.accumulators):
-        return None
-    if read_given(batch.connection, command.source, command.item) is not None:
-        return None
-    checked_node(node)
-    limits.check_body(command.text)
-    own = None if command.origin is None else with_origin(command.own, command.origin)
-    return made_node(node, batch.now_ms, own)
-
-
-def note_new_items(
-    batch: WriteBatch, items: Sequence[TakeItem], numbers: Mapping[str, int]
-) -> None:
-    """Stage the texts of nodes that items made, and note what the items said.
-
-    `numbers` has those of the nodes by their keys.
-    """
-    texts = [
-        (numbers[each.node.key], NodeKey(each.node.key), each.text)
-        for each in items
-        if each.text
-    ]
-    stage_first_texts(batch, texts)
-    given: list[tuple[tuple[str, str], GivenItem]] = []
-    for each in items:
-        number, tag = numbers[each.node.key], text_tag(each.text)
-        if each.text:
-            note_given_text(batch.connection, each.source, number, tag)
-        known = GivenItem(
-            number, tag, pack_fields(_fields(each.node)), b"", each.content
-        )
-        given.append(((each.source, each.item), known))
-    write_new_given(batch.connection, given, batch.past.request)
 
 
 def _as_written(batch: WriteBatch, command: TakeItem, node: ImportNode) -> GivenItem:
@@ -312,10 +266,8 @@ def _is_changed_here(batch: WriteBatch, given: GivenItem, node: Node) -> bool:
     return not has_same_text or not is_same(given.fields, _fields(node))
 
 
-def take_links(
-    batch: WriteBatch, command: TakeLinks, put: Callable[[PlainCommand], Outcome]
-) -> Outcome:
-    """Stage what changed in the links of an item; `put` stages each part of it."""
+def _take_links(batch: WriteBatch, command: TakeLinks) -> Outcome:
+    """Stage what changed in the links of an item."""
     store, place = batch.connection, (command.source, command.item)
     given = read_given(store, *place)
     number = batch.index.keys.number(command.key)
@@ -332,11 +284,11 @@ def take_links(
         missing = {each.key: each for each in command.missing}
         for link in command.links:
             if (link.type, link.target) in new:
-                _put_link(batch, link, missing, command.beyond, put)
+                _put_link(batch, link, missing, command.beyond)
         for kind, target in changes.removed:
             if _has_edge(batch, number, (kind, target)):
                 ends = NodeKey(command.key), kind, NodeKey(target)
-                put(DeleteEdge(edge_id(*ends)))
+                execute(batch, DeleteEdge(edge_id(*ends)))
         request = batch.past.request
         if not write_given_links(store, place, packed, request):
             known = msgspec.structs.replace(given, packed_links=packed)
@@ -383,17 +335,16 @@ def _put_link(
     link: PutEdge | ImportEdge,
     missing: Mapping[str, AddNode],
     beyond: Sequence[PutEdge],
-    put: Callable[[PlainCommand], Outcome],
 ) -> None:
     """Stage an edge, after the nodes that it needs."""
     needed = missing.get(link.target)
     is_there = batch.is_visible(batch.index.keys.number(link.target))
-    if needed is not None and not is_there and put(needed).is_created:
+    if needed is not None and not is_there and execute(batch, needed).is_created:
         for edge in beyond:
             if edge.source == needed.key:
-                _put_link(batch, edge, missing, beyond, put)
+                _put_link(batch, edge, missing, beyond)
     if is_there or batch.is_visible(batch.index.keys.number(link.target)):
-        put(link)
+        execute(batch, link)
 
 
 def _has_edge(batch: WriteBatch, number: int, at: LinkPlace) -> bool:

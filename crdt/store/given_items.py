@@ -5,7 +5,7 @@ known before it: else the next import would take its changes for known.
 """
 
 import hashlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any, Final, TypeAlias
 
 import apsw
@@ -155,20 +155,6 @@ def write_given(
         " SET former = iif(request IS ?8, former, ?9), node = ?3, content = ?4,"
         " tag = ?5, fields = ?6, links = ?7, request = ?8",
         (*place, *given.columns, request, before),
-    )
-
-
-def write_new_given(
-    connection: apsw.Connection,
-    items: Sequence[tuple[tuple[str, str], GivenItem]],
-    request: bytes | None,
-) -> None:
-    """Store what items say that were never read before: ((source, item), what)."""
-    connection.executemany(
-        "INSERT OR REPLACE INTO given_item"
-        " (source, item, node, content, tag, fields, links, request)"
-        " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
-        [(*place, *given.columns, request) for place, given in items],
     )
 
 

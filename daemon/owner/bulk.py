@@ -5,7 +5,7 @@ threads would compete for the interpreter lock at every row that is written.
 """
 
 from collections.abc import Sequence
-from contextlib import nullcontext, suppress
+from contextlib import nullcontext
 from typing import Final
 
 import msgspec
@@ -57,7 +57,7 @@ def apply_lines(
     """
     numbers = [number for number, line in enumerate(lines, first_line) if line.strip()]
     with uncollected() if len(numbers) > _FEW_LINES else nullcontext():
-        asked = _decoded([line for line in lines if line.strip()])
+        asked = [_decoded(line) for line in lines if line.strip()]
         commands = [each for each in asked if not isinstance(each, RefusedError)]
         outcomes = iter(replica.apply(commands, now_ms, request))
     answers = [
@@ -71,24 +71,7 @@ def apply_lines(
     return Applied(len(answers) - len(refusals), refusals)
 
 
-def _decoded(lines: Sequence[bytes]) -> Sequence[AnyCommand | RefusedError]:
-    """Decode a command from each line, nearly always all of them by one call.
-
-    No object can go on in the next line if that begins with `{`, as no JSON text has it
-    right behind `}`. So there are as many objects as lines only if each line is one.
-    """
-    text = b"\n".join(lines)
-    if text[:1] == b"{" and text.count(b"}\n{") == len(lines) - 1 and text[-1:] == b"}":
-        with suppress(msgspec.MsgspecError, UnicodeError, RecursionError, RefusedError):
-            commands = _decoder.decode_lines(text)
-            if len(commands) == len(lines):
-                for command in commands:
-                    check_asked(command)
-                return commands
-    return list(map(_decoded_line, lines))
-
-
-def _decoded_line(line: bytes) -> AnyCommand | RefusedError:
+def _decoded(line: bytes) -> AnyCommand | RefusedError:
     try:
         command: AnyCommand = _decoder.decode(line)
         check_asked(command)

@@ -1,11 +1,14 @@
 """Runs of commands that create nodes or edges have the same effect as each command."""
 
+from collections.abc import Iterator
 from itertools import chain
 
+import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from crdt.graph.commands import AnyCommand, DeleteNode, PutEdge, PutNode
+from crdt.replica import replica
 from crdt.replica.rebuild import rebuild
 from crdt.store.database import Database
 from tests.support.replicas.histories import (
@@ -28,8 +31,15 @@ from tests.support.replicas.replicas import (
     told,
 )
 
-_REFUSED: list[AnyCommand] = [DeleteNode("nowhere")] * 8
-"""With these, each run is long enough to be looked at as a whole."""
+
+@pytest.fixture(autouse=True, scope="module")
+def _short_runs() -> Iterator[None]:
+    """Let even two commands be looked at as a whole."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(replica, "LEAST_RUN", 2)
+        yield
+
+
 _all_keys = st.sampled_from(KEYS)
 _plain = st.dictionaries(st.sampled_from("ab"), st.integers() | st.text(max_size=3))
 _paces = st.builds(lambda hours: {"half_life_hours": hours}, half_lives)
@@ -63,11 +73,16 @@ _imports = st.lists(_runs, min_size=1, max_size=4).map(chain.from_iterable).map(
 """Runs of several kinds in one commit: the later ones see what the first ones stage."""
 _whole_graph = [PutNode(key, "a") for key in KEYS]
 _again = [PutEdge("A", "a"), PutEdge("a", "é", weight=2)]
+_linked = [PutNode("a", "a"), PutEdge("a", "a"), PutNode("A", "b"), PutEdge("A", "a")]
+"""Each node is followed by its edges."""
 _cut = [PutNode("long", "l" * 4096), PutNode("a", "a", metadata={"a": "m" * 60_000})]
 
 
 @settings(max_examples=settings().max_examples // 2)
-@given(st.lists(_runs | _imports, max_size=5))
+@given(st.lists(_runs | _imports | _imports.flatmap(st.permutations), max_size=5))
+@example([_linked, [PutNode("é", "c"), PutEdge("a", "é"), PutEdge("a", "A")]])
+@example([[PutNode("a", "a"), PutEdge("a", "A"), PutNode("A", "comes too late")]])
+@example([[*_linked, PutNode("a", "again")]])
 @example([[*_whole_graph, PutEdge("a", "A"), PutEdge("a", "a"), DeleteNode("a")]])
 @example([_whole_graph, [PutEdge("a", "A", weight=-0.0), PutEdge("a", "é")]])
 @example([_whole_graph, [PutEdge("a", "A"), PutEdge("a", "?")], _whole_graph])
@@ -82,8 +97,8 @@ def test_a_run_is_as_good_as_its_commands(runs: list[list[AnyCommand]]) -> None:
     with scratch_folder() as folder:
         grouped, single = Device(folder / "grouped"), Device(folder / "single")
         with grouped.running(), single.running():
-            for place, run in enumerate(runs):
-                now_ms, commands = START_MS + place, [*_REFUSED, *run]
+            for place, commands in enumerate(runs):
+                now_ms = START_MS + place
                 together = grouped.replica.apply(commands, now_ms, b"import")
                 apart = [single.replica.apply([each], now_ms)[0] for each in commands]
                 assert list(map(repr, together)) == list(map(repr, apart))
