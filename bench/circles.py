@@ -24,7 +24,7 @@ from crdt.roster.circle_roster import (
     found_circle,
     invite,
 )
-from crdt.store.circles import read_circles
+from crdt.store.circles.circles import read_circles
 from crdt.store.database import Connection, Database, store_errors
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.records import CircleRecords

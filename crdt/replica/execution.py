@@ -74,10 +74,10 @@ from crdt.replica.other_versions import write_other_version
 from crdt.replica.text_merging import forget_given_text, merged_text
 from crdt.replica.undoing import bring_back, undo
 from crdt.replica.write_batch import WriteBatch
-from crdt.store.circle_notes import move_published
+from crdt.store.circles.circle_notes import move_published
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors, editors_of
-from crdt.store.given_items import undo_reading
+from crdt.store.sources.given_items import undo_reading
 from crdt.yjs.document import merge
 from crdt.yjs.versions import VersionKind
 

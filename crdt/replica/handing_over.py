@@ -29,7 +29,7 @@ from crdt.replica.text_merging import (
     write_given_text,
 )
 from crdt.replica.write_batch import WriteBatch
-from crdt.store.given_items import (
+from crdt.store.sources.given_items import (
     HANDED_OVER,
     GivenItem,
     given_names,

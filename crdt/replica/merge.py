@@ -43,9 +43,9 @@ from crdt.replica.joined_texts import MAX_CHARACTERS, JoinedText
 from crdt.replica.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors, editors_of
-from crdt.store.given_items import HANDED_OVER, forget_given
 from crdt.store.property_changes import note_replaced
 from crdt.store.shards import Shards
+from crdt.store.sources.given_items import HANDED_OVER, forget_given
 from crdt.yjs.creations import Creations
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.profile import BODY

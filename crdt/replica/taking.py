@@ -56,7 +56,7 @@ from crdt.replica.text_merging import (
 )
 from crdt.replica.write_batch import WriteBatch
 from crdt.store.bodies import body_hash
-from crdt.store.given_items import (
+from crdt.store.sources.given_items import (
     GivenItem,
     forget_given,
     move_given,

@@ -57,9 +57,9 @@ from crdt.store.early_changes import (
     override_early_node,
 )
 from crdt.store.editors import claim_editors
-from crdt.store.given_items import HANDED_OVER, forget_given
 from crdt.store.journal import TotalsChange
 from crdt.store.shards import EntryKey, Shards
+from crdt.store.sources.given_items import HANDED_OVER, forget_given
 from crdt.store.text_versions import TextVersions
 from crdt.yjs.derived_clients import first_update
 from crdt.yjs.profile import EDGES, NODES

@@ -3,7 +3,7 @@
 import msgspec
 
 from crdt.ids import NodeKey
-from crdt.store.notes_folders import AgreedNote, FileMark
+from crdt.store.sources.notes_folders import AgreedNote, FileMark
 from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.note_paths import item_at
 

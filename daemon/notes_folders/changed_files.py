@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Container, Mapping
 from typing import Final
 
 from crdt.errors import InvalidError
-from crdt.store.notes_folders import FileMark, content_digest
+from crdt.store.sources.notes_folders import FileMark, content_digest
 from daemon.interchange.markdown.note_text import check_whole
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.graph.file_intake import ReadNote

@@ -11,7 +11,12 @@ Rules of this file:
 from collections.abc import Mapping, Sequence
 
 from crdt.ids import NodeKey
-from crdt.store.notes_folders import UNMARKED, AgreedNote, PlannedWrite, content_digest
+from crdt.store.sources.notes_folders import (
+    UNMARKED,
+    AgreedNote,
+    PlannedWrite,
+    content_digest,
+)
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.graph.notes_graph import NodeAsNote, NotesGraph

@@ -8,7 +8,7 @@ import msgspec
 from crdt.errors import InvalidError
 from crdt.read_model.origins import read_origins
 from crdt.replica.replica import Replica
-from crdt.store.notes_folders import NotesFolder
+from crdt.store.sources.notes_folders import NotesFolder
 from daemon.notes_folders.note_paths import is_kept_note, item_at
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.store_and_forward.disk import checked_folder as checked_place

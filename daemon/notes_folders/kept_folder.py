@@ -10,7 +10,7 @@ from typing import Final
 import msgspec
 
 from crdt.ids import NodeKey, has_control_characters
-from crdt.store.notes_folders import NotesFolder
+from crdt.store.sources.notes_folders import NotesFolder
 from daemon.clocks import Clocks
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
 from daemon.notes_folders.attachments.attachment_mirror import (

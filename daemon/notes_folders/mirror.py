@@ -25,7 +25,7 @@ import msgspec
 
 from crdt.errors import RefusedError
 from crdt.ids import NodeKey
-from crdt.store.notes_folders import (
+from crdt.store.sources.notes_folders import (
     UNMARKED,
     AgreedNote,
     FileMark,

@@ -22,7 +22,7 @@ from typing import BinaryIO, Final
 
 from crdt.errors import FractalityError
 from crdt.ids import has_control_characters
-from crdt.store.notes_folders import (
+from crdt.store.sources.notes_folders import (
     FileMark,
     NotesFolder,
     PlannedWrite,

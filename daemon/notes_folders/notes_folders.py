@@ -16,7 +16,7 @@ from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.ids import NodeKey, has_control_characters
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
-from crdt.store.notes_folders import (
+from crdt.store.sources.notes_folders import (
     NotesFolder,
     delete_notes_folder,
     read_notes_folders,

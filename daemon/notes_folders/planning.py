@@ -18,7 +18,7 @@ from typing import Final, TypeAlias
 import msgspec
 
 from crdt.ids import NodeKey
-from crdt.store.notes_folders import AgreedNote, FileMark
+from crdt.store.sources.notes_folders import AgreedNote, FileMark
 from daemon.interchange.markdown.notes import SUFFIX
 from daemon.notes_folders.note_paths import (
     folded,

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Container, Mapping
 
 from crdt.ids import NodeKey
-from crdt.store.notes_folders import AgreedNote, content_digest
+from crdt.store.sources.notes_folders import AgreedNote, content_digest
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.notes_disk import NotesDisk

@@ -5,7 +5,7 @@ from typing import TYPE_CHECKING, Final
 
 import msgspec
 
-from crdt.store.notes_folders import NotesFolder
+from crdt.store.sources.notes_folders import NotesFolder
 from daemon.store_and_forward.disk import FolderFault
 
 if TYPE_CHECKING:

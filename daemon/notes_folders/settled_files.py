@@ -5,7 +5,7 @@ from typing import Final
 
 import msgspec
 
-from crdt.store.notes_folders import FileMark
+from crdt.store.sources.notes_folders import FileMark
 from daemon.notes_folders.notes_disk import NotesDisk
 
 EMPTIED_MS: Final = 1_000

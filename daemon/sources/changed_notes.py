@@ -30,7 +30,7 @@ from crdt.index.graph_index import VISIBLE
 from crdt.read_model.origins import item_keys, read_origins
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
-from crdt.store.given_items import read_given
+from crdt.store.sources.given_items import read_given
 from daemon.interchange.markdown import notes, properties
 from daemon.interchange.markdown.attachments import ATTACHED
 from daemon.interchange.markdown.links import MarkdownLink

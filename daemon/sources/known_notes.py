@@ -10,7 +10,7 @@ from crdt.graph.origin import origin_of
 from crdt.ids import NodeKey
 from crdt.read_model.origins import read_origins
 from crdt.replica.replica import Replica
-from crdt.store.given_items import read_given
+from crdt.store.sources.given_items import read_given
 from daemon.interchange.markdown import logseq, notes, properties
 from daemon.interchange.markdown.attachments import ATTACHED
 from daemon.interchange.markdown.notes import LINK, PLACEHOLDER_TYPE

@@ -27,7 +27,7 @@ from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
 from crdt.replica.execution import Outcome
 from crdt.replica.replica import Replica
-from crdt.store.given_items import (
+from crdt.store.sources.given_items import (
     ReadSource,
     given_contents,
     given_names,

@@ -9,8 +9,8 @@ from pathlib import Path
 from random import Random
 
 from crdt.circle_records.items import ItemKind, SetSum
-from crdt.store.circle_notes import read_ledger
-from crdt.store.circles import read_circles
+from crdt.store.circles.circle_notes import read_ledger
+from crdt.store.circles.circles import read_circles
 from crdt.store.database import Database
 from daemon.circles.records.opening import open_circle
 from daemon.circles.records.records import CircleRecords

@@ -20,7 +20,7 @@ from consensus.rule.result import ConsensusNode, Result
 from consensus.rule.succession import successors
 from consensus.views.movement import Moment
 from crdt.ids import CircleId
-from crdt.store.circle_notes import (
+from crdt.store.circles.circle_notes import (
     SeenNode,
     drop_history,
     read_aliases,

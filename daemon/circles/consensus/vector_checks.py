@@ -30,7 +30,7 @@ from consensus.rule.parameters import Preset
 from crdt.circle_records.items import ItemKind
 from crdt.errors import StoreError
 from crdt.ids import CircleId
-from crdt.store.circles import delete_checked, read_checked, write_checked
+from crdt.store.circles.circles import delete_checked, read_checked, write_checked
 from crdt.store.database import Connection
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore

@@ -26,7 +26,11 @@ from crdt.roster.circle_roster import (
     remove_person,
     vouch,
 )
-from crdt.store.circles import CircleMembershipState, StoredCircle, write_circle_state
+from crdt.store.circles.circles import (
+    CircleMembershipState,
+    StoredCircle,
+    write_circle_state,
+)
 from daemon.circles.consensus.engine import CircleConsensus, ConsensusInputs
 from daemon.circles.consensus.history import ConsensusHistory
 from daemon.circles.members.inviting import Inviting, InvitingDeps

@@ -30,7 +30,7 @@ from crdt.roster.circle_keys import (
 from crdt.roster.circle_membership import CircleMembership
 from crdt.roster.circle_roster import ReadingRelay, decode_founding, found_circle
 from crdt.roster.statement import Statement, decode_statement
-from crdt.store.circles import StoredCircle, read_circles
+from crdt.store.circles.circles import StoredCircle, read_circles
 from daemon.circles.members.announcements import announcements
 from daemon.circles.members.circle import Circle, CircleDeps
 from daemon.circles.members.joining import (

@@ -25,7 +25,7 @@ from crdt.roster.authoring import grant
 from crdt.roster.circle_roster import founding_of, invite, person
 from crdt.roster.rules import Member
 from crdt.roster.statement import Applicant
-from crdt.store.circles import (
+from crdt.store.circles.circles import (
     StoredInvitation,
     drop_expired_invitations,
     find_invitation,

@@ -21,7 +21,7 @@ from consensus.views.movement import Movement, movement
 from crdt.errors import InvalidError, NotFoundError
 from crdt.graph.commands import PutEdge
 from crdt.ids import CircleId, NodeKey
-from crdt.store.circle_notes import SeenNode
+from crdt.store.circles.circle_notes import SeenNode
 from daemon.circles.consensus.details import Details
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.kept_nodes import (

@@ -14,7 +14,7 @@ import msgspec
 from consensus.records.contribution import Contribution, Reference, shown_since_ms
 from crdt.ids import NodeKey
 from crdt.read_model.graph_reader import GraphReader
-from crdt.store.circle_notes import Published, read_ledger, write_published
+from crdt.store.circles.circle_notes import Published, read_ledger, write_published
 from crdt.store.database import Connection
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore

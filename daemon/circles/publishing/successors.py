@@ -14,7 +14,7 @@ import asyncio
 from collections.abc import Collection, Sequence
 
 from consensus.rule.result import ConsensusNode, nodes_by_member_keys
-from crdt.store.circle_notes import SeenNode
+from crdt.store.circles.circle_notes import SeenNode
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.kept_nodes import successor
 

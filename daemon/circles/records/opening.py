@@ -12,8 +12,12 @@ from crdt.roster.circle_keys import (
 from crdt.roster.circle_membership import CircleMembership
 from crdt.roster.circle_roster import decode_founding, founded_preset
 from crdt.roster.statement import decode_statement
-from crdt.store.circle_items import read_items, read_lww_entries, read_quarantine
-from crdt.store.circles import (
+from crdt.store.circles.circle_items import (
+    read_items,
+    read_lww_entries,
+    read_quarantine,
+)
+from crdt.store.circles.circles import (
     StoredCircle,
     read_circle_statements,
     write_circle,

@@ -52,7 +52,7 @@ from crdt.roster.circle_roster import circle_preset, present_members
 from crdt.roster.membership import OwnStatement
 from crdt.roster.roster import MAX_STATEMENTS_OF_AN_AUTHOR, Roster
 from crdt.roster.statement import statement_hash
-from crdt.store.circle_items import (
+from crdt.store.circles.circle_items import (
     count_large_items,
     delete_items,
     read_items_at,
@@ -60,13 +60,13 @@ from crdt.store.circle_items import (
     write_items,
     write_quarantine,
 )
-from crdt.store.circle_notes import (
+from crdt.store.circles.circle_notes import (
     Published,
     delete_published,
     read_ledger,
     write_published,
 )
-from crdt.store.circles import write_circle_keys, write_circle_statements
+from crdt.store.circles.circles import write_circle_keys, write_circle_statements
 from crdt.store.database import Connection
 from daemon.circles.records.changes import KeepResult, RecordsChange, entered
 from daemon.circles.records.store import CircleStore

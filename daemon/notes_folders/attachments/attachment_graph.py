@@ -26,8 +26,12 @@ from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
 from crdt.read_model.origins import read_origins
 from crdt.replica.replica import Replica
-from crdt.store.agreed_files import AgreedFile, read_agreed_files, write_agreed_files
-from crdt.store.notes_folders import FileMark, NotesFolder
+from crdt.store.sources.agreed_files import (
+    AgreedFile,
+    read_agreed_files,
+    write_agreed_files,
+)
+from crdt.store.sources.notes_folders import FileMark, NotesFolder
 from daemon.files.described import FILE_FIELD, described_file
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import FILE_TYPE

@@ -17,8 +17,8 @@ import msgspec
 from crdt.errors import InvalidError, NotFoundError, RefusedError
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
-from crdt.store.agreed_files import AgreedFile
-from crdt.store.notes_folders import UNMARKED, FileMark
+from crdt.store.sources.agreed_files import AgreedFile
+from crdt.store.sources.notes_folders import UNMARKED, FileMark
 from daemon.interchange.markdown.attachments import media_type_of
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph, NodeFile
 from daemon.notes_folders.attachments.attachment_planning import (

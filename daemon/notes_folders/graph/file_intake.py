@@ -19,8 +19,8 @@ from crdt.graph.origin import as_dated, origin_of
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
-from crdt.store.given_items import read_given
-from crdt.store.notes_folders import (
+from crdt.store.sources.given_items import read_given
+from crdt.store.sources.notes_folders import (
     AgreedNote,
     FileMark,
     NotesFolder,

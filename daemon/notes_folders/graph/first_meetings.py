@@ -44,7 +44,7 @@ from crdt.ids import NodeKey
 from crdt.read_model.past.node_past import NodeChange, changes_of
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.notes_folders import (
+from crdt.store.sources.notes_folders import (
     AgreedNote,
     FileMark,
     NotesFolder,

@@ -15,7 +15,7 @@ from crdt.graph.commands import (
 from crdt.ids import NodeKey
 from crdt.replica.execution import Outcome
 from crdt.replica.replica import Replica
-from crdt.store.notes_folders import (
+from crdt.store.sources.notes_folders import (
     AgreedNote,
     NotesFolder,
     forget_agreed,

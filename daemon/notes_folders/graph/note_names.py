@@ -17,7 +17,7 @@ from crdt.graph.commands import (
 from crdt.graph.origin import Origin, former_items, item_tag, origin_of
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
-from crdt.store.notes_folders import AgreedNote, read_content
+from crdt.store.sources.notes_folders import AgreedNote, read_content
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.note_bytes import TITLE, told_label
 from daemon.interchange.markdown.note_paths import note_origin

@@ -15,7 +15,7 @@ from crdt.graph.commands import (
 from crdt.graph.origin import became, file_time
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
-from crdt.store.notes_folders import (
+from crdt.store.sources.notes_folders import (
     AgreedNote,
     NotesFolder,
     content_digest,

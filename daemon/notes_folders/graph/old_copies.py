@@ -8,7 +8,7 @@ from crdt.graph.origin import item_tag
 from crdt.ids import NodeKey
 from crdt.read_model.origins import item_keys
 from crdt.replica.replica import Replica
-from crdt.store.notes_folders import (
+from crdt.store.sources.notes_folders import (
     UNMARKED,
     AgreedNote,
     content_digest,

@@ -20,7 +20,7 @@ from crdt.graph.commands import PutNode
 from crdt.graph.records import Node
 from crdt.ids import CircleId, NodeKey
 from crdt.read_model.graph_reader import GraphReader
-from crdt.store.circles import read_circles
+from crdt.store.circles.circles import read_circles
 from daemon.circles.members.circle import Circle, CircleDeps
 from daemon.circles.members.participation import ParticipationDeps
 from daemon.circles.publishing.bridge import Bridge

@@ -12,7 +12,7 @@ from consensus.records.contribution import contribute
 from crdt.circle_records.items import ItemKind
 from crdt.ids import AuthorKey, NodeKey
 from crdt.roster.circle_roster import remove_person
-from crdt.store.circles import read_circles
+from crdt.store.circles.circles import read_circles
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import OwnerStore

@@ -18,7 +18,7 @@ from crdt.circle_records.card import make_card
 from crdt.circle_records.items import Item, ItemKind
 from crdt.ids import NodeKey
 from crdt.roster.circle_keys import CircleIdentity, circle_identity
-from crdt.store.circles import read_circles
+from crdt.store.circles.circles import read_circles
 from crdt.store.database import Connection, Database, store_errors
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.records import CircleRecords

@@ -8,9 +8,9 @@ from crdt.ids import AuthorKey, CircleId, NodeKey
 from crdt.replica.backup import open_backup
 from crdt.replica.rebuild import rebuild
 from crdt.replica.restore import create_store_from_backup
-from crdt.store.circle_items import read_items, write_items
-from crdt.store.circle_notes import Published, read_ledger, write_published
-from crdt.store.circles import (
+from crdt.store.circles.circle_items import read_items, write_items
+from crdt.store.circles.circle_notes import Published, read_ledger, write_published
+from crdt.store.circles.circles import (
     StoredCircle,
     StoredInvitation,
     find_invitation,

@@ -10,7 +10,12 @@ from typing import Final
 
 import pytest
 
-from crdt.store.notes_folders import UNMARKED, NotesFolder, PlannedWrite, content_digest
+from crdt.store.sources.notes_folders import (
+    UNMARKED,
+    NotesFolder,
+    PlannedWrite,
+    content_digest,
+)
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.notes_disk import NoteChangedError, NotesDisk
 from daemon.sources.foreign_files import is_conflict_copy

@@ -11,7 +11,7 @@ from consensus.rule.parameters import Preset
 from crdt.circle_records.items import ItemKind
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.ids import CircleId
-from crdt.store.circles import CircleMembershipState, read_circles
+from crdt.store.circles.circles import CircleMembershipState, read_circles
 from daemon.circles.members.circles import QUESTIONS_AT_ONCE
 from daemon.circles.members.joining import NobodyAnswersError, NotAdmittedError
 from tests.support.circles.homes import WEEK, Home, founded, homes, ticket

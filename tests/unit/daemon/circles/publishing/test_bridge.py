@@ -11,7 +11,7 @@ from crdt.circle_records.items import ItemKind
 from crdt.errors import InvalidError, NotFoundError
 from crdt.graph.commands import DeleteNode
 from crdt.ids import NodeKey
-from crdt.store.circle_notes import write_alias
+from crdt.store.circles.circle_notes import write_alias
 from daemon.circles.publishing.kept_nodes import (
     EDGE_TYPE,
     FADED,

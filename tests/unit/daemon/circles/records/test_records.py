@@ -13,7 +13,7 @@ from crdt.errors import ConflictError, DiskFullError, NotFoundError
 from crdt.ids import NodeKey
 from crdt.roster.circle_roster import vouch
 from crdt.roster.statement_kinds import Role
-from crdt.store.circle_notes import read_ledger
+from crdt.store.circles.circle_notes import read_ledger
 from daemon.circles.records.changes import RecordsChange
 from tests.support.circles.people import Circle
 from tests.support.circles.records import Keeper, contents, exchange, sums, writer

@@ -13,7 +13,7 @@ import apsw
 from crdt.circle_records.items import Item, ItemKind, ItemName
 from crdt.circle_records.lww_map import LwwEntry, StoredItem
 from crdt.ids import AuthorKey, CircleId
-from crdt.store.circles import CIRCLE_NUMBER
+from crdt.store.circles.circles import CIRCLE_NUMBER
 
 _SEQUENCE_BYTES: Final = 8
 _SLOT: Final = f"circle = {CIRCLE_NUMBER} AND kind = ? AND author = ? AND slot = ?"

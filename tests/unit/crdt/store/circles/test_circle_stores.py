@@ -8,7 +8,7 @@ import pytest
 from crdt.circle_records.items import Item, ItemKind, ItemName
 from crdt.circle_records.lww_map import LwwEntry, StoredItem
 from crdt.ids import AuthorKey, CircleId, NodeKey
-from crdt.store.circle_items import (
+from crdt.store.circles.circle_items import (
     delete_items,
     read_items,
     read_items_at,
@@ -18,7 +18,7 @@ from crdt.store.circle_items import (
     write_items,
     write_quarantine,
 )
-from crdt.store.circle_notes import (
+from crdt.store.circles.circle_notes import (
     Published,
     SeenNode,
     delete_published,
@@ -32,7 +32,7 @@ from crdt.store.circle_notes import (
     write_published,
     write_seen,
 )
-from crdt.store.circles import (
+from crdt.store.circles.circles import (
     CircleMembershipState,
     StoredCircle,
     StoredInvitation,

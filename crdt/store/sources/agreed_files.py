@@ -6,7 +6,7 @@ import apsw
 import msgspec
 
 from crdt.ids import NodeKey
-from crdt.store.notes_folders import FileMark
+from crdt.store.sources.notes_folders import FileMark
 
 
 class AgreedFile(msgspec.Struct, frozen=True, array_like=True):

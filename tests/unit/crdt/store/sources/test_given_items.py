@@ -5,7 +5,7 @@ from hypothesis import strategies as st
 
 from crdt.graph.items import ItemFields, ItemLink
 from crdt.graph.records import Metadata, is_same
-from crdt.store.given_items import GivenItem, pack_fields, pack_links
+from crdt.store.sources.given_items import GivenItem, pack_fields, pack_links
 from tests.support.replicas.histories import metadata
 
 

@@ -11,7 +11,7 @@ import apsw
 import msgspec
 
 from crdt.ids import CircleId, NodeKey
-from crdt.store.circles import CIRCLE_NUMBER
+from crdt.store.circles.circles import CIRCLE_NUMBER
 
 _ID_BYTES: Final = 32
 
