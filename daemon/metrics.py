@@ -66,10 +66,6 @@ def _lines(
         yield f"fractality_{name} {value}\n"
 
 
-_UNASKED_SECONDS: Final = 0.0005
-"""A busy loop does not ask the system for new events more often than this."""
-
-
 class _StallSelector(selectors.DefaultSelector):
     """Measures how long the event loop does not look for new events.
 
@@ -85,15 +81,9 @@ class _StallSelector(selectors.DefaultSelector):
         """When it last asked the system."""
 
     def select(self, timeout: float | None = None) -> list[_Ready]:
-        """Return what is ready; note how long the loop was busy before.
-
-        A loop that has work asks after each step of it. To ask the system every time
-        would take longer than most steps, and let other threads have the interpreter.
-        """
+        """Return what is ready; note how long the loop was busy before."""
         asked = self._clock()
         busy = asked - self._since
-        if timeout is not None and timeout <= 0 and busy < _UNASKED_SECONDS:
-            return []
         ready = super().select(timeout)
         now = self._clock()
         # While other threads hold the interpreter, it returns later than it should.

@@ -22,8 +22,6 @@ SAVE_INDEX_ROWS: Final = 100_000
 _COMPACT_AT_ONCE: Final = 64
 _COMPACT_BYTES: Final = 128 * 1024
 """Of compressed shards in one step, unless the first one is larger."""
-_COMMITS_A_MERGE: Final = 4
-"""SQLite merges four parts of the index or more."""
 _INDEX_AT_ONCE: Final = 2000
 _WEIGH_AT_ONCE: Final = 2000
 """Rows of energy: together they take less than 50 ms."""
@@ -48,8 +46,6 @@ class Maintenance:
         self._connection = database.writer
         self._writer = writer
         self._randomness = randomness
-        self._merge_at = 0
-        """Number of the commit after which texts are merged again."""
 
     def freeze(self) -> bool:
         """Move some updates from a long journal to shards; return if more are left."""
@@ -82,28 +78,6 @@ class Maintenance:
             connection.execute(vacuum).fetchall()
         return True
 
-    def are_commits_slow(self) -> bool:
-        """Whether `prepare_commits` would make the next commits faster."""
-        return self._database.is_log_short()
-
-    def prepare_commits(self) -> None:
-        """Let the next commits be flushed sooner; call it when nobody waits for one."""
-        self._database.lengthen_log()
-
-    def can_work_ahead(self) -> bool:
-        """Whether `work_ahead` would spare a later commit some work."""
-        return self._writer.commits >= self._merge_at or self._database.is_log_full()
-
-    def work_ahead(self) -> bool:
-        """Do for some milliseconds what a later commit would have to do.
-
-        Returns whether more is left; call it when nobody waits for a commit.
-        """
-        if self._database.is_log_full():
-            self._database.fold_log()
-            return False
-        return self.merge_texts()
-
     def make_room(self) -> None:
         """Fold the log, so that the next commits need no more room on the disk."""
         self._database.fold_log()
@@ -111,10 +85,7 @@ class Maintenance:
     def merge_texts(self) -> bool:
         """Merge some parts of the index of texts; return whether more are left."""
         with self._database.unflushed(), store_errors():
-            is_more = merge_texts(self._connection)
-        pause = 0 if is_more else _COMMITS_A_MERGE
-        self._merge_at = self._writer.commits + pause
-        return is_more
+            return merge_texts(self._connection)
 
     def drop_cache(self) -> None:
         """Free the pages that SQLite keeps in memory: each change adds some."""

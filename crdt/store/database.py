@@ -49,15 +49,11 @@ _MUCH_CACHE_KIB: Final = 128 * 1024
 _LOG_PAGES: Final = 4000
 _MUCH_LOG_PAGES: Final = 32_000
 """SQLite folds the log into the file when it has so many pages."""
-_FULL_LOG_PAGES: Final = 1000
-"""From then on, a short pause is used to fold the log: this takes some milliseconds."""
 _BUSY_MS: Final = 10_000
 _LOG_LIMIT_BYTES: Final = 16 * 1024 * 1024
-_LOG_STEP_BYTES: Final = 2 * 1024 * 1024
 _MUCH_ROOM_BYTES: Final = 1024 * 1024 * 1024
 _IDLE_LOG_BYTES: Final = 512 * 1024
 _PAGE_BYTES: Final = 4096
-_ONLY_COUNT: Final = apsw.SQLITE_CHECKPOINT_NOOP
 _FOLD: Final = apsw.SQLITE_CHECKPOINT_PASSIVE
 _SHORTEN: Final = apsw.SQLITE_CHECKPOINT_TRUNCATE
 _RESTORE: Final = (
@@ -96,12 +92,8 @@ class Database:
         self._key = key
         self._mark: int | None = None
         self._log = home / f"{DATABASE_NAME}-wal"
-        self._log_bytes = 0
-        """How long `lengthen_log` has made it."""
         self._is_flushed = True
         """Whether each commit is on the disk when it returns."""
-        self._is_behind = False
-        """Whether the disk may still write the last commits."""
 
     def __enter__(self) -> Self:
         """Open and migrate the store; raise a `StoreError` if it cannot be used."""
@@ -175,18 +167,6 @@ class Database:
             self.writer.pragma("journal_size_limit", limit)
             self.writer.wal_autocheckpoint(pages)
 
-    def is_log_full(self) -> bool:
-        """Whether `fold_log` is of use: else a later commit has to fold the log.
-
-        After a commit that nobody flushed, more of these may come: they fold it.
-        """
-        if self._is_behind:
-            return False
-        with suppress(apsw.Error):  # a later commit folds it, or says what is wrong
-            pages, folded = self.writer.wal_checkpoint(mode=_ONLY_COUNT)
-            return pages - folded >= _FULL_LOG_PAGES
-        return False
-
     def fold_log(self) -> None:
         """Fold into the file what is in the log and no reader needs there.
 
@@ -195,48 +175,18 @@ class Database:
         with suppress(apsw.Error):
             self.writer.wal_checkpoint(mode=_FOLD)
 
-    def is_log_short(self) -> bool:
-        """Whether `lengthen_log` is of use: the last commit had to make it longer.
-
-        Where little room is left, it is for others. After a commit that nobody flushed,
-        more of these may come: to lengthen the log would flush them all.
-        """
-        if self._is_behind:
-            return False
-        with suppress(OSError):  # then commits only take longer
-            size = self._log.stat().st_size
-            return self._log_bytes < size < _LOG_LIMIT_BYTES and self._has_much_room()
-        return False
-
-    def lengthen_log(self) -> None:
-        """Append zeros to the log if it is short.
-
-        The next commits then replace bytes and leave the file as long as it is: the
-        disk flushes that much sooner. For SQLite the log ends where the zeros begin.
-        """
-        if not self.is_log_short():
-            return
-        with suppress(OSError), self._log.open("ab", buffering=0) as log:
-            log.write(bytes(_LOG_STEP_BYTES))
-            os.fsync(log.fileno())
-            self._log_bytes = log.tell()
-
     def empty_log(self) -> None:
         """Fold what is in the log into the file, if it is much and no reader needs it.
 
         SQLite does this by itself, but late, and leaves the log as long as it once was.
         """
         with store_errors():
-            pages, folded = self.writer.wal_checkpoint(mode=_ONLY_COUNT)
             size = self._log.stat().st_size if self._log.exists() else 0
-            kept = 2 * _LOG_STEP_BYTES if self._has_much_room() else _IDLE_LOG_BYTES
-            is_long = size > kept
-            if not is_long and (pages - folded) * _PAGE_BYTES <= _IDLE_LOG_BYTES:
+            if size <= _IDLE_LOG_BYTES:
                 return
             self.writer.set_busy_timeout(0)
             try:
-                self.writer.wal_checkpoint(mode=_SHORTEN if is_long else _FOLD)
-                self._log_bytes = 0 if is_long else self._log_bytes
+                self.writer.wal_checkpoint(mode=_SHORTEN)
             except apsw.BusyError:
                 pass  # it is tried again when nobody uses the store next time
             finally:
@@ -250,7 +200,7 @@ class Database:
         block flushes them as well.
         """
         self.writer.pragma("synchronous", "normal")
-        self._is_flushed, self._is_behind = False, True
+        self._is_flushed = False
         try:
             yield
         finally:
@@ -267,7 +217,6 @@ class Database:
             raise StoreError(message)
         if not self._is_flushed:
             return
-        self._is_behind = False
         # The commit is durable even if this write fails: an older mark only detects
         # fewer lost commits.
         with suppress(OSError):

@@ -15,10 +15,6 @@ from daemon.memory import MemoryWatch
 _QUIET_SECONDS: Final = 0.5
 """Quiet time before maintenance begins, so that it does not start between requests."""
 _NEXT_STEP_SECONDS: Final = 0.02
-_SHOWN_SECONDS: Final = 0.02
-"""After this time without work, other devices show what was written last. Until then
-they may need the same disk, or this device the processor. So the work of later commits
-is done ahead then."""
 _AFTER_FAULT_SECONDS: Final = 2.0
 """Time between tries while the store cannot write, for instance on a full disk."""
 _PAUSE_MS: Final = 10_000
@@ -55,8 +51,6 @@ class Upkeep:
         self._receipts_due_ms = monotonic_ms() + _EVERY_MS
         self._archive_due_ms = monotonic_ms()
         self._wait: float | None = _QUIET_SECONDS
-        self._are_commits_slow = False
-        self._has_work_ahead = False
         self._memory = MemoryWatch()
         self._release_due_ms = monotonic_ms()
         self._tidied_ms: int | None = None
@@ -67,21 +61,13 @@ class Upkeep:
     def wait_seconds(self) -> float | None:
         """Return how long to wait for work before the next step; None for no limit."""
         due_ms = self._replica.seal_due_ms
-        if self._wait == _AFTER_FAULT_SECONDS:
+        if due_ms is None or self._wait == _AFTER_FAULT_SECONDS:
             return self._wait
-        if due_ms is None:
-            is_short = self._are_commits_slow or self._has_work_ahead
-            return _SHOWN_SECONDS if is_short else self._wait
         return max(0, due_ms - self._monotonic_ms()) / 1000
 
     def note_work(self) -> None:
         """Note that the store was written to, and that who asked for it was told."""
         self._wait = _QUIET_SECONDS
-        store = self._replica.maintenance
-        if self._are_commits_slow:  # there was no pause to prepare them
-            store.prepare_commits()
-        self._are_commits_slow = store.are_commits_slow()
-        self._has_work_ahead = store.can_work_ahead()
 
     def note_fault(self) -> bool:
         """Note that the store could not write; return whether it is the first time."""
@@ -95,13 +81,7 @@ class Upkeep:
         if self._wait == _AFTER_FAULT_SECONDS:
             replica.maintenance.make_room()
         if replica.seal_due_ms is None:
-            if self._are_commits_slow:
-                self._are_commits_slow = False
-                replica.maintenance.prepare_commits()
-            elif self._has_work_ahead:
-                self._has_work_ahead = replica.maintenance.work_ahead()
-            else:
-                self._tidy(replica)
+            self._tidy(replica)
             return
         replica.seal()
         self._wait = _QUIET_SECONDS

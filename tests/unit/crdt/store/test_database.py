@@ -227,41 +227,18 @@ def test_a_damaged_log_loses_no_acknowledged_write_silently(
     assert named >= 35
 
 
-def test_a_log_that_was_lengthened_ends_at_the_last_commit() -> None:
-    """Further commits leave it as long as it is, and a kill loses none of them."""
+def test_a_log_with_zeros_at_its_end_is_whole() -> None:
+    """Former versions made the log longer ahead, and may have been killed then."""
     with scratch_folder() as folder:
         device = Device(folder / "home")
-        log = device.home / LOG_NAME
-        with device.running() as replica:
+        with device.running():
             write(device)
-            needed = log.stat().st_size
-            replica.maintenance.prepare_commits()
-            length = log.stat().st_size
-            for number in range(20):
-                replica.apply([PutNode(f"later {number}", "one")], device.now_ms)
-                replica.maintenance.prepare_commits()
-            assert log.stat().st_size == length > needed
             shutil.copytree(device.home, folder / "killed")
             expected = content(device)
+        with (folder / "killed" / LOG_NAME).open("ab") as log:
+            log.write(bytes(2 * 1024 * 1024))
 
         assert opened(Device(folder / "killed"))[0] == expected
-
-
-def test_a_log_is_not_flushed_between_parts_of_a_checkpoint() -> None:
-    """To make it longer would flush it: that waits for a commit that must be safe."""
-    with scratch_folder() as folder:
-        device = Device(folder / "home")
-        log = device.home / LOG_NAME
-        with device.running() as replica:
-            with device.database.unflushed():
-                write(device)
-            needed = log.stat().st_size
-            replica.maintenance.prepare_commits()
-            assert log.stat().st_size == needed
-
-            replica.apply([PutNode("later", "one")], device.now_ms)
-            replica.maintenance.prepare_commits()
-            assert log.stat().st_size > needed
 
 
 def test_a_store_that_is_one_commit_too_old_is_named(homes: dict[str, Path]) -> None:

@@ -41,36 +41,6 @@ def test_few_changes_are_tidied_up_seldom() -> None:
             assert tidy_after(1) is None
 
 
-def test_commits_are_prepared_when_nobody_waits() -> None:
-    """The disk is left alone while others show what was written, but not for long."""
-    with scratch_folder() as folder:
-        device = Device(folder / "home")
-        with device.running() as replica:
-            upkeep = Upkeep(replica, lambda: device.now_ms, lambda: 0)
-            store = replica.maintenance
-
-            def write_until_slow() -> None:
-                """Write until a commit has made the log longer."""
-                while not store.are_commits_slow():
-                    replica.apply([PutNode("a", "x" * 1000)], device.now_ms)
-                    replica.seal()
-                upkeep.note_work()
-
-            write_until_slow()
-            assert store.are_commits_slow()
-            assert upkeep.wait_seconds() == 0.02
-            upkeep.step()
-            assert not store.are_commits_slow()
-            while store.can_work_ahead():
-                assert upkeep.wait_seconds() == 0.02
-                upkeep.step()
-            assert upkeep.wait_seconds() == 0.5
-
-            write_until_slow()
-            upkeep.note_work()  # more work came without a pause
-            assert not store.are_commits_slow()
-
-
 def test_a_full_disk_still_has_room_in_the_log() -> None:
     """When the log cannot grow, it is folded into the file, and edits go on."""
     with scratch_folder() as folder:
