@@ -49,17 +49,6 @@ def body_element(key: bytes, node: NodeKey, text_hash: bytes) -> int:
     return _element(_keyed(key, b"b"), _encode((node, text_hash)))
 
 
-def pack_elements(elements: Iterable[int]) -> bytes:
-    """Return the bytes of many summands, one after the other."""
-    return b"".join([element.to_bytes(DIGEST_BYTES) for element in elements])
-
-
-def unpack_elements(packed: bytes) -> list[int]:
-    """Return the summands that `pack_elements` packed."""
-    places = range(0, len(packed), DIGEST_BYTES)
-    return [int.from_bytes(packed[at : at + DIGEST_BYTES]) for at in places]
-
-
 def updated_digest(digest: int, added: int, removed: int) -> int:
     """Return the digest after a change.
 

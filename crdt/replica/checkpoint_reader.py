@@ -10,6 +10,7 @@ Rules of this file:
 
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
+from typing import Self
 
 import apsw
 import msgspec
@@ -41,6 +42,8 @@ from crdt.envelopes.payload import (
 from crdt.envelopes.validation import EnvelopeFault
 from crdt.errors import ForgedError, PeerError
 from crdt.ids import (
+    FIRST_DEVICE_CLIENT,
+    FIRST_FORMER_CLIENT,
     DeviceId,
     NodeKey,
     ShardNumber,
@@ -49,7 +52,6 @@ from crdt.keys.identity import Identity
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.merge import merge_body, merge_energies, merge_update
 from crdt.replica.new_content import stage_new_shards
-from crdt.replica.read_shards import ShardWriters, read_shards, unpack_shards
 from crdt.replica.write_batch import WriteBatch
 from crdt.roster.roster import Roster
 from crdt.store.bodies import holds_body
@@ -61,12 +63,27 @@ from crdt.yjs.update import parse
 from crdt.yjs.versions import Version, VersionKind
 
 
-class ArrivedPart(msgspec.Struct, frozen=True):
-    """A part of a checkpoint that is to be installed."""
+class _Writers(msgspec.Struct, frozen=True):
+    """The client ids that may occur in the shards of a checkpoint."""
 
-    encoded: bytes
-    read: bytes = b""
-    """Its shards if another process has read them, see `read_part`."""
+    members: frozenset[int]
+
+    @classmethod
+    def of(cls, roster: Roster) -> Self:
+        """Return those of all who ever were members."""
+        members = roster.members.values()
+        return cls(frozenset(member.client_id for member in members))
+
+    def __contains__(self, client: object) -> bool:
+        """Whether it is that of a member, or of a history of a former one."""
+        return client in self.members or (
+            isinstance(client, int)
+            and FIRST_FORMER_CLIENT <= client < FIRST_DEVICE_CLIENT
+        )
+
+    def without(self, client: int) -> Self:
+        """Return the others: an empty shard has no changes of this device."""
+        return type(self)(self.members - {client})
 
 
 class InstalledPart(msgspec.Struct, frozen=True):
@@ -97,7 +114,7 @@ class CheckpointInstaller:
         """The checkpoint that is being installed."""
 
     def install_all(
-        self, parts: Iterable[ArrivedPart], roster: Roster, now_ms: int
+        self, parts: Iterable[bytes], roster: Roster, now_ms: int
     ) -> InstalledPart:
         """Store the next parts; return the result of the last one.
 
@@ -115,10 +132,10 @@ class CheckpointInstaller:
                     del waiting[: len(pieces)]
                     result = InstalledPart(None)
                     continue
-            result = self.install(waiting.pop(0).encoded, roster, now_ms)
+            result = self._install(waiting.pop(0), roster, now_ms)
         return result
 
-    def install(self, encoded: bytes, roster: Roster, now_ms: int) -> InstalledPart:
+    def _install(self, encoded: bytes, roster: Roster, now_ms: int) -> InstalledPart:
         """Store a part, or return why it is refused."""
         judged = self._validator(roster).validate(encoded)
         if isinstance(judged, EnvelopeFault):
@@ -142,7 +159,7 @@ class CheckpointInstaller:
                     return InstalledPart(EnvelopeFault.FORK)
                 self._note_authorship(self.present, content, now_ms)
             else:
-                self._merge(self.present, ((content, b""),), roster, now_ms)
+                self._merge(self.present, (content,), roster, now_ms)
         except ForgedError:
             return InstalledPart(EnvelopeFault.FORGED)
         except PeerError:
@@ -150,20 +167,17 @@ class CheckpointInstaller:
         return InstalledPart(None)
 
     def _first_pieces(
-        self, parts: Sequence[ArrivedPart], roster: Roster
-    ) -> Sequence[tuple[CheckpointPiece, bytes]]:
-        """Return the pieces of the graph with which some parts begin.
-
-        Each comes with what was read of it.
-        """
-        found: list[tuple[CheckpointPiece, bytes]] = []
+        self, parts: Sequence[bytes], roster: Roster
+    ) -> Sequence[CheckpointPiece]:
+        """Return the pieces of the graph with which some parts begin."""
+        found: list[CheckpointPiece] = []
         for part in parts:
-            judged = self._validator(roster, skipped=len(found)).validate(part.encoded)
+            judged = self._validator(roster, skipped=len(found)).validate(part)
             if isinstance(judged, EnvelopeFault):
                 break
             if not isinstance(judged[1], CheckpointPiece):
                 break
-            found.append((judged[1], part.read))
+            found.append(judged[1])
         return found
 
     def _validator(self, roster: Roster, skipped: int = 0) -> CheckpointValidator:
@@ -195,11 +209,11 @@ class CheckpointInstaller:
     def _merge(
         self,
         present: IncomingCheckpoint,
-        pieces: Sequence[tuple[CheckpointPiece, bytes]],
+        pieces: Sequence[CheckpointPiece],
         roster: Roster,
         now_ms: int,
     ) -> None:
-        writers = ShardWriters.of(roster)
+        writers = _Writers.of(roster)
         following = replace(present, next_number=present.next_number + len(pieces))
         giver = self._chains.number(present.giver)
         self._writer.seal()  # so that no envelope claims to have known what comes now
@@ -212,10 +226,10 @@ class CheckpointInstaller:
                 self._chains.number(d): h.sequence for d, h in present.heads.items()
             }
             version = Version(giver, knew.get(giver, 0), VersionKind.WHOLE, knew, b"")
-            for piece, read in pieces:
+            for piece in pieces:
                 # Each by itself: for many at once, single calls would keep Python's
                 # interpreter from other threads for long.
-                _stage(batch, piece.changes, writers, read, version)
+                _stage(batch, piece.changes, writers, version)
             _write(self._connection, following)
         batch.rows.forget()
         self.present = following
@@ -318,14 +332,12 @@ def _write(connection: apsw.Connection, present: IncomingCheckpoint) -> None:
 def _stage(
     batch: WriteBatch,
     changes: Sequence[Change | ImportedEnergy],
-    writers: ShardWriters,
-    read: bytes,
+    writers: _Writers,
     giver: Version,
 ) -> None:
     """Check and stage the changes of a part.
 
-    `read` has its shards if another process has read them, see `read_part`. Raises
-    `MalformedError` or `ForgedError`; then the batch must not be committed.
+    Raises `MalformedError` or `ForgedError`; then the batch must not be committed.
     """
     shards = batch.shards
     new: dict[ShardNumber, ShardChange] = {}
@@ -340,13 +352,8 @@ def _stage(
                 others.append(change)
     parsed = [_parsed(batch, change, writers) for change in others]
     if new:
-        found = unpack_shards(read) if read and not others else None
-        if found is None or [each.number for each in found.shards] != list(new):
-            found = read_shards(
-                new.values(), writers.without(batch.client_id), batch.keys
-            )
-        shards.install(found.shards)
-        stage_new_shards(batch, found)
+        allowed = writers.without(batch.client_id)
+        stage_new_shards(batch, [parse_shard(each, allowed) for each in new.values()])
     for each in parsed:
         _merge_shard(batch, each)
     _stage_others(batch, changes, giver)
@@ -371,7 +378,7 @@ def _stage_others(
 
 
 def _parsed(
-    batch: WriteBatch, change: ShardChange, writers: ShardWriters
+    batch: WriteBatch, change: ShardChange, writers: _Writers
 ) -> ParsedShardChange:
     """Parse a change of a shard that has something already.
 

@@ -12,36 +12,35 @@ from functools import partial
 from itertools import chain
 from typing import Final
 
+from crdt.envelopes.parsed_changes import ParsedShardChange
 from crdt.graph import digest, energy
-from crdt.graph.digest import unpack_elements
 from crdt.graph.events import Event
 from crdt.graph.records import UNLISTED, Edge, Node
-from crdt.graph.whole_shards import fold_deleted
+from crdt.graph.whole_shards import fold_deleted, read_whole_shards
 from crdt.ids import NodeKey, is_edge_id
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE
 from crdt.read_model.rows import node_state, read_edges
-from crdt.replica.read_shards import ReadShards
 from crdt.replica.write_batch import WriteBatch
+from crdt.store.shards import new_shard
 
 _NO_ACCUMULATORS: Final = ()
 
 
-def stage_new_shards(batch: WriteBatch, read: ReadShards) -> None:
-    """Stage all nodes and edges of shards that were empty until now."""
-    found = read.content
+def stage_new_shards(batch: WriteBatch, wholes: Sequence[ParsedShardChange]) -> None:
+    """Stage shards that were empty until now, with all their nodes and edges."""
+    shards = [new_shard(e.change.shard, e.change.update, e.creations) for e in wholes]
+    entries = [(shard.number, entries) for shard, entries in shards]
+    found = read_whole_shards(entries, batch.keys.shard_secret)
+    batch.shards.install([shard for shard, _ in shards])
     deleted = fold_deleted(found, partial(_written, batch))
     # So it is known that there are entries of them.
     absent = [key for key, node in deleted if node is None]
     batch.ensure_numbers([*found.nodes_without_base, *absent])
     for identity in filter(is_edge_id, found.edges_without_base):
         batch.early.add(identity)
-    numbers = stage_nodes(batch, found.nodes, unpack_elements(read.node_elements))
-    if deleted:
-        nodes = [node for _, node in deleted if node is not None]
-        elements = digest.node_elements(batch.keys.digest_key, nodes)
-        numbers |= stage_nodes(batch, nodes, elements)
-    stage_edges(batch, found.edges, numbers, unpack_elements(read.edge_elements))
+    nodes = [*found.nodes, *(node for _, node in deleted if node is not None)]
+    stage_edges(batch, found.edges, _stage_nodes(batch, nodes))
 
 
 def _written(batch: WriteBatch, key: NodeKey) -> int:
@@ -49,23 +48,19 @@ def _written(batch: WriteBatch, key: NodeKey) -> int:
     return batch.written(batch.ensure_number(key))
 
 
-def stage_nodes(
-    batch: WriteBatch, nodes: Sequence[Node], elements: Sequence[int]
-) -> dict[str, int]:
-    """Stage nodes; return their numbers. `elements` has those in the digest."""
+def _stage_nodes(batch: WriteBatch, nodes: Sequence[Node]) -> dict[str, int]:
+    """Stage nodes; return their numbers."""
     known = len(batch.index.keys)
     plain: dict[int, Node] = {}
     others: list[tuple[int, Node]] = []
-    added = 0
     numbers = batch.ensure_numbers([node.key for node in nodes])
-    for node, element in zip(nodes, elements, strict=True):
+    for node in nodes:
         number = numbers[node.key]
         if _is_plain(node) and not (number <= known and batch.has_more(number)):
             plain[number] = node
-            added += element
         else:
             others.append((number, node))
-    _stage_plain(batch, plain, added)
+    _stage_plain(batch, plain)
     _count_revealed(batch, [number for number in plain if number <= known])
     for number, node in others:
         batch.set_new_node(number, node)
@@ -76,8 +71,7 @@ def stage_unknown_nodes(batch: WriteBatch, nodes: Sequence[Node]) -> dict[str, i
     """Stage plain nodes whose keys are unknown, each once; return their numbers."""
     keys = [node.key for node in nodes]
     numbers = batch.add_ghosts(keys)
-    elements = digest.node_elements(batch.keys.digest_key, nodes)
-    _stage_plain(batch, dict(zip(numbers, nodes, strict=True)), sum(elements))
+    _stage_plain(batch, dict(zip(numbers, nodes, strict=True)))
     return dict(zip(keys, numbers, strict=True))
 
 
@@ -90,8 +84,8 @@ def _is_plain(node: Node) -> bool:
     )
 
 
-def _stage_plain(batch: WriteBatch, nodes: dict[int, Node], added: int) -> None:
-    """Stage plain nodes by their numbers; `added` is the sum of their elements."""
+def _stage_plain(batch: WriteBatch, nodes: dict[int, Node]) -> None:
+    """Stage plain nodes by their numbers."""
     rows, totals = batch.rows, batch.totals_change
     rows.nodes.update(nodes)
     rows.changed_nodes.update(nodes)
@@ -111,7 +105,7 @@ def _stage_plain(batch: WriteBatch, nodes: dict[int, Node], added: int) -> None:
         }
     )
     totals.nodes += len(nodes)
-    totals.added += added
+    totals.added += sum(digest.node_elements(batch.keys.digest_key, nodes.values()))
     batch.events += [Event("node.changed", node.key) for node in nodes.values()]
 
 
@@ -141,15 +135,9 @@ def _count_revealed(batch: WriteBatch, numbers: Sequence[int]) -> None:
 
 
 def stage_edges(
-    batch: WriteBatch,
-    edges: Sequence[Edge],
-    numbers: dict[str, int],
-    elements: Sequence[int],
+    batch: WriteBatch, edges: Sequence[Edge], numbers: dict[str, int]
 ) -> None:
-    """Stage edges. `numbers` has those of nodes, and gets more.
-
-    `elements` has those of the edges in the digest.
-    """
+    """Stage edges. `numbers` has those of nodes, and gets more."""
     unknown = [key for e in edges for key in (e.source, e.target) if key not in numbers]
     if unknown:
         # A checkpoint brings the nodes of these ghosts in the order of their shards. So
@@ -164,7 +152,7 @@ def stage_edges(
     rows.new_edges += new
     rows.edges.update(zip(new, edges, strict=True))
     rows.changed_edges.update(new)
-    _count_new_edges(batch, edges, elements, sources, targets)
+    _count_new_edges(batch, edges, sources, targets)
     batch.events += [
         Event(
             "edge.deleted" if edge.is_deleted else "edge.changed",
@@ -180,12 +168,12 @@ def stage_edges(
 def _count_new_edges(
     batch: WriteBatch,
     edges: Sequence[Edge],
-    elements: Sequence[int],
     sources: Sequence[int],
     targets: Sequence[int],
 ) -> None:
     """Count edges whose two nodes are visible, and note which wait for a node."""
     hidden = hidden_nodes(batch, {*sources, *targets})
+    elements = digest.edge_elements(batch.keys.digest_key, edges)
     ends = [
         (element, source, target)
         for edge, element, source, target in zip(

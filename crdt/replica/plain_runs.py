@@ -15,7 +15,6 @@ from typing import Final, TypeAlias, TypeVar
 from crdt.envelopes.payload import ShardChange
 from crdt.graph import limits
 from crdt.graph.commands import Executable, PutEdge, PutNode
-from crdt.graph.digest import edge_elements
 from crdt.graph.energy import KEY_PREFIX
 from crdt.graph.records import UNLISTED, Edge, Node
 from crdt.graph.schema import new_edges_entries, new_nodes_entries
@@ -60,7 +59,7 @@ def create_all(batch: WriteBatch, run: Sequence[Executable]) -> list[Outcome] | 
         return None
     first = len(batch.events)
     numbers |= stage_unknown_nodes(batch, nodes)
-    stage_edges(batch, edges, numbers, edge_elements(batch.keys.digest_key, edges))
+    stage_edges(batch, edges, numbers)
     batch.past.note_new_edges([numbers[each.source] for each in edges], edges)
     batch.events[first:] = _in_order(run, batch.events[first:], len(nodes))
     return [Outcome(each.key, is_created=True) for each in batch.events[first:]]

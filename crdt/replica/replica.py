@@ -29,7 +29,6 @@ from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.backup import write_backup
 from crdt.replica.carrying_over import FormerDevice, IsOver, carry_some
 from crdt.replica.checkpoint_reader import (
-    ArrivedPart,
     CheckpointInstaller,
     InstalledPart,
 )
@@ -439,16 +438,8 @@ class Replica:
         """The checkpoint that is being installed, if any."""
         return self._installer.present
 
-    def install_checkpoint_part(self, encoded: bytes, now_ms: int) -> InstalledPart:
-        """Store the next part of a checkpoint, or return why it is refused."""
-        self._follow_splits(now_ms)
-        with store_errors():
-            installed = self._installer.install(encoded, self.roster, now_ms)
-        self._merge_versions(now_ms)
-        return installed
-
     def install_checkpoint_parts(
-        self, parts: Iterable[ArrivedPart], now_ms: int
+        self, parts: Iterable[bytes], now_ms: int
     ) -> InstalledPart:
         """Store the next parts of a checkpoint; return the result of the last one.
 

@@ -41,7 +41,6 @@ from daemon.links.calling import ENROL, SIGNAL, Reached, call
 from daemon.links.links import Links
 from daemon.links.mesh_listener import MeshListener
 from daemon.owner.owner import Owner
-from daemon.owner.reading_ahead import ReadingAhead
 from daemon.version import VERSION
 from transport.addresses import Address, parse_address
 from transport.dialing.address_book import AddressBook
@@ -326,7 +325,6 @@ class Mesh(DaemonPart):
             deps.envelopes,
             deps.threads,
             deps.spool,
-            ReadingAhead(deps.owner),
             deps.clocks.wall_ms,
             is_relay=self.view.is_relay(peer),
         )

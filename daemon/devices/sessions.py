@@ -103,8 +103,7 @@ class Sessions:
         cause: EndCause | None = None
         try:
             partial = await port.owner.run(_partial)
-            async with port.ahead:
-                cause = await exchange.run(self._clocks.wall_ms(), partial)
+            cause = await exchange.run(self._clocks.wall_ms(), partial)
             logger.info("a session ended: %s", cause)
         except* LinkClosedError:
             pass

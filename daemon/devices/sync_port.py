@@ -17,13 +17,12 @@ from crdt.envelope_log.reader import EnvelopeReader
 from crdt.envelopes.validation import EnvelopeFault, RejectedEnvelope
 from crdt.errors import DiskFullError, MalformedError
 from crdt.ids import DeviceId
-from crdt.replica.checkpoint_reader import ArrivedPart, InstalledPart
+from crdt.replica.checkpoint_reader import InstalledPart
 from crdt.replica.replica import Replica
 from crdt.roster.membership import RosterChange
 from daemon.devices.checkpoint_spool import CheckpointSpool
 from daemon.memory import uncollected
 from daemon.owner.owner import Owner
-from daemon.owner.reading_ahead import ReadingAhead
 from transport.space_sync.actions import (
     Checkpoint,
     CheckpointProgress,
@@ -105,7 +104,6 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
     threads: ThreadPoolExecutor
     """One thread, for `envelopes` and `spool`."""
     spool: CheckpointSpool
-    ahead: ReadingAhead
     wall_ms: Callable[[], int]
     is_relay: bool = False
     """Relays may be old: then they want to know at once how many parts there are."""
@@ -215,12 +213,12 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
         Who writes meanwhile waits for few of them.
         """
 
-        def install(some: Sequence[ArrivedPart], replica: Replica) -> InstalledPart:
+        def install(some: Sequence[bytes], replica: Replica) -> InstalledPart:
             with uncollected():
                 return replica.install_checkpoint_parts(some, self.wall_ms())
 
         installed = InstalledPart(None)
-        waiting = self.ahead.take(parts.parts)
+        waiting = parts.parts
         try:
             while waiting and installed.cause in (None, EnvelopeFault.DUPLICATE):
                 count = _FEW_PARTS if self.owner.is_shared() else len(waiting)
@@ -237,10 +235,6 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
         if installed.is_finished:
             self.deps.checkpoint_taken()
         return self.deps.holdings(self.peer)
-
-    def expect_checkpoint_part(self, index: int, part: bytes) -> None:
-        """Let another process read a part while those before it are stored."""
-        self.ahead.expect(index, part)
 
     def admit_checkpoint(self) -> bool:
         """Whether the peer may send a checkpoint now."""

@@ -90,9 +90,6 @@ class RelayPort:
                 await space.complete(parts.id, parts.total, self._covered)
         return space.state.holdings
 
-    def expect_checkpoint_part(self, index: int, part: bytes) -> None:
-        """Do nothing: parts are stored as they are."""
-
     def admit_checkpoint(self) -> bool:
         """Accept a checkpoint if it will cover the present one."""
         self._awaits_checkpoint = not covers(self._held, self._space.state.has_to_cover)

@@ -266,13 +266,6 @@ class KeepCheckpointParts(msgspec.Struct, frozen=True):
         return self.first + len(self.parts)
 
 
-class ExpectCheckpointPart(msgspec.Struct, frozen=True):
-    """Prepare for a part that waits until those before it are stored."""
-
-    index: int
-    part: bytes
-
-
 class AdmitCheckpoint(msgspec.Struct, frozen=True):
     """Decide whether the peer may send a checkpoint now.
 
@@ -311,7 +304,6 @@ Action: TypeAlias = (
     | WriteCheckpoint
     | LoadCheckpointPart
     | KeepCheckpointParts
-    | ExpectCheckpointPart
     | AdmitCheckpoint
     | HandOver
     | Report

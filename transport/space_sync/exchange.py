@@ -18,7 +18,6 @@ from transport.space_sync.actions import (
     Checkpoint,
     End,
     EndCause,
-    ExpectCheckpointPart,
     HandOver,
     Holdings,
     Keep,
@@ -94,9 +93,6 @@ class ReplicaPort(Protocol):
 
     async def keep_checkpoint_parts(self, part: KeepCheckpointParts) -> Holdings:
         """Store a part of a checkpoint. The last part advances the vector."""
-
-    def expect_checkpoint_part(self, index: int, part: bytes) -> None:
-        """Note that a part waits until those before it are stored."""
 
     def admit_checkpoint(self) -> bool:
         """Return whether the peer may send a checkpoint now: only one device may.
@@ -208,8 +204,6 @@ class Exchange:
                 self._runner.write(lambda: self._write(action), _BROKEN[type(action)])
             case Load() | LoadStatements() | WriteCheckpoint() | LoadCheckpointPart():
                 self._runner.read(lambda: self._read(action))
-            case ExpectCheckpointPart(index, part):
-                self._port.expect_checkpoint_part(index, part)
             case AdmitCheckpoint():
                 if self._port.admit_checkpoint():
                     now_ms = self._clock_ms()

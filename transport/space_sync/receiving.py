@@ -18,7 +18,6 @@ from transport.space_sync.actions import (
     Action,
     CheckpointProgress,
     EndCause,
-    ExpectCheckpointPart,
     Keep,
     KeepCheckpointParts,
     Report,
@@ -84,8 +83,6 @@ class Receiver:
         self.has_offer = False
         self._received_bytes += size
         self._pending.append(frame)
-        if self.is_busy and isinstance(frame, CheckpointPart):
-            return [ExpectCheckpointPart(frame.index, frame.part)]
         return self._keep_next()
 
     def kept(

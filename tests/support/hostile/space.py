@@ -381,7 +381,7 @@ def _state(device: Device) -> object:
 
 
 def _install(replica: Replica, part: bytes, now_ms: int) -> None:
-    replica.install_checkpoint_part(part, now_ms)
+    replica.install_checkpoint_parts([part], now_ms)
 
 
 def _changed(giver: Device, encoded: bytes, lie: Callable[[Content], Content]) -> bytes:

@@ -27,7 +27,6 @@ from daemon.devices.space_view import SpaceView
 from daemon.devices.status import PeerStatus
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
 from daemon.owner.owner import Owner
-from daemon.owner.reading_ahead import ReadingAhead
 from tests.support.links.links import MemoryLink, memory_pair
 from tests.support.replicas.replicas import SPACE_KEYS, START_MS, Device, dice
 from transport.dialing.reasons import Linked
@@ -153,7 +152,6 @@ async def station(folder: Path, number: int) -> AsyncIterator[Station]:
                 parts.envelopes,
                 parts.threads,
                 parts.spool,
-                ReadingAhead(parts.owner),
                 lambda: START_MS,
             )
 

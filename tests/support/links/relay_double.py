@@ -198,9 +198,6 @@ class _Port:
 
     write_checkpoint = load_checkpoint_part = keep_checkpoint_parts = no_checkpoint
 
-    def expect_checkpoint_part(self, index: int, part: bytes) -> None:
-        """Do nothing: parts are stored as they are."""
-
     def admit_checkpoint(self) -> bool:
         return False
 

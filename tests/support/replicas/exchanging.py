@@ -2,7 +2,7 @@
 
 import random
 import shutil
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import replace
 from itertools import permutations
@@ -15,8 +15,6 @@ from crdt.envelopes.payload import Change, KnownHead, Payload
 from crdt.envelopes.validation import RejectedEnvelope
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import EpochKey
-from crdt.replica.checkpoint_reader import ArrivedPart
-from crdt.replica.read_shards import ShardWriters, read_part
 from crdt.replica.rebuild import rebuild
 from crdt.store.database import Database
 from crdt.vectors import EMPTY_CHAIN, ChainHead, VersionVector
@@ -128,15 +126,6 @@ def check_rebuilt(device: Device) -> None:
 def checkpoint_of(device: Device) -> list[bytes]:
     """Return the parts of a checkpoint that a device writes now."""
     return list(device.replica.begin_checkpoint())
-
-
-def arrived(device: Device, parts: Iterable[bytes]) -> Iterator[ArrivedPart]:
-    """Yield parts of a checkpoint; every second one was read before."""
-    replica = device.replica
-    writers = ShardWriters.of(replica.roster).without(device.identity.client_id)
-    for number, part in enumerate(parts):
-        read = read_part(part, writers, replica.keys) if number % 2 else b""
-        yield ArrivedPart(part, read)
 
 
 def sealed(

@@ -245,9 +245,6 @@ class SpaceSession(Generic[Replica]):
 
         return await self._process.ask(store)
 
-    def expect_checkpoint_part(self, index: int, part: bytes) -> None:
-        """Do nothing: parts are stored as they are."""
-
     def admit_checkpoint(self) -> bool:
         process = self._process
         process.giver = process.giver or self.peer

@@ -12,7 +12,6 @@ from crdt.errors import ConflictError, MalformedError
 from crdt.graph.commands import PutNode
 from crdt.ids import DeviceId
 from daemon.devices.roster_upkeep import remove_device, state_splits
-from tests.support.replicas.exchanging import arrived
 from tests.support.replicas.replicas import START_MS, Device, dice
 from tests.support.simulation.replica import New
 from transport.space_sync.actions import Holdings, MemberStatus, RosterState
@@ -125,9 +124,7 @@ class StoredReplica:
         return list(self._device.replica.begin_checkpoint())
 
     def install(self, first: int, total: int, parts: Sequence[bytes]) -> None:
-        installed = self._device.replica.install_checkpoint_parts(
-            arrived(self._device, parts), START_MS
-        )
+        installed = self._device.replica.install_checkpoint_parts(parts, START_MS)
         if installed.cause not in {None, EnvelopeFault.DUPLICATE}:
             raise MalformedError(f"a part was refused: {installed.cause}")
 

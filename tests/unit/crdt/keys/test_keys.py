@@ -371,3 +371,12 @@ def test_the_page_shows_what_the_code_does() -> None:
     )
     for domain in Domain:
         assert f"`{domain.value[:-1].decode()}`" in PAGE
+
+
+def test_an_identity_with_another_seed_is_not_read() -> None:
+    """So a device never signs with a key that is not its own."""
+    stored = decode_identity(bytes.fromhex(VECTORS["records"]["identity"]))
+    damaged = msgspec.structs.replace(stored, signing_seed=bytes(32))
+
+    with pytest.raises(DamagedError):
+        decode_identity(encode_identity(damaged))

@@ -45,7 +45,6 @@ from crdt.replica.checkpoint_writer import PIECE_BYTES
 from crdt.store.database import MARK_NAME
 from crdt.yjs.update import encode_creations
 from tests.support.replicas.exchanging import (
-    arrived,
     check_equal,
     check_rebuilt,
     checkpoint_of,
@@ -80,7 +79,7 @@ def write(device: Device, *commands: AnyCommand) -> None:
 def install(device: Device, *parts: bytes) -> list[EnvelopeFault | None]:
     """Give a device parts; return why each was refused."""
     return [
-        device.replica.install_checkpoint_part(part, device.now_ms).cause
+        device.replica.install_checkpoint_parts([part], device.now_ms).cause
         for part in parts
     ]
 
@@ -209,7 +208,7 @@ def test_writes_between_parts_count(
 
 def install_all(device: Device, parts: Sequence[bytes]) -> InstalledPart:
     """Let a device store parts that have come at the same time."""
-    some = arrived(device, parts)
+    some = parts
     return device.replica.install_checkpoint_parts(some, device.now_ms)
 
 

@@ -254,7 +254,7 @@ def test_a_checkpoint_tells_of_bodies() -> None:
         edit(giver.replica, client.insert(0, "from elsewhere"))
         watching = YjsClient(1002)
         for part in checkpoint_of(giver):
-            taker.replica.install_checkpoint_part(part, START_MS)
+            taker.replica.install_checkpoint_parts([part], START_MS)
             for change in told(taker.replica).bodies:
                 watching.hear(change.update)
 

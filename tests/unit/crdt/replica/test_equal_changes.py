@@ -268,7 +268,7 @@ def test_a_checkpoint_has_changes_that_several_made() -> None:
             put(device, "Milk, eggs")
         settle((one, two))
         for part in checkpoint_of(one):
-            assert three.replica.install_checkpoint_part(part, 1).cause is None
+            assert three.replica.install_checkpoint_parts([part], 1).cause is None
         put(two, "Milk, brown eggs")
         settle((one, two, three))
         assert text_of(three) == "Milk, brown eggs"

@@ -133,7 +133,7 @@ def take_envelopes(replica: Replica) -> None:
 
 
 def install_a_part(replica: Replica) -> None:
-    part = replica.install_checkpoint_part(elsewhere()[1][1], START_MS)
+    part = replica.install_checkpoint_parts([elsewhere()[1][1]], START_MS)
     assert part.cause is None
 
 
@@ -171,7 +171,7 @@ def test_a_write_that_fails_changes_nothing(name: str) -> None:
                 if name == "take envelopes":
                     each.replica.seal()  # this would come first
                 if name == "install a part":
-                    each.replica.install_checkpoint_part(elsewhere()[1][0], START_MS)
+                    each.replica.install_checkpoint_parts([elsewhere()[1][0]], START_MS)
             before = state(device)
             # The write-ahead log is the longest of all files, and the first to grow.
             log_bytes = (device.home / f"{DATABASE_NAME}-wal").stat().st_size

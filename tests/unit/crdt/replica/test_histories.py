@@ -250,7 +250,7 @@ def test_a_checkpoint_of_another_history_is_refused() -> None:
         here, there = space.honest[:2]
         before = read_body(there, key)
         causes = [
-            there.replica.install_checkpoint_part(part, there.now_ms).cause
+            there.replica.install_checkpoint_parts([part], there.now_ms).cause
             for part in checkpoint_of(here)
         ]
         assert causes[0] is None

@@ -134,7 +134,7 @@ def test_claims_about_others_go_with_their_author(*, by_checkpoint: bool) -> Non
         steal(here, (HALF_LIFE, landmark(1e5, START_MS)), giver=VICTIM)
         if by_checkpoint:
             for part in checkpoint_of(here):
-                there.replica.install_checkpoint_part(part, there.now_ms)
+                there.replica.install_checkpoint_parts([part], there.now_ms)
         else:
             give(here, there)
         check_equal((here, there))

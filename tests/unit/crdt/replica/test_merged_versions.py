@@ -124,7 +124,7 @@ def test_a_text_that_comes_in_a_checkpoint_is_merged_alike():
         put(laptop, "board", MOVED)
         put(phone, "board", ticked(BOARD))
         for part in checkpoint_of(laptop):
-            assert phone.replica.install_checkpoint_part(part, 1).cause is None
+            assert phone.replica.install_checkpoint_parts([part], 1).cause is None
         assert text_of(phone, "board") == ticked(MOVED)
         settle((laptop, phone))
         assert text_of(laptop, "board") == ticked(MOVED)

@@ -1,13 +1,11 @@
 """A replica: durable groups, and a read model that is what the shards say."""
 
-import msgspec
-import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from crdt.envelopes.chain import ChainPlace, check_next, head_after
 from crdt.envelopes.payload import MAX_PAYLOAD_BYTES
-from crdt.errors import ConflictError, DamagedError, NotFoundError, RefusedError
+from crdt.errors import ConflictError, NotFoundError, RefusedError
 from crdt.graph.commands import (
     AnyCommand,
     DeleteEdge,
@@ -34,7 +32,6 @@ from tests.support.replicas.replicas import (
     content,
     deliver,
     dice,
-    identity,
     living,
     opened,
     scratch_folder,
@@ -270,18 +267,3 @@ def test_the_journal_of_bodies_and_pulses_is_trimmed() -> None:
             assert bounded == [(1,)]
             left = device.database.writer.execute("SELECT id FROM journal").fetchall()
             assert left == []
-
-
-def test_a_device_signs_nothing_with_a_damaged_identity() -> None:
-    """What it could not send before a crash then stays without an envelope."""
-    with scratch_folder() as home:
-        device = Device(home)
-        with device.running(clean=False) as replica:
-            for key in ("mill", "sea"):  # the second one waits for more to seal
-                replica.apply([PutNode(NodeKey(key), key)], device.now_ms)
-        other = identity(1).signing_seed
-        device.own_identity = msgspec.structs.replace(identity(0), signing_seed=other)
-        with device.running(clean=False) as replica:
-            with pytest.raises(DamagedError):
-                replica.seal()
-            assert len(device.envelopes()) == 1

@@ -248,7 +248,9 @@ def test_a_lone_device_makes_no_envelopes() -> None:
             assert replica.vector == {here.identity.device: 1}
             newcomer.receive_statements(replica.statements, here.now_ms)
             for part in checkpoint_of(here):
-                assert newcomer.install_checkpoint_part(part, late.now_ms).cause is None
+                assert (
+                    newcomer.install_checkpoint_parts([part], late.now_ms).cause is None
+                )
             write(here, PutNode("b", "b"))
             assert stored(here) == 1
             settle((here, late))
@@ -330,7 +332,7 @@ def test_a_newcomer_gets_a_checkpoint_of_what_went() -> None:
                 assert lacking(here, late) == []
                 newcomer.receive_statements(replica.statements, here.now_ms)
                 for part in checkpoint_of(here):
-                    installed = newcomer.install_checkpoint_part(part, late.now_ms)
+                    installed = newcomer.install_checkpoint_parts([part], late.now_ms)
                     assert installed.cause is None
                 check_equal((here, late))
 

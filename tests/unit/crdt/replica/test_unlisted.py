@@ -82,7 +82,7 @@ def test_a_new_device_gets_it() -> None:
     with running(2) as (giver, taker):
         put(giver, plan=1)
         for part in checkpoint_of(giver):
-            taker.replica.install_checkpoint_part(part, taker.now_ms)
+            taker.replica.install_checkpoint_parts([part], taker.now_ms)
 
         assert held(taker) == held(giver)
         check_equal([giver, taker])

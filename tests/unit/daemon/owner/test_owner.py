@@ -71,7 +71,7 @@ async def install_checkpoint(owner: Owner) -> None:
     """Take in a whole checkpoint."""
     for part in elsewhere()[1]:
         await owner.run(
-            partial(Replica.install_checkpoint_part, encoded=part, now_ms=0)
+            partial(Replica.install_checkpoint_parts, parts=[part], now_ms=0)
         )
 
 

@@ -87,7 +87,9 @@ async def take_all(space: OpenSpace, device: Device) -> None:
     checkpoint = await there.write_checkpoint(None)
     for index in range(checkpoint.total):
         part = (await there.load_checkpoint_part(checkpoint.id, index)).part
-        assert device.replica.install_checkpoint_part(part, device.now_ms).cause is None
+        assert (
+            device.replica.install_checkpoint_parts([part], device.now_ms).cause is None
+        )
     await fetch(space, device)
 
 

@@ -111,7 +111,7 @@ async def test_a_checkpoint_stands_for_what_it_covers(
     checkpoint = await there.write_checkpoint(None)
     for index in range(checkpoint.total):
         part = (await there.load_checkpoint_part(checkpoint.id, index)).part
-        assert ben.replica.install_checkpoint_part(part, ben.now_ms).cause is None
+        assert ben.replica.install_checkpoint_parts([part], ben.now_ms).cause is None
     await fetch(space, ben)
 
     assert space.state.vector == {ada.identity.device: 3}

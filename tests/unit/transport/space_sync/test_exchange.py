@@ -84,9 +84,6 @@ class Port:
         self.replica.install(parts.first, parts.total, parts.parts)
         return self.replica.holdings()
 
-    def expect_checkpoint_part(self, index: int, part: bytes) -> None:
-        """Do nothing: parts are stored as they are."""
-
     def admit_checkpoint(self) -> bool:
         return True
 
