@@ -226,7 +226,7 @@ class SetAside(Command, frozen=True, tag="set_aside"):
 
 
 class ItemCommand(Command, frozen=True, kw_only=True):
-    """The base of commands for an item of a source, see `crdt.replica.taking`.
+    """The base of commands for an item of a source, see `source_items`.
 
     They never come from JSON.
     """

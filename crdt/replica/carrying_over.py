@@ -42,12 +42,12 @@ from crdt.ids import (
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.read_model.past.node_past import UNDO_REQUEST
-from crdt.replica.execution import made_node
+from crdt.replica.commands.nodes import made_node
+from crdt.replica.commands.other_versions import write_other_version
+from crdt.replica.commands.text_merging import checked_merge, common_lines, merged_texts
 from crdt.replica.histories import former_client
 from crdt.replica.merge import difference, stage_content
-from crdt.replica.other_versions import write_other_version
-from crdt.replica.text_merging import checked_merge, common_lines, merged_texts
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.bodies import load_body
 from crdt.store.database import Connection
 from crdt.store.devices import OWN_DEVICE, device_ids

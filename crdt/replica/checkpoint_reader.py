@@ -51,8 +51,8 @@ from crdt.ids import (
 from crdt.keys.identity import Identity
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.merge import merge_body, merge_energies, merge_update
-from crdt.replica.new_content import stage_new_shards
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.new_content import stage_new_shards
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.roster.roster import Roster
 from crdt.store.bodies import holds_body
 from crdt.store.devices import OWN_DEVICE, UNKNOWN_DEVICE

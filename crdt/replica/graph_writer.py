@@ -26,9 +26,9 @@ from crdt.ids import DeviceId, NodeKey, ShardNumber
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.read_model.saved_index import load_index
-from crdt.replica.awaited_nodes import AwaitedNodes
 from crdt.replica.results import UnreportedCommits
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.awaited_nodes import AwaitedNodes
+from crdt.replica.staging.write_batch import PIECE_CHARACTERS, WriteBatch
 from crdt.store import journal
 from crdt.store.bodies import Bodies
 from crdt.store.database import Database, commit_number, store_errors
@@ -39,8 +39,6 @@ from crdt.store.settings import read_folders
 from crdt.store.shards import Entry, EntryKey, Shards
 from crdt.store.text_versions import TextVersions
 
-PIECE_CHARACTERS: Final = 256 * 1024
-"""Entries with more are written in several pieces, so that an envelope has room."""
 _KEY_CHARACTERS: Final = 600
 """No key of an entry has more: it names a node, and a field or a name of metadata."""
 _FREEZE_AT_ONCE: Final = 256
@@ -70,22 +68,22 @@ class GraphWriter:
     ) -> None:
         """Load the index and replay the journal of an open database."""
         self._database = database
-        self._connection = database.writer
+        self.connection = database.writer
         self._identity = identity
         self._randomness = randomness
         self._monotonic_ms = monotonic_ms
         self._schedule = BatchSchedule()
-        self._bodies = Bodies(self._connection, identity.client_id)
+        self._bodies = Bodies(self.connection, identity.client_id)
         self.use_keys(keys)
         with store_errors():
-            self.totals = read_totals(self._connection)
-            self.commits = commit_number(self._connection)
+            self.totals = read_totals(self.connection)
+            self.commits = commit_number(self.connection)
             """How many commits the store has had."""
-            self.index = load_index(self._connection)
-            self.shards = Shards(self._connection, identity.client_id)
-            self.node_changes = NodeChanges(self._connection)
-            self._unsealed = journal.replay(self._connection, self.totals, self.shards)
-        self._early = EarlyEdges(self._connection)
+            self.index = load_index(self.connection)
+            self.shards = Shards(self.connection, identity.client_id)
+            self.node_changes = NodeChanges(self.connection)
+            self._unsealed = journal.replay(self.connection, self.totals, self.shards)
+        self._early = EarlyEdges(self.connection)
         self.awaited = AwaitedNodes()
         """What edges count for that wait for a node of a checkpoint."""
         self._has_merged = True
@@ -135,7 +133,7 @@ class GraphWriter:
         """From now on, seal with the present epoch of these keys."""
         self.keys = keys
         self._outbox = Outbox(
-            self._connection,
+            self.connection,
             self._identity.device,
             cache(self._identity.signing_key),
             keys,
@@ -185,7 +183,7 @@ class GraphWriter:
             self.shards.freeze(self.shards.unfrozen)
             totals.frozen_through = totals.journal
             totals.journal_bytes = 0
-            journal.trim(self._connection, totals)
+            journal.trim(self.connection, totals)
         self.shards.forget_fresh()
         self._freezing = None
 
@@ -209,7 +207,7 @@ class GraphWriter:
             if not left:
                 totals.frozen_through = freezing.through
                 totals.journal_bytes -= freezing.journal_bytes
-                journal.trim(self._connection, totals)
+                journal.trim(self.connection, totals)
         self.shards.forget_fresh()
         freezing.shards = left
         self._freezing = freezing if left else None
@@ -221,15 +219,15 @@ class GraphWriter:
         totals = msgspec.structs.replace(self.totals)
         self.shards.begin()
         with store_errors():
-            self._connection.execute("BEGIN IMMEDIATE")
+            self.connection.execute("BEGIN IMMEDIATE")
             try:
                 yield totals
-                write_totals(self._connection, totals, self.commits + 1)
-                self._connection.execute("COMMIT")
+                write_totals(self.connection, totals, self.commits + 1)
+                self.connection.execute("COMMIT")
             except BaseException:
                 self.shards.undo()
-                if self._connection.in_transaction:
-                    self._connection.execute("ROLLBACK")
+                if self.connection.in_transaction:
+                    self.connection.execute("ROLLBACK")
                 raise
         self.totals = totals
         self._has_merged = True
@@ -267,7 +265,7 @@ class GraphWriter:
                 self._note_origins(batch, 0 if unsealed else totals.chain_sequence)
         except BaseException:
             batch.rows.undo(self.index)
-            self._early = EarlyEdges(self._connection)  # it may know what is not stored
+            self._early = EarlyEdges(self.connection)  # it may know what is not stored
             if self.awaited.is_used:
                 self.awaited.begin(len(self.index.edges) + 1)
             raise
@@ -284,7 +282,7 @@ class GraphWriter:
     def _new_batch(self, device: int, now_ms: int) -> WriteBatch:
         is_noted = device == OWN_DEVICE and self.node_changes.floor is not None
         return WriteBatch(
-            self._connection,
+            self.connection,
             self.index,
             self.keys,
             self._identity.device,
@@ -296,7 +294,7 @@ class GraphWriter:
             awaited=self.awaited,
             shards=self.shards,
             versions=TextVersions(
-                self._connection, self.totals.chain_sequence + 1, now_ms
+                self.connection, self.totals.chain_sequence + 1, now_ms
             ),
             origin=(OWN_DEVICE, 0) if is_noted else None,
         )
@@ -326,7 +324,7 @@ class GraphWriter:
         if changes or batch.events:
             totals.time_ms = batch.now_ms
         if changes:
-            journal.append(self._connection, totals, device, changes)
+            journal.append(self.connection, totals, device, changes)
         return changes
 
     def _note_origins(self, batch: WriteBatch, own_sequence: int) -> None:
@@ -341,7 +339,7 @@ class GraphWriter:
     @property
     def _is_unheard(self) -> bool:
         """Whether nobody can want envelopes: no device, no relay, no shared folder."""
-        return self.node_changes.floor is None and not read_folders(self._connection)
+        return self.node_changes.floor is None and not read_folders(self.connection)
 
     def _is_due(self, schedule: BatchSchedule) -> bool:
         due_ms = schedule.due_ms

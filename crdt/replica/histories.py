@@ -29,7 +29,7 @@ from crdt.ids import FIRST_FORMER_CLIENT, SHARD_COUNT, DeviceId, ShardNumber
 from crdt.keys.identity import Identity
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.merge import difference, stage_content
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.roster.roster import Roster
 from crdt.store.bodies import load_body, save_body
 from crdt.store.devices import OWN_DEVICE, UNKNOWN_DEVICE

@@ -31,10 +31,10 @@ from crdt.errors import ForgedError, MalformedError, UnfoundedError
 from crdt.ids import DeviceId, NodeKey, format_id
 from crdt.keys.identity import Identity
 from crdt.replica.graph_writer import GraphWriter
-from crdt.replica.joined_texts import JoinedText
-from crdt.replica.mass_deletions import Deletion, MassDeletions
 from crdt.replica.merge import check_past, merge_changes
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.joined_texts import JoinedText
+from crdt.replica.staging.mass_deletions import Deletion, MassDeletions
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.roster.membership import Membership
 from crdt.roster.roster import Roster
 from crdt.store.editors import TakenClientError

@@ -38,9 +38,9 @@ from crdt.graph.shard_content import (
 )
 from crdt.ids import NodeKey, ShardNumber, is_edge_id
 from crdt.read_model.past.node_past import FieldsBefore, fields_of, made_in
-from crdt.replica.handing_over import note_other_taker
-from crdt.replica.joined_texts import MAX_CHARACTERS, JoinedText
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.commands.handover import note_other_taker
+from crdt.replica.staging.joined_texts import MAX_CHARACTERS, JoinedText
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors, editors_of
 from crdt.store.property_changes import note_replaced

@@ -14,8 +14,8 @@ from crdt.graph.property_merge import ABSENT, merge_fronts, merge_values
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.graph.schema import next_version
 from crdt.read_model.past.node_past import UNDO_REQUEST
-from crdt.replica.other_versions import write_other_version
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.commands.other_versions import write_other_version
+from crdt.replica.staging.write_batch import WriteBatch
 
 
 def merge_properties(

@@ -13,9 +13,9 @@ from crdt.graph.origin import is_mixture
 from crdt.graph.records import Node
 from crdt.ids import MAX_BODY_BYTES
 from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.merging_properties import merge_properties
-from crdt.replica.other_versions import write_other_version
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors
 from crdt.store.property_changes import take_replaced

@@ -16,7 +16,6 @@ from crdt.envelope_log.acknowledgements import Acknowledgements
 from crdt.envelope_log.chains import ChainStore
 from crdt.ids import DeviceId
 from crdt.replica.graph_writer import GraphWriter
-from crdt.store.database import Connection
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.property_changes import forget_changes, has_known_changes
 from crdt.store.settings import read_folders
@@ -34,13 +33,12 @@ class Pruning:
 
     def __init__(
         self,
-        connection: Connection,
         writer: GraphWriter,
         chains: ChainStore,
         acknowledgements: Acknowledgements,
     ) -> None:
         """Store the arguments."""
-        self._connection = connection
+        self._connection = writer.connection
         self._writer = writer
         self._chains = chains
         self._acknowledgements = acknowledgements

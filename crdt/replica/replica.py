@@ -8,8 +8,6 @@ Rules of this file:
 """
 
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
-from contextlib import suppress
-from itertools import groupby
 from pathlib import Path
 from typing import Final, TypeVar
 
@@ -17,15 +15,14 @@ from crdt.envelope_log.acknowledgements import Acknowledgements
 from crdt.envelope_log.chains import ChainStore
 from crdt.envelopes.checkpoint_validation import IncomingCheckpoint
 from crdt.envelopes.validation import Fork, RejectedEnvelope
-from crdt.errors import RefusedError, StoreError
+from crdt.errors import RefusedError
 from crdt.graph import digest
-from crdt.graph.commands import Executable, RestoreNode
+from crdt.graph.commands import Executable
 from crdt.graph.events import Event
 from crdt.ids import DeviceId
 from crdt.index.graph_index import GraphIndex
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
-from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.backup import write_backup
 from crdt.replica.carrying_over import FormerDevice, IsOver, carry_some
 from crdt.replica.checkpoint_reader import (
@@ -33,18 +30,15 @@ from crdt.replica.checkpoint_reader import (
     InstalledPart,
 )
 from crdt.replica.checkpoint_writer import write_checkpoint
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
+from crdt.replica.commands.plain_runs import carry_out_all
+from crdt.replica.follow_ups import FollowUps
 from crdt.replica.graph_writer import GraphWriter
-from crdt.replica.handing_over import late_edits
 from crdt.replica.histories import Histories
 from crdt.replica.inbox import Inbox
-from crdt.replica.joined_texts import separations
 from crdt.replica.maintenance import Maintenance
-from crdt.replica.merging_versions import merge_versions
-from crdt.replica.plain_runs import LEAST_RUN, create_all, is_creation
 from crdt.replica.pruning import Pruning
 from crdt.replica.results import Committed, ReplicaState
-from crdt.replica.taking import carry_out
 from crdt.roster.membership import Membership, OwnStatement, RosterChange
 from crdt.roster.roster import Role, Roster
 from crdt.store.database import Connection, Database, store_errors
@@ -52,7 +46,6 @@ from crdt.store.devices import OWN_DEVICE, write_former
 from crdt.store.journal import Totals
 from crdt.store.settings import ALL_CARRIED, read_carried
 from crdt.store.statements import read_statements, write_keys, write_statements
-from crdt.store.text_versions import unmerged_nodes
 from crdt.vectors import ChainHead, VersionVector
 
 Found = TypeVar("Found")
@@ -95,15 +88,14 @@ class Replica:
             self._inbox = Inbox(*store)
             self._installer = CheckpointInstaller(*store)
             self._histories = Histories(*store)
+        self._follow_ups = FollowUps(self._writer, self._inbox, self._installer)
         self.maintenance = Maintenance(database, self._writer, randomness)
         """Keeps the store small and fast to open."""
         self.maintenance.index_texts()
-        self._pruning = Pruning(
-            self._connection, self._writer, self._chains, self._acknowledgements
-        )
+        self._pruning = Pruning(self._writer, self._chains, self._acknowledgements)
         self._enter(self._membership.with_own_enrolment(), None)
         self._follow_splits(self.totals.time_ms)
-        self._answer_others(self.totals.time_ms)
+        self._follow_up(self.totals.time_ms)
 
     @property
     def totals(self) -> Totals:
@@ -262,21 +254,8 @@ class Replica:
         A refused command changes nothing and does not affect the others. Raises
         `StoreError` if the transaction fails; then no command was executed.
         """
-        outcomes: list[Outcome | RefusedError] = []
         with self._writer.batch(OWN_DEVICE, now_ms) as batch:
-            for are_creations, found in groupby(commands, is_creation):
-                run = list(found)
-                if are_creations and request is not None and len(run) >= LEAST_RUN:
-                    batch.past.begin(request)
-                    if created := create_all(batch, run):
-                        outcomes += created
-                        continue
-                for command in run:
-                    batch.past.begin(request)
-                    try:
-                        outcomes.append(carry_out(batch, command))
-                    except RefusedError as refusal:
-                        outcomes.append(refusal)
+            outcomes = carry_out_all(batch, commands, request)
             beside(self._connection, outcomes)
         return outcomes
 
@@ -306,7 +285,7 @@ class Replica:
         membership, own_head = self._membership, self._own_head
         with store_errors():
             result = self._inbox.receive(encoded, membership, own_head, now_ms)
-        self._answer_others(now_ms)
+        self._follow_up(now_ms)
         return result
 
     @property
@@ -322,7 +301,7 @@ class Replica:
         membership, own_head = self._membership, self._own_head
         with store_errors():
             has_merged = self._inbox.receive_early(membership, own_head, now_ms)
-        self._answer_others(now_ms)
+        self._follow_up(now_ms)
         return has_merged
 
     def answer_deletion(self, device: DeviceId, now_ms: int, *, is_kept: bool) -> None:
@@ -330,64 +309,7 @@ class Replica:
         author = device, self._chains.number(device)
         self._inbox.mass_deletions.answer(author, now_ms, is_kept=is_kept)
         self._writer.report()
-        self._restore_kept(now_ms)
-
-    def _answer_others(self, now_ms: int) -> None:
-        """Change what follows from changes of other devices."""
-        self._restore_kept(now_ms)
-        self._join_late_edits(now_ms)
-        self._separate_texts(now_ms)
-        self._merge_versions(now_ms)
-
-    def _restore_kept(self, now_ms: int) -> None:
-        """Restore what other devices deleted and the person wants to keep.
-
-        Store questions and answers about it, too.
-        """
-        deletions = self._inbox.mass_deletions
-        if deletions.to_restore:
-            self.apply(
-                [RestoreNode(key) for key in deletions.to_restore],
-                now_ms,
-                b"kept %d" % now_ms,
-                lambda _connection, _outcomes: deletions.write(()),
-            )
-            deletions.saved(())
-        elif deletions.is_unsaved:
-            self.write_store(lambda _connection: deletions.write(()))
-            deletions.saved(())
-
-    def _join_late_edits(self, now_ms: int) -> None:
-        """Let edits follow whose author did not know that a node had become another."""
-        with store_errors():
-            edits = late_edits(self._connection, self.index)
-        if edits:
-            self.apply(edits, now_ms, b"joined %d" % now_ms)
-
-    @property
-    def _may_write(self) -> bool:
-        own = self.roster.member(self.identity.device)
-        return own is not None and own.may_write
-
-    def _merge_versions(self, now_ms: int) -> None:
-        """Write the merges of texts whose versions have met."""
-        if self._installer.present is not None:
-            return  # more of a text may come
-        with suppress(StoreError):  # they stay noted, and `prune` tries again
-            while nodes := self.read_store(unmerged_nodes):
-                with self._writer.batch(OWN_DEVICE, now_ms) as batch:
-                    for number in nodes:
-                        merge_versions(batch, number, may_write=self._may_write)
-
-    def _separate_texts(self, now_ms: int) -> None:
-        """Put apart what met when texts merged."""
-        joined, self._inbox.joined = self._inbox.joined, []
-        if not self._may_write:
-            return  # nobody would accept it
-        with store_errors():
-            puts = separations(self._connection, self.index, joined)
-        if puts:  # a person did not do it, and shall not undo it
-            self.apply(puts, now_ms, UNDO_REQUEST)
+        self._follow_ups.restore_kept(now_ms)
 
     def receive_statements(self, encoded: Sequence[bytes], now_ms: int) -> RosterChange:
         """Store statements of other devices; return how they change the roster."""
@@ -449,7 +371,7 @@ class Replica:
         self._follow_splits(now_ms)
         with store_errors():
             installed = self._installer.install_all(parts, self.roster, now_ms)
-        self._merge_versions(now_ms)
+        self._follow_ups.merge_versions(now_ms, may_write=self._may_write)
         return installed
 
     def note_acknowledged(
@@ -510,7 +432,7 @@ class Replica:
 
     def prune(self, now_ms: int) -> bool:
         """Delete some envelopes that every reader has; return whether more are left."""
-        self._merge_versions(now_ms)
+        self._follow_ups.merge_versions(now_ms, may_write=self._may_write)
         with store_errors():
             return self._pruning.step(self.vector, self._membership.keepers, now_ms)
 
@@ -538,6 +460,14 @@ class Replica:
     def _own_head(self) -> ChainHead:
         totals = self.totals
         return ChainHead(totals.chain_sequence, totals.chain_hash)
+
+    @property
+    def _may_write(self) -> bool:
+        own = self.roster.member(self.identity.device)
+        return own is not None and own.may_write
+
+    def _follow_up(self, now_ms: int) -> None:
+        self._follow_ups.write(now_ms, may_write=self._may_write)
 
     def _follow_splits(self, now_ms: int) -> None:
         """Give other ids to what devices wrote that signed several histories.

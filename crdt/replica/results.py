@@ -7,7 +7,7 @@ import msgspec
 from crdt.envelopes.payload import BodyChange
 from crdt.graph.events import Event
 from crdt.ids import DeviceId, NodeKey
-from crdt.replica.mass_deletions import HeldDeletion
+from crdt.replica.staging.mass_deletions import HeldDeletion
 from crdt.roster.roster import Roster
 from crdt.vectors import VersionVector, safe_on
 

@@ -28,7 +28,7 @@ from crdt.ids import parse_edge_id
 from crdt.read_model.meaning.passages import Passage
 from crdt.read_model.meaning.vector_search import MeantNode
 from crdt.read_model.scoped_reader import ScopedReader
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from daemon.access.programs import NotGrantedError
 from daemon.meaning.meaning import EmbeddedQuestion, Meaning
 from daemon.owner.event_log import EventLog, EventsLost, Numbered

@@ -10,7 +10,7 @@ from typing import Final
 import msgspec
 
 from crdt.ids import DeviceId
-from crdt.replica.mass_deletions import HeldDeletion
+from crdt.replica.staging.mass_deletions import HeldDeletion
 from crdt.roster.roster import Member
 from crdt.vectors import VersionVector, count_missing
 from daemon.devices.relays import is_relay

@@ -32,7 +32,7 @@ from crdt.errors import (
 )
 from crdt.graph.commands import EditBody
 from crdt.ids import FIRST_DERIVED_CLIENT, NodeKey
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.yjs.stand_ins import large_clients, reads_alike, stand_in
 from crdt.yjs.update import EMPTY_UPDATE
 from daemon.faults import places

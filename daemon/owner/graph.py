@@ -9,7 +9,7 @@ import msgspec
 
 from crdt.graph.commands import Executable
 from crdt.read_model.graph_reader import GraphReader
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from daemon.owner.owner import Owner
 
 Answer = TypeVar("Answer")

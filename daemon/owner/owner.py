@@ -29,7 +29,7 @@ from msgspec.structs import replace
 
 from crdt.errors import PeerError, RefusedError, StoreError
 from crdt.graph.commands import Executable
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from daemon.faults import logged

@@ -33,7 +33,7 @@ from crdt.graph.commands import (
 )
 from crdt.graph.limits import is_metadata_name
 from crdt.ids import NodeKey, edge_id
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
 from daemon.interchange.records import (
     GoneEdge,

@@ -11,7 +11,7 @@ from crdt.graph.commands import DropItem, MoveItem, SourceCommand, TakeItem, Tak
 from crdt.graph.origin import Origin
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from daemon.interchange.fitting import EdgeCommand
 from daemon.sources.importing import ItemRefusal, fitting_node
 from daemon.sources.parts import ReadItem

@@ -25,7 +25,7 @@ from crdt.graph.commands import (
 )
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import (
     ReadSource,

@@ -3,6 +3,7 @@
 import ast
 import gc
 import re
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from itertools import chain
@@ -95,6 +96,13 @@ def test_a_module_is_short() -> None:
         path: len(path.read_text().splitlines()) for path in sources(*PACKAGES, "tests")
     }
     assert [path for path in lengths if lengths[path] > LINES_OF_A_MODULE] == []
+
+
+def test_a_room_has_few_files() -> None:
+    """No folder has more than 20 files beside its `__init__.py`."""
+    files = (path for path in sources(*PACKAGES) if path.name != "__init__.py")
+    rooms = Counter(str(path.parent.relative_to(REPOSITORY)) for path in files)
+    assert [room for room in rooms if rooms[room] > 20] == []
 
 
 def test_a_function_is_short() -> None:

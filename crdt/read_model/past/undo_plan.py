@@ -6,7 +6,7 @@ Rules of this file:
 2. A step is passed over if nobody would see its undo: other devices have replaced or
    deleted what it did. What is in the trash and stays there is left alone. After
    `MAX_PASSED` such steps there is nothing to undo, as an answer must not take long.
-3. `crdt.replica.undoing` writes what is planned here, and decides nothing itself.
+3. `crdt.replica.commands.undo` writes what is planned here, and decides nothing itself.
 """
 
 import sys

@@ -31,7 +31,7 @@ from crdt.index.nearness import NearbyQuery
 from crdt.read_model.node_lists import RecentQuery, TimeOrder, TimePlace
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.read_model.streams import Point
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.store.programs import Program
 from daemon.api import shapes
 from daemon.api.problems import ProblemError

@@ -13,7 +13,7 @@ from crdt.graph.commands import (
     TakeItem,
 )
 from crdt.ids import NodeKey
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import (
     AgreedNote,

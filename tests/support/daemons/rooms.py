@@ -9,7 +9,7 @@ from typing import Final
 from crdt.envelopes.payload import BodyChange
 from crdt.graph.commands import EditBody
 from crdt.ids import NodeKey
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.replica.results import Committed
 from daemon.live.bodies import LiveBodies
 from daemon.live.editor import (

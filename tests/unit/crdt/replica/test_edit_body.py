@@ -21,9 +21,9 @@ from crdt.errors import (
 )
 from crdt.graph.commands import DeleteNode, EditBody, Executable, PutBody, PutNode
 from crdt.ids import MAX_BODY_BYTES, NodeKey
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
-from crdt.replica.write_batch import EDIT_MS
+from crdt.replica.staging.write_batch import EDIT_MS
 from crdt.store.bodies import body_updates_since
 from crdt.yjs.profile import BODY
 from crdt.yjs.update import EMPTY_UPDATE, parse

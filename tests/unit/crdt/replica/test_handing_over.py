@@ -22,7 +22,7 @@ from crdt.graph.commands import (
 )
 from crdt.graph.origin import shown_metadata
 from crdt.read_model.graph_reader import GraphReader
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from tests.support.replicas.exchanging import check_equal, give, running, settle
 from tests.support.replicas.replicas import Device, next_undo
 

@@ -19,7 +19,7 @@ from crdt.graph.commands import (
 )
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.past.node_past import DAY_MS
-from crdt.replica.mass_deletions import AT_LEAST, WITHIN_MS
+from crdt.replica.staging.mass_deletions import AT_LEAST, WITHIN_MS
 from tests.support.replicas.exchanging import check_equal, give, running, settle
 from tests.support.replicas.replicas import Device, content, next_undo, scratch_folder
 

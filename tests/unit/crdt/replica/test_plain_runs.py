@@ -8,7 +8,7 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from crdt.graph.commands import AnyCommand, DeleteNode, PutEdge, PutNode
-from crdt.replica import replica
+from crdt.replica.commands import plain_runs
 from crdt.replica.rebuild import rebuild
 from crdt.store.database import Database
 from tests.support.replicas.histories import (
@@ -36,7 +36,7 @@ from tests.support.replicas.replicas import (
 def _short_runs() -> Iterator[None]:
     """Let even two commands be looked at as a whole."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(replica, "LEAST_RUN", 2)
+        patch.setattr(plain_runs, "LEAST_RUN", 2)
         yield
 
 

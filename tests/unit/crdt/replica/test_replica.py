@@ -20,7 +20,7 @@ from crdt.graph.commands import (
 )
 from crdt.ids import NodeKey, edge_id
 from crdt.read_model.past.node_past import TRASH_MS
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.replica.rebuild import rebuild
 from crdt.store.database import Database
 from crdt.vectors import EMPTY_CHAIN

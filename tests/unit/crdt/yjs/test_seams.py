@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from crdt.replica.text_merging import merged_texts
+from crdt.replica.commands.text_merging import merged_texts
 
 _texts = st.lists(
     st.sampled_from(

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from crdt.replica.text_merging import common_lines, merged_texts
+from crdt.replica.commands.text_merging import common_lines, merged_texts
 from crdt.yjs.text_difference import TextChange, applied, difference, rebased
 
 _texts = st.lists(

@@ -13,7 +13,7 @@ import pytest
 from crdt.errors import DiskFullError, NotFoundError, RefusedError, StoreError
 from crdt.graph.commands import AnyCommand, PutBody, PutEdge, PutNode
 from crdt.graph.events import Event
-from crdt.replica.execution import Outcome
+from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from daemon.owner.owner import MAX_WAITING, Owner

@@ -6,7 +6,7 @@ from hypothesis import strategies as st
 
 from crdt.graph.commands import PutBody
 from crdt.ids import NodeKey
-from crdt.replica.text_merging import merged_texts
+from crdt.replica.commands.text_merging import merged_texts
 from daemon.notes_folders.graph.former_texts import (
     OPEN_MS,
     FormerText,

@@ -7,7 +7,7 @@ Rules of this file:
 1. A sum has all edges between its node, which is hidden, and visible ones, from a
    certain edge on. The edges before that are looked at one by one.
 2. Whoever changes an edge or shows or hides a node in any other way than by
-   `crdt.replica.new_content` says so by `forget`. Then all edges of the node are looked
+   `new_content` says so by `forget`. Then all edges of the node are looked
    at one by one.
 """
 

@@ -21,14 +21,14 @@ from crdt.graph.origin import shown_metadata
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE, GraphIndex
-from crdt.replica.other_versions import write_other_version
-from crdt.replica.text_merging import (
+from crdt.replica.commands.other_versions import write_other_version
+from crdt.replica.commands.text_merging import (
     copy_given_text,
     merged_text,
     move_given_text,
     write_given_text,
 )
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.sources.given_items import (
     HANDED_OVER,
     GivenItem,

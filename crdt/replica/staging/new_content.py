@@ -1,7 +1,7 @@
 """Stages nodes and edges that are new to the store, many at once.
 
 A new device does this with its whole graph. So each step treats all nodes or all edges
-before the next one begins. `crdt.replica.write_batch` does the same for single ones,
+before the next one begins. `write_batch` does the same for single ones,
 whatever the store has of them.
 
 Rule: a node that is staged here may have a row already, but only as a ghost.
@@ -21,7 +21,7 @@ from crdt.ids import NodeKey, is_edge_id
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE
 from crdt.read_model.rows import node_state, read_edges
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.shards import new_shard
 
 _NO_ACCUMULATORS: Final = ()

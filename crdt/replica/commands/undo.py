@@ -16,7 +16,7 @@ from crdt.read_model.past.node_past import (
     replaced_since,
 )
 from crdt.read_model.past.undo_plan import FormerNode, UndoPlan, former_node
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.write_batch import WriteBatch
 
 
 def undo(batch: WriteBatch, plan: UndoPlan) -> None:

@@ -10,9 +10,11 @@ is refused, or does more than create one new node or edge, nothing is staged her
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from itertools import groupby
 from typing import Final, TypeAlias, TypeVar
 
 from crdt.envelopes.payload import ShardChange
+from crdt.errors import RefusedError
 from crdt.graph import limits
 from crdt.graph.commands import Executable, PutEdge, PutNode
 from crdt.graph.energy import KEY_PREFIX
@@ -20,26 +22,49 @@ from crdt.graph.records import UNLISTED, Edge, Node
 from crdt.graph.schema import new_edges_entries, new_nodes_entries
 from crdt.ids import NodeKey, ShardNumber, edge_ids, shards_of
 from crdt.index.graph_index import GraphIndex
-from crdt.replica.execution import Outcome
-from crdt.replica.graph_writer import PIECE_CHARACTERS
-from crdt.replica.new_content import hidden_nodes, stage_edges, stage_unknown_nodes
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.commands.outcome import Outcome
+from crdt.replica.commands.source_items import carry_out
+from crdt.replica.staging.new_content import (
+    hidden_nodes,
+    stage_edges,
+    stage_unknown_nodes,
+)
+from crdt.replica.staging.write_batch import PIECE_CHARACTERS, WriteBatch
 from crdt.yjs.profile import EDGES, NODES
 from crdt.yjs.update import encode_entries
 
 LEAST_RUN: Final = 16
 """Fewer commands take less time one by one."""
+_CREATIONS: Final = PutNode, PutEdge
 Item = TypeVar("Item")
 _EdgeName: TypeAlias = tuple[NodeKey, str, NodeKey]
 """(source, type, target)."""
 
 
-def is_creation(command: Executable) -> bool:
-    """Whether a command can be part of a run."""
-    return type(command) in {PutNode, PutEdge}
+def carry_out_all(
+    batch: WriteBatch, commands: Iterable[Executable], request: bytes | None
+) -> list[Outcome | RefusedError]:
+    """Stage commands in order; those of one `request` are undone together."""
+    outcomes: list[Outcome | RefusedError] = []
+    for are_creations, found in groupby(
+        commands, lambda each: type(each) in _CREATIONS
+    ):
+        run = list(found)
+        if are_creations and request is not None and len(run) >= LEAST_RUN:
+            batch.past.begin(request)
+            if created := _create_all(batch, run):
+                outcomes += created
+                continue
+        for command in run:
+            batch.past.begin(request)
+            try:
+                outcomes.append(carry_out(batch, command))
+            except RefusedError as refusal:
+                outcomes.append(refusal)
+    return outcomes
 
 
-def create_all(batch: WriteBatch, run: Sequence[Executable]) -> list[Outcome] | None:
+def _create_all(batch: WriteBatch, run: Sequence[Executable]) -> list[Outcome] | None:
     """Stage the nodes and edges of all commands, or return None and stage nothing."""
     put_nodes = [each for each in run if isinstance(each, PutNode)]
     put_edges = [each for each in run if isinstance(each, PutEdge)]

@@ -2,7 +2,7 @@
 
 Rules of this file:
 
-1. `crdt.replica.write_batch` decides the values of rows. This file collects them,
+1. `write_batch` decides the values of rows. This file collects them,
    writes them in a fast order, and shows them to readers after the commit.
 2. A node gets 1 ATP when it is created. This decays by the present half-life of its
    network. If the half-life or the network changes, the energy is computed anew.
@@ -19,7 +19,7 @@ from crdt.graph import energy
 from crdt.graph.energy import Accumulator, Landmarks, half_life_of, network_of
 from crdt.graph.records import Edge, Node
 from crdt.ids import DeviceId
-from crdt.index.graph_index import GHOST, GraphIndex
+from crdt.index.graph_index import GHOST, VISIBLE, GraphIndex
 from crdt.read_model.energy_rows import read_landmark, read_landmarks, write_landmark
 from crdt.read_model.meaning.embeddings import queue_nodes
 from crdt.read_model.rows import (
@@ -64,6 +64,12 @@ class StagedRows(msgspec.Struct, eq=False):
     """New texts of bodies."""
     _states: dict[int, int] = {}
     """The state column of each changed node, when the rows are written."""
+
+    def is_visible(self, index: GraphIndex, number: int) -> bool:
+        """Whether a node is visible, with the staged changes."""
+        if number in self.nodes:
+            return node_state(self.nodes[number]) == VISIBLE
+        return index.states[number] == VISIBLE
 
     def write(
         self,

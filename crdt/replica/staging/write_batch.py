@@ -7,11 +7,10 @@ Rules of this file:
 3. If the commit fails, `rows.undo` gives new numbers back to the index.
 """
 
-import hashlib
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import TypeAlias
+from typing import Final, TypeAlias
 
 import apsw
 import msgspec
@@ -38,16 +37,16 @@ from crdt.graph.schema import (
 )
 from crdt.graph.shard_content import AllEntries, shard_content
 from crdt.ids import DeviceId, NodeKey, ShardNumber, shard_of, shards_of
-from crdt.index.adjacency import PRESENT
-from crdt.index.graph_index import GHOST, VISIBLE, GraphIndex
+from crdt.index.graph_index import GHOST, GraphIndex
 from crdt.keys.space_keys import SpaceKeys
-from crdt.read_model.rows import node_state, read_edge, read_node
+from crdt.read_model.rows import read_edge, read_node
 from crdt.read_model.streams import record_point
-from crdt.replica.awaited_nodes import AwaitedNodes
-from crdt.replica.joined_texts import JoinedText
-from crdt.replica.mass_deletions import Deletion
-from crdt.replica.staged_past import StagedPast
-from crdt.replica.staged_rows import StagedEnergy, StagedRows
+from crdt.replica.staging.awaited_nodes import AwaitedNodes
+from crdt.replica.staging.joined_texts import JoinedText
+from crdt.replica.staging.mass_deletions import Deletion
+from crdt.replica.staging.staged_counts import StagedCounts
+from crdt.replica.staging.staged_past import StagedPast
+from crdt.replica.staging.staged_rows import StagedEnergy, StagedRows
 from crdt.store.bodies import Bodies, body_hash, load_body
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.early_changes import (
@@ -65,6 +64,8 @@ from crdt.yjs.derived_clients import first_update
 from crdt.yjs.profile import EDGES, NODES
 from crdt.yjs.versions import VersionKind
 
+PIECE_CHARACTERS: Final = 256 * 1024
+"""Entries with more are written in several pieces, so that an envelope has room."""
 EDIT_MS = 60_000
 """Changes of a body within this time are one change of its node."""
 ChangeOrigin: TypeAlias = tuple[int, int]
@@ -119,13 +120,16 @@ class WriteBatch:
     """Texts in which words or lines met that belong apart."""
     joined_characters: int = 0
     """How many characters these texts have together."""
+    counts: StagedCounts = field(init=False)
     energy: StagedEnergy = field(init=False)
     past: StagedPast = field(init=False)
 
     def __post_init__(self) -> None:
-        self.energy = StagedEnergy(
-            self.connection, self.index, self.rows, self.device, self.now_ms
+        graph = self.connection, self.index, self.rows
+        self.counts = StagedCounts(
+            *graph, self.awaited, self.keys.digest_key, self.totals_change
         )
+        self.energy = StagedEnergy(*graph, self.device, self.now_ms)
         self.past = StagedPast(self.connection, self.index, self.author, self.now_ms)
 
     @property
@@ -169,9 +173,7 @@ class WriteBatch:
 
     def is_visible(self, number: int) -> bool:
         """Whether a node is visible, with the changes of the batch."""
-        if number in self.rows.nodes:
-            return node_state(self.rows.nodes[number]) == VISIBLE
-        return self.index.states[number] == VISIBLE
+        return self.rows.is_visible(self.index, number)
 
     def edge(self, number: int) -> Edge | None:
         """Return an edge with the changes of the batch, None for 0."""
@@ -291,7 +293,7 @@ class WriteBatch:
             self.rows.nodes[number] = after
             self._note_change(number)
             self.energy.change_node(number, before, after, is_new=is_new)
-            self._count_node(number, before, after)
+            self.counts.count_node(number, before, after)
             self.events.append(Event(UNLISTED[after.key], ""))
             return
         was_visible = before is not None and before.deleted_ms is None
@@ -307,7 +309,7 @@ class WriteBatch:
         self.rows.authors[number] = self.past.device
         self._note_change(number)
         self.energy.change_node(number, before, after, is_new=is_new)
-        self._count_node(number, before, after)
+        self.counts.count_node(number, before, after)
         if was_visible and after.deleted_ms is not None:
             self.deletions.append(Deletion(after.deleted_ms, after.key))
         kind = "node.changed" if is_visible else "node.deleted"
@@ -342,7 +344,7 @@ class WriteBatch:
         self._note_change(number)
         self.energy.make_ghost(number, before)
         self.rows.texts.add(number)
-        self._count_node(number, before, None)
+        self.counts.count_node(number, before, None)
         self.events.append(Event("node.deleted", before.key))
 
     def create_edge(self, edge: Edge, ends: tuple[int, int]) -> int:
@@ -394,9 +396,9 @@ class WriteBatch:
         self.past.note_edge(ends[0], before, after)
         if self.is_visible(ends[0]) and self.is_visible(ends[1]):
             if before is not None and not before.is_deleted:
-                self._count_edge(before, -1)
+                self.counts.count_edge(before, -1)
             if not after.is_deleted:
-                self._count_edge(after, 1)
+                self.counts.count_edge(after, 1)
         else:
             self.awaited.forget(ends)
         self.events.append(
@@ -545,56 +547,3 @@ class WriteBatch:
 
     def _shard(self, key: NodeKey) -> ShardNumber:
         return shard_of(self.keys.shard_secret, key)
-
-    def _count_node(self, number: int, before: Node | None, after: Node | None) -> None:
-        changed = after or before
-        is_listed = changed is None or changed.key not in UNLISTED
-        hidden = before if before is not None and before.deleted_ms is None else None
-        shown = after if after is not None and after.deleted_ms is None else None
-        if hidden is not None:
-            self.totals_change.removed += digest.node_element(
-                self.keys.digest_key, hidden
-            )
-            if shown is None and is_listed:
-                self._count_appearance(number, hidden, -1)
-        if shown is not None:
-            self.totals_change.added += digest.node_element(self.keys.digest_key, shown)
-            if hidden is None and is_listed:
-                self._count_appearance(number, shown, 1)
-
-    def _count_edge(self, edge: Edge, sign: int) -> None:
-        element = digest.edge_element(self.keys.digest_key, edge)
-        if sign > 0:
-            self.totals_change.added += element
-        else:
-            self.totals_change.removed += element
-        self.totals_change.edges += sign
-
-    def _count_appearance(self, number: int, node: Node, sign: int) -> None:
-        """Count a node that appears or disappears, with its body and its edges."""
-        self.totals_change.nodes += sign
-        if node.has_body:
-            element = self._body_element(number, node)
-            if sign > 0:
-                self.totals_change.added += element
-            else:
-                self.totals_change.removed += element
-        edges = self.index.edges
-        self.awaited.forget((number,))
-        for edge_number in set(edges.outgoing(number) + edges.incoming(number)):
-            ends = edges.sources[edge_number], edges.targets[edge_number]
-            other = ends[1] if ends[0] == number else ends[0]
-            if other != number and not self.is_visible(other):
-                self.awaited.forget((other,))
-                continue
-            edge = self.rows.edges.get(edge_number)
-            if edge is None and edges.states[edge_number] == PRESENT:
-                edge = read_edge(self.connection, self.index, edge_number)
-            if edge is not None and not edge.is_deleted:
-                self._count_edge(edge, sign)
-
-    def _body_element(self, number: int, node: Node) -> int:
-        text_hash = body_hash(self.connection, number)
-        if number in self.rows.bodies:
-            text_hash = hashlib.sha256(self.rows.bodies[number].encode()).digest()
-        return digest.body_element(self.keys.digest_key, node.key, text_hash)

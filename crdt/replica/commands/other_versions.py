@@ -13,7 +13,7 @@ from crdt.graph.commands import text_tag
 from crdt.graph.origin import origin_of, shown_metadata, with_origin
 from crdt.graph.records import DEFAULT_EDGE_TYPE, OTHER_VERSION, Edge, Node
 from crdt.ids import MAX_BODY_BYTES, MAX_KEY_BYTES, MAX_LABEL_BYTES, NodeKey, edge_id
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.write_batch import WriteBatch
 
 _MARK_DIGITS: Final = 6
 _SUFFIXES: Final = re.compile(r"(\.[A-Za-z]{1,16}){0,2}\Z")

@@ -3,7 +3,7 @@
 Rules of this file:
 1. What the item said last is noted in the same transaction as what it changes.
 2. A trial returns the same outcome and changes nothing.
-3. A refused command has staged nothing, as in `crdt.replica.execution`.
+3. A refused command has staged nothing, as in `crdt.replica.commands.execution`.
 """
 
 from collections.abc import Mapping, Sequence
@@ -41,20 +41,16 @@ from crdt.graph.items import (
 from crdt.graph.origin import Origin, origin_of, shown_metadata, with_origin
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey, edge_id
-from crdt.replica.execution import (
-    Outcome,
-    checked_node,
-    execute,
-    import_node,
-    put_node,
-)
-from crdt.replica.text_merging import (
+from crdt.replica.commands.execution import execute
+from crdt.replica.commands.nodes import checked_node, import_node, put_node
+from crdt.replica.commands.outcome import Outcome
+from crdt.replica.commands.text_merging import (
     forget_given_text,
     guess_given_text,
     note_given_text,
     write_given_text,
 )
-from crdt.replica.write_batch import WriteBatch
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.bodies import body_hash
 from crdt.store.sources.given_items import (
     GivenItem,

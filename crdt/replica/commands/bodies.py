@@ -1,0 +1,70 @@
+"""Stages commands that write or edit the text of a node."""
+
+from crdt.envelopes.payload import BodyChange
+from crdt.errors import (
+    ConflictError,
+    InvalidError,
+    PeerError,
+    UnfoundedError,
+)
+from crdt.graph import limits
+from crdt.graph.commands import (
+    EditBody,
+    PutBody,
+)
+from crdt.replica.commands.nodes import visible_node
+from crdt.replica.commands.other_versions import write_other_version
+from crdt.replica.commands.outcome import Outcome
+from crdt.replica.commands.text_merging import merged_text
+from crdt.replica.staging.write_batch import WriteBatch
+from crdt.store.devices import OWN_DEVICE
+from crdt.store.editors import claim_editors, editors_of
+from crdt.yjs.document import merge
+from crdt.yjs.versions import VersionKind
+
+
+def put_body(batch: WriteBatch, command: PutBody) -> Outcome:
+    """Stage a whole text, merged with what changed since its base."""
+    limits.check_body(command.text)
+    number, node = visible_node(batch, command.key)
+    if not command.text and not batch.has_body(number):
+        return Outcome(node.key, is_changed=False)
+    is_first = not batch.has_body(number)
+    merged = merged_text(batch.connection, number, command, batch.text(number))
+    is_changed = batch.write_text(number, node.key, lambda _: merged.text)
+    if merged.other is not None:
+        write_other_version(batch, number, node, merged.other)
+    if is_changed and not (is_first and command.keeps_time):
+        batch.note_edit(number)
+    return Outcome(node.key, is_changed=is_changed)
+
+
+def edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
+    """Stage the updates of an editor."""
+    number, node = visible_node(batch, command.key)
+    document = batch.bodies.load(number)
+    before = document.text()
+    size = len(before.encode())
+    try:
+        own = editors_of(batch.connection, document.clocks(), OWN_DEVICE)
+        updates = document.edit(command.updates, (batch.client_id, *own))
+        if not updates:
+            return Outcome(node.key, is_changed=False)
+        text = document.text()
+        if len(text.encode()) > size:
+            # Two devices can together exceed the limit: then edits may still shorten.
+            limits.check_body(text)
+        claim_editors(batch.connection, document.writers, OWN_DEVICE)
+        if batch.has_others:
+            batch.versions.add_own(number, VersionKind.TYPED, merge(updates))
+        hashes = batch.bodies.save(number, document)
+    except UnfoundedError as error:
+        raise ConflictError(str(error), "update") from None
+    except PeerError as error:
+        raise InvalidError("update", str(error)) from None
+    batch.note_edit(number)
+    batch.past.note_text(number, before, is_typed=True)
+    edits = [BodyChange(node.key, update) for update in updates]
+    batch.changes += edits
+    batch.set_body(number, text, hashes, edits)
+    return Outcome(node.key)

@@ -1,0 +1,147 @@
+"""Executes commands: checks each one, then stages its changes in a write batch.
+
+Rule: a function of this room either raises a `RefusedError` and has staged nothing, or
+stages the whole command.
+"""
+
+from typing import Any
+
+import msgspec
+
+from crdt.errors import (
+    ConflictError,
+)
+from crdt.graph.commands import (
+    AddNode,
+    DeleteEdge,
+    DeleteNode,
+    EditBody,
+    ImportEdge,
+    ImportNode,
+    MergeNode,
+    Once,
+    PatchNode,
+    PlainCommand,
+    Pulse,
+    PutBody,
+    PutEdge,
+    PutNode,
+    PutUnlisted,
+    RenameNode,
+    RestoreNode,
+    RestoreVersion,
+    SetAside,
+    SetOrigin,
+    Undo,
+)
+from crdt.graph.origin import (
+    with_origin,
+)
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.read_model.past.undo_plan import plan_undo
+from crdt.replica.commands.bodies import edit_body, put_body
+from crdt.replica.commands.edges import delete_edge, import_edge, put_edge
+from crdt.replica.commands.nodes import (
+    delete_node,
+    import_node,
+    patch_node,
+    pulse,
+    put_node,
+    put_unlisted,
+    replace_node,
+    restore_node,
+    visible_node,
+)
+from crdt.replica.commands.outcome import Outcome
+from crdt.replica.commands.renames import merge_node, rename_node
+from crdt.replica.commands.undo import bring_back, undo
+from crdt.replica.staging.write_batch import WriteBatch
+from crdt.store.sources.given_items import undo_reading
+
+
+def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
+    """Stage one command, or raise a `RefusedError`."""
+    match command:
+        case Once():
+            return _once(batch, command)
+        case PutNode() | AddNode():
+            return put_node(batch, command)
+        case PutEdge():
+            return put_edge(batch, command, batch.now_ms)
+        case PatchNode():
+            return patch_node(batch, command)
+        case SetOrigin(key=key, origin=origin):
+            number, before = visible_node(batch, key)
+            metadata = with_origin(before.metadata, origin)
+            return replace_node(batch, number, before, metadata=metadata)
+        case DeleteNode() | SetAside():
+            return delete_node(batch, command)
+        case RestoreNode():
+            return restore_node(batch, command)
+        case RenameNode():
+            return rename_node(batch, command)
+        case MergeNode():
+            return merge_node(batch, command)
+        case DeleteEdge():
+            return delete_edge(batch, command)
+        case Pulse():
+            return pulse(batch, command)
+        case PutBody():
+            return put_body(batch, command)
+        case EditBody():
+            return edit_body(batch, command)
+        case PutUnlisted():
+            return put_unlisted(batch, command)
+        case Undo():
+            return _undo(batch, command)
+        case RestoreVersion():
+            return _restore_version(batch, command)
+        case ImportNode():
+            return import_node(batch, command)
+        case ImportEdge():
+            return import_edge(batch, command)
+
+
+def _once(batch: WriteBatch, command: Once) -> Outcome:
+    row: tuple[Any, ...] | None = batch.connection.execute(
+        "SELECT request, answer FROM receipt WHERE key = ?", (command.receipt,)
+    ).fetchone()
+    if row is not None:
+        if row[0] != command.request:
+            message = (
+                "This idempotency key was already used for another request. Nothing was"
+                " changed. Use a new key for a new request."
+            )
+            raise ConflictError(message)
+        return msgspec.msgpack.decode(row[1], type=Outcome)
+    outcome = execute(batch, command.command)
+    batch.connection.execute(
+        "INSERT INTO receipt (key, request, answer, time_ms) VALUES (?, ?, ?, ?)",
+        (
+            command.receipt,
+            command.request,
+            msgspec.msgpack.encode(outcome),
+            batch.now_ms,
+        ),
+    )
+    return outcome
+
+
+def _undo(batch: WriteBatch, command: Undo) -> Outcome:
+    batch.past.write()
+    plan = plan_undo(batch)
+    if plan is None or plan.step != command.step:
+        message = (
+            "Something else was changed meanwhile. Nothing was undone. Look again."
+        )
+        raise ConflictError(message)
+    batch.past.begin(UNDO_REQUEST)
+    undo_reading(batch.connection, plan.step)
+    undo(batch, plan)
+    return Outcome("")
+
+
+def _restore_version(batch: WriteBatch, command: RestoreVersion) -> Outcome:
+    batch.past.write()
+    bring_back(batch, batch.index.keys.number(command.key), command.change)
+    return Outcome(command.key)

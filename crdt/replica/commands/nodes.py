@@ -1,0 +1,294 @@
+"""Stages commands that make, change, delete and restore one node."""
+
+from typing import Any
+
+import msgspec
+
+from crdt.errors import (
+    InvalidError,
+    NotFoundError,
+)
+from crdt.graph import limits
+from crdt.graph.commands import (
+    AddNode,
+    DeleteNode,
+    ImportNode,
+    PatchNode,
+    Pulse,
+    PutNode,
+    PutUnlisted,
+    RestoreNode,
+    SetAside,
+)
+from crdt.graph.origin import (
+    as_unused,
+    as_used,
+    is_unused,
+    program_metadata,
+    shown_metadata,
+)
+from crdt.graph.records import (
+    DEFAULT_NETWORK,
+    UNLISTED,
+    Metadata,
+    Node,
+    is_same_node,
+)
+from crdt.graph.schema import next_version
+from crdt.ids import NodeKey, check_key
+from crdt.read_model.past.node_past import TRASH_MS, UNDO_REQUEST, last_heard_ms
+from crdt.read_model.rows import absence_of
+from crdt.replica.commands.outcome import Outcome
+from crdt.replica.commands.text_merging import forget_given_text
+from crdt.replica.staging.write_batch import WriteBatch
+
+
+def put_node(
+    batch: WriteBatch, command: PutNode | AddNode, own: Metadata | None = None
+) -> Outcome:
+    """Stage a node; `own` are new metadata of the program."""
+    number = batch.index.keys.number(command.key)
+    if isinstance(command, AddNode):
+        if batch.is_visible(number):
+            return Outcome(command.key, is_changed=False)
+        present = batch.node(number)
+        if present is not None and is_unused(present):
+            return _from_trash(batch, number, present)
+    key = checked_node(command)
+    before = _emptied(batch, number)
+    if before is None:
+        batch.create_node(made_node(command, batch.now_ms, own))
+        return Outcome(key, is_created=True)
+    return replace_node(
+        batch,
+        number,
+        before,
+        label=command.label,
+        type=command.type,
+        metadata=command.metadata | _lasting_metadata(before) | (own or {}),
+        network=command.network,
+    )
+
+
+def import_node(
+    batch: WriteBatch, command: ImportNode, own: Metadata | None = None
+) -> Outcome:
+    """Stage a node from an export; `own` are new metadata of the program."""
+    key = checked_node(command)
+    accumulators = limits.checked_accumulators(command.accumulators)
+    number = batch.index.keys.number(key)
+    before = _emptied(batch, number)
+    if before is None:
+        number = batch.create_node(made_node(command, batch.now_ms, own))
+        outcome = Outcome(key, is_created=True)
+    else:
+        outcome = replace_node(
+            batch,
+            number,
+            before,
+            label=command.label,
+            type=command.type,
+            metadata=command.metadata | _lasting_metadata(before) | (own or {}),
+            network=command.network,
+        )
+    has_energy = [
+        batch.import_energy(number, device, half_life, landmark)
+        for (device, half_life), landmark in accumulators.items()
+    ]
+    is_changed = outcome.is_changed or any(has_energy)
+    return msgspec.structs.replace(outcome, is_changed=is_changed)
+
+
+def patch_node(batch: WriteBatch, command: PatchNode) -> Outcome:
+    """Stage the fields that a command names; None removes a name of metadata."""
+    number, before = visible_node(batch, command.key)
+    metadata = before.metadata
+    if command.metadata is not msgspec.UNSET:
+        limits.check_metadata(command.metadata)
+        merged = before.metadata | command.metadata
+        metadata = {name: value for name, value in merged.items() if value is not None}
+    changed = {
+        field: value
+        for field in ("label", "type", "network")
+        if (value := getattr(command, field)) is not msgspec.UNSET
+    }
+    if "label" in changed:
+        limits.check_label(changed["label"])
+    for field in changed.keys() - {"label"}:
+        limits.check_name(field, changed[field])
+    limits.check_metadata(shown_metadata(metadata))
+    return replace_node(batch, number, before, metadata=metadata, **changed)
+
+
+def delete_node(batch: WriteBatch, command: DeleteNode | SetAside) -> Outcome:
+    """Stage that a visible node goes to the trash."""
+    number, before = visible_node(batch, command.key)
+    # One that was set aside can be visible again by an edit of another device.
+    is_unlinked = isinstance(command, SetAside)
+    metadata = (as_unused if is_unlinked else as_used)(before.metadata)
+    return to_trash(batch, number, before, metadata)
+
+
+def restore_node(batch: WriteBatch, command: RestoreNode) -> Outcome:
+    """Stage that a node comes back from the trash, if it is not too late."""
+    number = batch.index.keys.number(command.key)
+    before = batch.node(number)
+    if before is None or before.deleted_ms is None:
+        message = f"There is no node '{command.key}' in the trash."
+        raise NotFoundError(message)
+    heard_ms = last_heard_ms(batch.connection, number)
+    if batch.now_ms - max(before.deleted_ms, heard_ms) > TRASH_MS:
+        message = f"The node '{command.key}' was deleted more than 30 days ago."
+        raise NotFoundError(message)
+    return _from_trash(batch, number, before)
+
+
+def put_unlisted(batch: WriteBatch, command: PutUnlisted) -> Outcome:
+    """Stage metadata of a node that belongs to the program."""
+    limits.check_metadata(command.metadata)
+    batch.past.begin(UNDO_REQUEST)  # a person did not do it, and shall not undo it
+    key, now = command.key, batch.now_ms
+    number = batch.index.keys.number(key)
+    before = batch.node(number)
+    if before is None:
+        batch.create_node(
+            Node(key, key, key, command.metadata, DEFAULT_NETWORK, now, now, 1)
+        )
+        return Outcome(key, is_created=True)
+    metadata = before.metadata | command.metadata
+    return replace_node(batch, number, before, metadata=metadata)
+
+
+def pulse(batch: WriteBatch, command: Pulse) -> Outcome:
+    """Stage energy for a visible node."""
+    limits.check_energy(command.energy)
+    number, node = visible_node(batch, command.key)
+    if command.energy == 0:
+        return Outcome(node.key, is_changed=False)
+    batch.pulse(number, node, command.energy)
+    return Outcome(node.key)
+
+
+def replace_node(
+    batch: WriteBatch, number: int, before: Node, **changes: Any
+) -> Outcome:
+    """Stage `before` with changes; a node in the trash is restored by default."""
+    after = msgspec.structs.replace(
+        before,
+        updated_ms=max(before.updated_ms, batch.now_ms),
+        version=next_version(before.version),
+        **{"deleted_ms": None, **changes},
+    )
+    if is_same_node(before, after):
+        return Outcome(before.key, is_changed=False)
+    batch.change_node(number, before, after)
+    return Outcome(before.key, is_created=before.deleted_ms is not None)
+
+
+def to_trash(
+    batch: WriteBatch, number: int, before: Node, metadata: Metadata
+) -> Outcome:
+    """Stage a node as deleted now, with these metadata."""
+    deleted_ms = max(before.updated_ms, batch.now_ms)
+    return replace_node(batch, number, before, deleted_ms=deleted_ms, metadata=metadata)
+
+
+def visible_node(batch: WriteBatch, key: str) -> tuple[int, Node]:
+    """Return a node with its number, or raise `NotFoundError`."""
+    number = batch.index.keys.number(key)
+    node = batch.node(number)
+    if node is None or node.deleted_ms is not None or key in UNLISTED:
+        raise absence(batch, number, key)
+    return number, node
+
+
+def absence(batch: WriteBatch, number: int, key: str, field: str = "") -> NotFoundError:
+    """Return the error for a node that is not visible, with the batch's changes."""
+    node = batch.node(number)
+    is_in_trash = (
+        node is not None
+        and node.deleted_ms is not None
+        and node.key not in UNLISTED
+        and not is_unused(node)
+    )
+    return absence_of(key, field, is_in_trash=is_in_trash)
+
+
+def checked_node(command: PutNode | AddNode | ImportNode) -> NodeKey:
+    """Check the fields of a node; return its key, or raise `InvalidError`."""
+    key = check_key(command.key)
+    if key in UNLISTED:
+        raise InvalidError("key", "is the program's own; choose another one")
+    limits.check_label(command.label)
+    limits.check_name("type", command.type)
+    limits.check_name("network", command.network)
+    limits.check_metadata(command.metadata)
+    if isinstance(command, ImportNode):
+        limits.check_time("created_at", command.created_ms)
+        limits.check_time("updated_at", command.updated_ms)
+        limits.check_version(command.version)
+    return key
+
+
+def made_node(
+    command: PutNode | AddNode | ImportNode, now_ms: int, own: Metadata | None = None
+) -> Node:
+    """Return what a command makes if no node has its key; its fields are checked."""
+    created_ms, updated_ms, version = now_ms, now_ms, 1
+    if isinstance(command, ImportNode):
+        created_ms, version = command.created_ms, command.version
+        updated_ms = max(created_ms, command.updated_ms)
+    return Node(
+        NodeKey(command.key),
+        command.label,
+        command.type,
+        command.metadata | (own or {}),
+        command.network,
+        created_ms,
+        updated_ms,
+        version,
+    )
+
+
+def _from_trash(batch: WriteBatch, number: int, before: Node) -> Outcome:
+    """Restore a node, with those that were set aside as it did not link to them."""
+    outcome = replace_node(batch, number, before, metadata=as_used(before.metadata))
+    edges = batch.index.edges
+    waiting = list(edges.outgoing(number))
+    while waiting:
+        place = waiting.pop()
+        target = edges.targets[place]
+        node = None if batch.is_visible(target) else batch.node(target)
+        if node is None or not is_unused(node):
+            continue
+        edge = batch.edge(place)
+        if edge is not None and not edge.is_deleted:
+            replace_node(batch, target, node, metadata=as_used(node.metadata))
+            waiting += edges.outgoing(target)
+    return outcome
+
+
+def _lasting_metadata(before: Node) -> Metadata:
+    """Return what stays when all metadata are replaced: nothing of one in the trash."""
+    return {} if before.deleted_ms is not None else program_metadata(before.metadata)
+
+
+def _emptied(batch: WriteBatch, number: int) -> Node | None:
+    """Return the node whose key a new one gets, None if there is none.
+
+    One in the trash loses its text and edges: only `RestoreNode` brings them back.
+    """
+    before = batch.node(number)
+    if before is None or before.deleted_ms is None:
+        return before
+    edges = batch.index.edges
+    for edge_number in {*edges.outgoing(number), *edges.incoming(number)}:
+        edge = batch.edge(edge_number)
+        if edge is not None and not edge.is_deleted:
+            version = next_version(edge.version)
+            gone = msgspec.structs.replace(edge, version=version, is_deleted=True)
+            batch.change_edge(edge_number, edge, gone)
+    if batch.has_body(number):
+        batch.write_text(number, before.key, lambda _: "")
+    forget_given_text(batch.connection, number)
+    return batch.node(number)

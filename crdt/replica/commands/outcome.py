@@ -1,0 +1,16 @@
+"""The result of a command."""
+
+import msgspec
+
+
+class Outcome(msgspec.Struct, frozen=True):
+    """The result of a command."""
+
+    key: str
+    """Key of the node or id of the edge."""
+    is_created: bool = False
+    is_changed: bool = True
+    is_merged: bool = False
+    """Whether an item of a source met changes of its node that were made here."""
+    unlinked: tuple[str, ...] = ()
+    """Keys of nodes to which an item of a source links no longer."""

@@ -1,0 +1,78 @@
+"""Writes what this device has to change because of changes of other devices."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+
+import msgspec
+
+from crdt.errors import StoreError
+from crdt.graph.commands import Executable, RestoreNode
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.replica.checkpoint_reader import CheckpointInstaller
+from crdt.replica.commands.handover import late_edits
+from crdt.replica.commands.plain_runs import carry_out_all
+from crdt.replica.graph_writer import GraphWriter
+from crdt.replica.inbox import Inbox
+from crdt.replica.merging_versions import merge_versions
+from crdt.replica.staging.joined_texts import separations
+from crdt.store.database import store_errors
+from crdt.store.devices import OWN_DEVICE
+from crdt.store.text_versions import unmerged_nodes
+
+
+class FollowUps(msgspec.Struct, frozen=True):
+    """Each of them is a commit of its own."""
+
+    writer: GraphWriter
+    inbox: Inbox
+    installer: CheckpointInstaller
+
+    def write(self, now_ms: int, *, may_write: bool) -> None:
+        """Write all that is due; `may_write` is whether others accept that."""
+        self.restore_kept(now_ms)
+        with store_errors():
+            edits = late_edits(self.writer.connection, self.writer.index)
+        # Their author did not know that a node had become another.
+        self._apply(edits, now_ms, b"joined %d" % now_ms)
+        joined, self.inbox.joined = self.inbox.joined, []
+        if may_write:
+            with store_errors():
+                puts = separations(self.writer.connection, self.writer.index, joined)
+            # A person did not put these texts apart, and shall not undo it.
+            self._apply(puts, now_ms, UNDO_REQUEST)
+        self.merge_versions(now_ms, may_write=may_write)
+
+    def restore_kept(self, now_ms: int) -> None:
+        """Restore what other devices deleted and the person wants to keep.
+
+        Store questions and answers about it, too.
+        """
+        deletions = self.inbox.mass_deletions
+        if deletions.to_restore:
+            restores = [RestoreNode(key) for key in deletions.to_restore]
+            with self.writer.batch(OWN_DEVICE, now_ms) as batch:
+                carry_out_all(batch, restores, b"kept %d" % now_ms)
+                deletions.write(())
+            deletions.saved(())
+        elif deletions.is_unsaved:
+            with self.writer.transaction():
+                deletions.write(())
+            deletions.saved(())
+
+    def merge_versions(self, now_ms: int, *, may_write: bool) -> None:
+        """Write the merges of texts whose versions have met."""
+        if self.installer.present is not None:
+            return  # more of a text may come
+        # After a fault they stay noted, and `Replica.prune` tries again.
+        with suppress(StoreError), store_errors():
+            while nodes := unmerged_nodes(self.writer.connection):
+                with self.writer.batch(OWN_DEVICE, now_ms) as batch:
+                    for number in nodes:
+                        merge_versions(batch, number, may_write=may_write)
+
+    def _apply(
+        self, commands: Sequence[Executable], now_ms: int, request: bytes
+    ) -> None:
+        if commands:
+            with self.writer.batch(OWN_DEVICE, now_ms) as batch:
+                carry_out_all(batch, commands, request)
