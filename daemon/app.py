@@ -34,7 +34,6 @@ from daemon.home.home import RunRecord, has_store, locked, run_record_kept
 from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import open_key
 from daemon.home.upgrade import announce_in_terminal, upgrade_home
-from daemon.lifetime import run_with
 from daemon.meaning.model_offer import offer_model
 from daemon.metrics import forget_stalls, run_measured
 from daemon.operations.backups import ScheduledBackups
@@ -50,6 +49,7 @@ from daemon.operations.watchdog import loop_watched
 from daemon.version import VERSION
 from daemon.wiring import DaemonStart, open_daemon
 from transport.dialing.endpoint import bind_port
+from transport.lifetime import run_with
 from transport.links.switchboard import steady_ms
 
 logger = logging.getLogger(__name__)

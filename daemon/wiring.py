@@ -64,7 +64,6 @@ from daemon.folders.folders import Folders, FolderStep
 from daemon.home.config import Config
 from daemon.home.home import home_token_check
 from daemon.home.setup import Secrets, load_secrets
-from daemon.lifetime import ended_with, run_apart, run_with
 from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
 from daemon.live.room import BodyStore
@@ -93,6 +92,7 @@ from transport.dialing.endpoint import Endpoint
 from transport.discovery.discovery import Discovery
 from transport.discovery.local_addresses import local_addresses
 from transport.discovery.tokens import TOKEN_BYTES, TokenSecrets, token_secrets
+from transport.lifetime import ended_with, run_apart, run_with
 from transport.relay.allowances import SpaceDevice
 
 _GraphParts: TypeAlias = tuple[

@@ -4,8 +4,8 @@ import asyncio
 import logging
 import socket
 from collections.abc import Sequence
-from types import TracebackType
-from typing import Final, Self, cast
+from contextlib import AsyncExitStack
+from typing import Final, cast
 
 from aiohttp import web
 from aiohttp.http_exceptions import HttpProcessingError
@@ -16,6 +16,7 @@ from daemon.api.page import add_page
 from daemon.api.routing import Route, aiohttp_handler, guard
 from daemon.api.service import ServedHome, Service
 from daemon.faults import places
+from transport.lifetime import RunningPart
 
 LOOPBACK: Final = "127.0.0.1"
 _GRACE_SECONDS: Final = 1.0
@@ -28,7 +29,7 @@ class PortInUseError(FractalityError):
     """The port of the API is used by another program."""
 
 
-class ApiServer:
+class ApiServer(RunningPart):
     """Serves the API as long as the context is open."""
 
     def __init__(
@@ -48,7 +49,6 @@ class ApiServer:
         application = web.Application(middlewares=[guard(served)], client_max_size=0)
         self._service = service
         self._acceptor = Acceptor(prove_seconds)
-        self._tasks = asyncio.TaskGroup()
         for route in routes:
             # The default pattern of aiohttp would not match braces in a key.
             pattern = route.path.replace("}", ":[^/]+}")
@@ -67,27 +67,19 @@ class ApiServer:
             max_line_size=_MAX_URL_BYTES,
         )
 
-    async def __aenter__(self) -> Self:
-        """Begin to answer."""
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Answer; at the end accept no more requests, and wait for the open ones."""
         await self._runner.setup()
+        parts.push_async_callback(self._runner.cleanup)
+        parts.callback(self._listening.close)
         protocol = cast("web.Server", self._runner.server)  # there is one after setup
-        await self._tasks.__aenter__()
-        self._tasks.create_task(self._acceptor.run(self._listening, protocol))
-        return self
+        tasks = await parts.enter_async_context(asyncio.TaskGroup())
+        tasks.create_task(self._acceptor.run(self._listening, protocol))
+        parts.callback(self._end)
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Accept no more requests, and wait for the open ones."""
+    def _end(self) -> None:
         self._service.is_serving = False
         self.stop_accepting()
-        # If the group knew of an error in the body, it would wrap that error.
-        await self._tasks.__aexit__(None, None, None)
-        self._listening.close()
-        await self._runner.cleanup()
 
     def stop_accepting(self) -> None:
         """Leave new connections to whoever listens at the same socket after this."""

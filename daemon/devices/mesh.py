@@ -36,7 +36,6 @@ from daemon.devices.roster_upkeep import provide_keys, state_splits
 from daemon.devices.sessions import Sessions
 from daemon.devices.space_view import SpaceView, read_start_state
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
-from daemon.lifetime import DaemonPart, run_with
 from daemon.links.calling import ENROL, SIGNAL, Reached, call
 from daemon.links.links import Links
 from daemon.links.mesh_listener import MeshListener
@@ -47,6 +46,7 @@ from transport.dialing.address_book import AddressBook
 from transport.dialing.endpoint import Handler
 from transport.dialing.policy import DialPolicy, DialStep
 from transport.dialing.reasons import FailedDial, RelayFailure
+from transport.lifetime import RunningPart, run_with
 from transport.link import Link
 from transport.links.ice_servers import IceServers
 from transport.links.signalling import ClockSkewError
@@ -82,7 +82,7 @@ class MeshDeps(msgspec.Struct, frozen=True):
     """The port of this device's endpoint; 0 if it has none."""
 
 
-class Mesh(DaemonPart):
+class Mesh(RunningPart):
     """Holds the links, the sessions and the state of every other device."""
 
     view: SpaceView

@@ -38,11 +38,11 @@ from daemon.files.references import References, read_changed, read_files
 from daemon.files.shelf import Shelf
 from daemon.files.unneeded_files import superfluous_files, unneeded
 from daemon.home.home_exchange import waiting_stores
-from daemon.lifetime import DaemonPart, run_apart
 from daemon.owner.owner import Owner
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
 from transport.file_sync.piece_tree import PIECE_BYTES
+from transport.lifetime import RunningPart, run_apart
 from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
@@ -95,7 +95,7 @@ async def files_key(owner: Owner, randomness: Randomness) -> bytes:
     return key
 
 
-class Attachments(DaemonPart):
+class Attachments(RunningPart):
     """Holds the files that the graph describes, while its context is open."""
 
     def __init__(self, shelf: Shelf, peers: FilePeers, deps: AttachmentDeps) -> None:

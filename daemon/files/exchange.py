@@ -28,7 +28,6 @@ from daemon.files.copies import Copies
 from daemon.files.piece_requests import Giving
 from daemon.files.pipes import GivingPipe, open_pipe
 from daemon.files.shelf import Shelf
-from daemon.lifetime import DaemonPart
 from daemon.links.mesh_listener import MeshListener
 from transport.addresses import Address
 from transport.dialing.endpoint import Stream
@@ -55,6 +54,7 @@ from transport.file_sync.frames import (
     encode,
 )
 from transport.file_sync.piece_tree import PIECE_BYTES
+from transport.lifetime import RunningPart
 from transport.link import LinkClosedError
 from transport.space_sync.frames import FileNews, FilePiece, SideFrame
 
@@ -97,7 +97,7 @@ class FilePeers(Protocol):
         """End the session with a device that breaks the rules."""
 
 
-class FileExchange(DaemonPart, MeshListener):
+class FileExchange(RunningPart, MeshListener):
     """Fetches wanted files from linked devices, and gives them what they ask for."""
 
     def __init__(

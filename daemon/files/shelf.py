@@ -7,8 +7,8 @@ from contextlib import AsyncExitStack
 from typing import Final, TypeVar
 
 from daemon.files.file_store import FileStore, HeldFile
-from daemon.lifetime import DaemonPart
 from transport.file_sync.frames import FileHash
+from transport.lifetime import RunningPart
 
 Result = TypeVar("Result")
 
@@ -16,7 +16,7 @@ _NOTED_MS: Final = 60_000
 """How exactly the time of the last use is known."""
 
 
-class Shelf(DaemonPart):
+class Shelf(RunningPart):
     """Knows which files are whole and durable here, and uses the disk in a thread."""
 
     def __init__(self, store: FileStore, wall_ms: Callable[[], int]) -> None:

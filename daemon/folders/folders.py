@@ -25,7 +25,6 @@ from daemon.folders.exchange import FolderExchange, FolderStanding
 from daemon.folders.mesh_port import MeshPort
 from daemon.folders.report import FolderReport, explain_folder
 from daemon.home.upgrade import check_enrolled
-from daemon.lifetime import DaemonPart
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.disk import (
     FolderFault,
@@ -37,6 +36,7 @@ from daemon.store_and_forward.sealed_folder import SealedFolder
 from daemon.store_and_forward.visits import Visits
 from transport.folder_sync.carried_files import FILES_FOLDER
 from transport.folder_sync.sealed_file import folder_keys
+from transport.lifetime import RunningPart
 
 logger = logging.getLogger(__name__)
 
@@ -61,7 +61,7 @@ class _Used(msgspec.Struct, eq=False):
     tasks: "list[asyncio.Task[None]]" = []
 
 
-class Folders(DaemonPart):
+class Folders(RunningPart):
     """Exchanges with all folders, and knows how each of them is."""
 
     def __init__(

@@ -10,8 +10,8 @@ Rules of this file:
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable, Iterable, Sequence
-from types import TracebackType
-from typing import Self, TypeAlias, assert_never
+from contextlib import AsyncExitStack
+from typing import TypeAlias, assert_never
 
 from crdt.ids import DeviceId
 from daemon.faults import places
@@ -26,6 +26,7 @@ from transport.dialing.policy import (
     HangUp,
 )
 from transport.dialing.reasons import FailedDial, FailureCause, Reason
+from transport.lifetime import RunningPart
 from transport.link import Link
 from transport.waiting import wait_at_most
 
@@ -39,7 +40,7 @@ Converse: TypeAlias = Callable[[Link], Awaitable[None]]
 """Talks with the peer on a link, and returns when that is over."""
 
 
-class Links:
+class Links(RunningPart):
     """Keeps links to the wanted devices while its context is open."""
 
     def __init__(
@@ -67,31 +68,22 @@ class Links:
         self._reached: dict[DeviceId, Address] = {}
         self._changed = asyncio.Event()
         self._tasks = asyncio.TaskGroup()
-        self._services: tuple[asyncio.Task[None], ...] = ()
         self._is_closing = False
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Begin to accept and to make links."""
-        await self._tasks.__aenter__()
-        self._services = (
-            self._tasks.create_task(self._keep_time()),
-            self._tasks.create_task(self._keep_accepting()),
-        )
-        return self
+        await parts.enter_async_context(self._tasks)
+        for work in self._keep_time(), self._keep_accepting():
+            parts.callback(self._tasks.create_task(work).cancel)
+        parts.callback(self._close)
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
+    def _close(self) -> None:
         """Abandon all dials and end every link."""
         self._is_closing = True
         for links in self._open.values():
             _end(links.values())
-        for task in (*self._services, *self._dials.values()):
+        for task in self._dials.values():
             task.cancel()
-        await self._tasks.__aexit__(kind, error, trace)
 
     def link(self, peer: DeviceId) -> Link | None:
         """Return the newest link to a device."""

@@ -19,8 +19,8 @@ from consensus.embedding.published_models import (
 )
 from consensus.errors import NoModelError
 from consensus.rule.parameters import Preset
-from daemon.lifetime import DaemonPart
 from daemon.meaning.meaning import TOO_LONG, Embedding
+from transport.lifetime import RunningPart
 
 
 class OwnSearch(Protocol):
@@ -39,7 +39,7 @@ def serves(own_tag: bytes | None, model: PublishedModel) -> bool:
     return own_tag == model.tag
 
 
-class CircleModel(DaemonPart):
+class CircleModel(RunningPart):
     """A published model, for all circles that need it."""
 
     def __init__(
@@ -102,7 +102,7 @@ class CircleModel(DaemonPart):
         return self._embedder
 
 
-class CircleModels(DaemonPart):
+class CircleModels(RunningPart):
     """Has the models for all presets, while its context is open."""
 
     def __init__(

@@ -19,10 +19,9 @@ import logging
 import time
 from collections import Counter
 from collections.abc import Callable, Coroutine, Sequence
-from contextlib import suppress
+from contextlib import AsyncExitStack, suppress
 from pathlib import Path
-from types import TracebackType
-from typing import Any, Final, Protocol, Self, TypeVar
+from typing import Any, Final, Protocol, TypeVar
 
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.model_folder import folder_tag
@@ -36,6 +35,7 @@ from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from daemon.owner.owner import Owner
+from transport.lifetime import RunningPart, run_apart
 
 logger = logging.getLogger(__name__)
 Result = TypeVar("Result")
@@ -66,7 +66,7 @@ class Read(Protocol):
         """Return the answer."""
 
 
-class EmbeddingQueue:
+class EmbeddingQueue(RunningPart):
     """Embeds queued texts by one model while its context is open."""
 
     def __init__(
@@ -93,21 +93,9 @@ class EmbeddingQueue:
         self._crashes: Counter[str] = Counter()
         self._progress_at = 0.0
 
-    async def __aenter__(self) -> Self:
-        """Begin."""
-        self._task = asyncio.create_task(self._run())
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Stop; the other texts stay in the queue."""
-        self._task.cancel()
-        with suppress(asyncio.CancelledError):
-            await self._task
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Embed until the end; the other texts stay in the queue."""
+        run_apart(parts, self._run())
 
     def texts_changed(self) -> None:
         """Look for queued texts: there may be new ones."""

@@ -11,8 +11,8 @@ import logging
 import secrets
 from collections.abc import Callable, Collection, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from types import TracebackType
-from typing import Final, Self, TypeVar
+from contextlib import AsyncExitStack
+from typing import Final, TypeVar
 
 import msgspec
 
@@ -27,6 +27,7 @@ from crdt.replica.results import Committed
 from daemon.meaning.meaning import EmbeddedQuestion
 from daemon.memory import return_free_memory
 from daemon.owner.owner import Owner
+from transport.lifetime import RunningPart, run_apart
 
 logger = logging.getLogger(__name__)
 Result = TypeVar("Result")
@@ -53,7 +54,7 @@ class LandPicture(msgspec.Struct, frozen=True):
     content: bytes
 
 
-class Land:
+class Land(RunningPart):
     """Answers where thoughts stand, and lays them out, while its context is open."""
 
     def __init__(
@@ -68,26 +69,15 @@ class Land:
         self._reader = reader
         self._threads = threads
         self._wall_ms = wall_ms
-        self._start = secrets.token_hex(4)
+        self._run_id = secrets.token_hex(4)
         self._revision = 1
         self._picture: LandPicture | None = None
         self._changed = asyncio.Event()
         self._changed.set()
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Begin to watch whether the land has outgrown its plan."""
-        self._task = asyncio.create_task(self._keep())
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Stop."""
-        self._task.cancel()
-        await asyncio.gather(self._task, return_exceptions=True)
+        run_apart(parts, self._keep())
 
     def committed(self, committed: Committed) -> None:
         """Note that thoughts may have changed, after a commit."""
@@ -99,7 +89,7 @@ class Land:
     @property
     def tag(self) -> str:
         """The tag of the present picture."""
-        return f"{self._start}-{self._present()}-{self._wall_ms() // _FADES_MS}"
+        return f"{self._run_id}-{self._present()}-{self._wall_ms() // _FADES_MS}"
 
     async def picture(self) -> LandPicture:
         """Return the places and the light of all thoughts."""

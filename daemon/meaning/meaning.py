@@ -15,8 +15,7 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from pathlib import Path
-from types import TracebackType
-from typing import Final, Self, TypeVar
+from typing import Final, TypeVar
 
 import msgspec
 
@@ -35,6 +34,7 @@ from crdt.replica.results import Committed
 from daemon.meaning.embedding_queue import PROGRESS, EmbeddingQueue
 from daemon.owner.owner import Owner
 from daemon.serial_tasks import SerialTasks, serial
+from transport.lifetime import RunningPart
 
 Result = TypeVar("Result")
 
@@ -95,7 +95,7 @@ class EmbeddedQuestion(msgspec.Struct, frozen=True):
     """A text with less resonance has nothing to do with the question."""
 
 
-class Meaning:
+class Meaning(RunningPart):
     """Embeds nodes in the background and searches them, while its context is open."""
 
     def __init__(
@@ -124,21 +124,12 @@ class Meaning:
         self._queue: EmbeddingQueue | None = None
         self.changes: Final = SerialTasks()
 
-    async def __aenter__(self) -> Self:
-        """Begin to embed the texts that wait."""
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Embed the texts that wait; at the end every embedding process stops."""
+        await parts.enter_async_context(self._embedders)
+        await parts.enter_async_context(self._queues)
+        parts.push_async_callback(self.changes.close)
         await self._begin(self._folder)
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Stop every embedding process."""
-        await self.changes.close()
-        await self._queues.aclose()
-        await self._embedders.aclose()
 
     @serial
     async def use(self, folder: Path | None, *, cause_if_none: str) -> None:

@@ -24,9 +24,9 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.clocks import Clocks
 from daemon.files.in_threads import AttachmentsInThreads
-from daemon.lifetime import DaemonPart
 from daemon.notes_folders.report import NotesFolderReport, report_of
 from daemon.owner.owner import Owner
+from transport.lifetime import RunningPart
 
 if TYPE_CHECKING:
     from daemon.notes_folders.kept_folder import KeptFolder
@@ -44,7 +44,7 @@ class _Used(msgspec.Struct, eq=False):
     kept: "KeptFolder | None" = None
 
 
-class NotesFolders(DaemonPart):
+class NotesFolders(RunningPart):
     """Keeps folders in step while its context is open."""
 
     def __init__(

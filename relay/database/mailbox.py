@@ -8,7 +8,7 @@ full. A lost connection is made again meanwhile, and nobody notices.
 from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
-from typing import Final, Self
+from typing import Final
 
 from crdt.ids import DeviceId, SpaceId
 from crdt.vectors import ChainHead, VersionVector
@@ -19,6 +19,7 @@ from relay.database.reader import DatabaseReader
 from relay.database.standby import StandbyOptions, StandbyReader
 from relay.database.stored_space import NewEnvelope, StoredSpace
 from relay.database.writer import PATIENCE_SECONDS, DatabaseWriter, one_by_one
+from transport.lifetime import RunningPart
 
 _REGISTER: Final = one_by_one(spaces.register)
 _EMPTY: Final = one_by_one(spaces.empty)
@@ -51,7 +52,7 @@ async def open_mailbox(
         yield await stack.enter_async_context(Mailbox(own, server.has_room))
 
 
-class Mailbox:
+class Mailbox(RunningPart):
     """The database of a relay, used by this process only."""
 
     def __init__(
@@ -75,25 +76,17 @@ class Mailbox:
         )
         """Reads what may be a little old, if the database has a standby."""
         self.boxes: Final = BoxStore(self._writer, self._reader)
-        self._stack = AsyncExitStack()
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Connect, and make or migrate the tables.
 
         Raises a `StoreError` if the database cannot be used, and `StoreInUseError` if
         another relay uses it.
         """
-        async with AsyncExitStack() as stack:
-            await stack.enter_async_context(self._writer)
-            await stack.enter_async_context(self._reader)
-            if self.standby is not None:
-                await stack.enter_async_context(self.standby)
-            self._stack = stack.pop_all()
-        return self
-
-    async def __aexit__(self, *error: object) -> None:
-        """Close all connections."""
-        await self._stack.aclose()
+        await parts.enter_async_context(self._writer)
+        await parts.enter_async_context(self._reader)
+        if self.standby is not None:
+            await parts.enter_async_context(self.standby)
 
     @property
     def connections(self) -> tuple[DatabaseWriter, DatabaseReader]:

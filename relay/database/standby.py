@@ -12,7 +12,7 @@ import time
 from collections import deque
 from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack, suppress
-from typing import Any, Final, Self, TypeVar
+from typing import Any, Final, TypeVar
 
 import msgspec
 
@@ -20,6 +20,7 @@ from crdt.confidential import Confidential
 from crdt.errors import StoreError
 from relay.database.connecting import PostgresConnection
 from relay.database.reader import DatabaseReader
+from transport.lifetime import RunningPart, run_with
 
 Result = TypeVar("Result")
 _log: Final = logging.getLogger(__name__)
@@ -75,7 +76,7 @@ class CopyAge:
         return now - self._had_all_at
 
 
-class StandbyReader:
+class StandbyReader(RunningPart):
     """Reads from a standby while it is young enough, otherwise from the primary."""
 
     def __init__(
@@ -90,25 +91,16 @@ class StandbyReader:
         self._max_lag_seconds = options.max_lag_seconds
         self._clock = clock
         self._age = CopyAge()
-        self._stack = AsyncExitStack()
         self.answers = 0
         """Of the standby."""
         self.passed_on = 0
         """Questions that the primary had to answer."""
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Begin to look how old the standby is; it need not answer yet."""
-        async with AsyncExitStack() as stack:
-            await stack.enter_async_context(self._primary)
-            await stack.enter_async_context(self._standby)
-            tasks = await stack.enter_async_context(asyncio.TaskGroup())
-            stack.callback(tasks.create_task(self._keep_comparing()).cancel)
-            self._stack = stack.pop_all()
-        return self
-
-    async def __aexit__(self, *error: object) -> None:
-        """Close all connections."""
-        await self._stack.aclose()
+        await parts.enter_async_context(self._primary)
+        await parts.enter_async_context(self._standby)
+        await run_with(parts, self._keep_comparing())
 
     @property
     def lag_seconds(self) -> float:

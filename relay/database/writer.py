@@ -13,7 +13,7 @@ result, so after a lost connection all of them are tried again.
 import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack
-from typing import Any, Final, Self, TypeAlias, TypeVar
+from typing import Any, Final, TypeAlias, TypeVar
 
 import asyncpg
 import msgspec
@@ -29,6 +29,7 @@ from relay.database.connecting import (
     lock,
 )
 from relay.database.migrating import migrate
+from transport.lifetime import RunningPart, run_with
 
 Request = TypeVar("Request")
 Refusals: TypeAlias = Mapping[int, RefusedError]
@@ -75,7 +76,7 @@ def one_by_one(
     return write_all
 
 
-class DatabaseWriter:
+class DatabaseWriter(RunningPart):
     """The only connection that writes; it holds the lock of the relay."""
 
     def __init__(
@@ -93,23 +94,13 @@ class DatabaseWriter:
         self._lost_at: float | None = None
         self._waiting: list[_Waiting] = []
         self._has_waiting = asyncio.Event()
-        self._stack = AsyncExitStack()
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Connect and migrate; raise a `StoreError` if the database cannot be used."""
         with database_errors():
             self._connection = await self._open()
-        async with AsyncExitStack() as stack:
-            stack.push_async_callback(self._close)
-            tasks = await stack.enter_async_context(asyncio.TaskGroup())
-            stack.callback(tasks.create_task(self._keep_writing()).cancel)
-            self._stack = stack.pop_all()
-        return self
-
-    async def __aexit__(self, *error: object) -> None:
-        """Stop writing and let go of the lock."""
-        await self._stack.aclose()
-        _answer(self._waiting, dict.fromkeys(range(len(self._waiting)), _stopped()))
+        parts.callback(self._close)
+        await run_with(parts, self._keep_writing())
 
     async def write(self, kind: Kind[Request], request: Request, size: int = 0) -> None:
         """Carry out a request; it is durable when this returns.
@@ -202,8 +193,10 @@ class DatabaseWriter:
             raise
         return connection
 
-    async def _close(self) -> None:
+    def _close(self) -> None:
+        """Let go of the lock, and tell those who still wait."""
         self._connection.terminate()
+        _answer(self._waiting, dict.fromkeys(range(len(self._waiting)), _stopped()))
 
 
 async def _carry_out(

@@ -14,7 +14,7 @@ from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any, Final, Self, TypeVar
+from typing import Any, Final, TypeVar
 
 from crdt.circle_records.items import ItemKind
 from crdt.errors import NotFoundError, StoreError
@@ -24,6 +24,7 @@ from crdt.roster.statement_kinds import FoundCircle
 from relay.open_circles.open_circle import KeptRecords, OpenCircle
 from relay.open_circles.record_tables import NewCircle
 from relay.open_circles.tables import OpenCircleTables
+from transport.lifetime import RunningPart, run_with
 
 Found = TypeVar("Found")
 logger = logging.getLogger(__name__)
@@ -35,7 +36,7 @@ MAX_IN_MEMORY: Final = 16
 """Circles; the one that was used least recently is dropped first."""
 
 
-class OpenCircles:
+class OpenCircles(RunningPart):
     """The open circles of this relay."""
 
     def __init__(
@@ -56,26 +57,16 @@ class OpenCircles:
         self._is_due = asyncio.Event()
         self._watchers: defaultdict[CircleId, set[asyncio.Event]] = defaultdict(set)
         self._working: set[asyncio.Future[Any]] = set()
-        self._stack = AsyncExitStack()
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Make the tables, and begin to compute what changes.
 
         Raises `StoreError` if the database has no pgvector.
         """
         await self.tables.prepare()
-        async with AsyncExitStack() as stack:
-            await stack.enter_async_context(self.tables.reader)
-            stack.push_async_callback(self._finish_work)
-            tasks = await stack.enter_async_context(asyncio.TaskGroup())
-            stack.callback(tasks.create_task(self._keep_computing()).cancel)
-            stack.callback(tasks.create_task(self._keep_archiving()).cancel)
-            self._stack = stack.pop_all()
-        return self
-
-    async def __aexit__(self, *error: object) -> None:
-        """Stop computing."""
-        await self._stack.aclose()
+        await parts.enter_async_context(self.tables.reader)
+        parts.push_async_callback(self._finish_work)
+        await run_with(parts, self._keep_computing(), self._keep_archiving())
 
     async def add(self, founding: bytes) -> CircleId:
         """Begin to keep the circle that a statement founded; return its id.

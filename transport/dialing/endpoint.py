@@ -12,11 +12,10 @@ import errno
 import socket
 import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
-from contextlib import suppress
+from contextlib import AsyncExitStack, suppress
 from enum import StrEnum
 from ipaddress import IPv6Address, ip_address
-from types import TracebackType
-from typing import Final, Self, TypeAlias
+from typing import Final, TypeAlias
 
 import msgspec
 
@@ -30,9 +29,9 @@ from transport.dialing.http_messages import (
     parse_request,
     parse_response,
 )
+from transport.lifetime import RunningPart
 from transport.rate_limit import TokenBuckets
 
-DEFAULT_PORT: Final = 7374
 MAX_CONNECTIONS: Final = 64
 """If there are as many, a new one takes the place of the longest silent one."""
 MAX_CONNECTIONS_PER_ADDRESS: Final = 8
@@ -76,7 +75,7 @@ class _Connection(msgspec.Struct, eq=False):
     """Whether a known device uses it as a stream. Such a connection takes no place."""
 
 
-class Endpoint:
+class Endpoint(RunningPart):
     """Serves peers on all addresses of this machine, as a context manager."""
 
     def __init__(
@@ -102,35 +101,24 @@ class Endpoint:
         self._rates: TokenBuckets[str] = TokenBuckets(BURST, PER_SECOND)
         self._serving: dict[asyncio.Task[None], _Connection] = {}
         """The open connections, oldest first."""
-        self._servers: list[asyncio.Server] = []
         self._tasks = asyncio.TaskGroup()
 
-    async def __aenter__(self) -> Self:
+    async def _start(self, parts: AsyncExitStack) -> None:
         """Bind the port, or raise `PortInUseError`."""
         asked = self._asked
         sockets = bind_port(asked) if isinstance(asked, int) else asked
         self.port = int(sockets[0].getsockname()[1])
-        await self._tasks.__aenter__()
+        await parts.enter_async_context(self._tasks)
+        parts.callback(self._abort_connections)
         for listening in sockets:
             server = await asyncio.start_server(
                 self._accept, sock=listening, limit=MAX_HEAD_BYTES
             )
-            self._servers.append(server)
-        return self
+            parts.callback(server.close)
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Stop listening and abort all open connections."""
-        for server in self._servers:
-            server.close()
+    def _abort_connections(self) -> None:
         for task in self._serving:
             task.cancel()
-        # If the group knew of an error in the body, it would wrap that error.
-        await self._tasks.__aexit__(None, None, None)
 
     def _accept(
         self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter

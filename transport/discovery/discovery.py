@@ -18,9 +18,8 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
-from contextlib import asynccontextmanager, contextmanager
-from types import TracebackType
-from typing import TYPE_CHECKING, Final, Self, TypeAlias
+from contextlib import AsyncExitStack, asynccontextmanager, contextmanager
+from typing import TYPE_CHECKING, Final, TypeAlias
 
 import msgspec
 
@@ -38,6 +37,7 @@ from transport.discovery.announcements import (
 )
 from transport.discovery.causes import MulticastCause, MulticastError
 from transport.discovery.tokens import TokenSecrets, expected_tokens, own_token, slot_at
+from transport.lifetime import RunningPart, run_with
 from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:
@@ -143,7 +143,7 @@ class NearbyMembers:
         return {device: tuple(sorted(found[device])) for device in sorted(found)}
 
 
-class Discovery:
+class Discovery(RunningPart):
     """Announces this device and finds members, as a context manager."""
 
     def __init__(
@@ -169,23 +169,9 @@ class Discovery:
         self._news = asyncio.Event()
         self._reopening = asyncio.Event()
         self._refreshing = asyncio.Event()
-        self._tasks = asyncio.TaskGroup()
-        self._running: asyncio.Task[None] | None = None
 
-    async def __aenter__(self) -> Self:
-        await self._tasks.__aenter__()
-        self._running = self._tasks.create_task(self._run())
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        if self._running is not None:
-            self._running.cancel()
-        await self._tasks.__aexit__(kind, error, trace)
+    async def _start(self, parts: AsyncExitStack) -> None:
+        await run_with(parts, self._run())
 
     def reopen(self) -> None:
         """Open the network again: its addresses changed, or the machine slept."""

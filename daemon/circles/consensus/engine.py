@@ -29,9 +29,9 @@ from consensus.rule.resonance import Resonance
 from consensus.rule.result import ConsensusNode, Result
 from crdt.errors import FractalityError
 from crdt.ids import CircleId
-from daemon.lifetime import DaemonPart
 from daemon.memory import return_free_memory, uncollected
 from daemon.single_flight import SingleFlight
+from transport.lifetime import RunningPart
 
 NearNode: TypeAlias = tuple[Contribution, int]
 """A contribution, and how near it is in basis points."""
@@ -119,7 +119,7 @@ class _ComputedResult(msgspec.Struct, frozen=True):
     near: NodesNear
 
 
-class CircleConsensus(DaemonPart):
+class CircleConsensus(RunningPart):
     """The consensus of one circle, computed on this device when somebody asks."""
 
     def __init__(

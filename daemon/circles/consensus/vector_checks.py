@@ -16,10 +16,10 @@ Rules of this file:
 import asyncio
 import logging
 from collections.abc import Callable, Collection, Iterable, Sequence
+from contextlib import AsyncExitStack
 from enum import StrEnum
 from itertools import islice
-from types import TracebackType
-from typing import Final, Protocol, Self
+from typing import Final, Protocol
 
 import msgspec
 
@@ -35,6 +35,7 @@ from crdt.store.database import Connection
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
 from daemon.faults import places
+from transport.lifetime import RunningPart, run_apart
 from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
@@ -239,7 +240,7 @@ class VectorChecker:
             self._checked.update(sound)
 
 
-class VectorCheckers:
+class VectorCheckers(RunningPart):
     """Has a checker for each circle."""
 
     def __init__(
@@ -249,29 +250,18 @@ class VectorCheckers:
         self._store = store
         self._model_of = model_of
         self._checkers: dict[CircleId, VectorChecker] = {}
-        self._tasks: set[asyncio.Task[None]] = set()
+        self._checking = AsyncExitStack()
 
-    async def __aenter__(self) -> Self:
-        """Check nothing before a circle is opened."""
-        return self
-
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Stop; the rest is checked when the program runs again."""
-        for task in self._tasks:
-            task.cancel()
-        await asyncio.gather(*self._tasks, return_exceptions=True)
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Check until the end; the rest is checked when the program runs again."""
+        await parts.enter_async_context(self._checking)
 
     def opened(self, records: CircleRecords) -> None:
         """Check the contributions of a circle, and those that arrive from now on."""
         checker = VectorChecker(records, self._store, self._model_of(records.preset))
         self._checkers[records.circle] = checker
         records.on_change(lambda change: checker.arrived(change.contributions))
-        self._tasks.add(asyncio.create_task(_run(checker)))
+        run_apart(self._checking, _run(checker))
 
     def status(self, circle: CircleId) -> CheckStatus:
         """Return the progress of checking in a circle; `NOTHING` if it is not open."""

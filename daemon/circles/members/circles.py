@@ -47,10 +47,10 @@ from daemon.circles.members.waiting_joins import WaitingJoinDeps, WaitingJoins
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import CircleStore
 from daemon.faults import places
-from daemon.lifetime import DaemonPart, ended_with
 from daemon.links.calling import ENROL, SIGNAL
 from daemon.links.mesh_listener import MeshListener
 from transport.dialing.endpoint import Handler
+from transport.lifetime import RunningPart, ended_with
 from transport.pairing.circle_ticket import parse_ticket
 from transport.rate_limit import TokenBucket
 from transport.space_sync.frames import AnnouncedCircles, OwnCircle, SideFrame
@@ -64,7 +64,7 @@ _SPACE_BYTES: Final = 16
 _LEAST_PREFIX: Final = 4
 
 
-class Circles(DaemonPart, MeshListener):
+class Circles(RunningPart, MeshListener):
     """All circles that this person is or was in."""
 
     def __init__(

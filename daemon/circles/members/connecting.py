@@ -18,12 +18,12 @@ from crdt.roster.circle_keys import CircleIdentity
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.members.neighbours import farther, neighbours
 from daemon.clocks import Clocks
-from daemon.lifetime import DaemonPart, run_with
 from daemon.links.calling import Introducing, call
 from daemon.links.links import Links
 from transport.dialing.address_book import AddressBook, AddressOrigin
 from transport.dialing.policy import DialPolicy
 from transport.discovery.local_addresses import local_addresses
+from transport.lifetime import RunningPart, run_with
 from transport.link import Link
 from transport.links.ice_servers import IceServers
 from transport.links.switchboard import Switchboard
@@ -36,7 +36,7 @@ TURN_SECONDS: Final = 20.0
 """How long some distant devices are tried before it is the turn of others."""
 
 
-class Connecting(DaemonPart):
+class Connecting(RunningPart):
     """Keeps links with devices of one circle."""
 
     def __init__(

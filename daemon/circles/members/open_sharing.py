@@ -24,9 +24,9 @@ from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.circle_roster import ReadingRelay, founding_of, reading_relay
 from crdt.roster.statement import Statement
 from daemon.circles.records.records import CircleRecords
-from daemon.lifetime import DaemonPart, run_with
 from daemon.store_and_forward.visits import Visits
 from transport.dialing.reasons import RelayFailure
+from transport.lifetime import RunningPart, run_with
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import (
     RelayAddress,
@@ -50,7 +50,7 @@ _OPEN_TEXT: Final = (
 )
 
 
-class OpenSharing(DaemonPart):
+class OpenSharing(RunningPart):
     """Keeps the relay of one open circle up to date."""
 
     def __init__(

@@ -46,10 +46,10 @@ from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.sync_port import RecordsOfPeer, RecordsOfPeerDeps
 from daemon.clocks import Clocks
-from daemon.lifetime import DaemonPart, run_with
 from daemon.store_and_forward.box_client import ReachBox, reaching_as
 from transport.circle_sync.actions import CircleEnd, CircleNews
 from transport.circle_sync.frames import CircleSetState, SetSummary
+from transport.lifetime import RunningPart, run_with
 from transport.links.ice_servers import IceServers
 from transport.waiting import wait_at_most
 
@@ -86,7 +86,7 @@ class ParticipationDeps(msgspec.Struct, frozen=True):
         return with_relays(self.addresses(), own_relays(self.relays(), circle, named))
 
 
-class Participation(DaemonPart):
+class Participation(RunningPart):
     """Takes part in one circle with this device."""
 
     def __init__(

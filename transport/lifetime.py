@@ -1,4 +1,4 @@
-"""Starts and ends the parts of the daemon, with their tasks and threads."""
+"""Starts and ends the parts of a daemon or relay, with their tasks and threads."""
 
 import asyncio
 from collections.abc import Coroutine
@@ -7,7 +7,7 @@ from contextlib import AsyncExitStack
 from typing import Self
 
 
-class DaemonPart:
+class RunningPart:
     """Works while its context is open."""
 
     async def _start(self, parts: AsyncExitStack, /) -> None:

@@ -5,7 +5,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 
-from daemon.lifetime import ended_with
+from transport.lifetime import ended_with
 
 
 async def test_the_loop_goes_on_while_a_thread_ends() -> None:
