@@ -18,6 +18,7 @@ from crdt.graph.records import Edge, Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import DeviceId, EdgeId, NodeKey
 from crdt.index import traversal
+from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
 from crdt.index.nearness import NearbyNode, NearbyQuery, most_energetic
 from crdt.read_model.networks import (
@@ -403,6 +404,7 @@ class GraphReader:
         now_ms: int,
         node_type: str | None = None,
         network: str | None = None,
+        among: Sequence[int] | None = None,
         all_words: bool = False,
     ) -> list[Hit]:
         """Return nodes that have the words of `query`, best first.
@@ -415,10 +417,31 @@ class GraphReader:
                 self._connection,
                 query,
                 limit,
-                (node_type, network),
+                (node_type, network, among),
                 all_words=all_words,
                 energy=lambda number: self._index.atp(number, now_ms),
             )
+
+    def tagged(self, tag: str) -> list[int]:
+        """Return the numbers of the nodes with a tag or one below it, and no tags."""
+        index, edges, is_shown = self._index, self._index.edges, self._shown(None)
+        kind = index.edge_type_number("tagged")
+        waiting, seen = [index.keys.number(f"tag:{tag}")], set[int]()
+        found: dict[int, None] = {}
+        while waiting:
+            number = waiting.pop()
+            if index.states[number] != VISIBLE or (is_shown and not is_shown(number)):
+                continue
+            if not index.keys.key(number).startswith("tag:"):
+                found[number] = None
+            elif number not in seen:
+                seen.add(number)
+                waiting += [
+                    edges.sources[each]
+                    for each in edges.incoming(number)
+                    if edges.states[each] == PRESENT and edges.types[each] == kind
+                ]
+        return [*found]
 
     def body(self, key: str) -> str:
         """Return the long text of a visible node, empty if it has none."""

@@ -1,7 +1,7 @@
 """Lists nodes by key, by energy, or by the time of their change or creation."""
 
 import json
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any, Final, Literal, TypeAlias
 
 import apsw
@@ -42,11 +42,20 @@ class RecentQuery(msgspec.Struct, frozen=True):
     """Of a node in the trash: when this device heard of it at the earliest."""
 
 
+class ChosenNodes(NodeScope, frozen=True):
+    """A scope that has only some of its nodes, such as those with a tag."""
+
+    numbers: Sequence[int] = ()
+
+
 def scope_conditions(scopes: Iterable[NodeScope]) -> tuple[list[str], list[str]]:
     """Return the SQL conditions for a node that is in each scope, and their values."""
     conditions: list[str] = []
     values: list[str] = []
     for scope in scopes:
+        if isinstance(scope, ChosenNodes):
+            conditions.append("node.id IN (SELECT value FROM json_each(?))")
+            values.append(json.dumps(scope.numbers))
         for column, names, usual in (
             ("type", scope.types, DEFAULT_NODE_TYPE),
             ("network", scope.networks, DEFAULT_NETWORK),

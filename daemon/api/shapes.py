@@ -166,6 +166,8 @@ class SearchQuery(Request, frozen=True):
     limit: Limit = 20
     network: str | None = None
     space: str | None = None
+    tag: str | None = None
+    """Only nodes with this tag, or with one below it: `boat` has `boat/sail`."""
 
 
 class ResonantQuery(Request, frozen=True):

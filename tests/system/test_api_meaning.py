@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from typing import Any
+from urllib.parse import quote
 
 import pytest
 
@@ -293,3 +294,31 @@ def test_words_find_where_the_extension_cannot_be_loaded(tmp_path):
     finally:
         assert daemon.stop() == 0
     assert "Traceback" not in daemon.log
+
+
+@pytest.mark.parametrize("mode", ["text", "vector", "hybrid"])
+def test_a_search_is_limited_to_a_tag(api: Api, mode: str) -> None:
+    """It finds the nodes with that tag or one below it, though others are nearer."""
+    labels = {"oar": "An oar for the boat", "jib": "The boat needs a small front sail"}
+    tags = {"tag:river": "#river", "tag:river/rig": "#river/rig"}
+    for key, label in (labels | tags | {"boat": "boat"}).items():
+        api.put_node(key, label)
+    for source, target in (
+        ("oar", "tag:river"),
+        ("jib", "tag:river/rig"),
+        ("tag:river/rig", "tag:river"),
+    ):
+        api.put_edge(source, target, type="tagged")
+    wait_until(lambda: api.get("/v1/status")["embeddings"]["queued"] == 0, LOAD_SECONDS)
+
+    def found(tag: str) -> set[str]:
+        asked = {"q": "boat", "mode": mode, "limit": 2, "threshold": 0, "tag": tag}
+        return {each["node"]["key"] for each in api.get("/v1/search", **asked)["items"]}
+
+    try:
+        assert found("#River") == {"oar", "jib"}
+        assert found("river/rig") == {"jib"}
+        assert found("sea") == found("") == set()
+    finally:
+        for key in *labels, *tags, "boat":
+            api.request("DELETE", f"/v1/nodes/{quote(key, safe='')}")

@@ -114,6 +114,23 @@ def test_all_other_routes_refuse_programs(api: Api, route: Any) -> None:
     assert answer.status == 403, answer
 
 
+def test_a_tag_outside_of_the_scope_finds_nothing(
+    api: Api, program: tuple[Api, str]
+) -> None:
+    """A program cannot learn by a search which of its nodes have a private tag."""
+    api.put_node("tag:private", "#private", type="tag")
+    edge = api.put_edge("mill", "tag:private", type="tagged").document
+    asked = {"q": "water", "mode": "text", "tag": "private"}
+
+    found = [
+        len(each.get("/v1/search", **asked)["items"]) for each in (api, program[0])
+    ]
+
+    api.request("DELETE", f"/v1/edges/{edge['id']}")
+    api.request("DELETE", node_path("tag:private"))
+    assert found == [1, 0]
+
+
 def test_a_reader_writes_nothing(api: Api) -> None:
     """Without the right to write, all routes that write refuse a program."""
     reader, identity = add_program(api, "reader")

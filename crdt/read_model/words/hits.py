@@ -10,6 +10,7 @@ from crdt.graph.records import Node
 from crdt.read_model.rows import read_node
 from crdt.read_model.words.text_index import properties
 from crdt.read_model.words.text_search import (
+    SearchPlace,
     SoughtWord,
     find_matches,
     highlight,
@@ -33,18 +34,18 @@ def find_hits(
     connection: apsw.Connection,
     query: str,
     limit: int,
-    place: tuple[str | None, str | None],
+    place: SearchPlace,
     *,
     all_words: bool,
     energy: Callable[[int], float],
 ) -> list[Hit]:
-    """Return the best nodes of the type and network in `place`; None stands for all."""
+    """Return the best nodes in a place."""
     wanted = words(query)
     if not wanted:
         return []
-    found = find_matches(connection, wanted, limit, *place, all_words=all_words)
+    found = find_matches(connection, wanted, limit, place, all_words=all_words)
     if not found and (wanted := parts(wanted)):
-        found = find_matches(connection, wanted, limit, *place, all_words=all_words)
+        found = find_matches(connection, wanted, limit, place, all_words=all_words)
     best = heapq.nsmallest(
         limit, found, key=lambda number: (-found[number], -energy(number), -number)
     )

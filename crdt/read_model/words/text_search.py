@@ -13,10 +13,11 @@ Rules of this file:
 """
 
 import html
+import json
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
-from typing import Final
+from typing import Final, TypeAlias
 
 import apsw
 import msgspec
@@ -24,6 +25,8 @@ import msgspec
 from crdt.read_model.words.terms import Term, find_terms, is_sign, is_word, term_forms
 from crdt.unicode_forms import normalized
 
+SearchPlace: TypeAlias = tuple[str | None, str | None, Sequence[int] | None]
+"""The type, the network and the numbers of the nodes to search; None stands for all."""
 MAX_WORDS: Final = 16
 _MAX_TERMS: Final = 64
 """Terms of one word: more letters of a Chinese sentence are not compared."""
@@ -42,6 +45,7 @@ _NEWEST: Final = (
     " JOIN node ON node.id = node_text.rowid"
     " WHERE node_text MATCH ?1 AND (?2 IS NULL OR node.type = ?2)"
     " AND (?4 IS NULL OR node.network = ?4)"
+    " AND (?5 IS NULL OR node.id IN (SELECT value FROM json_each(?5)))"
     " ORDER BY node_text.rowid DESC LIMIT ?3"
 )
 RANK_OFFSET: Final = 60
@@ -176,8 +180,7 @@ def find_matches(
     connection: apsw.Connection,
     wanted: Sequence[SoughtWord],
     enough: int,
-    node_type: str | None,
-    network: str | None = None,
+    place: SearchPlace,
     *,
     all_words: bool = False,
 ) -> dict[int, float]:
@@ -187,13 +190,15 @@ def find_matches(
     unless `all_words`, with any of them. It stops when there are `enough`. A node of
     which the key was typed is the most relevant.
     """
+    node_type, network, among = place
+    chosen = None if among is None else json.dumps(among)
     found: dict[int, float] = {}
     typed = " ".join(word.typed for word in wanted)
     every, some = (match_expression(wanted, every=flag) for flag in (True, False))
     expressions = [f"label : ({every})", every]
     for expression in expressions if all_words else [*expressions, some]:
         rows: list[tuple[int, str, str]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
-            _NEWEST, (expression, node_type, CANDIDATES, network)
+            _NEWEST, (expression, node_type, CANDIDATES, network, chosen)
         ).fetchall()
         for number, key, label in rows:
             if number not in found:

@@ -11,6 +11,7 @@ from consensus.views.movement import Movement
 from crdt.graph.scope import NodeScope
 from crdt.ids import CircleId
 from crdt.read_model.meaning.vector_search import MeantNode
+from crdt.read_model.node_lists import ChosenNodes
 from crdt.read_model.stream_history import Trend
 from crdt.read_model.words.hits import Hit
 from crdt.read_model.words.text_search import fuse_rankings
@@ -165,6 +166,7 @@ async def _pattern(
 async def _worded(
     call: Call, query: shapes.SearchQuery, limit: int, *, all_words: bool = False
 ) -> list[Hit]:
+    among = await _tagged(call, query)
     return await call.service.read(
         lambda reader: reader.search(
             query.q,
@@ -172,9 +174,20 @@ async def _worded(
             now_ms=call.service.wall_ms(),
             node_type=query.type,
             network=query.network,
+            among=among,
             all_words=all_words,
         )
     )
+
+
+async def _tagged(call: Call, query: shapes.SearchQuery) -> list[int] | None:
+    """Return the numbers of the nodes with the tag of a query, None if it has none."""
+    if query.tag is None:
+        return None
+    from daemon.interchange.markdown.links import normal_tags  # slow to load
+
+    tag = next(normal_tags([query.tag]), "")
+    return await call.service.read(lambda reader: reader.tagged(tag))
 
 
 def _by_words(call: Call, hits: Sequence[Hit]) -> list[shapes.SearchHit]:
@@ -208,8 +221,10 @@ async def _meant(
     call: Call, query: shapes.SearchQuery, question: EmbeddedQuestion, limit: int
 ) -> list[MeantNode]:
     """Return the nodes that are near enough to the question in meaning."""
-    scope = NodeScope.of(query.type, query.network)
-    found = await call.service.meaning.find(question, limit, scope)
+    scopes = [NodeScope.of(query.type, query.network)]
+    if (among := await _tagged(call, query)) is not None:
+        scopes.append(ChosenNodes(numbers=among))
+    found = await call.service.meaning.find(question, limit, *scopes)
     least = question.least if query.threshold is None else query.threshold
     return [each for each in found if each.resonance >= least]
 

@@ -128,6 +128,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "path": (),
     "type": (),
     "network": (),
+    "tag": (),
     "order": ("", "size"),
     "source": (),
     "prefix": (),
