@@ -7,7 +7,7 @@ the `check_` or `parse_` function of its type.
 import base64
 import binascii
 import hashlib
-from collections.abc import Iterable, Sequence
+import hmac
 from functools import lru_cache
 from typing import Final, NewType
 
@@ -44,8 +44,6 @@ FIRST_DERIVED_CLIENT: Final = 29 << 48
 under smaller ones (`crdt.yjs.stand_ins`)."""
 SHARD_COUNT: Final = 4096
 MAX_KEY_BYTES: Final = 255
-_SHORT_KEY: Final = MAX_KEY_BYTES // 4
-"""So many characters are never too many bytes."""
 KEY_END: Final = "\U0010ffff" * (MAX_KEY_BYTES // 4 + 1)
 """Sorts after every valid key: it is longer than a key of the last character can be."""
 MAX_LABEL_BYTES: Final = 4 * 1024
@@ -55,9 +53,6 @@ MAX_BODY_BYTES: Final = 4 * 1024 * 1024
 _EDGE_ID_BYTES: Final = 18
 _SOURCE_HASH_BYTES: Final = 8
 _EDGE_HASH_BYTES: Final = _EDGE_ID_BYTES - _SOURCE_HASH_BYTES
-_SHA256_BLOCK_BYTES: Final = 64
-_URL_SAFE: Final = bytes.maketrans(b"+/", b"-_")
-_NOTHING_HASHED: Final = hashlib.blake2b(digest_size=_SOURCE_HASH_BYTES)
 
 
 def has_control_characters(text: str) -> bool:
@@ -77,8 +72,6 @@ def check_key(text: str, field: str = "key") -> NodeKey:
     Raises `InvalidError` if it is empty, longer than 255 bytes of UTF-8 or holds
     control characters.
     """
-    if 0 < len(text) <= _SHORT_KEY and text.isprintable():  # nearly all are so
-        return NodeKey(text)
     if not text:
         raise InvalidError(field, "must not be empty")
     if has_control_characters(text):
@@ -90,8 +83,6 @@ def check_key(text: str, field: str = "key") -> NodeKey:
 
 def is_key(text: str) -> bool:
     """Whether `text` is a node key."""
-    if 0 < len(text) <= _SHORT_KEY and text.isprintable():  # as above
-        return True
     try:
         check_key(text)
     except InvalidError:
@@ -102,20 +93,9 @@ def is_key(text: str) -> bool:
 @lru_cache(maxsize=4096)  # callers mostly ask for all edges of a node in a row
 def shard_of(shard_secret: bytes, key: NodeKey) -> ShardNumber:
     """Return the shard of a node: 12 bits of an HMAC of its key under the secret."""
-    return _shard(*_hmac_halves(shard_secret), key)
-
-
-def shards_of(shard_secret: bytes, keys: Iterable[NodeKey]) -> list[ShardNumber]:
-    """Return the shard of each of many nodes, in order."""
-    halves = _hmac_halves(shard_secret)
-    return [_shard(*halves, key) for key in keys]
-
-
-def _shard(inner: "hashlib._Hash", outer: "hashlib._Hash", key: str) -> ShardNumber:
-    inner, outer = inner.copy(), outer.copy()
-    inner.update(key.encode())
-    outer.update(inner.digest())
-    digest = outer.digest()
+    # Not `hmac.digest`: it releases the interpreter lock at every call, and during an
+    # import the event loop then hardly ever runs.
+    digest = hmac.new(shard_secret, key.encode(), "sha256").digest()
     return ShardNumber(digest[0] << 4 | digest[1] >> 4)
 
 
@@ -124,41 +104,9 @@ def edge_id(source: NodeKey, edge_type: str, target: NodeKey) -> EdgeId:
 
     Keys and types hold no control characters, so the separator is unambiguous.
     """
-    edge = source, edge_type, target
-    return EdgeId(_url_safe(_key_digest(source) + _edge_digest(edge)))
-
-
-def edge_ids(edges: Sequence[tuple[NodeKey, str, NodeKey]]) -> list[EdgeId]:
-    """Return the id of each of many edges (source, type, target), in order."""
-    digest = _key_digest.__wrapped__  # they would only push each other out of the cache
-    sources = {source: digest(source) for source in {edge[0] for edge in edges}}
-    ids = _url_safe(b"".join([sources[edge[0]] + _edge_digest(edge) for edge in edges]))
-    size = len(ids) // max(len(edges), 1)
-    return [EdgeId(ids[at : at + size]) for at in range(0, len(ids), size or 1)]
-
-
-def _edge_digest(edge: tuple[NodeKey, str, NodeKey]) -> bytes:
-    """Return the part of an id that follows the hash of the source."""
-    return hashlib.sha256("\x1f".join(edge).encode()).digest()[:_EDGE_HASH_BYTES]
-
-
-def _url_safe(identity: bytes) -> str:
-    encoded = binascii.b2a_base64(identity, newline=False)
-    return encoded.translate(_URL_SAFE).decode()
-
-
-@lru_cache(maxsize=16)
-def _hmac_halves(secret: bytes) -> tuple["hashlib._Hash", "hashlib._Hash"]:
-    """Return the inner and outer hash of HMAC-SHA256 (RFC 2104), started with the key.
-
-    `hmac.digest` is not used because it releases the interpreter lock at every call.
-    An import calls it 100,000 times a second, and the event loop then hardly ever runs.
-    """
-    block = secret.ljust(_SHA256_BLOCK_BYTES, b"\0")
-    return (
-        hashlib.sha256(bytes(byte ^ 0x36 for byte in block)),
-        hashlib.sha256(bytes(byte ^ 0x5C for byte in block)),
-    )
+    hashed = hashlib.sha256(f"{source}\x1f{edge_type}\x1f{target}".encode()).digest()
+    identity = _key_digest(source) + hashed[:_EDGE_HASH_BYTES]
+    return EdgeId(base64.urlsafe_b64encode(identity).decode())
 
 
 def key_hash(key: str) -> int:
@@ -169,17 +117,10 @@ def key_hash(key: str) -> int:
     return int.from_bytes(_key_digest(key))
 
 
-def key_hashes(keys: Iterable[str]) -> list[int]:
-    """Return the `key_hash` of each of many keys, in order."""
-    digest = _key_digest.__wrapped__  # they would only push each other out of the cache
-    return [int.from_bytes(digest(key)) for key in keys]
-
-
 @lru_cache(maxsize=4096)  # a new key and the edges of a node ask for it several times
 def _key_digest(key: str) -> bytes:
-    hashed = _NOTHING_HASHED.copy()  # to begin a new one takes as long as the rest
-    hashed.update(key.encode(errors="surrogatepass"))
-    return hashed.digest()
+    encoded = key.encode(errors="surrogatepass")
+    return hashlib.blake2b(encoded, digest_size=_SOURCE_HASH_BYTES).digest()
 
 
 def source_hash(identity: EdgeId) -> int:

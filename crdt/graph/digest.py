@@ -7,7 +7,6 @@ could, but may change the graph anyway (docs/decisions/digest.md).
 """
 
 import hashlib
-from collections.abc import Iterable, Sequence
 from functools import lru_cache
 from typing import Final
 
@@ -19,34 +18,25 @@ from crdt.ids import NodeKey
 DIGEST_BYTES: Final = 64
 EMPTY: Final = 0
 _MODULUS: Final = 1 << (8 * DIGEST_BYTES)
-_encoder: Final = msgspec.json.Encoder(order="deterministic")
-_encode: Final = _encoder.encode
-_encode_lines: Final = _encoder.encode_lines
+_encode: Final = msgspec.json.Encoder(order="deterministic").encode
 
 
 def node_element(key: bytes, node: Node) -> int:
     """Return the summand of a visible node, without its body and energy."""
-    return _element(_keyed(key, b"n"), _encode(_node_fields(node)))
-
-
-def node_elements(key: bytes, nodes: Iterable[Node]) -> list[int]:
-    """Return the summand of each of many nodes, in order."""
-    return _elements(_keyed(key, b"n"), list(map(_node_fields, nodes)))
+    content = node.key, node.label, node.type, node.network, node.metadata
+    stamps = node.created_ms, node.updated_ms, node.version
+    return _element(key, b"n", content + stamps)
 
 
 def edge_element(key: bytes, edge: Edge) -> int:
     """Return the summand of an edge between two visible nodes."""
-    return _element(_keyed(key, b"e"), _encode(_edge_fields(edge)))
-
-
-def edge_elements(key: bytes, edges: Iterable[Edge]) -> list[int]:
-    """Return the summand of each of many edges, in order."""
-    return _elements(_keyed(key, b"e"), list(map(_edge_fields, edges)))
+    fields = edge.id, edge.weight, edge.metadata, edge.created_ms, edge.version
+    return _element(key, b"e", fields)
 
 
 def body_element(key: bytes, node: NodeKey, text_hash: bytes) -> int:
     """Return the summand of a visible node's body, from the SHA-256 of its text."""
-    return _element(_keyed(key, b"b"), _encode((node, text_hash)))
+    return _element(key, b"b", (node, text_hash))
 
 
 def updated_digest(digest: int, added: int, removed: int) -> int:
@@ -63,33 +53,9 @@ def format_digest(digest: int) -> str:
     return hashlib.blake2b(whole, digest_size=32).hexdigest()
 
 
-def _node_fields(node: Node) -> tuple[object, ...]:
-    return (
-        node.key,
-        node.label,
-        node.type,
-        node.network,
-        node.metadata,
-        node.created_ms,
-        node.updated_ms,
-        node.version,
-    )
-
-
-def _edge_fields(edge: Edge) -> tuple[object, ...]:
-    return edge.id, edge.weight, edge.metadata, edge.created_ms, edge.version
-
-
-def _elements(
-    begun: "hashlib.blake2b", fields: Sequence[tuple[object, ...]]
-) -> list[int]:
-    # No line of JSON contains a line break.
-    return [_element(begun, each) for each in _encode_lines(fields).split(b"\n")[:-1]]
-
-
-def _element(begun: "hashlib.blake2b", encoded: bytes) -> int:
-    hashed = begun.copy()
-    hashed.update(encoded)
+def _element(key: bytes, kind: bytes, fields: tuple[object, ...]) -> int:
+    hashed = _keyed(key, kind).copy()
+    hashed.update(_encode(fields))
     return int.from_bytes(hashed.digest())
 
 

@@ -4,14 +4,20 @@ Each function raises `InvalidError` with the name of the field if a value is inv
 """
 
 import math
-from collections.abc import Collection
 from functools import lru_cache
 from typing import Any, Final
 
 import msgspec
 
 from crdt.errors import InvalidError
-from crdt.graph.commands import AddNode, Command, PatchNode, PutEdge, PutNode
+from crdt.graph.commands import (
+    AddNode,
+    Command,
+    ImportNode,
+    PatchNode,
+    PutEdge,
+    PutNode,
+)
 from crdt.graph.energy import HALF_LIFE, MAX_HALF_LIFE, MAX_LANDMARK, MAX_PULSE
 from crdt.graph.origin import PROGRAM, is_program_name
 from crdt.graph.records import MAX_NESTING, is_shallow
@@ -29,8 +35,6 @@ from crdt.ids import (
 )
 
 MAX_WEIGHT: Final = 1000
-_MOST_BYTES: Final = 4
-"""No character has more bytes in UTF-8."""
 _encode = msgspec.json.Encoder().encode
 
 
@@ -49,42 +53,12 @@ def check_asked(command: Command) -> None:
             pass
 
 
-def are_plain_nodes(nodes: Collection[PutNode]) -> bool:
-    """Whether all nodes are within their limits. False if one only may not be.
-
-    It looks at most values of all nodes at once, which takes a tenth of the time.
-    """
-    keys = [node.key for node in nodes]
-    labels = [node.label for node in nodes]
-    if not (all(keys) and all(labels)) or (
-        max(map(len, keys), default=0) * _MOST_BYTES > MAX_KEY_BYTES
-        or max(map(len, labels), default=0) * _MOST_BYTES > MAX_LABEL_BYTES
-        or not "".join(keys).isprintable()
-    ):
-        return False
-    try:
-        "".join(labels).encode()
-        for name in {node.type for node in nodes}:
-            check_name("type", name)
-        for name in {node.network for node in nodes}:
-            check_name("network", name)
-        for metadata in [node.metadata for node in nodes if node.metadata]:
-            check_metadata(metadata)
-    except (InvalidError, UnicodeEncodeError):
-        return False
-    return True
-
-
-def are_plain_edges(edges: Collection[PutEdge]) -> bool:
-    """Whether all edges are within their limits, without their ends."""
-    try:
-        for name in {edge.type for edge in edges}:
-            check_name("type", name)
-        for metadata in [edge.metadata for edge in edges if edge.metadata]:
-            check_metadata(metadata)
-    except InvalidError:
-        return False
-    return all(map(math.isfinite, [edge.weight for edge in edges]))
+def check_node(node: PutNode | ImportNode) -> None:
+    """Check the fields of a new node, but not its key."""
+    check_label(node.label)
+    check_name("type", node.type)
+    check_name("network", node.network)
+    check_metadata(node.metadata)
 
 
 def check_label(label: str) -> None:

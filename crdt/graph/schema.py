@@ -26,8 +26,7 @@ deletion whose author did not know of it. Specification: docs/protocol/shard.md.
 import hashlib
 from base64 import urlsafe_b64encode
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Mapping
 from functools import cache, lru_cache
 from typing import Any, Final, TypeAlias, TypeVar
 
@@ -42,7 +41,7 @@ from crdt.graph.records import (
     Node,
     is_shallow,
 )
-from crdt.ids import MAX_LABEL_BYTES, EdgeId, NodeKey, edge_id, edge_ids, is_key
+from crdt.ids import MAX_LABEL_BYTES, EdgeId, NodeKey, edge_id, is_key
 
 SEPARATOR: Final = "\x1f"
 _METADATA: Final = "m."
@@ -101,10 +100,8 @@ class _Tombstone(msgspec.Struct, array_like=True, frozen=True):
 
 
 _encode = msgspec.json.Encoder().encode
-_node_decoder = msgspec.json.Decoder(_NodeBase, strict=True)
-_edge_decoder = msgspec.json.Decoder(_EdgeBase, strict=True)
-_decode_node = _node_decoder.decode
-_decode_edge = _edge_decoder.decode
+_decode_node = msgspec.json.Decoder(_NodeBase, strict=True).decode
+_decode_edge = msgspec.json.Decoder(_EdgeBase, strict=True).decode
 _encode_sorted = msgspec.json.Encoder(order="deterministic").encode
 _decode_tombstone = msgspec.json.Decoder(_Tombstone, strict=True).decode
 _decode_stamped = msgspec.json.Decoder(_Stamped, strict=True).decode
@@ -372,17 +369,6 @@ def _hash(value: object) -> str:
     return urlsafe_b64encode(digest[:_HASH_BYTES]).decode()
 
 
-def fold_lone_nodes(
-    keys: Sequence[NodeKey], suffixes: Sequence[str], values: Sequence[str]
-) -> list[Node | None]:
-    """Return what `fold_node` returns for nodes with one entry each, but faster."""
-    bases = _all_decoded(_node_decoder, values)
-    return [
-        _new_node(key, base) if suffix.startswith("@") else None
-        for key, suffix, base in zip(keys, suffixes, bases, strict=True)
-    ]
-
-
 def _new_node(key: NodeKey, base: _NodeBase | None) -> Node | None:
     """Return the node that only has a base, None if it is invalid."""
     if base is None or not _is_sound(base.created_ms, base.label):
@@ -408,45 +394,18 @@ def fold_edge(
     The id computed from source, type and target of the base must equal `identity`.
     """
     base = _decoded(_decode_edge, entries.get("", ""))
-    lone = _new_edge(source, identity, base)
-    if lone is None or edge_id(source, lone.type, lone.target) != identity:
+    if base is None or not (
+        _is_sound(base.created_ms, base.type) and is_key(base.target)
+    ):
         return None
-    return lone if len(entries) == 1 else _changed_edge(lone, entries)
-
-
-def fold_lone_edges(
-    sources: Sequence[NodeKey], ids: Sequence[EdgeId], values: Sequence[str]
-) -> list[Edge | None]:
-    """Return what `fold_edge` returns for edges that have only their base."""
-    bases = _all_decoded(_edge_decoder, values)
-    edges = [
-        _new_edge(source, identity, base)
-        for source, identity, base in zip(sources, ids, bases, strict=True)
-    ]
-    found = [(edge.source, edge.type, edge.target) for edge in edges if edge]
-    genuine = iter(edge_ids(found))
-    return [edge if edge and edge.id == next(genuine) else None for edge in edges]
-
-
-def _new_edge(source: NodeKey, identity: EdgeId, base: _EdgeBase | None) -> Edge | None:
-    """Return the edge that only has a base, None if it is invalid.
-
-    The caller checks the id.
-    """
-    if base is None or not _is_sound(base.created_ms, base.type):
+    target = NodeKey(base.target)
+    if edge_id(source, base.type, target) != identity:
         return None
-    if not is_key(base.target):
-        return None
-    return Edge(
-        identity,
-        source,
-        NodeKey(base.target),
-        base.type,
-        base.weight + 0.0,  # as `_weight` returns it
-        base.metadata,
-        base.created_ms,
-        1,
+    weight = base.weight + 0.0  # as `_weight` returns it
+    lone = Edge(
+        identity, source, target, base.type, weight, base.metadata, base.created_ms, 1
     )
+    return lone if len(entries) == 1 else _changed_edge(lone, entries)
 
 
 def _changed_edge(base: Edge, entries: Mapping[str, str]) -> Edge:
@@ -476,29 +435,6 @@ def _decoded(decode: Callable[[str], _Decoded], value: str) -> _Decoded | None:
         return decode(value)
     except (msgspec.MsgspecError, UnicodeError):
         return None
-
-
-def _all_decoded(
-    decoder: "msgspec.json.Decoder[_Decoded]", values: Sequence[str]
-) -> Sequence[_Decoded | None]:
-    """Do the same as `_decoded` with many arrays, nearly always by one call.
-
-    Each is a line. No array can go on in the next line, as no JSON text has `[` right
-    behind `]`. So there are as many arrays as lines only if each line is one array.
-    """
-    lines = "\n".join(values)
-    breaks = len(values) - 1
-    if (
-        lines[:1] == "["
-        and lines[-1:] == "]"
-        and lines.count("\n") == lines.count("]\n[") == breaks
-        and all(map(is_shallow, values))
-    ):
-        with suppress(msgspec.MsgspecError, UnicodeError):
-            found = decoder.decode_lines(lines)
-            if len(found) == len(values):
-                return found
-    return [_decoded(decoder.decode, value) for value in values]
 
 
 def _overlay(value: str) -> _Stamped | None:

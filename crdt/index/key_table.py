@@ -18,7 +18,7 @@ from typing import Final
 import numpy as np
 import numpy.typing as npt
 
-from crdt.ids import NodeKey, key_hash, key_hashes
+from crdt.ids import NodeKey, key_hash
 
 _FOLD_AT_LEAST: Final = 16_384
 _FOLD_FRACTION: Final = 16
@@ -78,7 +78,7 @@ class KeyTable:
         hashes, numbers = self._sorted
         others = [key for key in keys if key not in found] if len(hashes) else []
         if others:
-            wanted = np.array(key_hashes(others), np.uint64)
+            wanted = np.array([key_hash(key) for key in others], np.uint64)
             column = np.asarray(hashes)
             places = np.searchsorted(column, wanted)
             places[places == len(column)] = 0
@@ -143,7 +143,7 @@ class KeyTable:
         end = len(self._arena)
         self._arena += b"".join(encoded)
         self._ends.extend([end := end + len(each) for each in encoded])
-        self._recent_hashes[1].extend(key_hashes(keys))
+        self._recent_hashes[1].extend(map(key_hash, keys))
         self._recent.update(zip(keys, numbers, strict=True))
         return numbers
 

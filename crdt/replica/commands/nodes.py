@@ -219,10 +219,7 @@ def checked_node(command: PutNode | AddNode | ImportNode) -> NodeKey:
     key = check_key(command.key)
     if key in UNLISTED:
         raise InvalidError("key", "is the program's own; choose another one")
-    limits.check_label(command.label)
-    limits.check_name("type", command.type)
-    limits.check_name("network", command.network)
-    limits.check_metadata(command.metadata)
+    limits.check_node(command)
     if isinstance(command, ImportNode):
         limits.check_time("created_at", command.created_ms)
         limits.check_time("updated_at", command.updated_ms)

@@ -14,13 +14,19 @@ from itertools import groupby
 from typing import Final, TypeAlias, TypeVar
 
 from crdt.envelopes.payload import ShardChange
-from crdt.errors import RefusedError
+from crdt.errors import InvalidError, RefusedError
 from crdt.graph import limits
 from crdt.graph.commands import Executable, PutEdge, PutNode
 from crdt.graph.energy import KEY_PREFIX
 from crdt.graph.records import UNLISTED, Edge, Node
 from crdt.graph.schema import new_edges_entries, new_nodes_entries
-from crdt.ids import NodeKey, ShardNumber, edge_ids, shards_of
+from crdt.ids import (
+    NodeKey,
+    ShardNumber,
+    check_key,
+    edge_id,
+    shard_of,
+)
 from crdt.index.graph_index import GraphIndex
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.source_items import carry_out
@@ -69,10 +75,10 @@ def _create_all(batch: WriteBatch, run: Sequence[Executable]) -> list[Outcome] |
     put_nodes = [each for each in run if isinstance(each, PutNode)]
     put_edges = [each for each in run if isinstance(each, PutEdge)]
     keys = [NodeKey(each.key) for each in put_nodes]
-    if not _are_new(batch.index, keys) or not limits.are_plain_nodes(put_nodes):
+    if not (_are_valid(put_nodes, put_edges) and _are_new(batch.index, keys)):
         return None
     numbers = _earlier_ends(batch, run)
-    if numbers is None or not limits.are_plain_edges(put_edges):
+    if numbers is None:
         return None
     now_ms = batch.now_ms
     edges = _new_edges(batch, put_edges, numbers)
@@ -121,7 +127,7 @@ def _new_edges(
     names = [(NodeKey(each.source), each.type, NodeKey(each.target)) for each in run]
     if _has_edge(batch.index, names, numbers):
         return None
-    ids, now_ms = edge_ids(names), batch.now_ms
+    ids, now_ms = [edge_id(*name) for name in names], batch.now_ms
     if len(set(ids)) < len(ids) or batch.early.has_any(ids):
         return None
     return [
@@ -130,6 +136,21 @@ def _new_edges(
         )
         for identity, (source, kind, target), each in zip(ids, names, run, strict=True)
     ]
+
+
+def _are_valid(nodes: Iterable[PutNode], edges: Iterable[PutEdge]) -> bool:
+    """Whether all values are within their limits, but for the ends of edges."""
+    try:
+        for node in nodes:
+            check_key(node.key)
+            limits.check_node(node)
+        for edge in edges:
+            limits.check_name("type", edge.type)
+            limits.check_metadata(edge.metadata)
+            limits.checked_weight(edge.weight)
+    except InvalidError:
+        return False
+    return True
 
 
 def _are_new(index: GraphIndex, keys: Sequence[NodeKey]) -> bool:
@@ -161,8 +182,7 @@ def _write(batch: WriteBatch, nodes: Sequence[Node], edges: Sequence[Edge]) -> b
         *encode_entries(EDGES, *new_edges_entries(edges)),
     ]
     owners = [*(each.key for each in nodes), *(each.source for each in edges)]
-    keys = dict.fromkeys(owners)
-    shards = dict(zip(keys, shards_of(batch.keys.shard_secret, keys), strict=True))
+    shards = {key: shard_of(batch.keys.shard_secret, key) for key in set(owners)}
     found: defaultdict[ShardNumber, list[bytes]] = defaultdict(list)
     for key, entry in zip(owners, entries, strict=True):
         found[shards[key]].append(entry)

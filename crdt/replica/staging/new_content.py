@@ -8,7 +8,7 @@ Rule: a node that is staged here may have a row already, but only as a ghost.
 """
 
 from collections.abc import Iterable, Sequence
-from functools import partial
+from functools import cache, partial
 from itertools import chain
 from typing import Final
 
@@ -16,7 +16,8 @@ from crdt.envelopes.parsed_changes import ParsedShardChange
 from crdt.graph import digest, energy
 from crdt.graph.events import Event
 from crdt.graph.records import UNLISTED, Edge, Node
-from crdt.graph.whole_shards import fold_deleted, read_whole_shards
+from crdt.graph.schema import fold_edge, fold_node
+from crdt.graph.shard_content import shard_content
 from crdt.ids import NodeKey, is_edge_id
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE
@@ -30,17 +31,23 @@ _NO_ACCUMULATORS: Final = ()
 def stage_new_shards(batch: WriteBatch, wholes: Sequence[ParsedShardChange]) -> None:
     """Stage shards that were empty until now, with all their nodes and edges."""
     shards = [new_shard(e.change.shard, e.change.update, e.creations) for e in wholes]
-    entries = [(shard.number, entries) for shard, entries in shards]
-    found = read_whole_shards(entries, batch.keys.shard_secret)
     batch.shards.install([shard for shard, _ in shards])
-    deleted = fold_deleted(found, partial(_written, batch))
+    nodes: dict[NodeKey, Node | None] = {}
+    edges: list[Edge] = []
+    for shard, entries in shards:
+        content = shard_content(entries, shard.number, batch.keys.shard_secret)
+        counts = cache(content.edge_counts)
+        for key, group in content.nodes.items():
+            nodes[key] = fold_node(key, group, partial(_written, batch, key), counts)
+        for (source, identity), group in content.edges.items():
+            if (edge := fold_edge(source, identity, group)) is not None:
+                edges.append(edge)
+            elif is_edge_id(identity):
+                batch.early.add(identity)
     # So it is known that there are entries of them.
-    absent = [key for key, node in deleted if node is None]
-    batch.ensure_numbers([*found.nodes_without_base, *absent])
-    for identity in filter(is_edge_id, found.edges_without_base):
-        batch.early.add(identity)
-    nodes = [*found.nodes, *(node for _, node in deleted if node is not None)]
-    stage_edges(batch, found.edges, _stage_nodes(batch, nodes))
+    batch.ensure_numbers([key for key, node in nodes.items() if node is None])
+    found = [node for node in nodes.values() if node is not None]
+    stage_edges(batch, edges, _stage_nodes(batch, found))
 
 
 def _written(batch: WriteBatch, key: NodeKey) -> int:
@@ -105,7 +112,8 @@ def _stage_plain(batch: WriteBatch, nodes: dict[int, Node]) -> None:
         }
     )
     totals.nodes += len(nodes)
-    totals.added += sum(digest.node_elements(batch.keys.digest_key, nodes.values()))
+    key = batch.keys.digest_key
+    totals.added += sum(digest.node_element(key, node) for node in nodes.values())
     batch.events += [Event("node.changed", node.key) for node in nodes.values()]
 
 
@@ -131,7 +139,7 @@ def _count_revealed(batch: WriteBatch, numbers: Sequence[int]) -> None:
     counted += read_edges(batch.connection, batch.index, stored)
     present = [edge for edge in counted if not edge.is_deleted]
     totals.edges += len(present)
-    totals.added += sum(digest.edge_elements(batch.keys.digest_key, present))
+    totals.added += sum(digest.edge_element(batch.keys.digest_key, e) for e in present)
 
 
 def stage_edges(
@@ -173,7 +181,7 @@ def _count_new_edges(
 ) -> None:
     """Count edges whose two nodes are visible, and note which wait for a node."""
     hidden = hidden_nodes(batch, {*sources, *targets})
-    elements = digest.edge_elements(batch.keys.digest_key, edges)
+    elements = [digest.edge_element(batch.keys.digest_key, edge) for edge in edges]
     ends = [
         (element, source, target)
         for edge, element, source, target in zip(

@@ -36,7 +36,7 @@ from crdt.graph.schema import (
     node_prefix,
 )
 from crdt.graph.shard_content import AllEntries, shard_content
-from crdt.ids import DeviceId, NodeKey, ShardNumber, shard_of, shards_of
+from crdt.ids import DeviceId, NodeKey, ShardNumber, shard_of
 from crdt.index.graph_index import GHOST, GraphIndex
 from crdt.keys.space_keys import SpaceKeys
 from crdt.read_model.rows import read_edge, read_node
@@ -201,8 +201,7 @@ class WriteBatch:
         numbers = self.index.keys.find_all(wanted)
         unknown = [key for key in wanted if key not in numbers]
         if is_by_shard:
-            places = shards_of(self.keys.shard_secret, unknown)
-            unknown.sort(key=dict(zip(unknown, places, strict=True)).__getitem__)
+            unknown.sort(key=lambda key: shard_of(self.keys.shard_secret, key))
         numbers.update(zip(unknown, self.add_ghosts(unknown), strict=True))
         return numbers
 
