@@ -53,7 +53,7 @@ def check_asked(command: Command) -> None:
             pass
 
 
-def check_node(node: PutNode | ImportNode) -> None:
+def check_node(node: PutNode | AddNode | ImportNode) -> None:
     """Check the fields of a new node, but not its key."""
     check_label(node.label)
     check_name("type", node.type)

@@ -26,7 +26,7 @@ deletion whose author did not know of it. Specification: docs/protocol/shard.md.
 import hashlib
 from base64 import urlsafe_b64encode
 from collections import Counter
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from functools import cache, lru_cache
 from typing import Any, Final, TypeAlias, TypeVar
 
@@ -162,29 +162,6 @@ def new_edge_value(edge: Edge) -> str:
         edge.created_ms, edge.target, edge.type, edge.weight, edge.metadata
     )
     return _encode(base).decode()
-
-
-def new_nodes_entries(
-    nodes: Iterable[Node], client_id: int
-) -> tuple[list[bytes], list[bytes]]:
-    """Return the map keys and the values of the bases of new nodes, in UTF-8."""
-    suffix = SEPARATOR + _base_suffix(client_id)
-    bases = [
-        _NodeBase(each.created_ms, each.label, each.type, each.network, each.metadata)
-        for each in nodes
-    ]
-    keys = [f"{each.key}{suffix}".encode() for each in nodes]
-    return keys, list(map(_encode, bases))
-
-
-def new_edges_entries(edges: Iterable[Edge]) -> tuple[list[bytes], list[bytes]]:
-    """Return the map keys and the values of the bases of new edges, in UTF-8."""
-    bases = [
-        (each.created_ms, each.target, each.type, each.weight, each.metadata)
-        for each in edges
-    ]
-    keys = [f"{each.source}{SEPARATOR}e{each.id}".encode() for each in edges]
-    return keys, list(map(_encode, bases))
 
 
 def node_changes(before: Node, after: Node, written: int = 0) -> Entries:

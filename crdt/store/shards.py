@@ -34,7 +34,6 @@ from crdt.yjs.update import (
     encode_creations,
     join_creations,
     parse,
-    update_of_entries,
 )
 
 Entry: TypeAlias = tuple[str, str, str]
@@ -165,26 +164,9 @@ class Shards:
 
     def create(self, number: ShardNumber, entries: Sequence[Entry]) -> bytes:
         """Add entries whose keys the shard does not hold; return the update."""
-        clock = self._shards[number].own_clock
-        update = encode_creations(self._client_id, clock, entries)
-        return self._create(number, update, len(entries))
-
-    def create_all(
-        self, entries: Mapping[ShardNumber, Sequence[bytes]]
-    ) -> list[tuple[ShardNumber, bytes]]:
-        """Do the same as `create` with entries of `encode_entries` in many shards."""
-        client, shards = self._client_id, self._shards
-        made = [
-            (number, update_of_entries(client, shards[number].own_clock, encoded))
-            for number, encoded in entries.items()
-        ]
-        for number, update in made:
-            self._create(number, update, len(entries[number]))
-        return made
-
-    def _create(self, number: ShardNumber, update: bytes, count: int) -> bytes:
         self._touch(number)
-        shard = self._shards[number]
+        shard, count = self._shards[number], len(entries)
+        update = encode_creations(self._client_id, shard.own_clock, entries)
         creation = _Creation.of(update, self._client_id, shard.own_clock, count)
         shard.own_clock += count
         self._append(number, creation)

@@ -13,7 +13,6 @@ Yjs itself writes it. Rules of this file:
 
 from collections.abc import Container, Mapping, Sequence
 from collections.abc import Set as AbstractSet
-from itertools import repeat
 from typing import Final
 
 import msgspec
@@ -29,7 +28,12 @@ from crdt.yjs.structs import (
     read_clients,
     read_deletes,
 )
-from crdt.yjs.varint import encode_number, read_client, read_clock, read_number
+from crdt.yjs.varint import (
+    encode_number,
+    read_client,
+    read_clock,
+    read_number,
+)
 
 MAX_STRUCTS: Final = 1_000_000
 EMPTY_UPDATE: Final = b"\x00\x00"
@@ -166,32 +170,15 @@ def encode_creations(
     """
     if not entries:
         return EMPTY_UPDATE
-    encoded = [
-        encode_entries(root, (key.encode(),), (value.encode(),))[0]
-        for root, key, value in entries
-    ]
-    return update_of_entries(client, clock, encoded)
+    parts = [b"\x01", *map(encode_number, (len(entries), client, clock))]
+    for root, key, value in entries:
+        parts += _CREATION[root], _text(key), ONE_STRING, _text(value)
+    return b"".join((*parts, b"\x00"))
 
 
-def encode_entries(
-    root: str, keys: Sequence[bytes], values: Sequence[bytes]
-) -> list[bytes]:
-    """Encode new entries of one map, by key and JSON text, for `update_of_entries`."""
-    parts = (
-        repeat(_CREATION[root]),
-        map(encode_number, map(len, keys)),
-        keys,
-        repeat(ONE_STRING),
-        map(encode_number, map(len, values)),
-        values,
-    )
-    return list(map(b"".join, zip(*parts, strict=False)))  # some have no end
-
-
-def update_of_entries(client: int, clock: int, entries: Sequence[bytes]) -> bytes:
-    """Return the update in which `client` creates entries, starting at `clock`."""
-    numbers = map(encode_number, (len(entries), client, clock))
-    return b"".join((b"\x01", *numbers, *entries, b"\x00"))
+def _text(text: str) -> bytes:
+    encoded = text.encode()
+    return encode_number(len(encoded)) + encoded
 
 
 def join_creations(

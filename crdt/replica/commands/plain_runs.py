@@ -1,8 +1,7 @@
 """Creates the nodes and edges of many commands at once, as in an import.
 
-All commands of a run are checked together, and each step treats all of them before the
-next one begins. So most of the time goes to loops inside the interpreter and its
-libraries, not to calls of functions.
+All commands of a run are checked first. Then nothing needs to be read or merged, and
+each step treats all of them before the next one begins.
 
 Rule: all that comes of a run is as if its commands were carried out one by one. If one
 is refused, or does more than create one new node or edge, nothing is staged here.
@@ -19,7 +18,12 @@ from crdt.graph import limits
 from crdt.graph.commands import Executable, PutEdge, PutNode
 from crdt.graph.energy import KEY_PREFIX
 from crdt.graph.records import UNLISTED, Edge, Node
-from crdt.graph.schema import new_edges_entries, new_nodes_entries
+from crdt.graph.schema import (
+    edge_prefix,
+    new_edge_value,
+    new_node_entry,
+    node_prefix,
+)
 from crdt.ids import (
     NodeKey,
     ShardNumber,
@@ -36,8 +40,8 @@ from crdt.replica.staging.new_content import (
     stage_unknown_nodes,
 )
 from crdt.replica.staging.write_batch import PIECE_CHARACTERS, WriteBatch
+from crdt.store.shards import Entry
 from crdt.yjs.profile import EDGES, NODES
-from crdt.yjs.update import encode_entries
 
 LEAST_RUN: Final = 16
 """Fewer commands take less time one by one."""
@@ -177,17 +181,25 @@ def _has_edge(
 
 def _write(batch: WriteBatch, nodes: Sequence[Node], edges: Sequence[Edge]) -> bool:
     """Write the entries into their shards, unless one would get too much at once."""
-    entries = [
-        *encode_entries(NODES, *new_nodes_entries(nodes, batch.client_id)),
-        *encode_entries(EDGES, *new_edges_entries(edges)),
-    ]
-    owners = [*(each.key for each in nodes), *(each.source for each in edges)]
-    shards = {key: shard_of(batch.keys.shard_secret, key) for key in set(owners)}
-    found: defaultdict[ShardNumber, list[bytes]] = defaultdict(list)
-    for key, entry in zip(owners, entries, strict=True):
-        found[shards[key]].append(entry)
-    most = max(map(len, found.values())) * max(map(len, entries))
-    if most <= PIECE_CHARACTERS:
-        updates = batch.shards.create_all(found)
-        batch.created += [ShardChange(number, update) for number, update in updates]
-    return most <= PIECE_CHARACTERS
+    found = _entries_by_shard(batch, nodes, edges)
+    for entries in found.values():
+        if sum(len(name) + len(value) for _, name, value in entries) > PIECE_CHARACTERS:
+            return False
+    for number, entries in found.items():
+        batch.created.append(ShardChange(number, batch.shards.create(number, entries)))
+    return True
+
+
+def _entries_by_shard(
+    batch: WriteBatch, nodes: Sequence[Node], edges: Sequence[Edge]
+) -> Mapping[ShardNumber, list[Entry]]:
+    secret = batch.keys.shard_secret
+    found: defaultdict[ShardNumber, list[Entry]] = defaultdict(list)
+    for node in nodes:
+        suffix, value = new_node_entry(node, batch.client_id)
+        name = node_prefix(node.key) + suffix
+        found[shard_of(secret, node.key)].append((NODES, name, value))
+    for edge in edges:
+        name, value = edge_prefix(edge.source, edge.id), new_edge_value(edge)
+        found[shard_of(secret, edge.source)].append((EDGES, name, value))
+    return found
