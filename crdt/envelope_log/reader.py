@@ -4,34 +4,18 @@ Rule: if the next envelope that a peer needs is not stored, it needs a checkpoin
 envelope was deleted, or never made: see `crdt.envelope_log.outbox`.
 """
 
-from types import TracebackType
-from typing import Self
-
 from crdt.ids import DeviceId
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database, StoreReader, store_errors
 from crdt.store.devices import OWN_DEVICE
 
 
-class EnvelopeReader:
+class EnvelopeReader(StoreReader):
     """Reads committed envelopes through a connection of its own."""
 
     def __init__(self, database: Database, own_device: DeviceId) -> None:
         """Open the connection; one thread at a time uses it."""
-        self._connection = database.reader()
+        super().__init__(database)
         self._own_device = own_device
-
-    def __enter__(self) -> Self:
-        """Return the reader."""
-        return self
-
-    def __exit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        """Close the connection."""
-        self._connection.close()
 
     def after(self, device: DeviceId, sequence: int, max_bytes: int) -> list[bytes]:
         """Return the envelopes that follow number `sequence`, in order.

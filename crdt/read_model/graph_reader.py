@@ -9,7 +9,7 @@ by key.
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import islice
-from typing import Final, Self
+from typing import Final
 
 import apsw
 
@@ -61,7 +61,7 @@ from crdt.read_model.stream_history import Trend, read_history, read_trends
 from crdt.read_model.streams import Bucket, Point, mean_points
 from crdt.read_model.words.hits import Hit, find_hits
 from crdt.store.bodies import body_updates_since, load_body
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database, StoreReader, store_errors
 from crdt.vectors import VersionVector
 
 _BY_KEY: Final = f"SELECT {NODE_COLUMNS} FROM node WHERE key = ? AND state = 1"
@@ -71,7 +71,7 @@ SHOWN_CHANGES: Final = 20
 """So many nodes are named before an undo."""
 
 
-class GraphReader:
+class GraphReader(StoreReader):
     """Reads one graph; each method sees one committed state."""
 
     _has_indexes = True
@@ -79,17 +79,9 @@ class GraphReader:
 
     def __init__(self, database: Database, index: GraphIndex) -> None:
         """Open a reader of an open database."""
-        self._connection = database.reader()
+        super().__init__(database)
         self._home = database.home
         self._index = index
-
-    def __enter__(self) -> Self:
-        """Return the reader itself."""
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        """Close the connection."""
-        self._connection.close()
 
     def node(self, key: str) -> Node:
         """Return a visible node, or raise `NotFoundError`."""

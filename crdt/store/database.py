@@ -426,3 +426,19 @@ def _verify_length(path: Path) -> None:
     if path.stat().st_size % _PAGE_BYTES:
         message = f"The store's file was cut short. {_RESTORE}"
         raise DamagedError(message)
+
+
+class StoreReader:
+    """Reads a store through a connection of its own, which ends with its context."""
+
+    def __init__(self, database: Database) -> None:
+        """Open the connection; one thread at a time uses it."""
+        self._connection = database.reader()
+
+    def __enter__(self) -> Self:
+        """Return the reader itself."""
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        """Close the connection."""
+        self._connection.close()

@@ -56,7 +56,7 @@ def write_private(path: Path, content: bytes, *, is_flushed: bool = True) -> Non
                 os.fsync(file.fileno())
         unfinished.replace(path)
         if is_flushed:
-            sync_folder(path.parent)
+            flush(path.parent)
     except OSError as error:
         if error.errno in {errno.ENOSPC, errno.EDQUOT}:
             raise DiskFullError(NO_ROOM) from None
@@ -64,9 +64,9 @@ def write_private(path: Path, content: bytes, *, is_flushed: bool = True) -> Non
         raise KeyUnavailableError(msg) from None
 
 
-def sync_folder(folder: Path) -> None:
-    """Make a rename in `folder` survive a power cut."""
-    descriptor = os.open(folder, os.O_RDONLY)
+def flush(path: Path) -> None:
+    """Make a file, or the names in a folder, survive a power cut (fsync)."""
+    descriptor = os.open(path, os.O_RDONLY)
     try:
         os.fsync(descriptor)
     finally:

@@ -34,7 +34,6 @@ from daemon.pairing.joining_home import JoinResult
 from transport.addresses import parse_address
 from transport.pairing.pairing_code import parse_link
 
-_OCTETS: Final = "application/octet-stream"
 _FIELDS: Final = {"phrase": "words", "id": "belongs_to"}
 """The fields of these routes, by the names that errors have for them."""
 

@@ -34,7 +34,7 @@ from crdt.errors import (
     StoreError,
 )
 from crdt.keys.crypto import Randomness, derive
-from crdt.store.private_files import sync_folder
+from crdt.store.private_files import flush
 from daemon.files.sealed_file import SALT_BYTES, SealedFile, piece_hash
 from daemon.home.home import FILES_NAME, FORMER_NAME
 from daemon.interchange.chunks import ByteReader
@@ -117,7 +117,7 @@ class NewFile:
             self._file.write_hashes(self._pieces)
             self._file.flush()
             self._path.replace(self._path_of(self._file.hash))
-            sync_folder(self._path.parent)
+            flush(self._path.parent)
         self._file.close()
         return WantedFile(self._file.hash, self._size, PieceTree(self._pieces).root)
 
@@ -305,7 +305,7 @@ class FileStore:
             partial.file.write_hashes(partial.pieces)
             partial.file.flush()
             path.replace(self.path(file))
-            sync_folder(self._folder)
+            flush(self._folder)
         return True
 
     def pause(self, file: FileHash) -> None:

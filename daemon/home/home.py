@@ -149,10 +149,7 @@ def read_token(home: Path) -> str:
 
     Raises `KeyUnavailableError` if it is absent or damaged, or if others can read it.
     """
-    return _read_token(home / TOKEN_NAME)
-
-
-def _read_token(path: Path) -> str:
+    path = home / TOKEN_NAME
     token = read_small(path, is_secret=True).strip()
     # An empty token would let everybody in, and a short one could be guessed.
     if _TOKEN.fullmatch(token) is None:
@@ -167,14 +164,6 @@ def keep_program_token(home: Path, name: str, token: str) -> Path:
     path.parent.mkdir(mode=0o700, exist_ok=True)
     write_private(path, token.encode())
     return path
-
-
-def read_program_token(home: Path, name: str) -> str:
-    """Return the token of a program.
-
-    Raises `KeyUnavailableError` if it is absent or damaged, or if others can read it.
-    """
-    return _read_token(_program_path(home, name))
 
 
 def forget_program_token(home: Path, name: str) -> None:

@@ -31,7 +31,7 @@ from crdt.store.database import (
     Database,
     store_errors,
 )
-from crdt.store.private_files import write_private
+from crdt.store.private_files import flush, write_private
 from crdt.store.settings import (
     ALL_CARRIED,
     SharedFolder,
@@ -46,7 +46,7 @@ from daemon.home.home import (
     JOINED_NAME,
     UNFINISHED_NAME,
 )
-from daemon.home.setup import Secrets, flush, store_secrets
+from daemon.home.setup import Secrets, store_secrets
 
 
 class FormerStore(Confidential, frozen=True):

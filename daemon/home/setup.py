@@ -53,6 +53,7 @@ from crdt.store.key_sources import (
     has_store_key,
     set_passphrase,
 )
+from crdt.store.private_files import flush
 from daemon.home.config import speaks_english, write_model
 from daemon.home.home import (
     CONFIG_NAME,
@@ -303,15 +304,6 @@ def _moved_on_success(home: Path) -> Iterator[Path]:
         for path in sorted(folder.iterdir(), key=lambda path: path.suffix == ".db"):
             path.replace(home / path.name)
         flush(home)
-
-
-def flush(path: Path) -> None:
-    """Flush a file, or the names in a folder, to the disk (fsync)."""
-    descriptor = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)
 
 
 def refuse_existing(home: Path) -> None:

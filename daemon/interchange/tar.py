@@ -81,25 +81,14 @@ def read(
     suffix: str,
     limit_bytes: int,
     others: Mapping[str, int] | None = None,
-) -> Iterator[ArchivedFile | RecordFailure]:
+    is_streamed: Callable[[str], bool] = lambda _: False,
+) -> Iterator[ArchivedFile | StreamedFile | RecordFailure]:
     """Yield the files of an archive whose names end in `suffix`, in any case.
 
-    `others` has paths of files that are yielded too, each with its own limit.
+    `others` has paths of files that are yielded too, each with its own limit. Files
+    whose paths `is_streamed` accepts come as streams.
     Raises `InvalidError` if the archive is damaged or has no end.
     """
-    for file in read_all(chunks, suffix, limit_bytes, others, lambda _: False):
-        if not isinstance(file, StreamedFile):
-            yield file
-
-
-def read_all(
-    chunks: Iterable[bytes],
-    suffix: str,
-    limit_bytes: int,
-    others: Mapping[str, int] | None,
-    is_streamed: Callable[[str], bool],
-) -> Iterator[ArchivedFile | StreamedFile | RecordFailure]:
-    """Yield the same, and the other files whose paths `is_streamed` accepts."""
     reader = ByteReader(chunks)
     extended: dict[str, str] = {}
     while (member := _header(reader)) is not None:

@@ -9,7 +9,7 @@ import json
 from collections import deque
 from collections.abc import Iterator, Sequence
 from hashlib import blake2b
-from typing import Final, Self
+from typing import Final
 
 from crdt.graph.records import DEFAULT_NODE_TYPE, LAND_KEY
 from crdt.ids import key_hash
@@ -27,7 +27,7 @@ from crdt.land.plan import (
 )
 from crdt.land.planning import Unplanned
 from crdt.read_model.meaning import embeddings
-from crdt.store.database import Connection, Database, store_errors
+from crdt.store.database import Connection, Database, StoreReader, store_errors
 
 LEAST_THOUGHTS: Final = 8
 """With fewer thoughts nothing is laid out: each is an island."""
@@ -53,12 +53,12 @@ _OTHER_TYPE: Final = 255
 """Stands for all types after the first 255."""
 
 
-class LandReader:
+class LandReader(StoreReader):
     """The land of one graph."""
 
     def __init__(self, database: Database, index: GraphIndex) -> None:
         """Open a reader of an open database."""
-        self._connection = database.reader()
+        super().__init__(database)
         self._index = index
         self._table = LandTable()
         self._plan = NO_PLAN
@@ -80,14 +80,6 @@ class LandReader:
         """How often vectors have changed."""
         self.types = [DEFAULT_NODE_TYPE]
         """The types of nodes, by their numbers in the columns."""
-
-    def __enter__(self) -> Self:
-        """Return the reader itself."""
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        """Close the connection."""
-        self._connection.close()
 
     @property
     def plan(self) -> LandPlan:

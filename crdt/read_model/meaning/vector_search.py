@@ -7,7 +7,7 @@ vectors to `apply`. The signs only choose candidates; `ranking` decides.
 
 import threading
 from collections.abc import Callable, Sequence
-from typing import Final, Self
+from typing import Final
 
 import msgspec
 
@@ -32,7 +32,7 @@ from crdt.read_model.meaning.ranking import (
     rank_vectors,
 )
 from crdt.read_model.rows import absent_node, read_node
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database, StoreReader, store_errors
 
 MAX_CLUSTERED_NODES: Final = 100_000
 """Of a larger graph only the oldest nodes are clustered."""
@@ -49,12 +49,12 @@ class MeantNode(msgspec.Struct, frozen=True):
     """The number of the passage that is nearer than the label."""
 
 
-class VectorSearch:
+class VectorSearch(StoreReader):
     """Answers queries about the meaning of nodes of one graph."""
 
     def __init__(self, database: Database, index: GraphIndex) -> None:
         """Open a reader of an open database."""
-        self._connection = database.reader()
+        super().__init__(database)
         self.can_rank: Final = load_extension(self._connection)
         """Whether sqlite-vec is there: all questions about resonance need it."""
         self._index = index
@@ -69,14 +69,6 @@ class VectorSearch:
         `queue_length` could say that nothing waits before the last text is found."""
         self.tell: Callable[[Sequence[int]], None] = lambda _: None
         """Is told, in the owner's thread, which nodes have another vector or none."""
-
-    def __enter__(self) -> Self:
-        """Return the reader itself."""
-        return self
-
-    def __exit__(self, *_: object) -> None:
-        """Close the connection."""
-        self._connection.close()
 
     def next_in_queue(
         self, model: int, limit: int, *, newest: bool = True

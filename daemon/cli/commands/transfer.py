@@ -17,7 +17,7 @@ import click
 import msgspec
 
 from crdt.errors import ConflictError
-from crdt.store.private_files import sync_folder
+from crdt.store.private_files import flush
 from daemon.cli.asking import confirm
 from daemon.cli.exits import Exit
 from daemon.cli.folder import unpack
@@ -329,7 +329,7 @@ def _new_file(target: Path) -> Iterator[IO[bytes]]:
             os.fsync(file.fileno())
             os.replace(name, target)
             with contextlib.suppress(OSError):  # some network disks cannot do it
-                sync_folder(target.parent)
+                flush(target.parent)
     except BaseException:
         Path(name).unlink(missing_ok=True)
         raise

@@ -88,7 +88,7 @@ def _files(
 ) -> Iterator[ArchivedFile | StreamedFile | RecordFailure]:
     hidden = {GRAPH_FILE: MAX_GRAPH_FILE_BYTES}
     limit = notes.MAX_NOTE_BYTES
-    return tar.read_all(chunks, notes.SUFFIX, limit, hidden, is_streamed)
+    return tar.read(chunks, notes.SUFFIX, limit, hidden, is_streamed)
 
 
 def commands(

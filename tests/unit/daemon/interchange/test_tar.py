@@ -121,7 +121,7 @@ def test_a_file_that_is_streamed_must_be_one_of_the_archive(
     film = _member("film.mp4", size=700_000)
     data = _archive(_member("dir", tarfile.DIRTYPE), member, film, _member("a.md"))
 
-    failure, streamed, note = tar.read_all([data], ".md", 9, None, lambda _: True)
+    failure, streamed, note = tar.read([data], ".md", 9, None, lambda _: True)
 
     assert isinstance(failure, RecordFailure)
     assert detail in failure.detail
@@ -135,7 +135,7 @@ def test_a_large_file_is_never_held() -> None:
     data = _archive(_member("film.mp4", size=3_000_000))
     (sizes,) = (
         [len(part) for part in file.chunks]
-        for file in tar.read_all([data], ".md", 9, None, lambda _: True)
+        for file in tar.read([data], ".md", 9, None, lambda _: True)
         if isinstance(file, StreamedFile)
     )
     assert sum(sizes) == 3_000_000
