@@ -12,7 +12,7 @@ Rules of this file:
 
 from array import array
 from bisect import bisect_left, bisect_right
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Final
 
 import numpy as np
@@ -71,27 +71,9 @@ class KeyTable:
             at += 1
         return 0
 
-    def find_all(self, keys: Collection[str]) -> dict[str, int]:
+    def find_all(self, keys: Iterable[str]) -> dict[str, int]:
         """Return the numbers of those of many keys that are known."""
-        recent = self._recent
-        found = {key: recent[key] for key in keys if key in recent}
-        hashes, numbers = self._sorted
-        others = [key for key in keys if key not in found] if len(hashes) else []
-        if others:
-            wanted = np.array([key_hash(key) for key in others], np.uint64)
-            column = np.asarray(hashes)
-            places = np.searchsorted(column, wanted)
-            places[places == len(column)] = 0
-            hits = np.flatnonzero(column[places] == wanted)
-            known = np.asarray(numbers)[places[hits]].tolist()
-            for at, number, key in zip(
-                hits.tolist(), known, self.keys(known), strict=True
-            ):
-                if key == others[at]:
-                    found[key] = number
-                elif number := self.number(others[at]):  # both have the same hash
-                    found[others[at]] = number
-        return found
+        return {key: number for key in keys if (number := self.number(key))}
 
     def numbers(self, wanted: int) -> list[int]:
         """Return the numbers of all keys with this `key_hash`, nearly always one."""
@@ -138,14 +120,10 @@ class KeyTable:
 
     def add_all(self, keys: Sequence[NodeKey]) -> range:
         """Do the same as `add` for many keys; return their numbers."""
-        numbers = range(len(self) + 1, len(self) + 1 + len(keys))
-        encoded = [key.encode() for key in keys]
-        end = len(self._arena)
-        self._arena += b"".join(encoded)
-        self._ends.extend([end := end + len(each) for each in encoded])
-        self._recent_hashes[1].extend(map(key_hash, keys))
-        self._recent.update(zip(keys, numbers, strict=True))
-        return numbers
+        first = len(self) + 1
+        for key in keys:
+            self.add(key)
+        return range(first, len(self) + 1)
 
     def truncate(self, length: int) -> None:
         """Forget every key with a number above `length`; none may be folded yet."""

@@ -16,7 +16,7 @@ from crdt.errors import MalformedError
 from crdt.yjs.profile import ANY, ONE_STRING, SHARD
 from crdt.yjs.structs import HAS_KEY
 from crdt.yjs.update import MAX_STRUCTS
-from crdt.yjs.varint import MAX_CLOCK, read_client, read_clock, read_number
+from crdt.yjs.varint import MAX_CLOCK, read_client, read_clock, read_number, read_text
 
 _HEADS: Final = {
     bytes((ANY | HAS_KEY,)) + parent: root for parent, root in SHARD.parents.items()
@@ -64,20 +64,10 @@ def _read(update: bytes) -> Creations | None:
         root = _HEADS.get(update[at : at + _HEAD_BYTES])
         if root is None:
             return None
-        # As `read_text`, but faster. If a text ends too late, so does the last one.
-        size, at = update[at + _HEAD_BYTES], at + _HEAD_BYTES + 1
-        if size >= 0x80:
-            size, at = read_number(update, at - 1)
-        end = at + size
-        if update[end : end + 2] != ONE_STRING:
+        key, at = read_text(update, at + _HEAD_BYTES)
+        if update[at : at + len(ONE_STRING)] != ONE_STRING:
             return None
-        key = update[at:end].decode()
-        size, at = update[end + 2], end + 3
-        if size >= 0x80:
-            size, at = read_number(update, at - 1)
-        end = at + size
-        entries[root][key] = update[at:end].decode()
-        at = end
+        entries[root][key], at = read_text(update, at + len(ONE_STRING))
     is_whole = at == len(update) - 1
     is_new = sum(map(len, entries.values())) == count  # else a key came twice
     return Creations(client, clock, entries, count) if is_whole and is_new else None
