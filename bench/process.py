@@ -3,6 +3,7 @@
 import http.client
 import json
 import os
+import select
 import signal
 import subprocess
 import sys
@@ -14,6 +15,16 @@ from typing import Any, Final, Self
 
 PROGRAM: Final = (str(Path(sys.executable).with_name("fractality")),)
 _START_SECONDS: Final = 60.0
+
+
+class _Connection(http.client.HTTPConnection):
+    """Connects again after the daemon has closed it for being idle."""
+
+    def putrequest(self, *arguments: Any, **options: Any) -> None:
+        """Begin a request."""
+        if self.sock is not None and select.select([self.sock], [], [], 0)[0]:
+            self.close()
+        super().putrequest(*arguments, **options)
 
 
 def processor_seconds(process: int) -> float:
@@ -176,7 +187,7 @@ class DaemonProcess:
                 "Content-Type": "application/json",
             }
             self.port, self.peer_port = record["port"], record["peer_port"]
-            self.connection = http.client.HTTPConnection("127.0.0.1", self.port)
+            self.connection = _Connection("127.0.0.1", self.port)
             self.ask("GET", "/healthz")
             return
         message = "the daemon did not start"

@@ -86,7 +86,8 @@ def _fill(
     """Store a vector for each node row; return all vectors, in order."""
     connection = database.writer
     connection.execute("DELETE FROM vector")  # those that the model has made so far
-    model = embeddings.add_model(connection, b"bench---", "").number
+    stored = embeddings.answering_model(connection)
+    model = (stored or embeddings.add_model(connection, b"bench---", "")).number
     everything = np.empty((count, real.shape[1]), np.int8)
     for start in range(0, count, _AT_ONCE):
         some = min(_AT_ONCE, count - start)
