@@ -239,8 +239,11 @@ def fold_node(
     """
     if len(entries) == 1:
         ((suffix, value),) = entries.items()
-        is_base = suffix.startswith("@")
-        return _new_node(key, _decoded(_decode_node, value)) if is_base else None
+        lone = _decoded(_decode_node, value) if suffix.startswith("@") else None
+        if lone is None or not _is_sound(lone.created_ms, lone.label):
+            return None
+        content = lone.label, lone.type, lone.metadata, lone.network
+        return Node(key, *content, lone.created_ms, lone.created_ms, 1)
     bases, overlays = _bases_and_overlays(entries)
     if not bases:
         return None
@@ -344,23 +347,6 @@ def _edge_fields(edge: Edge) -> object:
 def _hash(value: object) -> str:
     digest = hashlib.sha256(_encode_sorted(value)).digest()
     return urlsafe_b64encode(digest[:_HASH_BYTES]).decode()
-
-
-def _new_node(key: NodeKey, base: _NodeBase | None) -> Node | None:
-    """Return the node that only has a base, None if it is invalid."""
-    if base is None or not _is_sound(base.created_ms, base.label):
-        return None
-    created_ms = base.created_ms
-    return Node(
-        key,
-        base.label,
-        base.type,
-        base.metadata,
-        base.network,
-        created_ms,
-        created_ms,
-        1,
-    )
 
 
 def fold_edge(

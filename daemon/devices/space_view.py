@@ -26,7 +26,11 @@ from crdt.store.settings import (
 from crdt.vectors import VersionVector
 from daemon.devices.peer_record import PeerRecord, ThisDevice
 from daemon.devices.relays import is_relay
-from transport.space_sync.actions import Holdings, MemberStatus, RosterState
+from transport.space_sync.actions import (
+    Holdings,
+    RosterState,
+    member_status,
+)
 
 _ITEMS_PER_ENVELOPE: Final = 10
 """So many nodes and edges of a checkpoint cost a device as much as one envelope."""
@@ -142,13 +146,7 @@ class SpaceView(msgspec.Struct, eq=False):
         return RosterState(
             fingerprint=roster.fingerprint,
             hashes=tuple(each.hash for each in roster.statements),
-            peer=_member_status(roster.member(peer)),
-            me=_member_status(roster.member(self.identity.device)),
+            peer=member_status(roster.member(peer)),
+            me=member_status(roster.member(self.identity.device)),
             chainless=roster.chainless,
         )
-
-
-def _member_status(member: Member | None) -> MemberStatus:
-    if member is None:
-        return MemberStatus.STRANGER
-    return MemberStatus.REMOVED if member.is_removed else MemberStatus.MEMBER

@@ -9,7 +9,7 @@ from typing import Final
 
 from crdt.ids import DeviceId, SpaceId
 from crdt.roster.membership import held_of, newly_received
-from crdt.roster.roster import Member, Roster
+from crdt.roster.roster import Roster
 from crdt.roster.rules import SpaceAnchor
 from crdt.roster.statement import Statement, read_statement
 from crdt.vectors import (
@@ -21,7 +21,12 @@ from crdt.vectors import (
     merged,
 )
 from relay.database.stored_space import NewEnvelope, StoredSpace
-from transport.space_sync.actions import Holdings, MemberStatus, RosterState
+from transport.space_sync.actions import (
+    Holdings,
+    MemberStatus,
+    RosterState,
+    member_status,
+)
 
 LOOSE_BYTES: Final = 8 * 1024 * 1024
 """When the envelopes beside the checkpoint take more, a new one is asked for."""
@@ -96,13 +101,13 @@ class KnownSpace:
         A device that is not in the roster can hand in the statement that adds it. It is
         told nothing before.
         """
-        status = _status(self.roster.member(peer))
+        status = member_status(self.roster.member(peer))
         is_told = status is not MemberStatus.STRANGER
         return RosterState(
             fingerprint=self.roster.fingerprint,
             hashes=tuple(each.hash for each in self.roster.statements if is_told),
             peer=status,
-            me=_status(self.roster.member(self._relay)),
+            me=member_status(self.roster.member(self._relay)),
             chainless=self.roster.chainless,
         )
 
@@ -126,7 +131,7 @@ class KnownSpace:
         Either this relay was removed, or devices give other ids to what one of them
         wrote. Then all that was sealed before can refer to former ids.
         """
-        is_out = _status(roster.member(self._relay)) is MemberStatus.REMOVED
+        is_out = member_status(roster.member(self._relay)) is MemberStatus.REMOVED
         return is_out or _renamings(roster) != _renamings(self.roster)
 
     def unknown(
@@ -224,9 +229,3 @@ def _renamings(roster: Roster) -> Mapping[DeviceId, int]:
     """Return how often others renamed what devices with several histories wrote."""
     members = roster.members.values()
     return {each.device: each.renamings for each in members if each.is_split}
-
-
-def _status(member: Member | None) -> MemberStatus:
-    if member is None:
-        return MemberStatus.STRANGER
-    return MemberStatus.REMOVED if member.is_removed else MemberStatus.MEMBER

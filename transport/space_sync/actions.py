@@ -11,6 +11,7 @@ from typing import TypeAlias
 import msgspec
 
 from crdt.ids import DeviceId, SpaceId
+from crdt.roster.roster import Member
 from transport.space_sync.frames import (
     Condition,
     Farewell,
@@ -27,6 +28,13 @@ class MemberStatus(Enum):
     MEMBER = "member"
     REMOVED = "removed"
     STRANGER = "stranger"
+
+
+def member_status(member: Member | None) -> MemberStatus:
+    """Return the status of a device by its entry in the roster, if it has one."""
+    if member is None:
+        return MemberStatus.STRANGER
+    return MemberStatus.REMOVED if member.is_removed else MemberStatus.MEMBER
 
 
 class RosterState(msgspec.Struct, frozen=True):
