@@ -145,6 +145,7 @@ class EmbeddingQueue(RunningPart):
         if model is None:
             if await self._read(VectorSearch.queue_length):
                 await self.embedder.embed(["probe"])  # raises what is wrong
+                return await self.tag() is not None  # the process has told it
             return False
         size = 1 if self._one_by_one else size
         queued = await self._read(
