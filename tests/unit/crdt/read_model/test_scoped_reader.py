@@ -134,7 +134,7 @@ def test_every_reading_is_tried() -> None:
     }
     by_key = {"figures", "atp"}  # figures of a node already read
     beyond = {"attached"}  # what belongs to a node that may be read, wherever it is
-    scoped = {name.split()[0] for name in READS}
+    scoped = {name.split()[0] for name in READS} | {"tagged"}  # it has its own test
     assert methods == scoped | by_key | beyond | NOT_SCOPED
 
 
@@ -173,6 +173,19 @@ def test_what_is_granted_is_read() -> None:
         assert [node.key for node, _ in near] == ["weir"]
         assert reader.path("mill", "weir", LATE, None) is not None
         assert reader.path("mill", "dam", LATE, None) is None
+
+
+def test_a_tag_has_only_nodes_of_the_scope() -> None:
+    """Not even the number of a private node is told."""
+    nodes = {"tag:w": "task", "mill": "task", "private": "diary"}
+    commands = [PutNode(key, key, kind, {}, "work") for key, kind in nodes.items()]
+    commands += [PutEdge(key, "tag:w", "tagged") for key in ("mill", "private")]
+    with scratch_folder() as folder:
+        device = Device(folder)
+        with device.running() as replica:
+            replica.apply(commands, 1)
+            with ScopedReader(device.database, replica.index, SCOPE) as reader:
+                assert reader.tagged("w") == [replica.index.keys.number("mill")]
 
 
 def test_a_scope_without_limits_has_everything() -> None:
