@@ -17,7 +17,7 @@ COMPARED := bench/compare/node_modules/.package-lock.json
 SITE := daemon/page/site/index.html
 NODE_PACKAGES := page/node_modules/.package-lock.json
 API_TYPES := page/src/api/schema.ts
-RELEASES := 52c76a9 501b8976
+RELEASES := 52c76a9 501b8976 179f0aa1
 PACKAGES := consensus crdt daemon fractality fractality_client relay transport
 UNITS := $(wildcard systemd/*/*.service)
 
@@ -104,8 +104,8 @@ unit: $(DEVELOPING) $(ENGLISH) $(MULTILINGUAL) $(YJS) $(SITE) postgresql chromiu
 	PYTHONASYNCIODEBUG=1 scripts/tests $(PYTHON_HERE) --durations=20 $(PYTEST)
 
 .PHONY: compat
-compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Let the last release work with today's program.
-	scripts/tests $(PYTHON_HERE) tests/compat $(PYTEST)
+compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Let all releases work with today's program.
+	scripts/tests $(PYTHON_HERE) tests/compat --all-releases $(PYTEST)
 
 .PHONY: releases
 releases: $(DEVELOPING)
@@ -148,7 +148,7 @@ bench: install $(ENGLISH) postgresql ## Measure; one line of JSON per case, then
 	timeout 2h $(PYTHON_HERE) -m bench
 
 .PHONY: compare
-compare: install $(ENGLISH) $(COMPARED) releases ## Do the same work with the last release and with Yjs.
+compare: install $(ENGLISH) $(COMPARED) releases ## Do the same work with the release 501b8976 and with Yjs.
 	$(PYTHON_HERE) -m bench.compare
 
 .PHONY: figures

@@ -35,9 +35,10 @@ settings.load_profile("project")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Add the options of `make quick`."""
+    """Add the options of `make quick` and `make compat`."""
     parser.addoption("--quick", action="store_true", help="leave out the slow tests")
     parser.addoption("--with-long", action="store_true", help="but not the long ones")
+    parser.addoption("--all-releases", action="store_true", help="not only the last")
 
 
 @pytest.hookimpl(trylast=True)  # after Hypothesis has loaded the profile
@@ -65,13 +66,16 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 def pytest_collection_modifyitems(
     items: list[pytest.Item], config: pytest.Config
 ) -> None:
-    """Order the files, and leave out slow tests in a quick run."""
+    """Order the files, and leave out the tests that this run does not ask for."""
     places = _places(dict.fromkeys(each.path for each in items))
     items.sort(key=lambda item: places[item.path])
+    left_out = set()
     if config.getoption("quick"):
-        slow = {each for each in items if _is_left_out(each.nodeid, config)}
-        config.hook.pytest_deselected(items=list(slow))
-        items[:] = [each for each in items if each not in slow]
+        left_out |= {each for each in items if _is_left_out(each.nodeid, config)}
+    if not config.getoption("all_releases"):
+        left_out |= {each for each in items if each.get_closest_marker("older_release")}
+    config.hook.pytest_deselected(items=list(left_out))
+    items[:] = [each for each in items if each not in left_out]
 
 
 def _is_left_out(test: str, config: pytest.Config) -> bool:

@@ -1,4 +1,4 @@
-"""Compares Fractality with its last release and with Yjs: `python -m bench.compare`.
+"""Compares Fractality with an earlier release and Yjs: `python -m bench.compare`.
 
 All do the same work in turns, a few times. Prints a table in Markdown.
 """

@@ -16,7 +16,7 @@ from pathlib import Path
 
 from tests.compat.fixtures import FIXTURES, answers
 from tests.compat.programs import (
-    LAST_RELEASE,
+    SECOND_RELEASE,
     WITH_MODEL,
     Program,
     ask,
@@ -202,7 +202,7 @@ def make(commit, work, out, ending):
     (out / "merged.jsonl").write_bytes(laptop.api.export())
     if is_first:  # the next release failed in the middle of its upgrade
         shutil.copytree(out / "laptop", work / "halfway")
-        tried = released(LAST_RELEASE).run(work / "halfway", "run", check=False)
+        tried = released(SECOND_RELEASE).run(work / "halfway", "run", check=False)
         assert "cannot be read" in tried.stderr
         shutil.copytree(work / "halfway", out / "halfway", ignore=_NOT_KEPT)
 

@@ -14,7 +14,10 @@ from tests.support.relay.postgres import prepare_database
 from tests.support.relay.running import Relay
 
 REPOSITORY = Path(__file__).parents[2]
-LAST_RELEASE = "501b8976"
+SECOND_RELEASE = "501b8976"
+LAST_RELEASE = "179f0aa1"
+RELEASES = {SECOND_RELEASE: None, LAST_RELEASE: "0.2.0"}
+"""Those that sync with today's program, and the version that each tells others."""
 MODEL = Path(sys.prefix, "share", "fractality", "models", "english")
 WITH_MODEL = {"FRACTALITY_EMBEDDINGS": "true", "FRACTALITY_MODEL": str(MODEL)}
 

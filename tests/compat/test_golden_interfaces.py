@@ -10,6 +10,7 @@ import pytest
 from daemon.sources import read_lines
 from tests.compat import growth, interfaces
 from tests.compat.fixtures import FIXTURES
+from tests.compat.programs import RELEASES
 
 COMPARISONS = {
     "openapi": growth.of_openapi,
@@ -53,9 +54,10 @@ def test_an_interface_has_only_grown(commit, name):
     assert found == DECIDED.get((commit, name), set())
 
 
-def test_the_lines_of_a_release_are_read_with_all_they_say():
+@pytest.mark.parametrize("commit", RELEASES)
+def test_the_lines_of_a_release_are_read_with_all_they_say(commit):
     """Their kinds are names of classes, so that a rename would break programs."""
-    lines = golden("501b8976", "lines")
+    lines = golden(commit, "lines")
 
     parts = list(read_lines.read([f"{line}\n".encode() for line in lines]))
 

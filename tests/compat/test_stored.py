@@ -1,4 +1,4 @@
-"""What the last release stored opens whole, and so do the exports of all releases."""
+"""What the releases stored opens whole, and so do the exports of all releases."""
 
 import re
 from contextlib import ExitStack
@@ -6,14 +6,12 @@ from contextlib import ExitStack
 import pytest
 
 from tests.compat.fixtures import FIXTURES, answered, answers, copied, graph, trash
-from tests.compat.programs import LAST_RELEASE, TODAY, WITH_MODEL, ask
+from tests.compat.programs import RELEASES, TODAY, WITH_MODEL, ask
 from tests.support.daemons.daemons import Api, wait_until
 from tests.support.daemons.device_groups import peer_port
 from tests.support.relay.backups import documented_commands, run_in_shell
 from tests.support.replicas.replicas import scratch_folder
 
-FIXTURE = FIXTURES / LAST_RELEASE
-WORDS = (FIXTURE / "words").read_text()
 NOT_KEPT = {
     "laptop.jsonl": (),
     "markdown": ("accumulators", "version"),
@@ -22,22 +20,32 @@ NOT_KEPT = {
 """What each format left out in the first release."""
 
 
-def stored(name, commit=LAST_RELEASE):
+@pytest.fixture(params=RELEASES)
+def commit(request):
+    """Give each release since the first one."""
+    return request.param
+
+
+def words(commit):
+    return (FIXTURES / commit / "words").read_text()
+
+
+def stored(name, commit):
     return graph((FIXTURES / commit / f"{name}.jsonl").read_bytes())
 
 
-def check_whole(daemon, name):
-    said, now = answered(LAST_RELEASE, name), answers(daemon.api)
-    assert graph(daemon.api.export()) == stored(name)
+def check_whole(daemon, name, commit):
+    said, now = answered(commit, name), answers(daemon.api)
+    assert graph(daemon.api.export()) == stored(name, commit)
     for part in ("person", "stream", "circles"):
         assert now[part] == said[part]
     assert set(now["devices"]) >= set(said["devices"])
     assert trash(daemon.home) == {each["key"]: each["label"] for each in said["trash"]}
 
 
-def test_stored_vectors_are_searched(tmp_path, ending):
+def test_stored_vectors_are_searched(commit, tmp_path, ending):
     """Without the model first: so it is the vectors of the release that answer."""
-    home = copied(LAST_RELEASE, "laptop", tmp_path / "laptop")
+    home = copied(commit, "laptop", tmp_path / "laptop")
     laptop = TODAY.serve(ending, home)
     near = laptop.api.get("/v1/nodes/mill/resonant", threshold=0)["items"]
     assert len(near) > 2
@@ -50,13 +58,13 @@ def test_stored_vectors_are_searched(tmp_path, ending):
     assert (hit["node"]["key"], hit["resonance"] > 0.5) == ("weir", True)
 
 
-def test_homes_open_whole_and_go_on_syncing(tmp_path, ending):
+def test_homes_open_whole_and_go_on_syncing(commit, tmp_path, ending):
     """With attachment, program and circle; also the one that was killed."""
-    laptop = TODAY.serve(ending, copied(LAST_RELEASE, "laptop", tmp_path / "laptop"))
-    phone = TODAY.serve(ending, copied(LAST_RELEASE, "phone", tmp_path / "phone"))
-    check_whole(laptop, "laptop")
-    check_whole(phone, "phone")
-    (file,) = (each for each in stored("laptop") if each.get("type") == "file")
+    laptop = TODAY.serve(ending, copied(commit, "laptop", tmp_path / "laptop"))
+    phone = TODAY.serve(ending, copied(commit, "phone", tmp_path / "phone"))
+    check_whole(laptop, "laptop", commit)
+    check_whole(phone, "phone", commit)
+    (file,) = (each for each in stored("laptop", commit) if each.get("type") == "file")
     content = ask(laptop, "GET", f"/v1/files/{file['metadata']['file']['hash']}")
     helper = Api(laptop.api.port, (laptop.home / "programs" / "helper").read_text())
     told = laptop.api.get("/v1/circles/The%20old%20mill/contributions", mine="false")
@@ -67,32 +75,36 @@ def test_homes_open_whole_and_go_on_syncing(tmp_path, ending):
     assert len(laptop.api.get("/v1/notes-folders")["items"]) == 1
     ask(laptop, "POST", "/v1/peers", {"address": f"127.0.0.1:{peer_port(phone)}"})
     for each in (laptop, phone):
-        wait_until(lambda each=each: graph(each.api.export()) == stored("merged"), 60)
+        wait_until(
+            lambda each=each: graph(each.api.export()) == stored("merged", commit), 60
+        )
 
 
-def test_a_backup_is_restored_whole(tmp_path, ending):
+def test_a_backup_is_restored_whole(commit, tmp_path, ending):
     """The words that were given out then make another device of it now."""
     home = tmp_path / "desk"
-    TODAY.run(home, "restore", FIXTURE / "backup", "--key-file", typed=WORDS)
+    TODAY.run(
+        home, "restore", FIXTURES / commit / "backup", "--key-file", typed=words(commit)
+    )
 
-    check_whole(TODAY.serve(ending, home), "laptop")
+    check_whole(TODAY.serve(ending, home), "laptop", commit)
 
 
-def test_a_shared_folder_gives_all_back(tmp_path, ending):
+def test_a_shared_folder_gives_all_back(commit, tmp_path, ending):
     """With nothing but the 24 words."""
-    drop, home = copied(LAST_RELEASE, "drop", tmp_path / "drop"), tmp_path / "desk"
-    TODAY.run(home, "recover", drop, "--key-file", typed=WORDS)
+    drop, home = copied(commit, "drop", tmp_path / "drop"), tmp_path / "desk"
+    TODAY.run(home, "recover", drop, "--key-file", typed=words(commit))
 
     desk = TODAY.serve(ending, home)
 
-    wait_until(lambda: graph(desk.api.export()) == stored("synced"), 60)
+    wait_until(lambda: graph(desk.api.export()) == stored("synced", commit), 60)
 
 
-def test_the_database_of_a_relay_gives_all_back(tmp_path):
+def test_the_database_of_a_relay_gives_all_back(commit, tmp_path):
     """The graph to who has the 24 words, and an open circle to everybody."""
     with scratch_folder() as folder, ExitStack() as ending:
         relay = TODAY.relay(ending, folder / "relay", "--open-circles")
-        kept = copied(LAST_RELEASE, "relay", tmp_path / "kept")
+        kept = copied(commit, "relay", tmp_path / "kept")
         dump = (kept / "database.sql").read_text()
         # Older versions of PostgreSQL do not know these lines.
         dump = re.sub(r"(?m)^(\\(un)?restrict|SET transaction_timeout) .*", "", dump)
@@ -105,11 +117,13 @@ def test_the_database_of_a_relay_gives_all_back(tmp_path):
         relay.stop()
         relay.start("--open-circles")
 
-        TODAY.run(tmp_path / "desk", "recover", relay.name, "--key-file", typed=WORDS)
+        TODAY.run(
+            tmp_path / "desk", "recover", relay.name, "--key-file", typed=words(commit)
+        )
         desk = TODAY.serve(ending, tmp_path / "desk")
         TODAY.run(desk.home, "relay", "add", relay.invitation)  # its port is another
 
-        wait_until(lambda: graph(desk.api.export()) == stored("synced"), 60)
+        wait_until(lambda: graph(desk.api.export()) == stored("synced", commit), 60)
         circle = relay.sql("SELECT circle_id FROM open_circles.contribution").hex()
         question = {"query": f'{{ circle(id: "{circle}") {{ name }} }}'}
         json = {"Content-Type": "application/json"}
@@ -120,7 +134,7 @@ def test_the_database_of_a_relay_gives_all_back(tmp_path):
 
 
 @pytest.mark.parametrize("name", NOT_KEPT)
-@pytest.mark.parametrize("commit", ["52c76a9", LAST_RELEASE])
+@pytest.mark.parametrize("commit", ["52c76a9", *RELEASES])
 def test_an_export_comes_back_with_all_that_its_format_keeps(
     tmp_path, ending, commit, name
 ):

@@ -9,6 +9,8 @@ from daemon.version import VERSION
 from tests.compat.fixtures import FIXTURES, copied, graph
 from tests.compat.programs import (
     LAST_RELEASE,
+    RELEASES,
+    SECOND_RELEASE,
     TODAY,
     WITH_MODEL,
     ask,
@@ -29,10 +31,18 @@ from tests.support.replicas.replicas import scratch_folder
 TEXT = "It grinds rye.\n\nThe wheel is of oak.\n\nNobody lives there.\n"
 
 
+@pytest.fixture(
+    params=[LAST_RELEASE, pytest.param(SECOND_RELEASE, marks=pytest.mark.older_release)]
+)
+def commit(request):
+    """Give each release that syncs with today's program."""
+    return request.param
+
+
 @pytest.fixture(params=["release first", "today first"])
-def programs(request):
-    """Give the last release and today's program, in one order or the other."""
-    both = released(LAST_RELEASE), TODAY
+def programs(request, commit):
+    """Give a release and today's program, in one order or the other."""
+    both = released(commit), TODAY
     return both if request.param == "release first" else both[::-1]
 
 
@@ -71,7 +81,7 @@ def has_both_changes(daemon):
     return read(daemon, "mill") == merged and daemon.api.space()["nodes"] == 5
 
 
-def test_they_pair_and_merge_what_both_wrote_apart(programs, tmp_path, ending):
+def test_they_pair_and_merge_what_both_wrote_apart(programs, commit, tmp_path, ending):
     """Also attachments, and what only today's program lets a person write."""
     laptop, phone = devices = paired(programs, tmp_path, ending)
     today, release = devices if programs[0] == TODAY else devices[::-1]
@@ -88,7 +98,7 @@ def test_they_pair_and_merge_what_both_wrote_apart(programs, tmp_path, ending):
     for daemon, name in ((laptop, "Ada"), (phone, "spelt")):
         (file,) = daemon.api.get(f"/v1/nodes/{name}/files")["items"]
         assert ask(daemon, "GET", f"/v1/files/{file['hash']}") == name.encode()
-    assert standing(today, release)["version"] is None
+    assert standing(today, release)["version"] == RELEASES[commit]
     assert standing(today, today)["version"] == VERSION
 
 
@@ -141,6 +151,7 @@ def test_they_share_a_folder(programs, tmp_path, ending):
     in_turns(*devices, has_given)
 
 
+@pytest.mark.parametrize("commit", RELEASES)
 def test_they_use_a_relay_of_either(programs):
     """The relay is of the program that did not add it."""
     with scratch_folder() as folder, ExitStack() as ending:

@@ -1,0 +1,758 @@
+--
+-- PostgreSQL database dump
+--
+
+\restrict B4JguWf3KB2HzOd7KEHpiDcZmkXiHafubYeFOh5E9IppteEB0UI9lmkogNSGEFj
+
+-- Dumped from database version 18.6
+-- Dumped by pg_dump version 18.6
+
+SET statement_timeout = 0;
+SET lock_timeout = 0;
+SET idle_in_transaction_session_timeout = 0;
+SET transaction_timeout = 0;
+SET client_encoding = 'UTF8';
+SET standard_conforming_strings = on;
+SELECT pg_catalog.set_config('search_path', '', false);
+SET check_function_bodies = false;
+SET xmloption = content;
+SET client_min_messages = warning;
+SET row_security = off;
+
+--
+-- Name: open_circles; Type: SCHEMA; Schema: -; Owner: -
+--
+
+CREATE SCHEMA open_circles;
+
+
+--
+-- Name: relay; Type: SCHEMA; Schema: -; Owner: -
+--
+
+CREATE SCHEMA relay;
+
+
+SET default_tablespace = '';
+
+--
+-- Name: activity; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.activity (
+    circle_id bytea CONSTRAINT activity_columns_circle_id_not_null NOT NULL,
+    node_key bytea CONSTRAINT activity_columns_node_key_not_null NOT NULL,
+    changed_at timestamp with time zone CONSTRAINT activity_columns_changed_at_not_null NOT NULL,
+    score integer CONSTRAINT activity_columns_score_not_null NOT NULL,
+    counted_authors integer CONSTRAINT activity_columns_counted_authors_not_null NOT NULL,
+    contributor_count integer CONSTRAINT activity_columns_contributor_count_not_null NOT NULL,
+    member_count integer CONSTRAINT activity_columns_member_count_not_null NOT NULL
+)
+PARTITION BY RANGE (changed_at);
+
+
+SET default_table_access_method = heap;
+
+--
+-- Name: activity_202612; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.activity_202612 (
+    circle_id bytea CONSTRAINT activity_columns_circle_id_not_null NOT NULL,
+    node_key bytea CONSTRAINT activity_columns_node_key_not_null NOT NULL,
+    changed_at timestamp with time zone CONSTRAINT activity_columns_changed_at_not_null NOT NULL,
+    score integer CONSTRAINT activity_columns_score_not_null NOT NULL,
+    counted_authors integer CONSTRAINT activity_columns_counted_authors_not_null NOT NULL,
+    contributor_count integer CONSTRAINT activity_columns_contributor_count_not_null NOT NULL,
+    member_count integer CONSTRAINT activity_columns_member_count_not_null NOT NULL
+);
+
+
+--
+-- Name: activity_hourly; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.activity_hourly (
+    circle_id bytea NOT NULL,
+    node_key bytea NOT NULL,
+    hour timestamp with time zone NOT NULL,
+    score integer NOT NULL,
+    counted_authors integer NOT NULL,
+    contributor_count integer NOT NULL,
+    member_count integer NOT NULL
+);
+
+
+--
+-- Name: anchor; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.anchor (
+    circle_id bytea NOT NULL,
+    author_id bytea NOT NULL,
+    time_ms bigint NOT NULL,
+    signed bytea NOT NULL
+);
+
+
+--
+-- Name: circle_statement; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.circle_statement (
+    circle_id bytea NOT NULL,
+    hash bytea NOT NULL,
+    encoded bytea NOT NULL
+);
+
+
+--
+-- Name: circle_vote; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.circle_vote (
+    circle_id bytea NOT NULL,
+    vote_id bytea NOT NULL,
+    encoded bytea NOT NULL
+);
+
+
+--
+-- Name: consensus_node; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.consensus_node (
+    circle_id bytea NOT NULL,
+    node_key bytea NOT NULL,
+    model bytea NOT NULL,
+    label_id bytea NOT NULL,
+    label text NOT NULL,
+    score integer NOT NULL,
+    counted_authors integer NOT NULL,
+    contributor_count integer NOT NULL,
+    member_count integer NOT NULL,
+    affirm integer NOT NULL,
+    dissent integer NOT NULL,
+    centroid public.halfvec NOT NULL
+);
+
+
+--
+-- Name: contribution; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.contribution (
+    circle_id bytea NOT NULL,
+    contribution_id bytea NOT NULL,
+    author_id bytea NOT NULL,
+    reference bytea NOT NULL,
+    sequence bytea NOT NULL,
+    epoch bigint NOT NULL,
+    is_indexed boolean DEFAULT false NOT NULL,
+    model bytea NOT NULL,
+    signature bytea NOT NULL,
+    text text NOT NULL,
+    embedding public.halfvec
+);
+
+
+--
+-- Name: migration; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.migration (
+    version integer NOT NULL
+);
+
+
+--
+-- Name: node_edge; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.node_edge (
+    circle_id bytea NOT NULL,
+    node_key bytea NOT NULL,
+    other_key bytea NOT NULL,
+    similarity integer NOT NULL
+);
+
+
+--
+-- Name: node_member; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.node_member (
+    circle_id bytea NOT NULL,
+    contribution_id bytea NOT NULL,
+    node_key bytea NOT NULL
+);
+
+
+--
+-- Name: open_circle; Type: TABLE; Schema: open_circles; Owner: -
+--
+
+CREATE TABLE open_circles.open_circle (
+    circle_id bytea NOT NULL,
+    founding bytea NOT NULL,
+    name text NOT NULL,
+    preset smallint NOT NULL,
+    members integer DEFAULT 0 NOT NULL,
+    contributions integer DEFAULT 0 NOT NULL,
+    fingerprint bytea,
+    result_hash bytea,
+    computed_at timestamp with time zone,
+    CONSTRAINT open_circle_circle_id_check CHECK ((octet_length(circle_id) = 32))
+);
+
+
+--
+-- Name: acknowledgement; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.acknowledgement (
+    space_id bytea NOT NULL,
+    reader_id bytea NOT NULL,
+    device_id bytea NOT NULL,
+    sequence bigint NOT NULL
+);
+
+
+--
+-- Name: box; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.box (
+    space_id bytea NOT NULL,
+    box_id bytea NOT NULL,
+    visited_day integer NOT NULL,
+    digest bytea NOT NULL,
+    last_arrival bigint DEFAULT 0 NOT NULL,
+    stored_bytes bigint DEFAULT 0 NOT NULL,
+    is_reserved boolean DEFAULT false NOT NULL,
+    CONSTRAINT box_box_id_check CHECK ((octet_length(box_id) = 32)),
+    CONSTRAINT box_digest_check CHECK ((octet_length(digest) = 16)),
+    CONSTRAINT box_space_id_check CHECK ((octet_length(space_id) = 16))
+);
+
+
+--
+-- Name: box_item; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.box_item (
+    space_id bytea NOT NULL,
+    box_id bytea NOT NULL,
+    name bytea NOT NULL,
+    arrival bigint NOT NULL,
+    sealed bytea NOT NULL,
+    arrived_on date DEFAULT CURRENT_DATE NOT NULL,
+    CONSTRAINT box_item_name_check CHECK ((octet_length(name) = 16))
+);
+ALTER TABLE ONLY relay.box_item ALTER COLUMN sealed SET STORAGE EXTERNAL;
+
+
+--
+-- Name: chain; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.chain (
+    space_id bytea NOT NULL,
+    device_id bytea NOT NULL,
+    sequence bigint NOT NULL,
+    hash bytea NOT NULL,
+    covered_sequence bigint DEFAULT 0 NOT NULL,
+    covered_hash bytea
+);
+
+
+--
+-- Name: checkpoint; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.checkpoint (
+    space_id bytea NOT NULL,
+    checkpoint_id bytea NOT NULL,
+    giver_id bytea NOT NULL,
+    parts integer,
+    stored_bytes bigint DEFAULT 0 NOT NULL,
+    begun_at timestamp with time zone DEFAULT now() NOT NULL,
+    CONSTRAINT checkpoint_checkpoint_id_check CHECK ((octet_length(checkpoint_id) = 16))
+);
+
+
+--
+-- Name: checkpoint_part; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.checkpoint_part (
+    space_id bytea NOT NULL,
+    checkpoint_id bytea NOT NULL,
+    number integer NOT NULL,
+    encoded bytea NOT NULL
+);
+ALTER TABLE ONLY relay.checkpoint_part ALTER COLUMN encoded SET STORAGE EXTERNAL;
+
+
+--
+-- Name: envelope; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.envelope (
+    space_id bytea NOT NULL,
+    device_id bytea NOT NULL,
+    sequence bigint NOT NULL,
+    encoded bytea NOT NULL
+);
+ALTER TABLE ONLY relay.envelope ALTER COLUMN encoded SET STORAGE EXTERNAL;
+
+
+--
+-- Name: migration; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.migration (
+    version integer NOT NULL
+);
+
+
+--
+-- Name: space; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.space (
+    space_id bytea NOT NULL,
+    person_public_key bytea NOT NULL,
+    quota_bytes bigint NOT NULL,
+    stored_bytes bigint DEFAULT 0 NOT NULL,
+    CONSTRAINT space_person_public_key_check CHECK ((octet_length(person_public_key) = 32)),
+    CONSTRAINT space_space_id_check CHECK ((octet_length(space_id) = 16))
+);
+
+
+--
+-- Name: statement; Type: TABLE; Schema: relay; Owner: -
+--
+
+CREATE TABLE relay.statement (
+    space_id bytea NOT NULL,
+    hash bytea NOT NULL,
+    arrival bigint NOT NULL,
+    encoded bytea NOT NULL
+);
+
+
+--
+-- Name: activity_202612; Type: TABLE ATTACH; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.activity ATTACH PARTITION open_circles.activity_202612 FOR VALUES FROM ('2026-12-01 00:00:00+00') TO ('2027-01-01 00:00:00+00');
+
+
+--
+-- Data for Name: activity_202612; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+
+
+--
+-- Data for Name: activity_hourly; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+
+
+--
+-- Data for Name: anchor; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+
+
+--
+-- Data for Name: circle_statement; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+INSERT INTO open_circles.circle_statement VALUES ('\xc6e25531e3be23eaf0cb7b7bd1c784409b145208ae311aeb69aa03b293f4626f', '\x3614df8a4159b80a00cd859807157949451b6b05a63283b21767b1d0f959bacc', '\x9601c4106876a41688c899c23301e4c33a93a51ec42042026ecddbbe2d19728fa82282181664a6cb8e7e14dc5f215ad490ad45da1dbe91c420c6e25531e3be23eaf0cb7b7bd1c784409b145208ae311aeb69aa03b293f4626f9601c42024a13e720070bf05a0ad98fc6beca040c9e9f6373a41c943b12fd46d053f6ce9c420971fd2060a8372ab8302fb1844b5ccd7d556d09e6b7bbeec2016fe975f330f1ea342656ea6777269746572c44017860544fd1eccb7d9e13bf9c952e979afcc46cb7f9592cf76637659083ab4afca17615e90498229614195152ffdde8229c8ea8df4e9fe0230e31511ae09810bc440a1ad9c2c9550f52d0b7b051d87483b478518b81f50415dda0c874059239b75e4e42c145bb9c36452df7c5d1761acdbbb36dbdaf76d9adbdded1d0a8f23d16109');
+INSERT INTO open_circles.circle_statement VALUES ('\xc6e25531e3be23eaf0cb7b7bd1c784409b145208ae311aeb69aa03b293f4626f', '\x7e5a18cb15738d65c3594e38c39bd43d4d8951aaa5ad14f5f849060f66e9b103', '\x9601c4106876a41688c899c23301e4c33a93a51ec42042026ecddbbe2d19728fa82282181664a6cb8e7e14dc5f215ad490ad45da1dbe91c4203614df8a4159b80a00cd859807157949451b6b05a63283b21767b1d0f959bacc9304c410c4543b49f4fe44c09539a863b0c20d9e9192c4101e7ec4c0905e56419d27bc7396a3b063c45070878286989e5630f0b9b84a92bd60545a7781501918dc6731a48398b6597f3b7faf0cbf274afd220405ea6411d91698c5c780c659ad0e8baaf46f937961a3da242432d49b1ffc625f7dd0210ef742b4c440caa3545692780468cf7aa8cf8ddf984dcf499398240802f96f6a648cc1ffa2da921bd29326d095d639e4128328104075498598e995c74b5864e565e20cd1fb07');
+INSERT INTO open_circles.circle_statement VALUES ('\xc6e25531e3be23eaf0cb7b7bd1c784409b145208ae311aeb69aa03b293f4626f', '\x860343db498d88794ce8a030a5b8aaa74749c670e9f82687e02262c27b2e052b', '\x9601c4106876a41688c899c23301e4c33a93a51ec42042026ecddbbe2d19728fa82282181664a6cb8e7e14dc5f215ad490ad45da1dbe91c4207e5a18cb15738d65c3594e38c39bd43d4d8951aaa5ad14f5f849060f66e9b1039304c410c4543b49f4fe44c09539a863b0c20d9e9192c4101e7ec4c0905e56419d27bc7396a3b063c4501b48777b9ddbd3097329528820e9fe25d0a9984e3191e62623010bca5f34e70a04c097eacde26e056774ee7d2ab0e5950cfd3bc429395092b76424cd06aa92bc7164b70e142f3ac60d32a2e59a8dcc47c440782643e0b8a2ba24e2edf85457f6d32c84083bfc69eec5e9af51f9819154366fb0403009b478515046639d3a88dae62cf5532037e6b07763c258a9eac5183101');
+
+
+--
+-- Data for Name: circle_vote; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+
+
+--
+-- Data for Name: consensus_node; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+
+
+--
+-- Data for Name: contribution; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+INSERT INTO open_circles.contribution VALUES ('\xc6e25531e3be23eaf0cb7b7bd1c784409b145208ae311aeb69aa03b293f4626f', '\x94a308715f57d6655c5ddf8db1d838daa46ce45b0f2d04a54306d3906f06ea86', '\x42026ecddbbe2d19728fa82282181664a6cb8e7e14dc5f215ad490ad45da1dbe', '\x873456d02c7ef603a7f783a568f00186', '\x0000000000000001', 2973, false, '\x9a49414c24f5d6ee', '\xd1cc914b5126360a660e9255f5bc8a0e1a88c5a3b0d45bb472b832885d89fab567b5a711bc585158a715273bdf6e1ae403979b36b428069323d914efdddb5909', 'The mill', '[-45,36,-44,56,-24,1,41,-37,-17,-17,41,-36,46,-52,-22,-30,13,33,-22,-57,-48,-7,-18,20,22,73,-50,25,4,-44,-6,51,37,8,18,61,26,-4,25,-19,21,-47,26,-24,-7,5,48,-26,23,29,5,20,-9,35,17,14,20,-17,-14,35,-35,0,-90,55,15,-31,-10,18,-15,-36,32,-41,-5,4,-6,6,43,-39,6,-21,16,-9,27,-11,-53,8,29,35,59,-3,-22,-24,-70,47,22,16,-22,12,-41,122,-4,21,5,-30,51,-27,-47,36,-6,-24,66,20,-44,38,10,-29,27,-58,-28,32,24,14,-94,-4,-57,12,-7,0,-87,-45,52,-10,21,14,25,-11,16,-3,44,35,-69,5,41,-48,-26,0,5,-45,-64,67,-35,-2,1,-21,43,-41,23,41,12,44,3,-13,13,23,-11,-29,-32,-29,-62,8,2,36,-32,23,24,15,32,1,16,10,-13,41,23,-9,3,16,9,-8,3,29,-7,127,86,-1,-11,-10,-3,50,-27,-18,23,31,-21,30,18,47,-66,-16,56,5,-23,43,12,23,-40,0,23,-24,-49,26,30,19,-90,0,-4,5,17,67,-11,1,23,2,-38,86,-30,-14,10,14,2,-20,62,-11,0,16,-1,14,-24,-38,-37,0,-49,-10,-68,-42,36,-60,40,-14,-5,13,57,10,13,10,21,-15,-5,49,-45,1,-22,-25,32,40,-47,13,-29,-38,-48,-7,6,-24,-24,18,-10,45,18,18,12,35,-18,4,-57,19,20,32,-1,-59,-32,42,14,34,-22,-33,53,-60,-9,69,-21,31,38,23,0,6,26,-65,-9,-21,33,0,-50,19,-40,-26,23,23,5,0,12,63,4,-15,-51,21,-6,-51,-54,-50,-23,-17,37,-12,48,0,-21,7,-35,15,22,55,16,10,-36,8,-89,-28,-19,13,14,-22,-27,-12,24,11,-35,20,-19,-16,6,-19,-25,10,69,30,11,-29,3,-7,-38,17,25,-23,17,53]');
+INSERT INTO open_circles.contribution VALUES ('\xc6e25531e3be23eaf0cb7b7bd1c784409b145208ae311aeb69aa03b293f4626f', '\xb050878ef19626763469f32b442dbccd1d631eab59c802178185e61cda0d4334', '\x24a13e720070bf05a0ad98fc6beca040c9e9f6373a41c943b12fd46d053f6ce9', '\x95cdff2ea07e5ffda90f09fecf6130e0', '\x0000000000000001', 2973, false, '\x9a49414c24f5d6ee', '\x7deb62772f0590b4b964c3745c0796c31d22474de23845ae3be98dffa58570693c412d6211b8dd2be6c8299d0342b3c65857ac64ccbc8bc66575a081d5bb240c', 'A mill by the river that is old', '[-19,69,-56,41,-25,-2,15,-27,-47,-42,23,-60,-23,-14,-72,-3,-23,21,-4,-39,-8,21,-6,8,29,54,-56,14,37,-10,5,92,8,-8,56,54,20,20,14,8,21,3,21,-40,-33,34,35,0,46,23,-2,-31,-40,8,-21,9,-5,-20,-16,40,3,23,-98,11,-24,-45,-5,21,-6,-74,26,-12,-27,-35,-38,-51,47,-24,-39,-33,-22,-26,57,-15,-35,48,35,2,90,-37,-10,10,-73,12,71,16,-15,24,-29,42,-1,12,-3,4,60,10,-47,58,28,9,30,-15,-34,42,2,-26,-18,-70,-41,16,30,4,-76,8,-30,66,79,0,-46,-68,9,8,38,-7,42,7,16,-29,2,-15,-87,20,16,-77,-13,-61,51,-52,-43,4,-48,-54,18,-42,32,10,32,18,22,-6,16,-26,-36,38,-5,-14,-8,6,-15,34,20,21,-14,-10,52,21,27,-16,15,5,-29,55,-39,-17,-20,44,-8,-7,27,45,22,102,127,46,27,16,24,21,-73,-40,27,38,23,21,51,13,4,20,45,0,-37,95,48,-17,-7,-49,37,-18,-17,8,-1,-26,-3,0,5,28,16,81,-2,-28,48,41,-10,41,-52,1,5,35,67,16,43,18,-31,6,-27,64,0,-43,-15,-9,-41,-73,-37,-59,-2,-65,59,-36,-72,-11,70,-41,29,31,19,15,45,32,-38,7,4,0,22,17,1,27,-13,-21,-27,-46,22,-7,-44,-13,12,26,-20,-5,45,59,-24,-19,-73,22,49,25,-2,-62,-9,38,12,66,-8,-18,66,12,-5,20,-7,-39,27,-18,21,6,7,-79,-97,17,12,0,-20,6,-58,-29,37,-15,44,41,5,9,-1,8,-50,2,-4,-67,-47,-86,-32,-35,53,-1,40,2,-68,-10,-20,17,32,-12,33,61,17,16,-5,-39,-60,30,-51,-25,-27,-9,-27,-1,25,37,-38,-40,-33,-36,14,39,102,29,14,-24,-20,-74,-42,-18,12,-50,-8,33]');
+
+
+--
+-- Data for Name: migration; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+INSERT INTO open_circles.migration VALUES (1);
+INSERT INTO open_circles.migration VALUES (2);
+
+
+--
+-- Data for Name: node_edge; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+
+
+--
+-- Data for Name: node_member; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+
+
+--
+-- Data for Name: open_circle; Type: TABLE DATA; Schema: open_circles; Owner: -
+--
+
+INSERT INTO open_circles.open_circle VALUES ('\xc6e25531e3be23eaf0cb7b7bd1c784409b145208ae311aeb69aa03b293f4626f', '\x9601c4106876a41688c899c23301e4c33a93a51ec42042026ecddbbe2d19728fa82282181664a6cb8e7e14dc5f215ad490ad45da1dbe90980bac546865206f6c64206d696c6c00a3416461c420f79ecb117fc23acda12bae16bc946667c7dad99e94f56a0f1c77d4d06cd0ab1594c4101e7ec4c0905e56419d27bc7396a3b0639192c410a0a0e4ac532481aa51c9ff7ca650dbb7c4507583980125b9d04483b29db597d8565c12a9cd1603659be6fa43ff9816512d16a4a0a98e6cc8f21387395e6c6a24d3292f61cdc7010a87d7c603f478b0667fb1910867a2e71a2c31a6b5284f5a4a747e90c0af3132372e302e302e313a3338353339c420ba232690f51bd22ff50f367f911f328ecff42158931e9d0dc2cdae7cdd44c205c440acebd9de6799b725e9ca850dac652f3e88bd58a1f41f1c3ed07074058b111f9bdb178552bffc85f50662dfc49363579942c844d1fea3f1eb15a5d6687d35ab0d', 'The old mill', 0, 1, 0, '\x2c34ce1df23b838c5abf2a7f6437cca3d3067ed509ff25f11df6b11b582b51eb', '\xe3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855', '2026-12-26 03:11:36.095+00');
+
+
+--
+-- Data for Name: acknowledgement; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+
+
+--
+-- Data for Name: box; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+INSERT INTO relay.box VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', 20813, '\x76edee4bba8198e9e9453a64edd4aa77', 9, 6676, true);
+INSERT INTO relay.box VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x84fa3124abc687f78189c851292cef31bcbde987bb038dcdd69a37753698269a', 20813, '\x00000000000000000000000000000000', 0, 0, false);
+INSERT INTO relay.box VALUES ('\x5ec1158b55603283217c7180d6a9a4b1', '\xbbda6c206e96516ca821a9fa6555693b5928fa56d31544191eb38de90413bbdc', 20663, '\x27c2c59bde87ca481c4d6d0d824cbb71', 4, 16848, true);
+
+
+--
+-- Data for Name: box_item; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+INSERT INTO relay.box_item VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', '\x875f5b9ba35cb41efeaf566e96fd2a23', 1, '\x19209e3833df6adf6967b8723775b785132f0adab145f8d25407e0bb1e3e512427986bd8f7f6c853f463d7a241bc0537602d18bc8bac67b108198dbc38665b9ea50284064f36a0b4c23e5596b46482876d4f75fcfded36797a9356bea733681b0a634e1faa550f69eac644826bc500befe7889ada654fe0b7e871155cb2dbf6a42f4b1efc8afa591baa5f76dedd12969439991cff433ca90370f058093abd37c1aafd3ec899832c56cd201e15e15dfc835517a88f861e0f3fec69133b88a9992dca695d63e6459d6cc211acf801ff725d174eee09112a74ef20c1aa23923b75d5f9d38d378dd1197f67dcab727884027829bb4fdfcaf4b5ef8b5a5ebe7ce2d8af1767899848a2de5634823197c2015ac5e0d47b0dc343a7c2b797d2d037281a20e70a027831dc109465c1d36c1906a9e1fa36f54b3c654a9e95d9b35b261751c9feef64cd3915bfdecb2f63e002b42d18e60ceec9fd147d048544248fe2e58a6d0666cd8e51c8f8b57327b6fcd892651d7f3fa3e93f264b6b026d053180358c6c204c0537724568098310cbcd6067fc2393c2aae555eacbc96bb47b6ae99511b12f1c970da4e602d91d8dddea74d8bdf45cf1103fbdcbb72d7fd8d37c4e796f6e959269de121dcf4c518bdebff112becd72b5ae81fb56d72eb7a25fc06ac9cebc56bf1b456845880294e7e928a1f17e3a91417d6c638fcee3efd71b2638faef86fc0bfbcdf46fc496967881880ddf463', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', '\xe5407dd65ac6230b9552d342cc92754f', 2, '\x62569f67664acc81909bb23cc791a70cdcf280146aad086cb9b861d8ff2931816c45dcf4d67be3bf5e9f62e12a2b0c813b2f27311b66c9fbdad83680b62fb7e04fb89f12ab2f7ad626494d0307836f148ec20fed20a39b9c813fd24399b095af17a4c02e080c9caeb403573f35c9524e0ac6f7236b89ff105805f2ea71a364cfea2e487725b2c3874706e4d8ec093baf6bd49b6ae5a83fb23d9fae91edfc1019e1457af61e9e79bbeca9f98cf2a038f4298ab3b2c6375b1d9ce35ea9620d9758a46079796416d156df754ca8287bbe1eba64935a2e0d27fd5b77ed7eddee19eb0f567722fae5cd6e7c72893ef4b5adcd06b8696f1d97bed6e4d6388a721e0cd40f75e165da913920b505b5f012007d44396207e05ce9e7513b8b076f5ef6ce49ac094a620865b2068a912d648798d4cc7c69af255c9b8b9df18f8b179ccee6b8a33970fcd0341484474cb238a095ba88d65fae343069008ea82c0b79fd54e9c1e227ae23b79e116e90f45101f962b5458c7f2ed337689e521cbc88f9a76b71dd1e20928e6c0088e53fd50189dd68f4c1fde49512714a463448564e24cdbdf7b0b79044102a849a3bd0be1bd0a0dceb7e0c92ba5a52edd7b523e3eead7ceb88ad1810620fcf13d4da537a8043ce919171ff7008e28ac404431119f22312f8c45aae1ed3f3dc99c2fcd964fe9f86cb10a206284fc9bf7b5a6359147b56ba55a166ba33db96d6cd8d5dcb6417a49358a5ca', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', '\xd086e73813defe30992059c89d5a9a47', 3, '\xe0e1dd2985d2b096657cc54c90961ab70f84d769085417c792f114f08087fcb276d9c0c9d7649e4147a5733afbab80b358bd9dd0ac68cbe63ed83e66bf10c4db51f7a4ae0213b0fc862d620db5bd2ba7c1b84bab10457c50c42630e6f62066dcd7dbf22ba79ad9d0cd290b85ddd3fae1a3a7d91d9e8e2e811e3cb9eb543c77a84431c1bcdf8cdde8ee68c698c66acdf7e0482fb01975dd2818b76d65f01af471e2fa13581c4cb7fd4411eb44635c9d6819f3da3234e9d70576cf7c2ebf42d32f7b4b31f37f288272186d82b555803dc597f46fc90c435067efec8cb48ad42677113f40f70e7b1b4bb368d2d59b61b93c3c854c60ac06a7df589697f4c339494815c7cbaf3bbe53c9f37bafba153d3f5f30f8cefc65d0935cc0d36fba1f11a6df1a1ad64ca6d8ea44399599763438cbb64efbc149453f3f895ede529a18dee7c7211212c6afcb1f6cacd8518e065c8c4e953fc77e64c14b5c974d96004793a99d165df44c568ff525fcb390d8269b21ac9c9808a0508818ec189d4572347f14bb8862e9d8ec735aa642d2abb15c0f8dd1993eb0ab2ba4f37d84325f741aa4c0d2b7ca8d7ac4f93acfa07761a594734c453e6585c29ba3b95c4b884900673d1c923aa8f1d2655e4eb314d6ff1a40027b95a9b7b184c713758eca86d1d7e0f54a0c5f3fd3d36117e73d9168c72a3697829f2755df71e3318181e5aa590369f60b39fea2eeb24b239c4878aa3c34b8e579e3', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', '\xea9fa56afc547cdb78dd7f9fc6daac29', 4, '\x00e657d585ae4f9764fa4ae5b8661b50c9b85775c0bf6caab2b59b261d88b06c03b8735f6a7356bff6e8d887c4c8b5d669e1354e2b83f149e21760eb8dad3b0cf168f0a6a172aac5a98765aeac57e29c2cbfadc761c6e08f73f467414c1f69dba59afac6fd411d08e8f9614403d5267757705c5c5dbd7a5fdfc110b2487d36c08f4811f1ba389ac0bee6f58e19d5e1fb7db65bdaa349e465a3d06e1d03d28affc8d4f2a3fe66f736ed3eba066c2a6fa14494f32ebf354cb944922e6d97cb18900893aaf588673059543394b381354c75c6f933f9a6e3e6d9156e76aba1ad693643240018b8496f9e7a23dea7049a1cfca892af501701f5305d6f435811c9447731933a9d6f06a3c68151f3d56e59b7e5128596a505e5f7ad58585953845933aefc6c5c46e44bdf018698f152e13f2c1c584c7fe29b34cb1891c4263b95fd0295bb1baf96746d7b9bc9b3d002aad22df0c39f1cebdb4351cca2e2a0e1ac8ed3fe61f64b42d12b2e09aa5ba82b3baea18596ae003e914a937dc1e0ef5f77168417ab968da39925b7e039a0b0a21c99d3c631c8bb6cc902ccd2e564e53f6a9897ee8955cf930e2ae7068e5f632d05da8f93c1cecd4ffb491dffb198cd549bb122359239cc9659e932ef1e52c392f4458b6abd740edb807d2aa7a996aae62052d9985718b9a4fcfcf77ee94e459fe3e275a65b4f9bc08e38265e674f69648016540c7e80f1d4d7549e4891d14d7fbad12c2f', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', '\x70c38987555aa2675e59b34fbad25c7c', 5, '\x9faa46d99de9ff2f23b955fbaa5adbec84754379dcb642de4fa1c681af5d04e2cd22ed05373f8ebf2caddf2421889e2853d71d55cf2604e1ab32452c69925c2fdc0b88ab8887aadb2ab32b585ca4a5b02c8a369a5b9a0d9d94a41113b0c2c375be4ae53a8d4e9410d51d17b397897f8fe6df4545715adcb00419ad71cf007abcc82772a64829ee11d2a152699cae5d80a2648e3df5c11355c2f9b602f8c10b613a1640def4452526eb3ff1c957d4d4900a49fd8beca63e710a7179a30649f8b0dd36407a01f38259848f9ca9cfdd49231d2d2e8d2cb0379c27b4406383b68ef8fcb9deb1d60861fec9b0b7afda194053372aa4b15219da788213f026167b82474b7ed6d46a5b8b4c5b08bbcf57e148483cede80442747afabfdee6110a4b9f839bae848bce6f33e2b9f35b6f6fa6d5b2adce130544e946830b161788232df4adfcf9f1ce844d78a368938e253443dee05e6351a5485e6ecd94db69d45c40700a1b2e6280bdeb47790f1bf9ce32c8c198f8ad199ee957b517b5612ece28d34a00ad3d5a4cb50defffe0064a6da5d63c45bc9b697ba864717fae8b70711b2a909b1451a35bb8e653214a0a499471857b631d4501b4a59ae433d62b7fe633731c34d799cb575867bcb3daf0275ec47dea6ce351799df177f663a84d947f527ae9ce6293f2c987738e3d007cca2c296f7ba3b1946cd0d269e72b4ac3b82085590546444300d2059150752d25384b06ea4ff8', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', '\x3637b5cc1ff689bc29fd3a2f3e423a68', 6, '\xdb40f2b88a152137d4b289c67f232a8a28c0ce34c516ff47f1e2bfcacc2bbc9cc7494b3ee598d5f5c7cbf7743d0a7cdc88f6d67d5dddfda4900cce9b64da9b84a80da9e899bbd987e85b17a41e88c410285f227136971c520035e20195b52f221159d9d3a7854310d68038fca9a1d03650686e4c6883c2b4e2891059072718c2293beb3665e9e05f64d5c974dce6fb4989408db00ff7096b073371d584673f8bd7ff2ca6f9f4daa5edaf4724764400a80f35dbca1a8a38a4cb5744e450b3540e1fca57d5a7be726073fad35b2bc6fa6ea5dae1678ef3fc28329e9d5ddb5f46d5d86a19c94b20d93aa0e2bcb8611c52152d732af9f21435f6f7547db0afc16f89c0540fd797380d597f6c1a06c3fdf944a3289585afaff2e0b4d923c17e128042f235b2817299cf6a1cd5ddf0f1f270b95202147e6ef83cf68ddac85b89514e6aec750afeb23dfa91a049e46caeec5dd1cbda300911196ba4b7a2a3081cea3d72be184f6a81b5c72ca7e4d829988c68039b6f692282c4a2d4a9d561740882b0d15f5f7a68f2c4b08576c856d5e1665acb50651da1064d8fa31c51a293788563a2757e1a14554c8383697580b82b43ae3f3c345a5f9b05483316f562e400998dd7644e6b829eae733c3a50f514c6e8ec4c14a06244eb39e10259431eb6fbdc3182b459772b18a7042ebd83fa096ccb81449bb97d59fc75398c17bf6896af4d7adfae8672f43894b4f8e5f96f92efc78d89', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', '\x39c40a6793017d58e4d2d78c27a2fa6f', 7, '\x97a5bcac9c8644c8eeaa6927f879f92d77bd128180d4b3a003bf9b010a5a2c6a3093e66fbafde1569cdad435620d1c3e7fa789260a05a4bdb7febfe23ba47835f0e379cc6bf534459700b073e07d45876180f3ec1b660539dd6d30fe1d849c1cd321aab7943b263f3ff3a99e350447587288537e6495f6b6f1c15470111e5f4470c995d1f3150707e299854db2e60dabdc254d139f69ef52bdbb6e1c83593c159e22cc8b5f2f7a877f5e8803317061473e3b949e41c97577759e785c4129e6b2c3402e316fe9287c6a1081be385e6aabd301cf6812b2f6f5cc1f9ee9b9dc8c880e1045d3b30dbba70473df396f007175b7167e055900d02ebfd362d59412edbb06e657e66227a4f1926be4d4035f12b346e92acfe40f167474ee7099b31daa1cd7c1ef91a36f1e15c0c253ed0f267a79acd95c01dcbb1ce4dc9ea8d3222b5f9543ae3c6a4c4a6292e7652886e5ea44fa3d74e57a9c2a13ebf56d90e49198d75bbf9d051c8071580fdcc4f20c4b4ff87c8a7012f45eda92d20e5e888aa9f121f2509dce622cd1dc3d415f393306ed9111078b46361d53a2690088a7328618abdce928849aab5e28638c6a13c8cfca69bfd34ce75fe0d9b1370a00d4eeae008133f372385da77aad7e5681cb057b525e2fb557b2de736bf1a1803da88d166e393dd16ecae58680e1d2c6ea6e7586124ede312d7bf8226e72ca8b08691476592b5a34955c53296b3c9ecefef4e24683702f', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', '\x3b9871239b604e45ee3aee4d3cb2a4ec', 8, '\xe034523de5e68435141a27f04c85588a1167f694113ec77e356a427776ec406c44900354903f977f4de684243de41b067de18cdd8930cfa637f456e83293525ab7be283cd4a07f90acad31f09ebbf2e4575ac4d309fbfc3fd5d6d3357dddd7b140f9b5c9b66c49de962b93a8638e75938f65e8e6d5ec501e0fb6c040a4f15d7c100220d62e23f9504feacd3b7ae5c74dd1a355fb683e4315c82c81d638c81c8ec2276a4cdc4165143b1ff588ebf3af7749c699c8ea913ba720d26ffb74d7fc0caabbb69254bb8b8ebcb8b9c860410a1bb1bb58b072ce54df65bca65af178211e5c76fab26d084c536d68008b1ebca28124b884d2eb17bf3a721e570e32e847f9d13404ff425a22fef8a8cdc5dec2d16ddf8128ab3042e21da64f003dba7e4afc63af2284185a4968ef4c9c2583f683228c9bdd287921685f8b596756c15d84180aff1de6ad1102533cefcec0a2c79231eed2c74b7f9ee0b4f20621951faad13cd814959d50c9d52c0b72db13a1301d98a9e7a428ff5461c6e1979c69006e726a1d3c01f1dc42764a4ab6d9d5a1ef633bb727931dab7b4e1fb2f3a2fb9a8565aae71a658c1138e2daaec84d8d94760196d8577a21d278008ceb5267e4b274b278bb5ee3bb376c75d73f8c377b9a8ac4b3d5f9a9567767db52903c440ef0e0cdc0ecd6c3f68f7f0be40ce0f40af080af06725b5f5d77855958e58339449ea89d835e0ab88a2058d0bdabac158ee105dde8ecaf0fc8bdbf533b11ec33b754836bcc4a72b3116385c25124e8aa22d4d227db8c7e9ee82fd60544fec133215f20d4e8d22a00088c435971cd0728e4008955b03b792fc4909551ce30493be3d3e765c7a4f7f251be7d4957c36ab63ce379b851f9881e73ec7ab0d5a354e25d4c230115d7eae726c0d2a3d9699c552ce9ec5f58719eafa11ab657d7f8a02bc7859ea371f8b987272039c1f6853b2274b47ee7bad40972cb891d4554ad59e3181312b68877767788159915b09772d508471dad4d774d515f9ca12f408a676f6653533d0c4bef594e370e010deaacd2d7a25d7d1e2ee13056c8ef614b82524f4ce67bda0ce7d93be579d4d82862c83333cbd8607e46e062145889d55a83a4c7865d62cdbd1ed0bc77397ce7de0dbcec8e4aed35495a8836a4b40cb6bc758b306156cfecf86bb1500a587b75c56ed888cc9ec70ef0fcfda002b49e775dad322fefb8f8eaf88298f62d46efea64552fd04eeb59c70fe1ec64dde4efce062ef73927d35a5a2f63148c0c8229e10959a291fa5a613e4c618a0413ee61a98b725cdda205fb4eb760ddb4669964777a3c3ba0f0074d635c53497b6afc180d411537a48ad3fb101763fffea73e0b65438c576cc3510fd065e85bbc6ade5acce3f358e258d3be8309e5221b3eefb97711b051ce5b9c1fbe07734be883d99806e9d1b9b4e437e1f77405def878b4b99f7cd251a7efaa4c7175', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x8ba287e8c2428113d3feb8a1537a7a3f', '\x8129dba7dfb5ca03b415b44c1d73233dd9a5640aaa8d72ffdd99c4ada5e3a48c', '\x6a43cd5bee5c95d11e0929be73bbfbe2', 9, '\xb7dc22ca03124787a27a02f2ebe7eea1d8648ab6df48cd6d20f1cd65708762413449ea21db87a20263edb17bd5f65819b8088473079fe4904218ba9efc71882e40c7e78e9cb7285bcdba1bd61c596a28933c72f0fd420aaecc3bcf9af417f8c9fcde9c20d08a996e7800983108a0c59f2a889e6abd6b1cc1d6e719c716a1a7d6befe8983e859ce4a47e3783bd9a40ab913a609130a9726046f68097ee0adfd2ccd8230fac2151ba665da7e5ed6f7b4bdeb31fbdcbf2c9ec79269674f16d6cfa8eb271174a9836e53bed454c961114f3706ef47302471a732365ae46f34a12664a8cc32fbc294abf6f376ba5d73db6106d2b4484771861be537498cc8b41d8bd4cd3e6097bc00d14b120eb729597f24f1b1f4b6093efa2f9e62e671d8f56f10490ad7ccd8aa97a426c64fd238ec6596f094556942e170b9442eaa9ada3e5a7e7c603ec73544eea9e1000e329ab6fd46767b12ab5e70827eb563e243f1781284078bf7b06c69cd7ce1af3a6eb083cc8fc30d89c330cdda51992ba18a7f14c1e719f6f23504fe0c46216ac50edebac3bdd3410c3e523433d822a68c9d2e8e6d3b5de8c8186bdc3253499ccf95f6b55706b5526499ace043ffb7ba11d53e2f1a47437f05c494e2cdf53b95f6b439ec27dfc1c8eedc084856b2f57357edaa645e2ab4630f604d32277a4ec137a671cc0caf347bc5fc92cc4b062dfffe543a93acdbe7b3b071f15a744183319e4a2ce9481ab0bef0ecec5364a855d975e67e3943f78547a1715d60a397f208cbea592dd007dd82364c65a4affb273f3513634431b3293151801a6454de2d792986faa4527d9b1e5c438e8c0175059d5a1e7c44523a0c2d991b7797a2df1e8ce1407c11e6965d04f4af43678e4d1bb27d3c38d5699ccd300737d4f00466f02dfaa1ed0b1760337ff33baef71c9e4d08b8a84a983de4022e2510ab2e492edf42a090f3a7c072f47c5dd0646cfce1ad091d5cee72452ed3b1154db82e4427cf1b1d401c59963b3142502d759011a9ee8af1926088c7b08243c895d42cbd271cf294f55b2299f37755045d50666c0f179b556f8f9222d72eacc9b039eae84786a166a28359c2f304c1a2c55fc8e6d6373c700966410d8b2abb53630ef524d99ac0f2beb9fd3a6fc5971e138ada84f1fa5093eb419fcf24f37e4918610421d306bc5b5d2f806e19a4975cf8ba153b957dcaee66edda0634f236a92f79db6d6f2802d22e479db38cec6f1a49672b0e3efcaaf3c98e90f67699a1a22ba1bd32b3991caae8714920d1aab1d3841a9acb591f37def908c42c20c89a2e7aed4c3fbef64b5e69508a826a5e870dd0600e5ab94f7fe4b5afa2e143d446537cef9c4e8d0fda1d79a73112e896fcba0ff1a236043199903fd7ec1abf6c043586714d1c8b229821ed298aa0070262287884d7ec935785311f1015edf4695a432446381bee8d83cda536769440cb', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x5ec1158b55603283217c7180d6a9a4b1', '\xbbda6c206e96516ca821a9fa6555693b5928fa56d31544191eb38de90413bbdc', '\x543996bddc4f6e8db9c00869ff34bf9d', 1, '\xe926ac4dc29706d87da0e7db7c7f99284e7a6a64f8bb845d0ef982afce212af1706a18ffae156eca274eed2bdf9bf9a152be087c4481ecb8d76c179667fb30593ab7d67b076c9e4f03d5a58f4abdeb8c85017e32e65324fbfb917de8518851e00ca5c332b2b1308b2c61df19ef2f1397e53537380b703e8ff6c3b8153c25c96077506690bcc1ee4b870e408bb692f8d674dc2a95809e6c234619a0cd126e6ba71b69366581c69d24379b2f8d19a3d8589a6005923762e4b7d1e285a750bd76ba6042a985543011d8cd53e8f3e837d7cf2e83e92e56027e3357a0636a8a7b4a940c08d625ac4ae668cce40a3f45860cfecb764f2e93d2751bff86027586aad3bd83766807d7b6b0fe19239ce36725a91ebb10ab0d0a83fc1a7d4511fe96f933dd7bec6a2b107eb2b37a24250b85dec4996a95a4e9bc99aae47370545e3009f87baf37f56b28399ae546c8f017f11f9855f57e08e6390b9ab05adc4a4196f19355f9a4b7263cacb5117ebf54dbd538c89ee5f2e5775726ebe48037a9584c0c71b390bd11668bef9b7aa28372bcd1013b5beaf6152f9df617eca33cedee6a12861ce60d9852eff5810e5a18e24dc142f63b6fc0a6a77e98775bf10a8ea4781b8e44b8fdb1fdd6e5ed686e4c69b344037ed5087b96bfabfa8b7b1151bafc092cbc33e8702226de961f76fd7815d84b0b25a4ce02532a05534c6d44b17306467e23dc58b8523c3620d62d7806899f64761c36926cc9136a950633747963c228670809166a8c5f0ad0f58ae6ef74a1b8e5cd7e88e47a889ac107fe818c5f7496eb3a0fbb0b2d1fc72e2502ebed9b0ecfe6816acceeade64d96bb2c398f9eb851fb80d19b31ae42ea67d3acf692faa4a1f92f295536d91480def9f0be3b9033c88c2145dc5c78d610792f5d897a4acbd663923dfe3cb06b85d17d906854959559111e15e962ec6145176cdb4bf9ab5190cb66bf7f043cce374b1f2abac74894864afd266140125f4739c3ff7f068fe9015fe9ce03d180a70f0fa7c86120dce979fe1968d72161bef0873ff012e2146b26031fd4f28b7440f5e9a0f100a4a0197c29295fadecd444cb1d12b8498241587b29dd14e4c40a9660d311ce1d4f73b9686f9aeb4d0b459e8db6c58cf7a6394ea7bf83135ef4febaf2ba621a63fbeb11c91d1fa1d3aa79eac344f1f1b41e6b223532c1790213386880ab7a4d8fc470d7f9c43fe66fbf4b0363e4acd6863aaecbc90d57a4e84c9ab90bc7ecc0630656e09fcb0f5acc2a79ff2f56e469f3930b7e281201a23cbf9db81522159d0ec86d39affe4ec6b76de171cac34bdbefb3ad5c72787d9c966e9c59f8c23f6c63444b2d6459a4c3f1246891a45ce54b3e46c1f2b8ec46e348ce621b4eb413346806816c8a0297ac00094e1a4385310c446f230a1d8444f5ec79ade07364f3c52ff9dce069cbb1a1a5d18544f0966ec09be7d7d3d0c9b716a6ed9adc0b1c4240f09d645a33302cb2f49722c48107e57ee6558e51893d00451343e9501839c35dda5acfe8e5a5b0b1532cc243a7714a3945c8ba979d763c947f20622e70c1a5caa4b4eaa79962e6c7b7fdf53642a204f08f06955b290dadf9a095416195b94811779cd57fc2504c107616102b99779bfd32279cad38881acc5223840884178641b3fed04dc1c03520d32d5be3d2d870035ce07ba7cb868a564f3e3504f1fd81fd474e86c31c243b8c5726cf64535af2d1f76e71849497130946331388742df36156301138d6f1bc1b46ba159113bb5d0ee398291ca6626f02b92099e6332bfae4248d8964705f5a75006b8c7b1ab74d6c0ed405a5fc0ecf12b127197ec70b7503d1ea2a05d6aefa8d335ab74e28d6ae5f945df885c87bb5c431f59d5731f27ca3247c6e8aa4493cc6bc00b51c98389e5a48e1c230fddb8e166174f26fb0ae372fe88905705c45eb1ca55744ab4849be48c42f6fdc8dd9814cf37d62fea79255409a8233caa7f0e21bb6452bae1387864ae9043fdf8582aa9110c27fadf861c3666dcfcdb53d29de03d6f1cb067825212dd1b281d49c25f075c85a66c94b41535cfba42fb6eccca0ed109717c847343ef48cc1cdafe482c407408f1fed740d5fdcb6e5186c5e9080e1e80835fc3faf494bbe47e6840867e405f4db4f45afc7f324b6e92ce589f95edf72d9ef434f67e479768dd8d0999b340b48895db98d9d72089820dfc578b1100fd05097d10443241376c3a3e58a7adf71c2e37fd00172c273d83b0852ff4dd2a4f91d85f510a888605b2d291aea25ed412398cfd054c5111f27215ea6dfd7a506b0f34b9ba035bc163c3dd578e7dc8b1c805a99d42592f6267997f905f6a17b60cdc6a242812b12e9c6688de5637077108f3dccf403fe35a4412c0eed52b33aa33316805242717ff998f8abbd96dcd670694890d3423cf4266797e956868c6ec290b75272c8f2ec7c6450a85881c71a346ec81be55df5251e4d665156f2d4263bf0e6ded6ac2dba6f4937e006402a6f8d1e4ba5ae7c1e864502f52e6b86f24823cdfcf8164baa78a9f6b68c9f980a42705099cec35064ddb8c2a6a90dce36b4f22c6087906663c3c59c4fd45f1dcf1cc5a0da0c136f32f8aaa42235b71c22812728cf78618b30d2a608cc4baedabe21c468d64a3cb6c8bc762b214f6e9a193647ab9e07f608a309b18f43adc88550cfa527c62a0034a345ff8c1871a16281040d1dd30bd820f2e92e77a6700fbf49a605f05e2dcc3bc33a53f411546e96577d6fdfe46f931b6c349b296c54b63f9c4f14d64b75b12de387213baaa3e6042dee23a0dd0af0f5b2ddfda40c27c9346efc83ad2dc5684465d30a67a881e5b5e83360d43bc91a25cdb96e0e1a47fe5374e2a9f63a40c70558989395b192aaa29d98b3fbc3ca6fc58d43d3f06602c3bf7c0abeb82b63a618af46cbea0c23d56c673f6f216c6a99e286d1d57105dcc681337239554429d066d3dbe8781c245715cfabbacbc73630457871413c9c74533e3f90b7f4bad227049e0fa5278d5b79d98923d11c6d4fa30a2388aa161650537306349969daa21e6f9bfb15beb5af609815fd90d7761d126698d3d4d12029493b53172670b27a1944df8ffd014bb10f2671ef76e42bd81d0b3bfc85af37d6516a45f2a6289fee4b7389f034f8c098233d7fb94dd7a958181aa80bcb61e471453591358e541b05745df3da31de2392abd8ec2f036614d2c795e372a47888d78ae88ae02b63ca52fde213ba2fbac39c31136e53dd108e22ecde1a9e1a2f59b5a1056e38819f198ab5c4e077a22d90b441d4de15e07590fca147282366651be3a207109e545964d58bc3983728c4a28225a292208c5e3b173695401471980e610e199d35194ae653b819b0f08fc5b1be4b1f9df6c062a7969ecd8b26356e36dab7b058eeb1f0bec69bc2641d5d77af3bdb6ae6f73c766e3661124bda623b9ae7579e920282ece37329c2e7d2311f1a61ebba3a8f155d58c5b04e46b883b89fd9e12782d0c2561f98403859556a57f71076fb3e9b9e8d66b1c2d6a2b835c78a7b0010e029b001ebf4a0642dd4f1f3f984882069a9c478de02aa3793db99d9373bc0eb736d290b78020abfa73ec8b09c7cf1d8e7c43e19f379c6ebf458fb64ba57fac4a314df12288352aaaa337fef96843ea34bdaa88852d68284a59f9cb1b5883e7a801962376833f3bd8e170fd946554b73607f403dc1fb65480b31b7695abe2f672490b83dbdce35fb144eca7e2fb011b7b53bad30da61d17dfc58d2189f00f3d30341865807207239b27806395c3e7d7e6c0d641b331aa259a3f578c2e7f21dbf1f6eb92ad20893a8d56add91d33d212f263f4786227c8177cca272a92628f7a7a9cce20863179c61f1d373ffc471b578a572170b81f3e1af31b80a881e6b277d8f4eaee2d1913db88300b5812021a2ca51f6a4862ddfcc44b2aeeb7e746630af95b2646b66e0a736ee061ab06420dc345629e001ff44f5ded542b22f12abd422eefa878f3070868ce5da8cf2c8fb0fc43c12530c90a769959a8665485949393c8b57616a238f3fa2dcad30645ae005135c289e364f0e968b9be2f9860a2e176bc200c9348dadb192d40cac2bb02ecf5bd3e45c5b8a56d78559bea1b9ca69582cfcf2b8e6ea0895922c11a16230d9308336233d70f54c44583e48df50214dea5a65c25e4921f37122c6c108fdaccc0654aa658db1f11a1a79b76bd6dd9aaf7d7e9eeb777ce2d1e6a33102f6d8c260070e4be033fee816990578c5143db512e7773a984fea42f4f34d7d45093e1baf1d38958083d15296eff118b93c3dded3ea1997d3f154bb813b8d9fb0142c7be6479d9bcd98437d6d9b93b333174ac1f50ee0e9c046cfbec918ad940b7c1c5da0caee6eb58bf0c498ca67561d6fe473a464a9e4cf4eaa87c6edca8798d62a514b9d832ba3f5a5c1ccb29ded0f9fb2fb1a32ad05337966d65f888858a6efa2fbc6e5949525d4efc1c112c0c7e2933d1220b71fe9dcc1ce7150a21577e435591c05812dd217ed159d280c66202e64f45007742378fe0cdf0dfabfd3a924c9c452ce0cc5c889e1ee38e8daeeb904493ecc4ef7052e0a33fc8dbb5a6b3eeae5cb8917878b32ee1b7a3f0fc58394531cb04ee34999ae388220967ff7b320cb66a5eab5f3b1cfe5cf4f69715a8a839cf9ca7b65c3e442d6f60d20af186b18eb7978e34aff07470189f2ee56542253c1a36dd16bd65e4f4214bdf5288a6fa67e82d641f07f3417e17fad6612bd6202cad6115e9ea4a57766dc982fc075b8bf42386af7fc04125d8ad81bea7c1f6bd064d8b73411868e80c20d1001b6c20fd0ba2392b51325c76201f4400c0fd2eaf95bea048aea6a8d089f3436c9cbd1ab781a6a2540987f611521c68276213850d664442b06e7b5fe1c863cf28ba13f20404754287e7a7f93ea4e10642fb6d39c52f25f2177c58c575573b78afb4acc21a2318800a160f8da37a5ac9ef0a8ab98fde31f393aa4f9e3f578c4f0d594b8bd53abc0ff6cd4e4ae0f81cc1bf64976e65e734be998e5271ce0dc376e340630c4076d44f126d65221178986d4476dde47b5c4e33461cec6685c8b9838e1f09b46387d5bf79e9c113d9187b227825da69410f3e63163ad2cf578314c54291b2d366fec009775961e3ba80a7085bb4c44029ddea16ee694ff73dbad1a187dea61f0a3bcc5ed80a46c1db5c2d2982fd6e1b1b72d39d231f035bb724b93a78cea57c56ad30613ada30a63e9ee25c3962fb416c5a6811cddbf506b476d1ecbced5a7e42b7ab90d1546dabb6225c8760421022a9a27967511973135e31ea472afc80f95d55d1ed2e73ab8e0e88d81d302e6b22d4169778ee4f021f607ff47af01cd46de4e27f5b0bd7ed9621be92a6902cb83005b098b5cfbc2458f81bed0d3e4fe0c5ee61de99b72f95559ab673277851a0f8b7519db97c43b42c11fc8575159cc31c34c1f65a8924708b6f47e8ade74291ab66419a86a52c6d2c56dad484c6ba8ad70dc537a5132293c3d0a683e71b127a1238af931149b6683e838c5d840d8fd9551ada93ce9d8052bb66f33d9118fd8540cc1a4ba7692247c1294e6b340de33d27c45663de1478fbe5d082dbf997ef591df8f5355af94f8156f8a51ea103cf0b063396e099fc87c6f0590753ca0cd2f9c82980a5a905dd67a2e177ffe3aeee6e37ff1a68185f0e807266abdac7256b80466d7b20eff879972695ff7b35faf311253ddb32a625c363fd18ce95959a9000bf47e8cf85bc2173a9ed33ae7f5ed434ee2fc06452d1eb27438451dd5e68cee2d2ab5f9b1fb7238c1ec6ed6ae', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x5ec1158b55603283217c7180d6a9a4b1', '\xbbda6c206e96516ca821a9fa6555693b5928fa56d31544191eb38de90413bbdc', '\x7a3e41002c6216d167eab77cc5613e90', 2, '\x8f838d2c36c8e37084eb4f043b93c42b1001be4597cf4c1f0e166a7f478a02099b18de00575e813797c7844d11c7c07235ef6a30325aabd025cd0e830407b635497aa0d14a4bbd14224eaf38b7e1e54ca53ceebec3e9ba9290729e51892e72ae655a84aa13991b8ff0bacaba2997c36d68e28896c9283527dedf1c8699dec084880c2fb737511c870503a58003f02321d04a98108c6879ed36eb0f88db1b00ef0619cd0b8491ec8d534063f59b7b7976361d917ac4ae36277d2a6033be4ca802379b9114d01cb38a7df94678d48f8b27937d4e0204e89537ce6e4a30c6a1560f77bb3ddbd8a099b013c6f50bc63d8f508e4add9bc7280dfb6865a863defdc3e9e0ab5996ea67351b61f26bc12e18ba8d5814ddbd59bb45f89de70d8596c23e4516e52a3bd8fa9a58d829c04769fc94c0dc78d39932b93674f7f838352ff026917a1536bf60acf1c536682a2e3c6a0d310908c43f963b67c823fd361f8ed5c97f9ab56d6f9691a8a4b41aeb44d1ef817905393355850c473ad0e4b5f2bc09b909d66c03d0cf953534a61f23bdf0b85fb7f23f8752f1b9a600ce88613e6f71d2dfc9b3502df24b0603f88c9593d8be7dfd5a435ca7d050d298dd58ea55a2f3b8995d829380974fb3b694a1eb9f9f8d81243c54d031593a3cb20ecfeb33ee1c464c7835e31a25f00c462d983f3f36d5c65a9f98a4d58482488a3ddf015aa7e6f02bc525ec862d9e4e8e4b10edcf25f9d6660831eab10f44ff8c561fd409df26b4939bcde2f92e20412fe0866eac7077278000e95c53248b03079e54ce989604d70f01b011624855a54ce6ad834324b228d04e2050cd349f1429e076d8ced4ec42679c39b6a4aa4ba5a258e668d363b160d91278042643414bfb980ab7beb4278f1397c2a678addeec91fded5d82ab822e1843f24eb0213d20f648ce6af9262a2f5e0b8dae417c95b8f0c8c4ed800950aef45a0b4e826db52d15936bc98b4f8eae8b61b6d53da10c691dc3d16ed8bdef424f207b17292d07028cd926081072c54e76636de8dfd48e65d1b82db461acb3b8b7493ea8bc50232a97750275c0e6ca25f35150602fc0bcbcd84b4645d0a38bc2d5d93ffbf00e0be64dac18259892e34bfefd4dbee7113c5794af2399d254d5841ede4e57d7860eb1d1a28944ebd7d6ebee769212a0dbf2ae1e9c75a28183ae0159a1ed61d615c7ca42ab5c1ad96edad3a5d1982f43cda88c01bb1eab3305f8764b05a705bd437d60a7f9c486f26db48314567cc68cd227ea9ee986f97e5a0d2bbb4395897375320cc406c0467c475c8c73f82a1d13532dbeee5bcfa60ebc6f98f164dcc02743bf59aaed04fb9e7c46f27cfc4a66a6d08ce18e3937014ff5214c6d4f7152f27f553687294d72ecfb5387151b2c3b6182d6806e69e12756f69f49fcd94d10f01f65b547bf425eeba0fa01827482a8ee4d7c3151df97a2b6fde664ecb1ff57334baef04ae6579834bb6dd85c7f47a830b8bd5f4e46e5fc666579ccbb05adbb71bbb820f196703638623c14e076a285c43b0581583cbf1be93437268420170eea86aab5fe467f93411a7cdbe2fa1fff5b0165fb9268b32d4e494c98f1b5f85b82368618b4022ca5e5eec7a878bc128a929640c2dcbd6c9c25fe661be8e94fe8a1eae375289a199c04188b1aefde4b3ebcec3d4267343915f3cb5bb050476799e43069a4e5d1ac2c500812740b964449d2a16c91546755c62c6f6a4c58c7488692756bdd41e8a211331b674471b8f6197b3fa088eef86b69774b1e29a43a476adeac7fc79d2429494e1572d54b5f4a05405a31f14d5c83e7bfe87bbab0cbd7746c372b93b1ca76b51236cb54cec6b575dc778d498f3520e6b1ed5960a930682dc940c4906a46ced0e316db556a82ad86ef5f5e50bb12684f40a00b4d4f48f83652f5ae0ba68be104a36add8581ef18c8acdb45fdc3a4ae51203c810a2bb7de3af26361ba777921879c6ca4c242f0d405903aef3a06c8588291a0f5e118acc0d1dbbc58b160f40a8fb2ba20147143378991eb634a4029a42b66837bba73c1f7249059800a8c1e95cb70f5055812674a2cc51fe20f52cf8629ce76baee89ade96e9ff9eac1eb1e2b8c41dacad4e84007938b75486b06eef23779de6a40684b94b51491d7befa8ce15ee8cbf5f1b72c16dff015ed7926f46306bfa6a94dd5d4ef5f12c0a5c0d7826db37c7f3cde3eebc30169a774f1b38c185687d7b7e318c3684e4611ec53672b7556ef1f07c55751d78adbb2e9a9e1c3f1e0896e7e64dd63ee711523f59e5dca4caa2a4dff94608c882ad49cd2831b78cc038b418ff1b928cc448a80dcaf6514358236c7b17e03cb3aeecade53a3eebc6a34ba0c1e33254721bc67605904fa2572eb011defaa2c763ed212e28c0fbaf0051b373e381ff5cc720c538fabe69066b61dd3a5da225fcf108ee71e01d139eb16264b9628b1b38ab6a77709cc4fa19bc9a353852612cc9a4083cbec7f12f98115da24dcf6fe75ede264891f2b3fdba0d32731beae3fa1b07e88ac8d4703a57a1c689cf8fe2a8aa6806c352eedb903e2ee540eef544b6d8c557ede8e8c3ffd3b8114d68e6d4dbdd8cd15193890c6e31e7e2ac1b762ef0cb22f1acfd03dcb2ce69696c19f8c28a49716f4affc2bdba0cda22d7d9618e1e4b00318d2429c14a589d19c73af65a586eaa57a7c74d0031e5fac3ccf92246fb2adcb0db34f41100ace5cfe6ed468a639d9219179aebab97489cf1ef56ecc229292ee71e8ab9d03a623eec0c8ae2a8801c215c3dbde3513ff93a6c64fe82b5edef61587c1ee44c9e41d1df638ce742869adb1d2e5138d27d366bca427dcd57888d3c15c929640dfdbb1befa769a2fa4607891fd547ac3c72cbb663aceac8d32372840f68e82b7107f997547cc23e69f258d8bedfd9076790081c9ad2f53603f5f672d6e0dae4e91cc4c8d26a3f8f9fc2efa9295153f25f82efdb4e25d3185b27a66f9adc7885293b30489fb05a81e526937792b04375af84b3cdec81445c4b8bada009714d773cf5219628bdd28ad28fdfd3817a5e2095f1dd2dd88c37c10d4b54a9872c64da8f9a648d32cc926189207aadea37e858a489789808d90943fb9abf5940a972f209a0413d45764a6cdd14c913abbedf4d30f7698ee55a1741bb1d2947585967b5515b8607e48143fe727e391a9af6840b62781d511cb9b6c1676e13bf5dbf569af4a5ea09fa3f7799408d2df63b3ddf079932c02ab9f4eea56313c23742b6195295848b005aad72300480f53b7eca0a49f4e3094f13926d370ae9393c4250010dd490f65313bc0b7af399f48af6df594794dc4ae562de2c728d784148a6d9381dbee483b9df712fc04c1178af4da769fd85cfbe25fa23c6a8cf80f6fde3cfda9a9b871e8f0795ebfbcfc3ff701365a6a823d9fb2b6f987adeae477818964f86bab139a352f4e74a471b3a8b55a01215c8ad3c0c423d45f3cedab5e41e7d6c4305b650c696c325f613630e38f1bb8153a43bc290d8c24c86ad6472fb9859c1639a68d6c5640f51ae3cbfe84cbd0995e5823f212408d0d0bdac8f46a2d5650609bc8304962b5cce620f63c9e89de3bbec0cdf2ac38173cd9fbde915e2f4a8e4f822d50bee9cef26b63917aeee2a314545640cc18b1da9d3b5387a3c60272e3590a7b2d259805ecf01960e0b928856952521c4e1ce373f7a9bbe55fdce063057c390d238043e00c5a9c550e1f9e9d381e0c6f18fafe3ea36340d411ba79f970386e9350a4da531ed2b25d19b14ddc7f6faa18e8e49b827b28b2e8c1c3e12eba1f6fb975b6e092678009d196f1569a62d3d848ca94199e65313b4497ba737fad8e10be6aaf3b5a6f605966d41bfce31fe85d20200f0396e96a7e051c41fbb57ad52e8027d56a93dfdd8b46d0e80eeb65816cc48737dbc4846f9770bcdf2dbb8164444d5f9669998342ba42a9692969d9b22e3337a3cb24cd0e060551a3f0882fedca4e589b68b24da731787b8697b0218c31f600b449ffc3c0e013d79a7ac036678e3f2e707cf417438b92ad2ac7b2c0d5b8017326aa719c72c89b30d3846109b88074f98832333037360442aa2ac4f4dd064aecdeed6041ff01b632365a91831ad54240a9e43e716f6ca759277ad03f06f8f2aa714f704e732dc54922b5316ff62af9144ce97902fb88229d5307e9070a3738778ff7e2771eea88910c7eaf818dee95fd3c14d5c360f405baa136345239554e75efa1aa3fe3d622cd3ab3d007e727aab9373c90dec71fad99bb7913c6c840b084073860a6edff1654251912884e094b7ebd8c7367f159719adef9670fb0c77c2b321a5583d6a667fd62ec33a84dc7bf7ab6c117add69a6c943eda33951d0f4fb1aef49c0a40962544591bebaae39290e724124e03a36b89caaae14492f1239357ae81d2f6a53fa8dd0c682b4d122d9d419d844e0d535afa2101dfa11618ad3929cc68642d11f86132117d72176549e545061340d2c40b82bc99b7ec28628d2c17c7a406368dd43971cc01e5092046baa55571d5099a40a6515250749a9707e170787a52aeb542f298cc2d7356ac931541f338c4c531b705890fec83d92eb2011a24123aaa96355b3fb5cb7e31c08bc33fcda1566454cf971dd468ad584ada9601f666e7024a0aeb01e6ef52619352c04a6dce08f32e8ad00713baa590bc97a0911551a38f24c3e7f9cb696f8c5bee6e6c732cefd57d3fc177907cdb4040eacc037b2fab89c7fdc5cea8db29fd3f56328a2a52deb5704ebb761151eb2416df9767eb6952238b053b004fad0a234a845eb3bd2c7b857e872b8ace173ddd4a246e69b7c6a89b18457072ea887a0b8856162d2dd5231e3d911c1b9821342659c15975d485b16cc244e5bba7dd340767c4bf0aa4a063174267e52e40619628108d9ba8f4a52fb61d55fab160315ffa1e5ad67cd13c651dcb32ad260291171e57edd0b3f87882eb238d613664a493890373d0eb3d20018bf200dbaef3415aa35937b90d09f49e9d620f8bcc550f34dd391734e0ecbf14b8316c28dd4673fba113caed8394557e9b80280ab291bc6397d97b17b3b4375f64d858a3636dab076197d375e841a0769d881c5f7353b9b8e532b4810352335be2ff73d6d7ecaa9fa2212dbecfd3971893dc4085df4d3d31e630172802156b8aa0ad4409061dac8924d5bcb22135725f6470bb6a32d9fd7a7f95a9cdc42ecf05649d2064eac49eac176445d4a7c58f8664413564b2fb4e80ebd0c2c38e5900d91b5702ef287e081d986d36a868dfa534713d7c2a4a58bc6558edb1981e2a4198e68951715c52dc991abc4f983c72bfb7398e9e3f7c602de8afe3e7bf206241a1549c473788fd08f7d85e39444001b44da6364360835c8bc407eb32ba27f475463a38e72aae311429cb302a1d854f794887005914a216b1f87d6393d5ecf3400975e3f5e8969f9e04c5d63a39d9ae06ff68fecf5837e0f2e797b99c7e8795e13b240cd298c2ddcc920db53adddf21d05ace6b283949e6ce7b845d85727d3a4eb82dcb26c627a98d83a434670ec69c440751854f143ef6d42a305de8b982a5a60665679f7a430d59df12ea8c5aae412aebf85b3b47f1e82fef96c3dac902ce897e19367086211786b7b2e07bdd6422775eeb884643c27c3bd06285bbab45bfebf5bc47187633daefc7d7c1e8db54eeeb9012f5d1b7c9ae85b9fe58e339bfe2b068664b862d5583bec2b8bf970521215bf7d795929d126ffe3f848d7a1daa32fdacbdafee7d8fad341886f6d25f106974412d87561eead5c623e428a4dc3c73207e3d1b87d3a100', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x5ec1158b55603283217c7180d6a9a4b1', '\xbbda6c206e96516ca821a9fa6555693b5928fa56d31544191eb38de90413bbdc', '\x4b0ec6d9ddedb8e03f3b4d98d9f35299', 3, '\x003bfd999c67b0b9a633da8e02c1963db45c55a0924cbe93e7a8a61976c317fc8fa76ae0f28af824de542d07b57903a78d6ed8eaaf9e87c153e15de5550afa6f34d78d5274da13899e6cdbb2c090682178e410e1786c29a649df604af9e34eb5bd1021b0fc575a337f44d7fd70bdc7e4d35c2371acd207a432aa02e66de7e88a6573d286c0075506c1a7ad4472caf4e5eb1cace505b1edb9daa059f795c20107d2343258681d53e1367cf2f3e84dcd0cfd6d8038a31e26e4657a48586bbc303be9e0b1219e6e036f69b25c7ed57f1ad5f0772fbb0bf65ead6a4c58d1e25e36639aeb0f5d5686b94356c95dc1cfdeef8c7bed42795a2a702ebf6215a94d510a5d888ed30d786229c9ce752ff701800ea6e9a803b265abd3315d1635e693f1eaa6b1bec721c4de3b27f041d4c4800481dcb0bed938f463f3ef54647f376d36cf1f7d8a0328abe714a17acee08deafa4eb15cdc1126a40b414eed11adf77d73f05976f193f53958b1f295d4afa717ea45e10ded923b5ca88ab82a1b218cb7f69fbd45a27f8ad0edf00a9952185771d8ccb6f07d582e92b7c3739af6d2843efce2dbcaba0dc4115dd1c6534c0f0fab26c7fb43df35993cb81f20ba6e45bc4898f72c94c53e1e3db2af7adf123c96e6ddb544c78b50259fdf801a39e07dddef600cf45f8b63970f388e5260a711260628be6be28b5a91c0aeed11b0e605977d02663da660d1b7b8f73f1f11d6f5514d4ae6cf5497eb4d0bd6180e46e6809c555c3152d98b46eeb86c5db13a6079d34f7491e0c87cdb2e970f505d703450173a62fcc022b0e6d73867774ad7f650599d224b1fe9d88db820e92e8449493de73a295fc9bde3ed3ae1a914fb898735a0a57ac743d7c7fe285495e47cd5929b78419ae901dbf533d9d2e903e8e7ae9ae098551fec36e733ce3ea4333cf7048fe3c1ddeeede87f82530d6dfe79997c062199be66139bded8c82dd5018cd76270fc9a31145b9bf2c43ac019d1295f0c3eb5411715300c521694f9ccaa48eab33d494c0577d9f70f6ea16d3c6059bd3c83ec7c64c257e283e4340431b5f9f781d20933fb058924eb80e5dce74db9abb273fda1060f65116f0d9fa5a9ee313c0e729d22de9af79ea4e257a452f03aaad5c4de3a2f7947c0c95e044d90283098e671927a6bfe274317e7cbdec5bcc2f78c8bd7de80c66a1ac9b461d1b1bd8968644409d770529ff8445426ec9582668af70de04b566a4dec567f8a63dee6a5b750cd0e51d45b4753c18dd5f2151733c4ebcd15c9bda1ed341ad7ebf5d695cc23927bc0c9ccae260c60c885439849ca13d3fed1eb5ceee447590e315e92217ac30108d0e1117fc2f41a80cd9f66b663e351fe7407e457991822f32f8749ffcb60991cffdc25cfe3f4d972c7dc5cbd9c1f77a22b8314a68f39320c8291d0cb7f3b2a6b4b74987de3a584f844cfaaf9c4a59383b1284d09cf17daaccc9b278a845bf0b4840012fd0dbcc5b731f3ef70dcb9ec61d4bb8732cb28582248db4743ba525849af32911e472b86e141aaea55dcf1c8d7d1d42ba23bd1d419a001aea3a2cd47f34fb2db283406fa9733205077cef2e937f07ddbf90ef02c57b19e1af3b859e9593cecfd637eddf1432407657b8a47bc671b1d9e259913ab7d9b9f3187fc065824dcfa8c71614d2217d4c8f25f3c8e46255a46afc7160593d0f194b63559918be7f68544c1284aeb0191dd526d8d4857ff571cdb6af377039fbb0f06ad3ae62e21e6693b8623dd78fc954cfc24fe3b5f0107737975ce12bfb15cc5e2df0bd8e37bbceb853ef995b25ba08325245a185bef52bb1eb1347a0f6b7c9bf7ccc62cb3581d360227391d8de504d5561794554b055bccf4fe21f1f4cefa5186a7f7258eb2b99060f6bfae9a0b0ad6e4ed68d39559f3e16a8fe168a9dcced4d2c794177e424f3883f3e7fa0b76d3ebb80ac1c46bf1bc09fb0988622c009dee8e694807ef31ed9b4f7cf0b937e0d2650d0f80552d562d9d37bb3161e252d2c33b473419947b4b22925ef8ee1180694e20652ffa45a7282f48403f83d24117053b2d552d6f5c13e50e5ea703d3c70f3e5b72382f4896257f7117e9ffdcdbd997895eb2e56c5f32ae826cba2bdec53d34452fcc4e3614e85f5641bfddf25eb11ca9f2c13c36c83e701acfacd8615d1106f75b9d86138a38b1850118d35efa20de6d25c59b42fd16878d30921147307f56c0e742e5d6b6860e5d51c77e996a010344d48bfcbe83bce1078ff0899bb402f3e1700cc146921da52aed3a793b0eb6c4004180c67c4ad71e5b9c85cb7a0706239c346fa140464e7862aa268d1086f55a44101c2aa334eb2e7a71c6c9e0576c831a67b32aee01d07cb3c9c11cb2d6469b9a0d0ff04edd149d20729a8aae4ea809c7198648d46ab017c675c3babbaae0f091c856205e6b9f0bd20819b35e227f74085ea0a98414929181129b3856240a87e09f68ffdda031c2fcce83b55975ce1d92ede6ee0d79ccb9fc2da6b1b2cb7de43298b7f8e62e2870e27f7d99b99a9e7a063a33a42abefee3225a119f843ab950e8f71d9b776866934e8883371a8a47cc5321685fa93569894022f5ffbde37d346f2a84c6f20876af9cc7a9fc1542d7829c531f6780139a087710049b327f05dfebc34b4355109dc3633d898c0492041f06ff9098fefa8eb7ff1c2074bb2c8cde1acf5020190a6f8873369adaf76351efa5fb767d4dc909ec4a4d168397f28dfb550ad417f8ea5f4410de9192b7274ae708c66e50069508b3faaf841326bc6b3642976845f01f946bc343c17f1c1c594441a6c36d9a716cdd2af0b973faf5e6ea22db40475417ec8ed97e1da5d42f8490f2b48a5b05e632a43ac23c5e5669237a948fd16d677059cef30b18368242684405412d31a112aea3bd0d55ed2a220921cc6b8fb1698a74f67d221a563b3c1d093f48d695add785ed13ab0ddab256808418c172085b1c7109d8958514179d904b0343dfd42f63e85bcb5f24b1386f681f7193ec81b9511f14b1aa711d5e02cf32777e9d9c7384d190d13286003681bb1129fc6df9a9cde80c4fed7dbc2aa9da98050025f2e0d3f15a91d44e5cc39c5885411a756a35a745de329c179eea2250c8e53ace7fd9b09eb9b7a1beec18df38d35086195fd023b4f58b5a84637f3ecbcca5f96c3370ccfc0bdf886f3b5d072573632dfd40e983f9460ac531a9721ba31fea9bd7a319af5dd34bb9094fc841c779ef113b4cfea729e5afaeba97d49a4b8f69f3c278bc716f8310912e28c2f59e36706c4e1785517d66f923c4d94c7702fbb81a6ceeda95b71772703d9f4717077c3d4d88a7f652b09e8cbf43a2d1b9e352657b28e90ee72ac91f50f7187b3a8f9422db52527f248b36ce15439f9557a543a312f575c7cfe51622a4f6a0539ac507cb2b9ff232f8d8b680c2c131271f9c8f94c141442f273858b46bb9e9874b646c3abbcb6a56a729b09d3ef342c9fccf9778457bf465b8b4ea0c1909f8500d9828b9d21c7f7e51415a9610a9c5e6b439585e6535915c28cecb7429a571fa4d831431a7cd018ebf5077bd04461d2c033401fe8122029540eacfff383db8c468d019241ffd953da48347cc477e2eda2ec59e9c4b8f58be86121dc95162f972ee1160a1e2f4dc7450bacf7f7c959dba0f462ec770ff9c82171b009d8282e5e2e7e4e23c92079199da7235ba33ef5184468178d6e5c413d4bdf9a22881cb02a68cdaee1b0c090d15f42d1c0a99965fc297c76fb8ae2f8500c3eb4006fbd2bc8dc4d27b55318e36f2961076b3196fe3c75c17c9f26f155a0170f2f623f3eab508d0c003320ed0c87b512f7d03ee30053ee2d40dcbf124f444b253e05c4be1f117ec60ac3a0e255c5d51c4a5f5c1ee410fbcf0330613a1891e194cfc856e735f13a31777d08cb90ab2355319127ee07dd2cf0a4c68533771ab8d1a38ca2ed39e46e39ca8c40a0381f71a625f1c9b25bdfa47bf037d20f17c9c33af6c2a2679bff3acb65a031f3001a9e5c2dfc4735571918894905d34f79b8ee6e43d17312f20c544eb9e14ca47a50bc3d8f24d3a349749b8cae81e67cf1ff6257482818907641ab8a8631bfdb036506e47272090c4686cc080a46cb2dea7f23cdb7ed29dbed9bae0e3b02f03484a3625335215b4e2c346b36343ffa8035891d58c6280774848ef2519af2d928acc5e71abfebc0a46cb7eb13b3b1da4937637b7e47eca5a5c0ab034002e9f23547a1e587ec196062e4022255a3b41133db0a506c4ee40d0a0140105e9a96df4206d4d7386fd876a0cffa51f8c5f259b55597e6dc2c3a2f2d1731771f2f9be684a3222fd6a91bb1eb7013716a5c484f375ac282c5732d95ae938e3a7a67bc68b7be496dc5bdd58db3646ff7c378ab70df85eebd948f1e4befb7de55c098a759285718cfa936560e7e0edf8b67308dc68882eb2caec8ca035efcba231c3dc2c2ffe4758d0dcf39811da98ec3090f6ff83122f7876701b71dc97ee1d56ae8c935e9dda9bf3851d46a17d123ba1e8f077fedfb389350b7f42be7d8dcd252e05cdf617fd75a28014abf2635e2af24a383cfdb79a45fa69bae1cc832dd1e995048e9a807998c7402d56a28321b01dd9867fa7199f782a187a2bc1c444321cddf14a35b5528cf3cdcbcafaf53a85fc2e57c7bd0c2f4471b06fa6a4511587bd3c2c2d3adc0b035d19999450f7cc2dced3abf65104a67b9ca2806940bb96c819acb484e91234afd440e73c2c1e33917e897883e4f1fc6d28cb51cba3e6644f24c11111018f311b5a7d19ff24198d0dcd33c1017dda8d51f4c83b1eb28441f2eda0dfe84ee1e1f8274aa942f282e07de7ae45e2e3c0bacbd828e31effaed7c3081820fdc8fc279de7b2c01db893a49f4ef037612f795051ad026b0a6ce8339e9d37918686029aa8f597f9e4f074b89fc25052df53bcb83fb1daf5bcf207bcc83b6b3ab66974d66f5e6c7988b0abff6a571101ceaa218ab607ea86c0c1fc27b303d25f85ca7559b8ed27f7be2feeaec1d6ba0fe076d9edbbc379932a75ea6e82ca3a788fd53ea4d5262447d469426f8b7c3b40ba305037ae41713926618c499b7ecb901ebee78ac6d0ec1987d7bad150490263c0a1d50e01c522e10dc90255bef9e6b2ee01f6c9198f3ebe5dc68b20015c63dfee26d2162fc6febec7090879ebf8f74ae1f5a0942d02bd6d2ac578718e4a32cb82a4580fc600f5503b8e2ecc2c8098fae8245ec0eeaedf9be21535f61c41ec7a840682afc36eeb9ee637ca050fe69ff6212c170a23fce43b43297e06df6c0d4355c8f0369a4b72710fde1b253499bf36c31ad2096cff95d26ecd82063810b71192f0187dc131b198c43dd7a34ababc93415a65a9d1b2399b3baddf5f77da8208a86680d6624378bbfbdb177f5b9a691fc42e343edad7ca0673a81a69664259d46c36680965a06ae6e8c5f3d06fbe9e7f9e3dee3ce143d644de687af647fe5d6b1ba4dd57886ea404ce9b253b3322c3265c485e98b43d7f6314e6f9c354f0a7374ea5f566df31649d200ca7ce8592f0335e661a556a807c0f8d610116a3b63fe76924ff2f010156e4f949175215c0038ca15370376517ccac64aca589cf0351c3e8883fd8ec3acfc791790ab034ea3b0a1afad46fd89720cf117f8719130fa7d513d45aef36facb81f11398f497f9dda8f903159976960c1f8ea45b54441c3c71cf758e81e511dc9da6f6febd5fea9c5e4b58fc460494af30bce60361f51b9bb2cc0299c31cafe8911a1d57adec566523f29744d1fe08b26691787923126ed1d00f411b16cb508ef792190b', '2026-12-26');
+INSERT INTO relay.box_item VALUES ('\x5ec1158b55603283217c7180d6a9a4b1', '\xbbda6c206e96516ca821a9fa6555693b5928fa56d31544191eb38de90413bbdc', '\x42cbd4fff3470af4fd5c9f8061ea68e5', 4, '\xb0960339d831805486857db3a6cc35c9f1adc09cdeb5fb2c29e243c9d4202457d55748f8dd02f3089290dedf9e2b34c2ca3d3fe528114934fc20340324ccbfd642c3438a5f826669c0af966d22e0dc800c699c71d8c4b5f697fd87c0ea14f932bf43ac5375df5edafe361c28f04b8a52d91b739a62074781b5aa4266f0387d1f808abbed4232c27767ba523f65fd826c860b226d23a406f10f9a2ead73b259e7d38be035d7748c676b05639f3c137c9f76af1018ed94ab54ad204bc9025fb94420a52475c448c4c1770d65f2c69e352351d50aeb447d395d7708b759311b70e592bbc00b7d55643edc47d106293db575eac925cfcac6f74fcab56a66d2cf675a0d19c3b203bbbd12660491be758b4c8ea4d2f8ab33a4dde046583fac97eaabe34e9a1e4e3a6bb37a661f3bc433a456b6ec962919197dfa665eb1e1773cf0f1c1467eeda45d821363388239aeddac923aeed24da3ce0468d0d27a7a78d872fdce724332f5ffb67ed4a473c25bdb1d39bd243ce978b3c30ddcd3149c3b7431a9375837ad157a2050359f220518211849892ea0788d1c552c02d3c709b2a11f405d9020f5ff4a679a87ed4603829422e3eec60467d677dd97068aa4d175663974e1ec54010548aabc817105523ca0ec1ef1489b3d56f5e822d296c460bf31116c6af19fde2dc596311aeb010c3af00d326a8934fe7560a4ca8c101a2c7a3d2537dde30510870da45ba84b0c07d2b5690041eb9c5f8e95d17a54ac004658a109163983ee19693ed323619a7853f49a1ff5d8b6a1a7ac69bdf614c61928625f90acc7a5381c78721325a1ef8897c4d5a43a216e7faf9dff1d0fcddea55675c9d64366018bb96f692ebf0ac7597c63b4f4300c76336bb88f43e150e9648298b1807ba9764c3f9a06afb53c42059f8a7ab882d44f2f540a767cb42130f81a0320f412fc237cb6fb0b11450cd6b4cdd24384a1190208a82b2ffe532b0ca25bc7dc3ed4673d84100212b2b67300467b48ecc32dd5a5033d471df348ef0b239903d00b7800719a9c0ea54c289d0d10921cadc070c0b253dd06b5f7944644dc74a466eaf0e3f59f6179e57d9ba526bb3c26171d8faeb7c8262afa05bdb055793eaa0eac943d534e436f1916e7af7605488ece5d0417fe36c129b2be1f4c5a312db6e288a3398a20fbff253d8ff238ec76e34cf6f47d4df69c4f960e08cd90eb55aa73b4bb3126fb9e2ad35b4c47c45a11583bac3b81d0c4de8aa4c9cd628c0ed617cc4a25c5721a93a4006f1be2bcbb96b7ed8094fcd27ccbc9a60db1701d8129fb207603961dca48fe330ca20f454406f10e55a10f75ea6650b876cac7ab690aa87c0962e7a4b21ad509ab4708f1a06ec33a0f51e7409c66f3d7cb2a6a52fe44d0e81f0983a6d966cc7cde19638535308b6f4b36a216296f3e1b948b043a9b5262d5d7c0c345b36aa511e8f507ad2d5d32121ab0f4876725d9a41ffa313c74e24c67193fc6b28b77fbd3cc1a7269066e326fe9710d51a6a7797ccf6c3cbc21226cd51b90357deca7e99f2997369069f724243faf74ef8cdfd16b4406e25be995637e29360c76186c164621eb5770b85e8cebc23b2f398e105970e8aa50b91e8ec67e178b270a04dd0842c647dc07591bcda453c2e6235bd49d8e1a8d69ef91f7c20ced144ae3cebb95168ebad3eb41677dddc155128e0c31ffff5356e50a3dc435ffd05e9257ca17c2f1f76aedd9ed3418bc296f570ca496c28e4f2e165a467e92619c3e745ae78e7d2f5ca45ba78ec5c84e2d27e2efd8f391950e99a9e6f1225a9c2555105b39cec33cfad70ebbf76505b072593be72723eb9f1ebe446bf3109c69923d0648f34acfda637c66c550f5fd1b1de8e98c4c2e0b6f60a45f05a25fd616ff8d33e674bdf5f30957a69e3752312e63c32e9cf0b1dd9dc9b4359b1111e69ea850b57e91d13d52aa215411d239973409f7e9a5f60b82bf43c9c12b1de0ab99b55dff673ef929eb67593056f48c699660e4f7cc8e0fa6ac16932b0b7421f3bb7494e126279fd83db087e1f38216657e223a4fd6f1f783d8bf7d4f5c90474323ea787d2bdaed7f9c2e3b34c2044cbc0f3f5ca95953cf32e41fd0e7328cf0a2c4edb608c1d58ecabd95b1d29947b8ce72c22a6a77fc744819cd48c6154d111b640c8f9a3f9f5c784784d212536d174bdb77a96277103967496ff6b50d5c2789e19751be084a908142bc7f9ebad26627d9e31ddf198e7182dfad70441325f74c7ee5c2b6b2916899fa8be8b3b2d6e19262cbf2de103383f2a412a20dcbbad47ed68d98807b77c11299658ed1fd9deeb7bbae026cb0c62265f78cdb8f1e8ea285628b1314138b20a9021c73f75d2c88e435b08410fc1cef6570a5f6ea9ebe27e50582d616efa8f8946161964e800613cfc488a4e878e74797473a9a425ee99b981f5a7484102012499df4a5685001869b4411ff7b8174db14c55da6e706fbe76a1044d219f3fa632a7a3f529b25543bdda6657508eb4707baa8d9bc91f2d0f960e1e5d8c914ec298281570f0d09ee94aec1e66c670737761bc82811eb4cb8de0f25c7c8c21aea800a7b6a69b5c7832562d8f43527d5d9a97c03fd1147009ac4b97404efc0928e2e6ebefec37b9edaf00af9cb96b7e98a7fab966d6a1bee3eed20d4ccee422b4010c92b0f4fe53c1f35279410fce538fc5d54cfd44218827e41fdb30229379ce6da6ab4ce4a54451786fadda258a7d50be1f4c5eff1f37e83021a5ab330c0054ef7de89a30747bcea6ea666dc5a08b2436df62cc99f22d8a1eb254bb4ade8739c8054989f7ac1ad5a97b189a7adec1c42b574b308cfd61426b468af98e315a2d60650cbc1e547cea94c1b4638c58f2e19740012581eafb9a5f07a9163ac9ab42425be10c476070146afff76c89fb801d86fc95582c99895fd9c7827603cb88503d3c37f71cc258d1fab504fc48bb95dc2862eb2d558c3a79ff7311d1e618338afdcd0e21e105815c7cde972bc05d6e06e082c4117640e9281e1dbb661dff5160b0429a117b507ae1a8434b596a3f6463eae69bff7fffb0184c68afdb1cdc917e2367c505a632b3ebe7ee955b5cca0ad574bb75f68914f907a649371949c0260d89172daf91489f3d81ad598a119199e98f4a7ebddab9e7337ce321dd0d482546a7d3e303b2a2ec68aa77c57ce11bf7448b7afd28a69c9589ea07d3b045393fbba5fcf69ac9c44963fb1a2e8b5aa634e261944f16b47a74e1e647552410aa420f2658676828095d6b61af693d8ef4a45abc71b61db0433ad275235ff68b3b4ce1e43690e88dade00c549b2aa6bf67d6fef4422e27152f8fc6a723c32dd49fb21b70e1bf9e2df56ef970c5bf9bc628471aa8ca1b0c3db94c7908eebcfb69435fe21a98399c58edf1ae2ed3617c0995d7f21dc603b3cb6644c803db9d33d378f659fdafb79c54159dc5a438aac829a9598af498c5ba798ec9eb281a9693971753d4e1d6a79b02a339c63efb4b88ff6794e27a4d81ed69d4c0fcbc5423cec3ca261764b7c6900ab3636c5f2a2bfd1a7f769a9b3123470a0f2fb549d8cda690ab1769db39cc36843ad81fac5ea3c17e57ee27fc29fd9f21980ccf5867313626841410cadb82dfa8da9fa7776cb524cb58ce8ca7ef0f5bb2e529fabb5c693a85a27216af433aadf27bd4da9fb849c2694a31e637ff2b9f6710ce87a4928c8d1e24400d17f7813963b48376aba2a98dbdc95bf9da26ba4771911483747afc339bd8a65eec071c28df602eea7ae03a27bbf43ec8c6d815aa7861e975103a9f21540e32ae49f73ab72584e785c030ce3cadcf208f2efcae6b558a73ee218e670fb424424b75098253bbf93663cd7702c9a9c16085760e0cf6eedf54362eef8ce4c01285991f2667fc352999860ba6dadd2655e36a6b8d7d32026ecf225257af87950996c72cfec353e3b0ae09e3ab6f6a24e9668218ccbe7e05c537549be6f1e5faa675c15715599c00bf9a02ae974236b45884f43104a86013260e476f57800630177dedafd219241e3016931b1d81472dd0d3142eded650d7a815cbf442de542b942b677a6bf14dba4a562b0836f3270d45aeb85a24318c2a0e4752cde9b182256567f81e7339f23b402408ad088c1036199e8c351de3bc817b665203364e81202c2d6c7fd626e6441eeb5cc767ff3300709b826d1258f95c3fae2ba5e286303eda875cb3f317cbfa0beb6b606ba390ac010b819d5972bf6ca86414bdc1e939b0bde87c4cb35e0d594640b77657c377145005a78ac41e406db2c6f85ff77fd5873192af77ee16599ac9ecda2265c83dc518cd257c0b8d7936019f2dfb4fda7de530f5e50aa2be95dd2a8c805720d7c906cfc588e1de85992a73a41af1b034c2a52882a64e3fd3e6d86b42869a635111e5d00abf9c3699e0c2c44cb66c6546ced3dfc84b33d9f31814a3877216e5b2bbcbf822dd53c05587b3bfd89bd9a5c775910d952469ff2e102a8f069d5c8497dee4444e21d5f1c9105cb286aa2e7222392809e308f91a57d7c70d09cd23ca32bbdfb9ab83315197a0f7375460037dd7e6836066d84d088197eec3f23f62cd509121652e829e052f40b506d0113d1c7ae26e0de58452fc2f117dfaa60d4dc4c60a8b1380454f5d2ac4eb317dddfde2d0e9a4739577a2ed3522ffa1c623de8e0a407598bf98417f2e1ed258f5b2510d0783999a86f97e624db9ca9f05efd0e6b2a4aa7bcd22ad08fbba8c807648cdcd3c743d01f38a4e83e4d2068143da879e4058acb91e0078ba184c4e6d1297533a87583d3108f91bd5fe0213df988ec62f3deb690d7ba268494ae145cdf6912b1d67f33141c3e22f60151c789110de3047414e1d5d5182df6ecd239a11367f56b25eff4b8ae8a73a64acb3d9b214bb7e32a7f0b16e5d4409b6f254d55f83ab4ba283cff80ff3e3ce664ac256596562ee40f25847095794f33176829bfdd29b2a62327fb5b73bd8f49d494bc3b1019b8eea657c17d307d054c37c856c49572006da862c6e2cde2df58e904f73c2ab7d6515d7e671ca333673c16e0b47df52f8448dcdc1abf6e9a1ba2731ed709b34e6a291332f78eae0437bf52820ad409beddde9b279fc638ca63dcd1e84d653699e013d3d2b18db2e8095210096ca82898c700b2913c63cb74f48d167d4049db7ae27ffbc08f8bfa40fb6e99adb2dfea1b3408589cb9643864bf9ea4bb77294f6ed446a251232462eb5fb1143d738c106450269183c2bd8677648ba98bacf82da9075e49ee00adcc1ca80eff97972dfab816cd972b9acb5254ad20bacab2e73f20b58419b5b1aee1032d74cdb74ca6d3e17a5086839770028c5a6e3a1c094d6a31b0c9e8cd585ecdf0bd13cfa4c0183b5ee14c1a31feaf8bd35cbd846ec4acea0e99933931ffeae622f5fb7f4cbfc4b269ae1cb2e2379875af768688c6f254760d10dd1213cfb39ca4c931c7be52abc10aaa14da12d360b6605249089db57e2d837605a85948e799dfe9fc63da2aaa46e29f133bf0db95201cbb0bf7c053e8810493e40ea05eaef45c52e1c3a8de9be8ee80157e1866ae1d74f1a13fee99efc7109d04f68c17ecb086cc749fc381c8b42291923bb9a880e90c531e438827afd443b2129a36bef456532799d2664847dcf7e2f3c3f427d590689b007e4095a09e565c7ed675b2291768a26864ed94463f7bde9eb7725aa04a99fae792b397924b05e830e780bc9603e0ba1af4b4145be169be7e12fe3c263e24a4f19dd6f86e3632c820e2f8779839f785d153f1b496843ec89764e9fc9a8a1f3aa8bcde417753ab42512743a073f1', '2026-12-26');
+
+
+--
+-- Data for Name: chain; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+INSERT INTO relay.chain VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x93f959095d2d66db6f5822a61069abd0', 1, '\x0000000000000000000000000000000000000000000000000000000000000000', 1, '\x0000000000000000000000000000000000000000000000000000000000000000');
+INSERT INTO relay.chain VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x802da3b3b0721dd6cdafa4188cc20b08', 119, '\xb22d129730eaf92894ccd31c92c216825471f067618db51a25f41fdb19d5202e', 117, '\x0000000000000000000000000000000000000000000000000000000000000000');
+
+
+--
+-- Data for Name: checkpoint; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+INSERT INTO relay.checkpoint VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x5a41a0a1d60f579497aec531186afccd', '\x93f959095d2d66db6f5822a61069abd0', 6, 5414, '2026-12-26 03:11:34.008407+00');
+
+
+--
+-- Data for Name: checkpoint_part; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+INSERT INTO relay.checkpoint_part VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x5a41a0a1d60f579497aec531186afccd', 0, '\x9901c41054e4d612cb3cecd4d247f191f729e784c41093f959095d2d66db6f5822a61069abd0c4105a41a0a1d60f579497aec531186afccd00c410d6e1ccd1b15a5a2a19401d54a8ba6a3dc4209bcc33303960cb870ea5b06c85b093f4f01e57483677b12133ad73cc6f6f7ad7c48890259e9e5023f77e4e8e0c30671d2a271adf8a17a4785a389cc3aaf8624968309519a1058efe029ba5b65c5c8a50d5eb5a382a032bd6be7af26024a0fe3853fa9465c720de05657d22c12063ff9fd86bc0db4d28c53ec656a86ea5cc38978555d73c393cfa21e0e9bc3b7c914438553ee1776d9ee8c84e2ae8e3bf75865e9ceca4e00885906a75b8c44040bac3e8abd078c23e4a2d9cb51e384e0ea1b88a28b47e52feeeac3873b0f814cf50395d80ad70392cd7f82abc05669be951a7c3a3661fc08f6da7e8e044d200');
+INSERT INTO relay.checkpoint_part VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x5a41a0a1d60f579497aec531186afccd', 1, '\x9901c41054e4d612cb3cecd4d247f191f729e784c41093f959095d2d66db6f5822a61069abd0c4105a41a0a1d60f579497aec531186afccd01c410d6e1ccd1b15a5a2a19401d54a8ba6a3dc420f49d7b794d9a22b6694442d30552958555993b679e47048e6a5a28059bdc669ec4501c8d33d0218d40182c3c24ac0fff4d01a438360598c1d8efb5961b8fd6d470d6e5cb60610d615f1bc3b86987ebad16c12216cfbf561dd5f1b395ee2a0f372a1e51537bf30797ef0e4ba194f108cfd424c440154bcdcb5daa997a29fc89e7a2c6a43f1f00313431f8401eeb4d995b2699a263ac9a4c112ba1e68969201daec9f611ecbb236a23dfacb1ebdb3fd552ea0e880b');
+INSERT INTO relay.checkpoint_part VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x5a41a0a1d60f579497aec531186afccd', 2, '\x9901c41054e4d612cb3cecd4d247f191f729e784c41093f959095d2d66db6f5822a61069abd0c4105a41a0a1d60f579497aec531186afccd02c410d6e1ccd1b15a5a2a19401d54a8ba6a3dc420bab2ed03214d9a7e0b88f096eac45cc38850e463a2accb265805dfc09b7e07b9c44c22edf87e9d92be43df26058f7c28f4b9cc786bd58e17e83c5d9874ad9a596897f63c0e7aacf706218e894602ecc0bb826ff105f5233f13aa51dc3facf0f6d3c017cdedc9833bf7edba83126cc440be77ec05519aaf8479740be2be843e7b3e20dcc95f918e348113c68b97ed7d8a9418116ee2766c646d4e77525d22eb17d3bcef3f48bc319238fbf678136a2806');
+INSERT INTO relay.checkpoint_part VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x5a41a0a1d60f579497aec531186afccd', 3, '\x9901c41054e4d612cb3cecd4d247f191f729e784c41093f959095d2d66db6f5822a61069abd0c4105a41a0a1d60f579497aec531186afccd03c410d6e1ccd1b15a5a2a19401d54a8ba6a3dc4204b08ab9a3b44b6f26d138c78f6337b43b4be6ed533fa239f5eaf61dd3187b544c50f90d99f1fb42db8eae3442a30a000fc03fb1cce575f3182a8d8d88efd9cb0fa86cd3f5c0ef56733bd68e8a4b456e4fe5e9cfc5f0b6c13d06516575b0f4548018a62a0d222ee0997b9b373af4cfa790903d2194a1c4c42d21b46fec67018d5082782fdc0fb1277cd35cecf747b6ee6d98acc8d8a0ecd51f828bf71741dfe191c4ed3daaddaccc55fa6e0630c714271a07854feb17bbace9f2270b1e88c22db22043867e61fb4bf9c0a54d5970ffabacac31240344d00b6d437a09f458362d812c293f70d9a1ba69c305f05c1a5d95c08c077f61697d40d920acdf7677c184aa18997e8c5b65b049cea6306f8d67f14ade3ab1abb3c37074da00d71595f69c740067521961011c4f754e1b01bc7b30659eda576afd68a6bab8cdebad2b41662c0fb31a4fbe6bd370b8fef64e949d0a647d26db0b6861b96d54a9b91374a47b39ad0d451ba151dc7e377b7a4edf1f113f9fcdb82343f2c4b00b76ff27699a420001fbaebccec3793b78a97b2c8f78aed426ec7555ca1b1760d5a0488cc61a06b871f5c9c91c32b3b74b4da7cbe055b06fee42bfcb8822d8e3de8d4184b64c06f57f75b4338fb4ffb3d0c0cb908a40f585174cbec3e175dd383645afc30dc079d83c6cac475798c7bb2c6d424b4d916e26eadad6ed600aa52773c93956458f55f1eed77460b769ec25d11c7d998ae5509a1b0b661b441f99dbc72560ec6f8f910414e4d2977f807825060c3ad82e819417a48161fa2e0cb96146b28ed56666415b14034820a08656152a7b1c8d68fcbba78db3a9e78f271141483662db6ecb0e03e06e67c53bf348fdc2309ac95424f3fde6321f27e7673ca70abb4321351c3427f6eaa9a6fb4ecb3f9b9ea7c833e9cba2708847814dd2e8b4cc7664f4529a72c1c58a00ae0485cc8280fa6d668b60d48fa85c714c032995c1758d97684309be863e0d8f4d0fab707cec901fc8ee52c65ef9e26003bfed28bed5b78c465c0a24e57cca0f8c8666ef4a93224e47726abb23d1839bf6712f2da6bdd0536d5117ec579d6a20859aaddf5c752bf0c6d352b58d5a4c5fa9f6f4cb3bec7cb7cc064fa2d876da528ff985fdef04747bd82e47e4c06ce9392a385ea6aeb31fc1ca88673988104bdc73de7c2db73676229d8bbaa8d3b194d40f5e2c7582b98dd6bbc35666f1133862cd08c937a9a7e8ebffe4c75109442c413685c4266e1fcc71d404ba3ed055a3e1c9f64389d23872aa6b8259c6726b5059f98975b87e72d8d1f6d36224eb7cfe2b58d4c7ce442cc804cb297864b30d8a4f23f4e081c81dcd8fa7149db00909eb384dffc0eddb43559930f25bbe76d521423f40bd6b02e4a32f0738ab9887f0c1387189993b2d06c4b3d385f18801172e667e3c0bb576a49bf2e1868394d1337112df6c5ae1bb21b5c8acb2d305fa9bbc822280dd93462c212b468d5487104f415eba0fb93cfdb3c13540db88c4eb18bd9a7790406f27151c196549a0fa58155c4df874765c2b158a1c4e353fdf3a1d4319cad63f9f7184f939a63630cffade2c8549d3bbf3a238c47e8927a69e0b69831ca55217531c5195a6c0835e925702163613f96f604c1d88f59084e37bb6d6f0d753f4cd6676c182af5057cc8645dac0129c6fcf25883e7dd111d1ec445a0e6726ff50b4c6e9ca1c46f6d884a3c8b150ad6943b48d97789b82f3f127ce9a3bbed1d02f8f2c95bb8a584cd0755be5c24eb2b65c8c3d03896025b98caf3345b6d2edf3526b8fe6bff7bbb40a3a2a81b81debac12a4a9a45c922e699334dd18e0f0342e43357402f7603c56f7d43df49638ab4b149d897e3c2ddc0a10fdeba53237f54df6ba1f2a7808961e6e5b87febdbdb4bb278235015952d1d17516747b35fc19b9a27b5d963c09eac4a21aaa3a0ee75f21fbafab5ee97f482264727c1ee2ec77fdf8279d06b9a9ed36a1e6f78fd7c11d10e5648e36a0440fe7674c3c3645845e2df665d91b09d5ab0905848a2f1502790db8ade4a74e8bc2e118f97def3c60500c1d7d887d907b883bd52f8f7638d382ee95e19463d13e0ca303c88a6dcfce7ded2f1ed8c4c791bf2f6292d807b403ff7186e09cd0f854877b8e042a479e56570be2ee88e43fce207a03154fd468d8d9a4fef3ab7126dca97462fd4fc2fc0bd73d37de73f977b5a6685e49eae3c6cf8008012e7c12ca3e0bacbc05c1c66bd9113c751949166fd01e8cac5656fd25d7853a85cfde4ac8cfdfe91396d3c2d3bceb54a7bf76b18ed2918ed2885f62c37fb4666d03143239777c4fa68655039cf7648a2147a871632b4a0c60c3249d11cadcb7926848b1adf5c81be0f4e02379d1da8a77f842721fd3332736cef86b8590870291c502e157017e3ccc99a1434f15c1c5f27d446b43faec33149d9c01b40a0b44df56f01877b8200bf9956717bc697f16416db32f2ef111764383458ecfbbaa585675679da2498e43e2db579eed0976a8c681c689f8b7b5a0789ab69fdcd4869cf031a9c03eb4659ef861e1755356788be0d6d6f1ebc3ae5d49ecd64d6266360b05a6dca733fb60244f0a0e0fb2740c249715054a869a4b77801ef468f725a426f612146f8dc6cc84eb3e2570f882e673826eb5dd41f15063d59dfa4c8b0ccb574b185c63fee31202c364df3dc0656288b83cab02ea8d41af6262d2da989b37787da378a3d9c64073e7a6c383caf807a517bea7694806ff3eaf432f311ecb0a1f9ecb89b012e84e8b0b77204078fd3a30c309ec101bc3aef95bcc0d5155aebcd72dd76b1a65e1a69670c120cafb05ecedc6cf3b0661ce6d93ef93f1ba125db3b0ad5562feb07cbda60e87e5b36213512a162d9ce3e6987fe3ca2cb07e3736dd2b5b33cc664bf2bb3f35a5f45acb9c1bf117c1b2895973199f383476afc256b9ec8ac5b7294fee4eec53ac4ab2643eeb1c5709e6cc8a86b656bbd639765d22d3c637fdf90577659a9736d25962610a793ac5168b5b6fa670f7ba1c7a6da6221d35328da73e226f12faebedd4360f12186ba9e3a93b7da4dd76f0f6e4da2b1468de8fa6458484769da08077fb347d5c6c589a28f1cde9d211bed31c82a50aa3480d3bbd7e5be1edb18fb83d5f1575487a42c6e1c09c8f4e78ae5cd430c5502583abdb386e3a3b8723383d88cc0bba3a1aa7e78abf450666474fa4529e5236465737e38e3781dfde01f088dbe54adc8edd1ccd4762ac14c9306a73a114b217422d1258555321904c641e99b4c99b384865eccffc35542ab3a668713117e0b1a07bb9e0f8b7ae3ad843c213786ef23ec81f06f31ed253ce5071cd9b9cd80c3c3197b4d7baf8c17bd4bf36ffad54b70a5a6de1574542890e536b3d7ef219a5900e3dc93a8064651652e9dbb43331184842c72c47e31d05814917830537978c481066b75f397799ec3680b47e93b1387fc32fd8fd8aedadbb9199fe958595cf559998f99731f2b2d043e4a09fc1c09d0ee5883ac4caa64dd0b4498e45c393239c17f67892df7ae83b822989b3bc8040ba716a01a4f3ca138d08976e27a0816b1f3dcad471e2c556f381770e0eba10d88cf2b45af4d39e9daf69acb2d34c0d9e073c2a98853bccb8b819822958274f4da672aecc22eb6170d01ba631299473a2339a7bd2cfab896fa13958b3e5c629112d0d7ce31e7eb89dc345c1c76693ac7448f0ce1ecdeedfe8be9169878e0ae2009031254835d42171ebe30e230326319fc6750630bcc834d38ab5c47ec221acf36f89d587853075f548d1bf0185406e8fcc2b067125792be4b48178aba6ab56ea5792eb6f771082538ece13f2f7948ffcfbb57b6833351c2964bf646d07dd41ff2696043d38ddc34b27019b72aad665db44888be2ad3ece0d6273594771dcc932821eafc765a7114637a9b59a16ff9fbe350113ac722a4c37faa5b6341be1aa1021ce958a5f73b24413e3b19a05806498b9a9f5f4a6b0611c577b76f16adafd12763c4a384658cc10f125831183e63c180dc0869e91df94dca9a53c39f188290ac7d276d0dfcf93b5ab288b238555758efc373427ede9ac8f7299accf7b5dfdb1a272ba41500263acb782da81e201a2c0179f71b4beb3e7a39ec4842d24b36143b6f585b3c0266d0ceed15c77cc1bb34094d623074aec710528ee811f7f80ddeabdbb412a151115b36fe726abab12684cdcadcf236e0d00ea5c616f54b49ee0e9de88b8a6489348349c0c70396e221440745cf1908152042b51b60010454d59f9f69f4d0fdfb54a9e71049f9db70af40e7de41a31f60b923dcbab8fb3d12d12faeb4c79a5b3a041497bb081efc7f270526c64a0e1c186ec7f4119ca99015e860ae1294359a2d86e934429b23c99ca2042d9fe6a19a9a4ab0c5d2f39010c7d4276329927ccb65b1cd9ecd9f3e331c36500b9f46a2a2901b2efb202a4dec2e7a475a282ee29baadd3baa585da345b0dd41482b37cade63a873380c9552e76a816ca609b6ac8ef47c294d38a97eccdc25c39fe38f848c5a9dd803212029f62fb4fc527200855bacc21704d63f22014aee096d3da29830602c426328139903bd068e2996aaa58b814581c60fe5232c57bc150e89d18788b64ddb696d6ac163343422a3ba260b4a1eefeab101972f3cec529eb901b3892789fd9a3bf480e36efa1d559257eb609eea9a8b2923485404f859c761e3ddc519fc8f3fc210d93d5dc2b29766b02172f7f409b07991febb34ca4ee51b3f234a36429adcfc16d08d067e19145f45ebeecedf190bd02db469b198f81c64fe8ffff1e4a42abfdc37110164d439d23d2a6466efe039f537f2b75f798da7db5fc4516a0950a27ef3fc36a06ecc663a08ba33a6489967074c7a2bfe578de331994046fc0f0f34bf01978e749f631dc83d7f9e3614abb7e41b3ed4b8dd3cea31f4393588c3715b3466359aeabd947cecc6c4acd9db700235238f9b98025f505c93c8a8fe12830fccd53453237f11a5d3934c419f1d1023bd96ab308f7bc4dc35425c7ee32d26624119d83f042e54ea2c74cd1ea178eb2f83f7bb1f8f2994199eaf0006d5eead86aac38da3b1de751c939d1ae865fba55d938a7e124ec9fc13a81772e7d16365044342082f2893e2955e1411835a093a39d71bf4c1fa993b435c2740746ddf2c58480b336f1dd821bf6a489344e6c2c296fe7ab03cd790d44f02d890ad972ebe71ae39cb437d447ce611105d8f04098733367c5dba36f434fbdb1eda8e14ca9f9669669c07b76bd9f813a2df4ed5887458eb0f7572ff669e6467747001ebe7bebd816a8fec7725c360c0427a017086a1e95821a9f56fb6dab696114900d361ddbce11e304cfcaa58d801b8d3191c4547e04d9e0a7d4cb9ae9f49f231cb4db868addd2b91b0dc3a857b4ef475fa42ee59ab341ea0842f6d09f6c25db22d83d03238a206c58ca02669f44ab7959f841f1f898c7027c9cdf905cf3fd77e142ee8faadec4d21fb5dfe84f4e18283526953274f9d580686c15e0927aa0281018abad648246b7a4bedc15727a896acf27e9722e2c524f08bdb3f975748babe3259e52d641d1f684b9cc1c63ef68cfb50a1e1a4e9402e20391276946c6e90d6f1a1b195979ca9353508262c8fee5eec30a928b456598e7a27b4e2d6664075a077715e3aea1c88b94b2cd04acc45002fc44057e3f78cfe1d533ed47d4bb6f444d56792b21c8973448ef2037b39d2fadf15967f70fa65fca6a8cd6db8966b70dc36af51b69efc7bc9d9adf1de3787a75b3603');
+INSERT INTO relay.checkpoint_part VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x5a41a0a1d60f579497aec531186afccd', 4, '\x9901c41054e4d612cb3cecd4d247f191f729e784c41093f959095d2d66db6f5822a61069abd0c4105a41a0a1d60f579497aec531186afccd04c410d6e1ccd1b15a5a2a19401d54a8ba6a3dc420144529212c1a1cdc5a6230558c45ab4f1c2f4ae3304cdb153908f1ef15ca5524c434e4b1fb58cf5c7d45448b11155c06e0564f60e7eb37d7fd8c959b4e046f871579dd63f1ca750150a0f070149f9e66ac11dfc3de7fc440fb210253ddd060466dd5b71d0c142a9d5834c61e1386ce1a6f1801c5fc01717c71f3947c8d6a527264872863bb515583e60f822ae2c69c303c0e1cd6646e1402');
+INSERT INTO relay.checkpoint_part VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x5a41a0a1d60f579497aec531186afccd', 5, '\x9901c41054e4d612cb3cecd4d247f191f729e784c41093f959095d2d66db6f5822a61069abd0c4105a41a0a1d60f579497aec531186afccd05c410d6e1ccd1b15a5a2a19401d54a8ba6a3dc420194a9b765ca0a98c3518a0874fca0577d4c9f50ea22c371c80fa801505160e05c417599763226946f80ee08029cd8585614b509e73244654d5c4405f7218ee911a21336eed0fb488b106313233d0e5b49a13416a304771821de226066222870ee3ab796f34dd601c9eb519e62766bed5e4dd4089e57f7aba88f803');
+
+
+--
+-- Data for Name: envelope; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+INSERT INTO relay.envelope VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x802da3b3b0721dd6cdafa4188cc20b08', 118, '\x9901c41054e4d612cb3cecd4d247f191f729e784c410802da3b3b0721dd6cdafa4188cc20b0876c4200e7b79e66fdbd50a1b1a74355006676fd15758aa344de1c9c437313a787794e6c410d6e1ccd1b15a5a2a19401d54a8ba6a3dc4209e45eaac91e33460f2a09c6fab8923ca735f8be46864708693731a097ee94dd5c501903c8f8df2ee9db2e4448024ff249289d8fe9b60d59d0e894a7be96796b7ba59d8afbd5d068b9007cf5a3303a436c5f74fd92e66633c3ff2b781262153c8ea619dbd32f96788a14dfc8720f45b5cea25c33bde7e65da4627ac970dba00fe2e888958b64c66e27bf8bcd2730803077a819f5983f7cecc259b9663b80b24b091cc75fe94b9084aecb473f05f36e2bf49f6cb01555f58548447a0d6d70e53278ff7ff3e8e68a84cb1c7a240cbea0a5a1077850caad479053d31e30348ea53ad9c34c2d81213c3b8c673cf204b804767f2baf17d34240da8644142958630a22ee24c0f2913c6942ab145a7434f53fb48cf5fa0f27d370648401e1b773e3354db4b288f8b18853ef028619825e8b7bf20292fbff64c3fb4c51aa8d738afdc06834893c0c25646b4122c4b6f816d2c21a4edb0199c44feb3c64c8a7ed49b7727f0619b13afaae2040d3dbb520105cde0f3985a1d3b07d0229dbefe3b8c60d0995f49f8fa31df3db7fd21d492ff6815ff05273d6f989b451a6c66fd46613b82f08c619ca8a22b155175d38ace20960a76937b8dcbc44079073590dd1c3494cf0f837b60e8d4916b0c2c526cc0f2c0758af189df892b82f25cb7313b84a4fb2d2cfd4b50ad528990f5e066f9e348b173187c1f6132900c');
+INSERT INTO relay.envelope VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x802da3b3b0721dd6cdafa4188cc20b08', 119, '\x9901c41054e4d612cb3cecd4d247f191f729e784c410802da3b3b0721dd6cdafa4188cc20b0877c42044c4c30a17013aa8dc661d0d3f6c83425854db87e61926cd5076eb52cac10c6dc410d6e1ccd1b15a5a2a19401d54a8ba6a3dc420d8ba3ad87fe1e8df821c1e923563b1969a0216771adf50dae538845b9b64aef0c50130983e60235ef0969af7951f1a9ff00265d3bff2b89042753a3b71ca7ca26efdadce48069e7c165698c17a24e94d24760c9385b25391cc683c9fef9d8002877b8286ae0dd134a263562d9c2aa036a44ead1b31e02aac92e13ceebfa49f83db9cf103d7ef8980f418fbf86b0f4dccdab92d21b910a267e26430663e6fe79bbfc40a4082c8d86305eab180c549e487ccb065b34cf93c7ae326a78a5c5115a142415b2df632701b52fcf53b947686ee097939c84236264013379162097de4b2dde0d33dc58b8477caad76492f5e7e4645be70b2601572f591e6f8594ca7ed4de65c81c6ec9d9378323cbc3c5029d6d420c6eda68ab13fe26b923f82ee8baefc78fb89ed40a3e43d93ff2b579c3cf1d43374eb0dab57825b4778cb52c70b051afd10703777a12fb5e8a9e86fbbca962e0a6627c4408089a83914aaadd13d30bff756a8c9b6da18701a8453960e5e92450f1d1c60b7170fae48ae58632bc2b9802909e518d8b189d8164462ab845c4267ec1d1f2408');
+
+
+--
+-- Data for Name: migration; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+INSERT INTO relay.migration VALUES (1);
+INSERT INTO relay.migration VALUES (2);
+INSERT INTO relay.migration VALUES (3);
+INSERT INTO relay.migration VALUES (4);
+
+
+--
+-- Data for Name: space; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+INSERT INTO relay.space VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\xa5f2ea0f05637b1d2d4e3bd784837716d8964a5da81837092a6dc6a28982e2a6', 1073741824, 7914);
+
+
+--
+-- Data for Name: statement; Type: TABLE DATA; Schema: relay; Owner: -
+--
+
+INSERT INTO relay.statement VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x59520a3aa0b2c7cbe648d511671bfd45491aac6a105500c5c94bfe3aceffc909', 0, '\x9601c41054e4d612cb3cecd4d247f191f729e784c420fd4159c22fd931f6bbfdf2a287b940f41dc3566d7ce3ae8cc6306a1bf4fab5449094009701c420a5f2ea0f05637b1d2d4e3bd784837716d8964a5da81837092a6dc6a28982e2a6c420fd4159c22fd931f6bbfdf2a287b940f41dc3566d7ce3ae8cc6306a1bf4fab544c420b3b12607271372a62dd0aec2d34842e27f3c77b84d5d3c46cbba91678cfad011c420d2d44dd8f94f6f2af0d21e73782820fa080d49b8638ae833cc587d6d31976631c440087f9d95efa4bf3983100ded6330f4a956beacfe6871256bbe4082c399f2453841b2b2204220f190873cf0a477c755d64229c1ca348acf09b74882332dd0970dc4407db7a046d608f3f1946844f1750445a05cd208a67354e95ec3f6e09fd5ddcdc1b8e985ca6997f4bd8b2688e3bdbc982b8bfa95b0e7ea02fa0c3b6592e099be0f91c43099aba43db047140950b414ca9d2fa339c717e0af78c06aed7e862eee5229a276725e48ac32202ab5828cfa749465062494c410d6e1ccd1b15a5a2a19401d54a8ba6a3d9192c410802da3b3b0721dd6cdafa4188cc20b08c4501750b9e0fa094c9ec1e4be953714c84149e0ad7f1057b52bf3b34218e12db33201980c1520b00b8cd2735d9ace407db2ed07691fbf811e428a1ed2bf8f7d1e1be459afbc1a403e76443b1610170d914390c49071d6a4e6d43c23ec61acbde3e1c02591a71a0450a0cd7cddd30b638416682f69d0da9d4c5e3c6a12a8c0cab45dce5f4e71a5c86f92466ee651bfa865244803e192d7bf21531ba7f4567e37faf51d25165b9aebf43bb450dd7c20046cb2ea775b0b9307b74477c7b76abbeece9bebc842f9e896f5aeb5a70c0230bf1c1f0d13c8e16deaf2005c1da89996a3a9314f71c9c440313fbce680af8b04624d1a5107e992cd88905537a784904a269618cdf71690cb95b31c3ec163011990b918ebb3309419a2738f8bc01e141c9b1d7f1e0fe6e600');
+INSERT INTO relay.statement VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\x0965bca152d8b1ffc3c14674c9b4435b499410ed75dd850aa6c7234e9fd9631b', 1, '\x9601c41054e4d612cb3cecd4d247f191f729e784c420fd4159c22fd931f6bbfdf2a287b940f41dc3566d7ce3ae8cc6306a1bf4fab54491c42059520a3aa0b2c7cbe648d511671bfd45491aac6a105500c5c94bfe3aceffc9099601c420ccff8f747a08eccf09eaf055e65bdbf845bab6fc7aa13b628109b6095b6d3e42c420348cfb936ce7b30b8b8a41e249961f316746fe45ea80d18ee8b0c59ab3ec087491c43031912b296e241d8ccab5ba86ada060bf3a8e6dd1c220d72b4132af86f7e9b6096733226217e256c5cca6ef5f129f4e01a561646d696ec4406da35a043ef7b44f5c42c60ec46e0ac8ee6473fb177f97bee9d42160a22646aa6e9232307f37052524ccbd0669f8e00b13b0fa1c1b3a47ed3a9e333ef2a11a06c440e00da4ebf5aded4ea742f4198391a57de419fce598b127792b4ac319290337e40e3cbc2c92ef89080e3eae236fcee163108289179097a1f913382857d5a3b106');
+INSERT INTO relay.statement VALUES ('\x54e4d612cb3cecd4d247f191f729e784', '\xa80da5224d5dc4c947345f16e68c84bc0b2b859c34992135e2051930860c7827', 2, '\x9601c41054e4d612cb3cecd4d247f191f729e784c420fd4159c22fd931f6bbfdf2a287b940f41dc3566d7ce3ae8cc6306a1bf4fab54491c4200965bca152d8b1ffc3c14674c9b4435b499410ed75dd850aa6c7234e9fd9631b9601c420ba232690f51bd22ff50f367f911f328ecff42158931e9d0dc2cdae7cdd44c205c4202e5358badecfca66390e7e18285fc8de592b1b45ef9acd31710487389f45674591c4306015deb91f9ed09dcb97ce0fd7bfd22c05668690689a39956b98b7fec4fd0493fc6476419571e701327bfb1b9ab98ba9a572656c6179c440afee6cc093a886077f9e05eeb73c08e91c7ac83ea52c6c92482ffd06ed8a80b9ea3a51efbf412cc5427979b0f3b5d97729055c9e81071160ba37cd8b7eb94b03c440c386e5af425bcdb986ad9d13a9a3cdf931bdf1e3566c386b16792474caba6f60238f91ae09adebfc5220e9f2ba8291ea69d9851dbfc0beb742ebb0a95a18bf06');
+
+
+--
+-- Name: activity activity_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.activity
+    ADD CONSTRAINT activity_pkey PRIMARY KEY (circle_id, node_key, changed_at);
+
+
+--
+-- Name: activity_202612 activity_202612_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.activity_202612
+    ADD CONSTRAINT activity_202612_pkey PRIMARY KEY (circle_id, node_key, changed_at);
+
+
+--
+-- Name: activity_hourly activity_hourly_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.activity_hourly
+    ADD CONSTRAINT activity_hourly_pkey PRIMARY KEY (circle_id, node_key, hour);
+
+
+--
+-- Name: anchor anchor_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.anchor
+    ADD CONSTRAINT anchor_pkey PRIMARY KEY (circle_id, author_id, time_ms);
+
+
+--
+-- Name: circle_statement circle_statement_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.circle_statement
+    ADD CONSTRAINT circle_statement_pkey PRIMARY KEY (circle_id, hash);
+
+
+--
+-- Name: circle_vote circle_vote_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.circle_vote
+    ADD CONSTRAINT circle_vote_pkey PRIMARY KEY (circle_id, vote_id);
+
+
+--
+-- Name: consensus_node consensus_node_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.consensus_node
+    ADD CONSTRAINT consensus_node_pkey PRIMARY KEY (circle_id, node_key);
+
+
+--
+-- Name: contribution contribution_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.contribution
+    ADD CONSTRAINT contribution_pkey PRIMARY KEY (circle_id, contribution_id);
+
+
+--
+-- Name: migration migration_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.migration
+    ADD CONSTRAINT migration_pkey PRIMARY KEY (version);
+
+
+--
+-- Name: node_edge node_edge_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.node_edge
+    ADD CONSTRAINT node_edge_pkey PRIMARY KEY (circle_id, node_key, other_key);
+
+
+--
+-- Name: node_member node_member_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.node_member
+    ADD CONSTRAINT node_member_pkey PRIMARY KEY (circle_id, contribution_id);
+
+
+--
+-- Name: open_circle open_circle_pkey; Type: CONSTRAINT; Schema: open_circles; Owner: -
+--
+
+ALTER TABLE ONLY open_circles.open_circle
+    ADD CONSTRAINT open_circle_pkey PRIMARY KEY (circle_id);
+
+
+--
+-- Name: acknowledgement acknowledgement_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.acknowledgement
+    ADD CONSTRAINT acknowledgement_pkey PRIMARY KEY (space_id, reader_id, device_id);
+
+
+--
+-- Name: box_item box_item_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.box_item
+    ADD CONSTRAINT box_item_pkey PRIMARY KEY (space_id, box_id, name);
+
+
+--
+-- Name: box box_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.box
+    ADD CONSTRAINT box_pkey PRIMARY KEY (space_id, box_id);
+
+
+--
+-- Name: chain chain_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.chain
+    ADD CONSTRAINT chain_pkey PRIMARY KEY (space_id, device_id);
+
+
+--
+-- Name: checkpoint_part checkpoint_part_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.checkpoint_part
+    ADD CONSTRAINT checkpoint_part_pkey PRIMARY KEY (space_id, checkpoint_id, number);
+
+
+--
+-- Name: checkpoint checkpoint_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.checkpoint
+    ADD CONSTRAINT checkpoint_pkey PRIMARY KEY (space_id, checkpoint_id);
+
+
+--
+-- Name: envelope envelope_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.envelope
+    ADD CONSTRAINT envelope_pkey PRIMARY KEY (space_id, device_id, sequence);
+
+
+--
+-- Name: migration migration_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.migration
+    ADD CONSTRAINT migration_pkey PRIMARY KEY (version);
+
+
+--
+-- Name: space space_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.space
+    ADD CONSTRAINT space_pkey PRIMARY KEY (space_id);
+
+
+--
+-- Name: statement statement_pkey; Type: CONSTRAINT; Schema: relay; Owner: -
+--
+
+ALTER TABLE ONLY relay.statement
+    ADD CONSTRAINT statement_pkey PRIMARY KEY (space_id, hash);
+
+
+--
+-- Name: consensus_node_best; Type: INDEX; Schema: open_circles; Owner: -
+--
+
+CREATE INDEX consensus_node_best ON open_circles.consensus_node USING btree (circle_id, score DESC, node_key);
+
+
+--
+-- Name: contribution_exact; Type: INDEX; Schema: open_circles; Owner: -
+--
+
+CREATE INDEX contribution_exact ON open_circles.contribution USING btree (circle_id) WHERE (NOT is_indexed);
+
+
+--
+-- Name: contribution_nearest_384; Type: INDEX; Schema: open_circles; Owner: -
+--
+
+CREATE INDEX contribution_nearest_384 ON open_circles.contribution USING hnsw (((embedding)::public.halfvec(384)) public.halfvec_cosine_ops) WHERE (is_indexed AND (public.vector_dims(embedding) = 384));
+
+
+--
+-- Name: node_member_node; Type: INDEX; Schema: open_circles; Owner: -
+--
+
+CREATE INDEX node_member_node ON open_circles.node_member USING btree (circle_id, node_key);
+
+
+--
+-- Name: box_item_arrival; Type: INDEX; Schema: relay; Owner: -
+--
+
+CREATE INDEX box_item_arrival ON relay.box_item USING btree (space_id, box_id, arrival);
+
+
+--
+-- Name: box_visited; Type: INDEX; Schema: relay; Owner: -
+--
+
+CREATE INDEX box_visited ON relay.box USING btree (visited_day);
+
+
+--
+-- Name: space_person; Type: INDEX; Schema: relay; Owner: -
+--
+
+CREATE INDEX space_person ON relay.space USING btree (person_public_key);
+
+
+--
+-- Name: activity_202612_pkey; Type: INDEX ATTACH; Schema: open_circles; Owner: -
+--
+
+ALTER INDEX open_circles.activity_pkey ATTACH PARTITION open_circles.activity_202612_pkey;
+
+
+--
+-- PostgreSQL database dump complete
+--
+
+\unrestrict B4JguWf3KB2HzOd7KEHpiDcZmkXiHafubYeFOh5E9IppteEB0UI9lmkogNSGEFj
+
