@@ -26,7 +26,6 @@ from transport.relay.allowances import (
     allowances_of,
     attachments_account,
 )
-from transport.relay.connection import MessageSocket, SecureConnection
 from transport.relay.greeting import (
     MAX_PAGE_BYTES,
     MAX_PAGE_STATEMENTS,
@@ -52,7 +51,8 @@ from transport.relay.greeting import (
     sign_exporter,
     verify_exporter,
 )
-from transport.relay.wire import open_link
+from transport.streams.connection import MessageSocket, SecureConnection
+from transport.streams.wire import open_link
 
 GREETING_SECONDS: Final = 10
 """A visitor has this time to say who it is and what it wants."""
@@ -144,7 +144,7 @@ async def receive_visit(
     Who enters a box is returned as a `BoxVisit`. Otherwise the visit is over, and the
     socket is closed. `link.peer` is the device or the box.
     """
-    connection = SecureConnection(socket, is_relay=True)
+    connection = SecureConnection(socket, is_server=True)
     entered: tuple[SpaceId, Link] | BoxVisit | None = None
     try:
         with suppress(OSError, PeerError):  # a TimeoutError is an OSError

@@ -14,7 +14,6 @@ import msgspec
 from crdt.circle_records.items import ItemKind, ItemName
 from crdt.errors import ForgedError, PeerError
 from transport.dialing.reasons import RelayFailure
-from transport.relay.connection import MessageSocket, SecureConnection
 from transport.relay.failures import REFUSALS, RelayError
 from transport.relay.greeting import (
     MAX_VISIT_BYTES,
@@ -46,6 +45,7 @@ from transport.relay.sharing_messages import (
     read_sharing_request,
 )
 from transport.relay.websocket import WebSocket
+from transport.streams.connection import MessageSocket, SecureConnection
 
 ANSWER_SECONDS: Final = 60
 """The relay has this time to check and store what a request brings."""
@@ -124,7 +124,7 @@ async def visiting_open_relay(address: RelayAddress) -> AsyncIterator[OpenRelay]
 @asynccontextmanager
 async def greeting_open_relay(socket: MessageSocket) -> AsyncIterator[OpenRelay]:
     """Do what `visiting_open_relay` does, over an open socket."""
-    connection = SecureConnection(socket, is_relay=False)
+    connection = SecureConnection(socket, is_server=False)
     try:
         async with asyncio.timeout(ANSWER_SECONDS):
             exporter = await connection.open()
@@ -147,7 +147,7 @@ async def receive_member(
     answer: Callable[[SharingRequest], Awaitable[SharingAnswer]],
 ) -> None:
     """Greet a member, and answer its requests until it goes."""
-    connection = SecureConnection(socket, is_relay=True)
+    connection = SecureConnection(socket, is_server=True)
     try:
         with suppress(OSError, PeerError):  # a TimeoutError is an OSError
             async with asyncio.timeout(IDLE_SECONDS):

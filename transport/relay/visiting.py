@@ -20,7 +20,6 @@ from transport.dialing.reasons import RelayFailure
 from transport.frame_codec import UnknownVersionError
 from transport.link import Link
 from transport.relay.allowances import EnteredBox, SpaceDevice
-from transport.relay.connection import MessageSocket, SecureConnection
 from transport.relay.failures import REFUSALS, RelayError
 from transport.relay.greeting import (
     MAX_ANSWER_BYTES,
@@ -48,7 +47,8 @@ from transport.relay.greeting import (
 )
 from transport.relay.relay_address import RelayAddress, RelayInvitation
 from transport.relay.websocket import WebSocket
-from transport.relay.wire import open_link
+from transport.streams.connection import MessageSocket, SecureConnection
+from transport.streams.wire import open_link
 
 ANSWER_SECONDS: Final = 15
 """The relay has this time for the handshake and its answer, or for each page."""
@@ -250,7 +250,7 @@ class _Visit(msgspec.Struct, frozen=True):
 @asynccontextmanager
 async def _visit(socket: MessageSocket) -> AsyncIterator[_Visit]:
     """Greet a relay; close the connection if anything fails until the block ends."""
-    connection = SecureConnection(socket, is_relay=False)
+    connection = SecureConnection(socket, is_server=False)
     try:
         async with asyncio.timeout(ANSWER_SECONDS) as limit:
             exporter = await connection.open()

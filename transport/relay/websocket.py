@@ -13,8 +13,8 @@ from aiohttp.client_exceptions import (
 )
 
 from transport.dialing.reasons import RelayFailure
-from transport.relay.connection import MAX_SOCKET_MESSAGE_BYTES
 from transport.relay.failures import RelayError
+from transport.streams.connection import MAX_SOCKET_MESSAGE_BYTES
 
 if TYPE_CHECKING:
     from aiohttp.client import ClientSession, ClientWebSocketResponse

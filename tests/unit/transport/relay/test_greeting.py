@@ -11,7 +11,7 @@ from crdt.errors import MalformedError
 from crdt.ids import SpaceId
 from tests.support.links.relay_visits import RELAY_KEYS
 from transport.frame_codec import UnknownVersionError
-from transport.relay import connection, greeting, receiving, visiting, wire
+from transport.relay import greeting, receiving, visiting
 from transport.relay.allowances import allowances_of
 from transport.relay.greeting import (
     BoxEntered,
@@ -34,7 +34,8 @@ from transport.relay.greeting import (
     read_welcome,
     sign_exporter,
 )
-from transport.relay.packets import PacketReader, packed
+from transport.streams import connection, wire
+from transport.streams.packets import PacketReader, packed
 
 ROOT: Final = Path(__file__).parents[4]
 VECTORS: Final = json.loads((ROOT / "tests/vectors/relay_link.json").read_text())

@@ -19,7 +19,6 @@ from tests.support.links.relay_visits import (
 from tests.support.simulation.loop import simulate
 from transport.dialing.reasons import RelayFailure
 from transport.link import Link, LinkClosedError, LinkEnd
-from transport.relay.connection import SecureConnection
 from transport.relay.failures import RelayError
 from transport.relay.greeting import (
     MAX_VISIT_BYTES,
@@ -29,6 +28,7 @@ from transport.relay.greeting import (
 )
 from transport.relay.receiving import receive_visit
 from transport.relay.visiting import recover_over
+from transport.streams.connection import SecureConnection
 
 Act: TypeAlias = Callable[[MemorySocket], Awaitable[None]]
 
@@ -39,7 +39,7 @@ async def say_nothing(socket: MemorySocket) -> None:
 
 async def shake_hands_only(socket: MemorySocket) -> None:
     """Open the connection, and want nothing."""
-    await SecureConnection(socket, is_relay=False).open()
+    await SecureConnection(socket, is_server=False).open()
 
 
 async def speak_plainly(socket: MemorySocket) -> None:
@@ -56,7 +56,7 @@ async def send_crumbs(socket: MemorySocket) -> None:
 
 async def want_too_much(socket: MemorySocket) -> None:
     """Announce a message that is larger than any visit."""
-    connection = SecureConnection(socket, is_relay=False)
+    connection = SecureConnection(socket, is_server=False)
     await connection.open()
     await connection.receive(MAX_VISIT_BYTES)
     await connection.send(bytes(MAX_VISIT_BYTES + 1))
@@ -86,7 +86,7 @@ async def test_a_malformed_visit_is_called_so() -> None:
     """A relay tells a visitor that it does not understand it."""
 
     async def babble(socket: MemorySocket) -> bytes:
-        connection = SecureConnection(socket, is_relay=False)
+        connection = SecureConnection(socket, is_server=False)
         await connection.open()
         await connection.receive(MAX_VISIT_BYTES)
         await connection.send(b"\xc1")

@@ -23,7 +23,6 @@ from tests.support.links.relay_visits import (
 from transport.dialing.reasons import RelayFailure
 from transport.link import Link, LinkClosedError, LinkEnd
 from transport.relay.allowances import BoxPlace, SpaceDevice, allowances_of
-from transport.relay.connection import SecureConnection
 from transport.relay.failures import RelayError
 from transport.relay.greeting import (
     MAX_PAGE_BYTES,
@@ -47,6 +46,7 @@ from transport.relay.visiting import (
     recover,
     recover_over,
 )
+from transport.streams.connection import SecureConnection
 
 PERSON = SigningKey(b"\x33" * 32)
 
@@ -113,8 +113,8 @@ async def test_who_stands_between_is_found_out() -> None:
     to_relay, relay = socket_pair()
 
     async def stand_between() -> None:
-        as_relay = SecureConnection(to_device, is_relay=True)
-        as_device = SecureConnection(to_relay, is_relay=False)
+        as_relay = SecureConnection(to_device, is_server=True)
+        as_device = SecureConnection(to_relay, is_server=False)
         await asyncio.gather(as_relay.open(), as_device.open())
         await as_relay.send(await as_device.receive(MAX_VISIT_BYTES))
         with pytest.raises(ConnectionError):
@@ -138,7 +138,7 @@ async def test_a_proof_counts_on_one_connection_only() -> None:
 
     answer = await visited(
         keeper_for(LOWER, HIGHER),
-        lambda socket: say(SecureConnection(socket, is_relay=False), enter_again),
+        lambda socket: say(SecureConnection(socket, is_server=False), enter_again),
     )
 
     assert read_answer(answer) == VisitRefused(RefusalCause.UNKNOWN)
@@ -208,7 +208,7 @@ async def test_statements_need_a_proof() -> None:
 
     async def ask(socket: MemorySocket) -> None:
         with pytest.raises(ConnectionError):
-            await say(SecureConnection(socket, is_relay=False), forged)
+            await say(SecureConnection(socket, is_server=False), forged)
 
     await visited(keeper, ask)
 

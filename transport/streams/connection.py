@@ -7,8 +7,8 @@ it, which sends and receives packets in turn.
 from typing import Final, Protocol
 
 from crdt.errors import MalformedError
-from transport.relay.packets import PacketReader, packed
-from transport.relay.tls import TlsEnd
+from transport.streams.packets import PacketReader, packed
+from transport.streams.tls import TlsEnd
 
 SLICE_BYTES: Final = 64 * 1024
 """At most this much is encrypted for one message of the WebSocket."""
@@ -36,9 +36,9 @@ class MessageSocket(Protocol):
 class SecureConnection:
     """One end of an encrypted connection, which carries packets."""
 
-    def __init__(self, socket: MessageSocket, *, is_relay: bool) -> None:
+    def __init__(self, socket: MessageSocket, *, is_server: bool) -> None:
         self.socket: Final = socket
-        self.tls: Final = TlsEnd(is_relay=is_relay)
+        self.tls: Final = TlsEnd(is_server=is_server)
         self.packets: Final = PacketReader()
 
     async def open(self) -> bytes:

@@ -18,8 +18,8 @@ from transport.link import Link, LinkEnd
 from transport.links.chunked_link import ChunkedLink
 from transport.links.chunks import MAX_MESSAGE_BYTES, Channel
 from transport.links.switchboard import steady_ms
-from transport.relay.connection import SLICE_BYTES, SecureConnection
-from transport.relay.packets import packed
+from transport.streams.connection import SLICE_BYTES, SecureConnection
+from transport.streams.packets import packed
 
 MAX_WAITING_BYTES: Final = 1024 * 1024
 """Of control messages. A peer that lets more wait asks and does not read."""

@@ -25,9 +25,9 @@ _END: Final = datetime(2100, 1, 1, tzinfo=UTC)
 class TlsEnd:
     """The state of one end: it encrypts, decrypts, and does the handshake."""
 
-    def __init__(self, *, is_relay: bool) -> None:
-        self._connection = SSL.Connection(_context(is_relay=is_relay), None)
-        if is_relay:
+    def __init__(self, *, is_server: bool) -> None:
+        self._connection = SSL.Connection(_context(is_server=is_server), None)
+        if is_server:
             self._connection.set_accept_state()
         else:
             self._connection.set_connect_state()
@@ -105,13 +105,13 @@ class TlsEnd:
 
 
 @cache
-def _context(*, is_relay: bool) -> SSL.Context:
+def _context(*, is_server: bool) -> SSL.Context:
     """Return the settings of an end; a relay's have a certificate for this run."""
     context = SSL.Context(SSL.TLS_METHOD)
     context.set_min_proto_version(SSL.TLS1_3_VERSION)
     context.set_options(SSL.OP_NO_TICKET)
     context.set_session_cache_mode(SSL.SESS_CACHE_OFF)
-    if is_relay:
+    if is_server:
         key = Ed25519PrivateKey.generate()
         context.use_certificate(_certificate(key))
         context.use_privatekey(key)
