@@ -95,7 +95,7 @@ layers: $(DEVELOPING) ## Check who imports whom.
 	$(VENV)/bin/lint-imports --no-logo
 
 .PHONY: unit
-unit: $(DEVELOPING) $(ENGLISH) $(MULTILINGUAL) $(YJS) $(SITE) postgresql chromium releases ## Run the tests; PYTEST="-k name" chooses among them.
+unit: $(DEVELOPING) $(ENGLISH) $(MULTILINGUAL) $(YJS) $(SITE) postgresql chromium releases routers ## Run the tests; PYTEST="-k name" chooses among them.
 	@command -v systemd-analyze > /dev/null || scripts/debian systemd
 	@command -v nginx /usr/sbin/nginx > /dev/null || scripts/debian nginx
 	@command -v zsh > /dev/null || scripts/debian zsh
@@ -106,6 +106,17 @@ unit: $(DEVELOPING) $(ENGLISH) $(MULTILINGUAL) $(YJS) $(SITE) postgresql chromiu
 .PHONY: compat
 compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Let all releases work with today's program.
 	scripts/tests $(PYTHON_HERE) tests/compat --all-releases $(PYTEST)
+
+.PHONY: networks
+networks: $(DEVELOPING) postgresql routers ## Let devices meet across homes and routers; needs root.
+	@command -v tinyproxy > /dev/null || scripts/debian tinyproxy-bin
+	CI=true scripts/tests $(PYTHON_HERE) tests/networks --dist load $(PYTEST)
+
+# The package `miniupnpd` would start a service; `miniupnpd-nftables` has only the program.
+.PHONY: routers
+routers:
+	@[ "$$(id -u)" != 0 ] || PATH="$$PATH:/usr/sbin" hash ip nft conntrack miniupnpd 2> /dev/null \
+		|| scripts/debian iproute2 nftables conntrack miniupnpd-nftables
 
 .PHONY: releases
 releases: $(DEVELOPING)

@@ -21,7 +21,7 @@ from tests.support.runs.slow_tests import is_slow
 pytest_plugins = ["tests.support.runs.second_try"]
 
 TESTS: Final = Path(__file__).parent
-LONG: Final = ("page", "system", "interop", "compat")
+LONG: Final = ("networks", "page", "system", "interop", "compat")
 """Folders whose files can take a minute."""
 
 settings.register_profile(

@@ -2,7 +2,8 @@
 
 Imports take most of a start. So they are done once, by a process that forks for each
 start. What begins then has its own arguments, variables and streams, and ends and is
-killed like any other process. Only /proc shows those of the first.
+killed like any other process. Only /proc shows those of the first. It is in the network
+namespace of the thread that asked for it.
 
 Run as a program, this is the process that forks; the argument is its socket.
 """
@@ -25,6 +26,7 @@ from functools import cache
 from pathlib import Path
 from typing import IO, Final
 
+from tests.support.daemons.namespaces import enter, present_namespace
 from transport.links.lean_libraries import lean_libraries
 from transport.pairing.password_agreement import load_spake2
 
@@ -85,14 +87,17 @@ class ForkedProcess:
 
 
 def fork_program(
-    command: Sequence[str], variables: Mapping[str, str], errors: IO[str]
+    command: Sequence[str],
+    variables: Mapping[str, str],
+    errors: IO[str],
+    typed: Path = Path(os.devnull),
 ) -> ForkedProcess:
     """Start `command`: `fractality` or a module of the tests, with its arguments."""
     ours, stdout = os.pipe()
     told, status = os.pipe()
     request = json.dumps([command, dict(variables), str(Path.cwd())]).encode()
-    with open(os.devnull, "rb") as stdin:
-        streams = [stdin.fileno(), stdout, errors.fileno(), status]
+    with typed.open("rb") as stdin, present_namespace() as network:
+        streams = [stdin.fileno(), stdout, errors.fileno(), network, status]
         socket.send_fds(_forking_process(), [request], streams)
     os.close(stdout)
     os.close(status)
@@ -137,12 +142,14 @@ def _next_start(requests: socket.socket) -> list[str] | None:
     """Return a command in a process that is to run it; None when there are no more."""
     signal.signal(signal.SIGCHLD, signal.SIG_IGN)  # nobody waits for those that tell
     while True:
-        request, received, _, _ = socket.recv_fds(requests, _MAX_BYTES, 4)
+        request, received, _, _ = socket.recv_fds(requests, _MAX_BYTES, 5)
         if not request:
             return None
         if os.fork() == 0:
             signal.signal(signal.SIGCHLD, signal.SIG_DFL)
-            *streams, status = received
+            *streams, network, status = received
+            enter(network)
+            os.close(network)
             if (process := os.fork()) == 0:
                 os.close(status)
                 return _dressed(request, streams)

@@ -1,0 +1,44 @@
+"""Gives tests a lab. A run that does not name this folder has only the quick rows."""
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+
+from tests.networks.lab import Lab, open_lab
+from tests.support.daemons.namespaces import new_namespace
+
+
+def pytest_collection_modifyitems(
+    items: list[pytest.Item], config: pytest.Config
+) -> None:
+    if config.args_source is pytest.Config.ArgsSource.ARGS:
+        return
+    here = Path(__file__).parent
+    long = {
+        each
+        for each in items
+        if each.path.parent == here and not each.get_closest_marker("quick_row")
+    }
+    config.hook.pytest_deselected(items=list(long))
+    items[:] = [each for each in items if each not in long]
+
+
+@pytest.fixture
+def nats() -> str:
+    """The kinds of NAT at home and away; a test may have them as a parameter."""
+    return "cone:cone"
+
+
+@pytest.fixture
+def lab(nats: str) -> Iterator[Lab]:
+    try:
+        os.close(new_namespace())
+    except PermissionError:
+        reason = "only root can make network namespaces: sudo make networks"
+        if os.environ.get("CI"):
+            pytest.fail(reason)
+        pytest.skip(reason)
+    with open_lab(*nats.split(":")) as built:
+        yield built
