@@ -64,6 +64,7 @@ from daemon.folders.folders import Folders, FolderStep
 from daemon.home.config import Config
 from daemon.home.home import home_token_check
 from daemon.home.setup import Secrets, load_secrets
+from daemon.links.answering import link_stream
 from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
 from daemon.live.room import BodyStore
@@ -78,22 +79,23 @@ from daemon.owner.event_log import EventLog
 from daemon.owner.graph import Graph
 from daemon.owner.owner import Owner
 from daemon.pairing.admitting import RosterAdmission
+from daemon.pairing.afar import HANDLER_NAME, WaitingAtRelays
 from daemon.pairing.carrying_over import CarryingOver
-from daemon.pairing.joining import HANDLER_NAME
 from daemon.pairing.joining_home import HomeJoiner
 from daemon.pairing.nearby import nearby_deps, own_addresses
 from daemon.pairing.pairing import Pairing
 from daemon.recovery.roster_request import HANDLER_NAME as RECOVER
 from daemon.recovery.roster_request import answer_recovery
-from daemon.store_and_forward.box_client import reaching_as
+from daemon.store_and_forward.box_client import meet_at_box, reaching_as
 from daemon.store_and_forward.sealed_folder import SealedFolder
 from daemon.version import VERSION
-from transport.dialing.endpoint import Endpoint
+from transport.dialing.endpoint import Endpoint, Stream
 from transport.discovery.discovery import Discovery
 from transport.discovery.local_addresses import local_addresses
 from transport.discovery.tokens import TOKEN_BYTES, TokenSecrets, token_secrets
 from transport.lifetime import ended_with, run_apart, run_with
 from transport.relay.allowances import SpaceDevice
+from transport.relay.meeting_frames import LINK
 
 _GraphParts: TypeAlias = tuple[
     Access, LiveBodies, Meaning, Land, Attachments, NotesFolders
@@ -335,6 +337,7 @@ def _make_circles(
             reach_box=reaching_as(
                 SpaceDevice(store.held.keys.space, store.held.identity)
             ),
+            meet=meet_at_box,
         ),
         join_deps=JoinCircleDeps(store.clocks.randomness),
         on_open=lambda circle: checkers.opened(circle.records),
@@ -386,13 +389,17 @@ async def _serve_peers(
     step = partial(_files_by_folder, store, files)
     folders = await enter(Folders(home, identity, owner, mesh, clocks, inner_step=step))
     discovery = _discovery(store) if store.config.discovery else None
-    pairing = _pairing(store, mesh, discovery)
+    at_relays = await enter(WaitingAtRelays(mesh.relays.meetings))
+    pairing = _pairing(store, mesh, discovery, at_relays)
+
+    def link(offer: bytes) -> Stream | None:
+        return link_stream((mesh.switchboard, *circles.switchboards()), offer)
 
     async def recover(asked: bytes, _source: str) -> bytes | None:
         return answer_recovery(identity, mesh.view.holding.roster, asked)
 
     own = {HANDLER_NAME: pairing.answer, RECOVER: recover, **mesh.handlers}
-    streams = {"files": files.exchange.pipe_of}
+    streams = {"files": files.exchange.pipe_of, LINK: link}
     await enter(Endpoint(store.for_peers, circles.handlers(own), streams=streams))
     overview = Overview(mesh, owner, clocks.wall_ms, clocks.randomness)
     carrying = CarryingOver(home, store.key, owner, overview.is_in_step, clocks)
@@ -448,7 +455,9 @@ def _discovery(store: _Store) -> Discovery:
     return Discovery(store.peer_port, secrets, local_addresses, store.clocks.wall_ms)
 
 
-def _pairing(store: _Store, mesh: Mesh, discovery: Discovery | None) -> Pairing:
+def _pairing(
+    store: _Store, mesh: Mesh, discovery: Discovery | None, at_relays: WaitingAtRelays
+) -> Pairing:
     clocks, addresses = store.clocks, partial(own_addresses, store.peer_port)
     admission = RosterAdmission(
         owner=store.owner,
@@ -464,6 +473,7 @@ def _pairing(store: _Store, mesh: Mesh, discovery: Discovery | None) -> Pairing:
         addresses=addresses,
         monotonic_ms=clocks.awake_ms,
         randomness=clocks.randomness,
+        at_relays=at_relays,
         offering=None
         if discovery is None
         else lambda nameplate: discovery.offering(

@@ -22,7 +22,8 @@ STALL_MS: Final = 60_000
 GIVE_UP_MS: Final = 180_000
 """After this time without progress it ends its link, so that a new one is made."""
 
-LinkKind: TypeAlias = Literal["webrtc", "relay"]
+LinkKind: TypeAlias = Literal["webrtc", "tcp", "relay"]
+"""The best one first. `relay` is a link with a relay, or one that a relay passes on."""
 
 
 class LinkEnd(StrEnum):

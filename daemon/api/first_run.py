@@ -29,9 +29,9 @@ from daemon.first_run.first_run import (
     ready_status,
 )
 from daemon.home.setup import InitResult, machine_name
+from daemon.pairing.afar import parse_place
 from daemon.pairing.joining import PairingLostError
 from daemon.pairing.joining_home import JoinResult
-from transport.addresses import parse_address
 from transport.pairing.pairing_code import parse_link
 
 _FIELDS: Final = {"phrase": "words", "id": "belongs_to"}
@@ -103,7 +103,7 @@ class NewcomerContent(DeviceContent, frozen=True, kw_only=True):
     code: str
     """The code as it was typed, or the link in the QR code."""
     endpoint: str | None = None
-    """HOST:PORT of the other device; without it, the local network is searched."""
+    """Address of the other device or its relay; else the local network is searched."""
 
 
 class RestoreContent(DeviceContent, frozen=True, kw_only=True):
@@ -179,7 +179,7 @@ async def confirm_words(call: Call, body: FoundingContent) -> web.Response:
 async def join_by_code(call: Call, body: NewcomerContent) -> web.Response:
     """Make this a device of the person who shows the code."""
     link, given, wishes = parse_link(body.code), body.endpoint, body.wishes()
-    address = None if given is None else parse_address(given, "endpoint")
+    address = None if given is None else parse_place(given, "endpoint")
     try:
         joined = await _first_run(call).join(link, address, wishes)
     except PairingLostError as error:

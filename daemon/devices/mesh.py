@@ -36,8 +36,10 @@ from daemon.devices.roster_upkeep import provide_keys, state_splits
 from daemon.devices.sessions import Sessions
 from daemon.devices.space_view import SpaceView, read_start_state
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
-from daemon.links.calling import ENROL, SIGNAL, Reached, call
+from daemon.links.answering import attendee_of
+from daemon.links.calling import ENROL, SIGNAL, Dialler, Reached
 from daemon.links.links import Links
+from daemon.links.meetings import Meetings
 from daemon.links.mesh_listener import MeshListener
 from daemon.owner.owner import Owner
 from daemon.version import VERSION
@@ -86,7 +88,9 @@ class Mesh(RunningPart):
     """Holds the links, the sessions and the state of every other device."""
 
     view: SpaceView
+    switchboard: Switchboard
     links: Links
+    meetings: Meetings
     whereabouts: Whereabouts
 
     def __init__(
@@ -127,7 +131,7 @@ class Mesh(RunningPart):
         self._make_links(AddressBook.from_stored(start.addresses))
         self._make_sessions()
         parts.push_async_callback(self._save)
-        for part in (self._tasks, self._switchboard, self.links):
+        for part in (self._tasks, self.switchboard, self.links, self.meetings):
             await parts.enter_async_context(part)
         watching = self.whereabouts.watch_network(self._sessions.retry_storing)
         await run_with(parts, self._keep_saving(), watching)
@@ -139,12 +143,14 @@ class Mesh(RunningPart):
 
     def _make_links(self, book: AddressBook) -> None:
         deps = self._deps
-        self._switchboard = Switchboard(
+        self.switchboard = Switchboard(
             deps.identity,
             self._device,
             servers=deps.servers,
+            stun=lambda: self.meetings.stun(),  # noqa: PLW0108  # it is made below
             refused=self._offer_refused,
         )
+        self.meetings = Meetings(attendee_of(self.switchboard, self._met))
         self._introductions = Introductions(
             deps.identity,
             deps.owner,
@@ -155,7 +161,7 @@ class Mesh(RunningPart):
         self.links = Links(
             DialPolicy(deps.identity.device, deps.clocks.dice, self.view.is_relay),
             self._call,
-            self._switchboard.accept,
+            self.switchboard.accept,
             self._converse,
             now_ms=deps.clocks.steady_ms,
         )
@@ -185,7 +191,7 @@ class Mesh(RunningPart):
             self.view,
             deps.clocks,
             send=self._sessions.send,
-            answer=self._switchboard.answer,
+            answer=self.switchboard.answer,
             run_in_background=partial(self._run_in_background, "forwarding an offer"),
             linked=lambda: self._sessions.peers,
         )
@@ -194,7 +200,7 @@ class Mesh(RunningPart):
     def handlers(self) -> dict[str, Handler]:
         """The handlers of requests to the endpoint, by name."""
         return {
-            SIGNAL: self._switchboard.answer,
+            SIGNAL: self.switchboard.answer,
             ENROL: self._introductions.answer,
         }
 
@@ -263,6 +269,7 @@ class Mesh(RunningPart):
     def sync_now(self) -> None:
         """Dial every device without a link now, without waiting any longer."""
         self.links.sync_now()
+        self.meetings.hurry()
         for each in self._listeners:
             each.sync_now()
 
@@ -297,6 +304,7 @@ class Mesh(RunningPart):
             each.pause(is_paused=self.view.is_paused)
 
     def _network_changed(self) -> None:
+        self.meetings.network_changed()
         for each in self._listeners:
             each.network_changed()
 
@@ -343,18 +351,22 @@ class Mesh(RunningPart):
             if reached == FailedDial(RelayFailure.UNKNOWN_HERE):
                 self._sessions.lost(peer)
             return reached
-        return await call(
-            self._switchboard, peer, steps, self._forward, self._introductions
-        )
+        ways = self._forward, self._introductions, self.meetings.find
+        dialler = Dialler(self.switchboard, *ways, self.links.sound_link)
+        return await dialler.call(peer, steps)
+
+    def _met(self, arrived: frozenset[DeviceId]) -> None:
+        self.links.set_at_relay(self.meetings.present, arrived)
 
     def _follow_roster(self) -> None:
         """Keep links to the members of the space, and end those to removed devices."""
         # A running session first tells a removed device that it was removed.
         self.links.set_wanted(self.view.others | self._sessions.peers)
         self.whereabouts.follow_roster()
+        self.meetings.attend(self.relays.meetings() if self.view.others else {})
         self._check_now()
         if self.view.other_devices:
-            self._switchboard.prepare()
+            self.switchboard.prepare()
 
     async def _converse(self, link: Link) -> None:
         try:
@@ -367,6 +379,7 @@ class Mesh(RunningPart):
         """Send a device what it shall know after its hello."""
         if self.view.is_relay(peer):
             self._check_now()  # it may allow other boxes
+            self.meetings.hurry()
             return
         self._sessions.send(ProgramVersion(VERSION), peer)
         self._sessions.send(self.whereabouts.announcement(), peer)

@@ -8,7 +8,8 @@ Rules of this file:
 """
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Awaitable, Callable, Hashable, Sequence
+from functools import partial
 from importlib import import_module
 from typing import Final
 
@@ -33,6 +34,7 @@ from daemon.owner.owner import Owner
 from transport.dialing.reasons import FIXES, FailedDial, FailureCause, RelayFailure
 from transport.relay.allowances import EnteredBox, SpaceDevice
 from transport.relay.failures import RelayError
+from transport.relay.meeting import EnteredMeeting
 from transport.relay.relay_address import (
     RelayAddress,
     parse_relay_address,
@@ -109,6 +111,27 @@ class RelayVisits(msgspec.Struct, frozen=True):
 
         own = SpaceDevice(self.space, self.identity)
         return await enter_attachments(address, relay.public_key, box, own)
+
+    def meetings(self) -> dict[Hashable, Callable[..., Awaitable[EnteredMeeting]]]:
+        """Return what enters the meeting of the space at each relay.
+
+        If it is given a nameplate, it waits there for a new device instead.
+        """
+        keys, members = self.owner.replica.keys, self.owner.replica.roster.members
+        return {
+            (device, address): partial(self._meet, address, member)
+            for device, member in members.items()
+            if not member.is_removed and (address := relay_address(keys, member))
+        }
+
+    async def _meet(
+        self, address: RelayAddress, relay: Member, nameplate: int = 0
+    ) -> EnteredMeeting:
+        await asyncio.to_thread(import_module, _VISITING)
+        from transport.relay.visiting import meet_devices
+
+        own = SpaceDevice(self.space, self.identity)
+        return await meet_devices(address, relay.public_key, own, nameplate)
 
     async def add(self, text: str) -> tuple[DeviceId, Sequence[RosterChange]]:
         """Ask the relay at an address to keep this space, and add it to the roster.

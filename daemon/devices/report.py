@@ -10,7 +10,7 @@ from crdt.keys.identity import Identity
 from crdt.roster.roster import Role
 from daemon.version import VERSION
 
-ReportedLinkKind: TypeAlias = Literal["webrtc", "relay"]
+ReportedLinkKind: TypeAlias = Literal["webrtc", "relay", "tcp"]
 
 
 class DeviceReport(msgspec.Struct, frozen=True):

@@ -170,7 +170,7 @@ class PeerStatus(msgspec.Struct, frozen=True):
     """The sync status of a member device at one moment."""
 
     device: DeviceId
-    link: Literal["webrtc", "relay"] | None
+    link: Literal["webrtc", "relay", "tcp"] | None
     pending_out: int
     """Envelopes held here that it has not acknowledged."""
     pending_in: int

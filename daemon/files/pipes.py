@@ -49,7 +49,9 @@ class GivingPipe:
             return False
         return asyncio.get_running_loop().time() >= self._avoided_until
 
-    def use(self, writer: asyncio.StreamWriter) -> None:
+    async def use(
+        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
+    ) -> None:
         """Send pieces over a connection, until one side closes it."""
         connection = writer.get_extra_info("socket")
         if hasattr(socket, "TCP_NOTSENT_LOWAT"):
@@ -59,6 +61,7 @@ class GivingPipe:
             )
         writer.transport.set_write_buffer_limits(high=PIECE_BYTES)
         self._writer = writer
+        await reader.read(1)  # nothing comes there but the end
 
     async def send(self, frame: bytes) -> None:
         """Send a frame; raise `LinkClosedError` if the pipe has ended."""

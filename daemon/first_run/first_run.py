@@ -39,9 +39,9 @@ from daemon.home.setup import (
     new_words,
     restore,
 )
+from daemon.pairing.afar import InviterPlace, TypedPlace
 from daemon.pairing.joining import JoinDeps, PostToInviter
 from daemon.pairing.joining_home import JoinResult, join_home
-from transport.addresses import Address
 from transport.pairing.pairing_code import PairingLink
 from transport.waiting import wait_at_most
 
@@ -190,7 +190,7 @@ class FirstRun:
         )
 
     async def join(
-        self, link: PairingLink, address: Address | None, wishes: DeviceWishes
+        self, link: PairingLink, address: TypedPlace | None, wishes: DeviceWishes
     ) -> JoinResult:
         """Join the devices of a person who shows a code on one of them.
 
@@ -304,7 +304,7 @@ class FirstRun:
     def _telling(self, post: PostToInviter) -> PostToInviter:
         """Return `post`, which from now on says when somebody has answered."""
 
-        async def telling(address: Address, name: str, body: bytes) -> bytes:
+        async def telling(address: InviterPlace, name: str, body: bytes) -> bytes:
             answer = await post(address, name, body)
             self._tell(SetupState.MAKING, "The other device answers. Getting the keys.")
             return answer

@@ -1,12 +1,17 @@
 """Dials one device: sends an offer by each possible route until one is answered.
 
-Rule: the routes start one after the other, and the earlier ones go on (Happy Eyeballs,
-RFC 8305). The first answer counts. Signalling checks that it comes from that device.
+Rules of this file:
+
+1. The routes start one after the other, and the earlier ones go on (Happy Eyeballs,
+   RFC 8305). The first answer counts. Signalling checks that it comes from that device.
+2. If WebRTC finds no way then, the link goes over TCP, and if not, through a relay. A
+   link that is sound is only replaced by a better one.
 """
 
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
+from functools import partial
 from typing import Final, Protocol, TypeAlias
 
 import msgspec
@@ -14,17 +19,23 @@ import msgspec
 from crdt.errors import PeerError
 from crdt.ids import DeviceId
 from transport.addresses import Address
-from transport.dialing.endpoint import PostError, PostFailure, post
+from transport.dialing.endpoint import PostError, PostFailure, open_stream, post
 from transport.dialing.policy import DialStep
 from transport.dialing.reasons import FailedDial, FailureCause
-from transport.link import Link
+from transport.link import Link, LinkKind
 from transport.links.switchboard import DialError, DialFailure, Switchboard
+from transport.relay.meeting import Attendance
+from transport.relay.meeting_frames import LINK
+from transport.streams.linking import dial_stream
+from transport.streams.tcp import TcpSocket
 from transport.waiting import first_answer
 
 SIGNAL: Final = "signal"
 """The name of the endpoint's handler for offers."""
 ENROL: Final = "enrol"
 """The name of the endpoint's handler for introductions."""
+TCP_SECONDS: Final = 0.5
+"""Addresses that have not answered the offer get this time, if a relay could help."""
 ForwardOffer: TypeAlias = Callable[[DeviceId, bytes], Awaitable[bytes | None]]
 """Sends an offer through a device to which both are linked; returns the answer."""
 
@@ -54,48 +65,58 @@ class Reached(msgspec.Struct, frozen=True):
     """The address that answered; None if another device forwarded the answer."""
 
 
-async def call(
-    switchboard: Switchboard,
-    peer: DeviceId,
-    steps: Sequence[DialStep],
-    forwarding: ForwardOffer,
-    introducing: Introducing,
-) -> Reached | FailedDial | None:
-    """Return the link, the failure, or None if the device's own dial goes first.
+async def _no_meetings(peer: DeviceId) -> Sequence[Attendance]:
+    return ()
 
-    If it is cancelled, it leaves nothing behind.
-    """
-    routes = _Routes(peer, steps, forwarding, introducing)
-    try:
-        link = await switchboard.dial(peer, routes.send_offer)
-        return Reached(link, routes.answered_at)
-    except DialError as error:
-        if error.failure is DialFailure.SUPERSEDED:
-            return None
-        if error.failure is DialFailure.NO_ANSWER and not routes.silent:
-            return FailedDial(FailureCause.UNREACHABLE)
-        return FailedDial(_CAUSES[error.failure])
-    except PeerError:
-        return FailedDial(FailureCause.REFUSED)
+
+class Dialler(msgspec.Struct, frozen=True):
+    """The means by which the devices of one space or circle are dialled."""
+
+    switchboard: Switchboard
+    forwarding: ForwardOffer
+    introducing: Introducing
+    meetings: Callable[[DeviceId], Awaitable[Sequence[Attendance]]] = _no_meetings
+    """Returns the meetings at relays in which a device is."""
+    sound_link: Callable[[DeviceId], LinkKind | None] = lambda peer: None
+    """Returns the kind of the link with a device, if it answers there."""
+
+    async def call(
+        self, peer: DeviceId, steps: Sequence[DialStep]
+    ) -> Reached | FailedDial | None:
+        """Return the link, the failure, or None if the device's own dial goes first.
+
+        If it is cancelled, it leaves nothing behind.
+        """
+        routes = _Routes(self, peer, steps)
+        try:
+            link = await self.switchboard.dial(peer, routes.send_offer, routes.stream)
+            return Reached(link, routes.answered_at)
+        except DialError as error:
+            if error.failure is DialFailure.SUPERSEDED:
+                return None
+            if error.failure is DialFailure.NO_ANSWER and not routes.is_heard:
+                return FailedDial(FailureCause.UNREACHABLE)
+            if error.failure is DialFailure.NO_ROUTE and routes.answered_at is None:
+                return FailedDial(FailureCause.NOT_PASSED)
+            return FailedDial(_CAUSES[error.failure])
+        except PeerError:
+            return FailedDial(FailureCause.REFUSED)
 
 
 class _Routes:
     """The routes of one dial."""
 
     def __init__(
-        self,
-        peer: DeviceId,
-        steps: Sequence[DialStep],
-        forwarding: ForwardOffer,
-        introducing: Introducing,
+        self, dialler: Dialler, peer: DeviceId, steps: Sequence[DialStep]
     ) -> None:
+        self._dialler = dialler
         self._peer = peer
         self._steps = steps
-        self._forwarding = forwarding
-        self._introducing = introducing
         self.answered_at: Address | None = None
         """The address that answered."""
-        self.silent: list[Address] = []
+        self.is_heard = False
+        """Whether the offer has reached a program, also if that did not answer."""
+        self._silent: list[Address] = []
         """Addresses that accepted the offer and did not answer it."""
 
     async def send_offer(self, offer: bytes) -> bytes | None:
@@ -105,29 +126,67 @@ class _Routes:
             await self._introduce()
         return answer
 
+    async def stream(self) -> Link | None:
+        """Return a link over TCP or through a relay, if that is better than now."""
+        dial = partial(dial_stream, self._dialler.switchboard, self._peer)
+        present = self._dialler.sound_link(self._peer)
+        if present not in {None, "relay"}:
+            return None
+        meetings = [] if present else await self._dialler.meetings(self._peer)
+        passing = [each for each in meetings if each.entered.passes_links]
+        seconds = TCP_SECONDS if passing and self.answered_at is None else None
+        link = await dial(partial(self._open_tcp, seconds), "tcp")
+        for meeting in passing:
+            link = link or await dial(partial(meeting.open_stream, self._peer), "relay")
+        return link
+
     async def _ask(self, step: DialStep, offer: bytes) -> bytes | None:
         await asyncio.sleep(step.after_ms / 1000)
-        if step.address is None:
-            return await self._forwarding(self._peer, offer)
-        return await self._post(step.address, offer)
+        if step.address is not None:
+            return await self._post(step.address, offer)
+        meetings = await self._dialler.meetings(self._peer)
+        if not meetings:
+            return await self._dialler.forwarding(self._peer, offer)
+        self.is_heard = True
+        calls = (each.call(self._peer, SIGNAL, offer) for each in meetings)
+        return await first_answer(calls)
 
     async def _post(self, address: Address, offer: bytes) -> bytes | None:
         try:
             answer = await post(address, SIGNAL, offer)
         except PostError as error:
             if error.failure is PostFailure.SILENT:
-                self.silent.append(address)
+                self.is_heard = True
+                self._silent.append(address)
             return None
         self.answered_at = address
         return answer
 
+    async def _open_tcp(self, seconds: float | None, offer: bytes) -> TcpSocket | None:
+        """Return the first stream; a device accepts an offer only once."""
+
+        async def open_at(address: Address) -> TcpSocket | None:
+            with suppress(PostError):
+                socket = TcpSocket(*await open_stream(address, LINK, offer))
+                self.answered_at = address
+                return socket
+            return None
+
+        known = [each.address for each in self._steps if each.address is not None]
+        addresses = known if self.answered_at is None else [self.answered_at]
+        with suppress(TimeoutError):
+            async with asyncio.timeout(seconds):
+                return await first_answer(map(open_at, addresses))
+        return None
+
     async def _introduce(self) -> None:
         """Introduce this device at the addresses that did not answer."""
-        question = await self._introducing.question(self._peer)
+        introducing = self._dialler.introducing
+        question = await introducing.question(self._peer)
         if question is None:
             return
-        for address in self.silent:
+        for address in self._silent:
             with suppress(PostError, PeerError):
                 answer = await post(address, ENROL, question)
-                await self._introducing.take(answer)
+                await introducing.take(answer)
                 return

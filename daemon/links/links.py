@@ -9,7 +9,7 @@ Rules of this file:
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Container, Iterable, Sequence
 from contextlib import AsyncExitStack
 from typing import TypeAlias, assert_never
 
@@ -25,9 +25,9 @@ from transport.dialing.policy import (
     DialStep,
     HangUp,
 )
-from transport.dialing.reasons import FailedDial, FailureCause, Reason
+from transport.dialing.reasons import FailedDial, FailureCause, Linked, Reason
 from transport.lifetime import RunningPart
-from transport.link import Link
+from transport.link import Link, LinkKind
 from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
@@ -89,6 +89,11 @@ class Links(RunningPart):
         """Return the newest link to a device."""
         return next(reversed(self._open.get(peer, {})), None)
 
+    def sound_link(self, peer: DeviceId) -> LinkKind | None:
+        """Return the kind of the link to a device, None if it may not answer there."""
+        reason = self.explain(peer)
+        return reason.kind if isinstance(reason, Linked) else None
+
     @property
     def linked(self) -> frozenset[DeviceId]:
         """The devices to which there is a link."""
@@ -111,6 +116,12 @@ class Links(RunningPart):
     def set_addresses(self, peer: DeviceId, addresses: Sequence[Address]) -> None:
         """Dial a device at these addresses from now on, the best one first."""
         self._perform(self._policy.set_addresses(peer, addresses, self._now_ms()))
+
+    def set_at_relay(
+        self, present: Container[DeviceId], arrived: Container[DeviceId]
+    ) -> None:
+        """Note which devices are in a meeting with this one, and which just came."""
+        self._perform(self._policy.set_at_relay(present, arrived, self._now_ms()))
 
     def answering(self, peer: DeviceId) -> None:
         """Note that an offer of a device is being answered."""
@@ -182,7 +193,7 @@ class Links(RunningPart):
         replaced = list(links.values())
         links[link] = self._tasks.create_task(self._hold(link))
         self._suspects.discard(link.peer)
-        self._perform(self._policy.link_up(link.peer, self._now_ms()))
+        self._perform(self._policy.link_up(link.peer, self._now_ms(), link.kind))
         _end(replaced)
 
     async def _hold(self, link: Link) -> None:

@@ -21,8 +21,16 @@ from crdt.errors import (
     PeerError,
 )
 from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES
+from daemon.pairing.afar import (
+    HANDLER_NAME,
+    InviterAtRelay,
+    InviterPlace,
+    TypedPlace,
+    post_to_inviter,
+)
 from transport.addresses import Address, parse_address
-from transport.dialing.endpoint import PostError, post
+from transport.dialing.endpoint import PostError
+from transport.dialing.reasons import FIXES, RelayFailure
 from transport.pairing.causes import PairingError, too_old
 from transport.pairing.gift import (
     CheckedGift,
@@ -42,14 +50,14 @@ from transport.pairing.joiner import JoinedSpace as Finished
 from transport.pairing.messages import ATTEMPT_BYTES, PairingFault, Proposal
 from transport.pairing.pairing_code import PairingLink
 from transport.pairing.password_agreement import load_spake2
+from transport.relay.failures import RelayError
+from transport.relay.relay_address import RelayAddress, parse_relay_address
 
-HANDLER_NAME: Final = "pair"
-"""The name of the endpoint's handler for pairing messages."""
 MAX_REPEATS: Final = 5
 FIND_SECONDS: Final = 20.0
 
-PostToInviter: TypeAlias = Callable[[Address, str, bytes], Awaitable[bytes]]
-"""`transport.dialing.endpoint.post`."""
+PostToInviter: TypeAlias = Callable[[InviterPlace, str, bytes], Awaitable[bytes]]
+"""`daemon.pairing.afar.post_to_inviter`."""
 _Expected = TypeVar("_Expected", Consent, CheckGift, Finished)
 
 
@@ -71,7 +79,7 @@ class PairingLostError(FractalityError):
 class JoinDeps(msgspec.Struct, frozen=True):
     """The means to find and reach inviters."""
 
-    post: PostToInviter = post
+    post: PostToInviter = post_to_inviter
     finder: Finder | None = None
     repeat_seconds: float = 1.0
     """How long to wait before a message is sent again."""
@@ -88,7 +96,7 @@ class JoiningDevice(msgspec.Struct, frozen=True):
 
 
 async def join(
-    applicant: JoiningDevice, link: PairingLink, address: Address | None
+    applicant: JoiningDevice, link: PairingLink, address: TypedPlace | None
 ) -> CheckedGift:
     """Join at the first address where an inviter answers.
 
@@ -96,7 +104,7 @@ async def join(
     the person, or what `keep` raises.
     """
     await asyncio.to_thread(load_spake2)
-    finder = applicant.deps.finder
+    finder, failure = applicant.deps.finder, None
     try:
         async with asyncio.timeout(FIND_SECONDS) as search_timeout:
             async for inviter in _inviter_addresses(finder, link, address):
@@ -108,25 +116,42 @@ async def join(
                     welcome = await applicant.deps.post(inviter, HANDLER_NAME, hello)
                 except PostError:
                     continue
+                except RelayError as error:
+                    failure = error.failure
+                    continue
                 search_timeout.reschedule(None)
                 return await _Attempt(applicant, inviter, joining).finish(welcome)
     except TimeoutError:
         pass
+    if isinstance(address, Address) and failure in _NO_RELAY:
+        failure = None
+    if address is not None and failure is not None:
+        raise NoInviterError(_not_by_relay(link, address, failure))
     raise NoInviterError(_nobody(link, address, is_seeking=finder is not None))
 
 
 async def _inviter_addresses(
-    finder: Finder | None, link: PairingLink, address: Address | None
-) -> AsyncIterator[Address]:
+    finder: Finder | None, link: PairingLink, address: TypedPlace | None
+) -> AsyncIterator[InviterPlace]:
     """Yield the address that the person gave, else all known and discovered ones."""
-    if address is not None:
+    nameplate = link.code.nameplate
+    if isinstance(address, Address):  # that of a relay looks the same
         yield address
+        address = RelayAddress(address, "", is_https=False)
+    if address is not None:
+        yield InviterAtRelay(address, nameplate)
         return
+    known: list[InviterPlace] = []
     for text in link.addresses:
         with suppress(InvalidError):
-            yield parse_address(text)
+            known.append(parse_address(text))
+    for text in link.relays:
+        with suppress(InvalidError):  # from afar, each address takes seconds to fail
+            known.insert(2, InviterAtRelay(parse_relay_address(text), nameplate))
+    for place in known:
+        yield place
     if finder is not None:
-        async for each in finder.find_inviters(link.code.nameplate):
+        async for each in finder.find_inviters(nameplate):
             yield each
 
 
@@ -134,7 +159,7 @@ class _Attempt(msgspec.Struct, frozen=True):
     """One attempt to join, with an inviter that answers."""
 
     applicant: JoiningDevice
-    inviter: Address
+    inviter: InviterPlace
     joining: Joiner
 
     async def finish(self, welcome: bytes) -> CheckedGift:
@@ -198,7 +223,7 @@ class _Attempt(msgspec.Struct, frozen=True):
                 return await self.applicant.deps.post(
                     self.inviter, HANDLER_NAME, message
                 )
-            except PostError:
+            except (PostError, RelayError):
                 await asyncio.sleep(self.applicant.deps.repeat_seconds)
         raise PairingLostError(f"{_SILENT} {_AGAIN}")
 
@@ -209,12 +234,24 @@ class _Attempt(msgspec.Struct, frozen=True):
         """
         try:
             await self.applicant.deps.post(self.inviter, HANDLER_NAME, message)
-        except PostError:
+        except (PostError, RelayError):
             return False
         return True
 
 
-def _nobody(link: PairingLink, address: Address | None, *, is_seeking: bool) -> str:
+def _not_by_relay(link: PairingLink, relay: TypedPlace, failure: RelayFailure) -> str:
+    if failure is RelayFailure.UNKNOWN_HERE:
+        cause = f"No device invites under the number {link.code.nameplate} at {relay}."
+        fix = "Check the code. Is 'fractality pair' still waiting there?"
+    elif failure is RelayFailure.MALFORMED:
+        cause = f"The relay at {relay} is too old to pair devices."
+        fix = "Ask who runs it to update it, or pair the devices in one network."
+    else:
+        cause, fix = f"Nobody was found at {relay}: {failure}.", FIXES[failure]
+    return f"{cause} Nothing was kept on this device. {fix}"
+
+
+def _nobody(link: PairingLink, address: TypedPlace | None, *, is_seeking: bool) -> str:
     number = link.code.nameplate
     if address is not None:
         where = f"Nobody who invites devices answers at {address}."
@@ -224,10 +261,12 @@ def _nobody(link: PairingLink, address: Address | None, *, is_seeking: bool) -> 
         where = "It is not known where the other device is."
     return (
         f"{where} Nothing was kept on this device. Is 'fractality pair' still waiting"
-        " there? It shows an address: fractality join CODE --at HOST:PORT"
+        " there? It shows an address: fractality join CODE --at HOST:PORT. From another"
+        " network, this needs a relay or an open port."
     )
 
 
+_NO_RELAY: Final = {RelayFailure.UNREACHABLE, RelayFailure.NO_RELAY}
 _SILENT: Final = "The other device fell silent."
 _OUT_OF_TURN: Final = "The other device answered out of turn."
 _AGAIN: Final = (

@@ -44,8 +44,8 @@ from daemon.home.setup import (
 )
 from daemon.home.upgrade import upgrade_home
 from daemon.owner.owner import Owner
+from daemon.pairing.afar import TypedPlace
 from daemon.pairing.joining import JoinDeps, JoiningDevice, join
-from transport.addresses import Address
 from transport.pairing.gift import CheckedGift
 from transport.pairing.pairing_code import PairingLink
 
@@ -126,7 +126,7 @@ def check_replaceable(replica: Replica) -> None:
 async def join_home(
     home: Path,
     link: PairingLink,
-    address: Address | None,
+    address: TypedPlace | None,
     *,
     name: str | None,
     key_source: KeySource | None,
@@ -182,7 +182,7 @@ class HomeJoiner(msgspec.Struct):
     async def join(
         self,
         link: PairingLink,
-        address: Address | None,
+        address: TypedPlace | None,
         name: str,
         *,
         is_again: bool = False,

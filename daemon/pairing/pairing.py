@@ -21,6 +21,7 @@ from crdt.errors import ConflictError, FractalityError, PeerError, RefusedError
 from crdt.ids import format_id
 from crdt.keys.crypto import device_id
 from daemon.faults import places
+from daemon.pairing.afar import WaitingAtRelays
 from transport.dialing.endpoint import network_of
 from transport.pairing.causes import describe_invitation
 from transport.pairing.inviter import (
@@ -36,6 +37,7 @@ from transport.pairing.inviter import (
 from transport.pairing.messages import DeviceGift, Newcomer, PairingFault, Proposal
 from transport.pairing.pairing_code import (
     CODE_RANDOMNESS_BYTES,
+    PairingCode,
     PairingLink,
     format_link,
     new_code,
@@ -45,6 +47,8 @@ from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
 
+_NAMEPLATE_TRIES: Final = 5
+"""Another person may wait at the same relay under the same number."""
 Offering: TypeAlias = Callable[[int], AbstractContextManager[None]]
 """Announces a nameplate on the local network while the context is open."""
 
@@ -74,6 +78,8 @@ class OpenInvitation(Confidential, frozen=True):
     endpoint: str | None
     """The address to type if the new device does not find this one by itself."""
     lifetime_ms: int
+    relay: str | None = None
+    """The address to type in another network."""
 
 
 class InvitationStatus(msgspec.Struct, frozen=True):
@@ -110,6 +116,7 @@ class Pairing:
         monotonic_ms: Callable[[], int],
         randomness: Callable[[int], bytes],
         offering: Offering | None = None,
+        at_relays: WaitingAtRelays | None = None,
     ) -> None:
         """Open no invitation yet; `addresses` returns those of this device."""
         self._admission = admission
@@ -117,6 +124,7 @@ class Pairing:
         self.offering = offering
         """None if this device cannot be discovered on the local network."""
         self._offered = ExitStack()
+        self._at_relays = at_relays
         self._monotonic_ms = monotonic_ms
         self._randomness = randomness
         self._invitation: DeviceInvitation | None = None
@@ -137,8 +145,8 @@ class Pairing:
                 )
                 raise ConflictError(message)
             await asyncio.to_thread(load_spake2)
-            code = new_code(self._randomness(CODE_RANDOMNESS_BYTES))
             proposal = await self._admission.proposal()
+            code, relays = await self._new_code()
             self._invitation = DeviceInvitation(
                 code, proposal, self._randomness, self._monotonic_ms()
             )
@@ -149,10 +157,22 @@ class Pairing:
         addresses = self._addresses()
         return OpenInvitation(
             code=str(code),
-            link=format_link(PairingLink(code, addresses)),
+            link=format_link(PairingLink(code, addresses, relays)),
             endpoint=next(iter(addresses), None),
             lifetime_ms=LIFETIME_MS,
+            relay=next(iter(relays), None),
         )
+
+    async def _new_code(self) -> tuple[PairingCode, Sequence[str]]:
+        """Return a code, and the relays at which this device waits under its number."""
+        for _ in range(_NAMEPLATE_TRIES):
+            code = new_code(self._randomness(CODE_RANDOMNESS_BYTES))
+            if self._at_relays is None:
+                break
+            relays = await self._at_relays.offer(code.nameplate, self.answer)
+            if relays is not None:
+                return code, [str(each) for each in relays]
+        return code, ()
 
     async def cancel(self) -> None:
         """End the open invitation, if there is one."""
@@ -246,6 +266,9 @@ class Pairing:
         self._changed = asyncio.Event()
         if self._state() is not InvitationState.OPEN:
             self._offered.close()
+        is_over = self._state() in {InvitationState.JOINED, InvitationState.ENDED}
+        if is_over and self._at_relays is not None:
+            self._at_relays.withdraw()
 
     def _state(self) -> InvitationState | None:
         return None if self._invitation is None else self._invitation.state

@@ -3,6 +3,8 @@
 import asyncio
 from collections.abc import (
     AsyncIterator,
+    Awaitable,
+    Callable,
     Collection,
     Iterable,
     Iterator,
@@ -10,13 +12,14 @@ from collections.abc import (
 )
 from contextlib import asynccontextmanager
 from importlib import import_module
-from typing import Final, Protocol
+from typing import Final, Protocol, TypeAlias
 
 import msgspec
 
 from crdt.circle_records.box_keys import BoxKeys, SealedItem, is_lasting, xor_of
 from crdt.errors import FractalityError, MalformedError, PeerError
 from crdt.keys.crypto import SigningKey
+from crdt.keys.identity import Identity
 from transport.link import LinkClosedError
 from transport.relay.allowances import EnteredBox, SpaceDevice
 from transport.relay.box_frames import (
@@ -38,6 +41,7 @@ from transport.relay.box_frames import (
     encode_box_frame,
     read_box_answer,
 )
+from transport.relay.meeting import EnteredMeeting
 from transport.relay.relay_address import RelayAddress
 
 ANSWER_SECONDS: Final = 60.0
@@ -86,6 +90,22 @@ def reaching_as(device: SpaceDevice | None) -> ReachBox:
         return await enter_box(relay.address, relay.allowance, key, own)
 
     return reach
+
+
+async def meet_at_box(
+    relay: AllowedRelay, keys: BoxKeys, device: Identity
+) -> EnteredMeeting:
+    """Meet the devices that have the keys of a box, or raise `RelayError`."""
+    await asyncio.to_thread(import_module, "transport.relay.visiting")
+    from transport.relay.visiting import meet_members
+
+    key = keys.signing_key()
+    return await meet_members(relay.address, relay.allowance, key, device)
+
+
+MeetAtRelay: TypeAlias = Callable[
+    [AllowedRelay, BoxKeys, Identity], Awaitable[EnteredMeeting]
+]
 
 
 class BoxRefusedError(FractalityError):

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
-from crdt.errors import NotFoundError
+from crdt.errors import NotFoundError, StoreError
 from crdt.ids import DeviceId, SpaceId
 from relay.database.mailbox import Mailbox
 from relay.mailbox.open_space import OpenSpace, RelayClocks
@@ -49,6 +49,15 @@ class Spaces:
             if not self._users[space]:
                 del self._users[space]
                 self._open.pop(space, None)
+
+    async def is_member(self, space: SpaceId, device: DeviceId) -> bool:
+        """Whether a device belongs to a space, and was not removed."""
+        try:
+            async with self.opened(space) as found:
+                member = found.state.roster.member(device)
+        except (NotFoundError, StoreError):
+            return False
+        return member is not None and not member.is_removed
 
     async def converse(self, space: SpaceId, link: Link) -> None:
         """Run the session of a device that entered a space, until it ends."""

@@ -18,14 +18,19 @@ from crdt.roster.statement import consent_message
 from relay.database.mailbox import Mailbox
 from relay.mailbox.boxes import Boxes
 from relay.mailbox.spaces import Spaces
+from relay.meetings.meetings import RelayMeetings
+from transport.dialing.endpoint import network_of
 from transport.rate_limit import TokenBuckets
 from transport.relay.allowances import BoxPlace
-from transport.relay.greeting import RefusalCause
-from transport.relay.receiving import RelayKeys
+from transport.relay.greeting import MeetingEntered, RefusalCause
+from transport.relay.receiving import MeetingSeat, RelayKeys
 
 GUESSES: Final = 10
 """Codes that one address may try at once; afterwards `GUESSES_PER_SECOND`."""
 GUESSES_PER_SECOND: Final = 0.01
+KNOCKS: Final = 30
+"""Visits of one address to inviting devices at once; afterwards `KNOCKS_PER_SECOND`."""
+KNOCKS_PER_SECOND: Final = 0.1
 
 
 class Reception(Confidential, frozen=True):
@@ -38,13 +43,17 @@ class Reception(Confidential, frozen=True):
     mailbox: Mailbox
     boxes: Boxes
     steady_ms: Callable[[], int]
+    meetings: RelayMeetings
     guesses: TokenBuckets[str] = msgspec.field(
         default_factory=lambda: TokenBuckets(GUESSES, GUESSES_PER_SECOND)
     )
+    knocks: TokenBuckets[str] = msgspec.field(
+        default_factory=lambda: TokenBuckets(KNOCKS, KNOCKS_PER_SECOND)
+    )
 
-    def keeper(self, address: str) -> "VisitorKeeper":
+    def keeper(self, address: str, stun_port: int = 0) -> "VisitorKeeper":
         """Return what decides about a visitor from this address."""
-        return VisitorKeeper(self, address)
+        return VisitorKeeper(self, address, stun_port)
 
     def judge_code(self, address: str, code: str) -> RefusalCause | None:
         """Return why a visitor may not add anything, None if the code is right."""
@@ -59,6 +68,7 @@ class VisitorKeeper(msgspec.Struct, frozen=True):
 
     reception: Reception
     address: str
+    stun_port: int
 
     async def may_enter(
         self, space: SpaceId, device: DeviceId, person_public_key: bytes | None
@@ -116,12 +126,17 @@ class VisitorKeeper(msgspec.Struct, frozen=True):
 
     async def is_member(self, space: SpaceId, device: DeviceId) -> bool:
         """Whether a device belongs to a space, and was not removed."""
-        try:
-            async with self.reception.spaces.opened(space) as found:
-                member = found.state.roster.member(device)
-        except (NotFoundError, StoreError):
-            return False
-        return member is not None and not member.is_removed
+        return await self.reception.spaces.is_member(space, device)
+
+    def meet(self, seat: MeetingSeat) -> MeetingEntered | RefusalCause:
+        """Return what the relay offers in a meeting, or why the seat is refused."""
+        reception, network = self.reception, network_of(self.address)
+        if seat.is_guest and not reception.knocks.take(network, reception.steady_ms()):
+            return RefusalCause.BUSY
+        refusal = reception.meetings.refusal(seat)
+        passes_links = reception.meetings.passing.limits.links > 0
+        entered = MeetingEntered(self.stun_port, passes_links)
+        return entered if refusal is None else refusal
 
     async def open_box(self, place: BoxPlace, *, is_own: bool) -> RefusalCause | None:
         """Begin to keep a box, or go on; return why it is refused, None if not."""

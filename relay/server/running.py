@@ -16,6 +16,8 @@ from relay.database.standby import StandbyOptions
 from relay.mailbox.boxes import Boxes
 from relay.mailbox.open_space import RelayClocks
 from relay.mailbox.spaces import Spaces
+from relay.meetings.meetings import RelayMeetings
+from relay.meetings.passing import PassedLinks, PassLimits
 from relay.server.reception import Reception
 from relay.server.relay_home import RelayHome
 from relay.server.web import RelayWeb, Routes
@@ -41,6 +43,11 @@ class RelayOptions(msgspec.Struct, frozen=True):
     """What the attachments of one space may take; 0 takes none."""
     has_open_circles: bool = False
     """Whether members may bring circles that the relay can read."""
+    pass_limits: PassLimits = PassLimits()
+    stun_host: str | None = None
+    """Where it answers STUN; None for `host`."""
+    stun_port: int | None = None
+    """None for the number of `port`; 0 answers no STUN."""
 
 
 class RunningRelay(Confidential, frozen=True):
@@ -48,6 +55,7 @@ class RunningRelay(Confidential, frozen=True):
 
     port: int
     code: str
+    stun_port: int = 0
 
 
 def run_relay(options: RelayOptions, welcome: Callable[[RunningRelay], None]) -> None:
@@ -82,8 +90,10 @@ async def serving_relay(options: RelayOptions) -> AsyncIterator[RunningRelay]:
         clocks, quota_bytes = _clocks(), options.quota_bytes
         spaces = Spaces(keys.device, mailbox, clocks)
         boxes = Boxes(mailbox.boxes, quota_bytes, clocks, options.attachment_bytes)
+        passing = PassedLinks(options.pass_limits)
+        meetings = RelayMeetings(passing, spaces.is_member, _steady_ms)
         reception = Reception(
-            keys, code, quota_bytes, spaces, mailbox, boxes, _steady_ms
+            keys, code, quota_bytes, spaces, mailbox, boxes, _steady_ms, meetings
         )
         more: Routes = ()
         if options.has_open_circles:
@@ -93,7 +103,11 @@ async def serving_relay(options: RelayOptions) -> AsyncIterator[RunningRelay]:
         )
         serving = web.serving(options.host, options.port)
         port = await stack.enter_async_context(serving)
-        yield RunningRelay(port, code)
+        stun_port = port if options.stun_port is None else options.stun_port
+        if stun_port:
+            stun = web.answering_stun(options.stun_host or options.host, stun_port)
+            stun_port = await stack.enter_async_context(stun)
+        yield RunningRelay(port, code, stun_port)
 
 
 @asynccontextmanager

@@ -1,18 +1,23 @@
-"""The HTTP side of a relay: one address for links, and two for its operator."""
+"""The HTTP side of a relay: two addresses for links, and two for its operator."""
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Sequence
+from collections import Counter
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from typing import Final, TypeAlias
 
 from aiohttp import web
 
 from crdt.errors import FractalityError, StoreError
+from crdt.ids import SpaceId
 from relay.mailbox.spaces import Spaces
 from relay.server.reception import Reception
+from relay.server.stun import StunService
+from transport.link import Link
 from transport.rate_limit import TokenBuckets
-from transport.relay.receiving import BoxVisit, receive_visit
+from transport.relay.receiving import BoxVisit, MeetingVisit, receive_visit
+from transport.relay.relay_address import LINK_PATH, PASS_PATH
 from transport.relay.websocket import WebSocket
 
 _log: Final = logging.getLogger(__name__)
@@ -59,13 +64,35 @@ class RelayWeb:
         self._visitors = 0
         self._visits_in_all = 0
         self._refused = 0
+        self._linked: Counter[str] = Counter()
+        """The addresses from which devices are linked."""
+        self._stun_port = 0
+
+    @asynccontextmanager
+    async def answering_stun(self, host: str, port: int) -> AsyncIterator[int]:
+        """Answer STUN while the context is open; yield the port, 0 if it is taken."""
+        try:
+            transport, _ = await asyncio.get_running_loop().create_datagram_endpoint(
+                lambda: StunService(self._linked, self._reception.steady_ms),
+                local_addr=(host, port),
+            )
+        except OSError as error:
+            _log.warning("no STUN at UDP port %d: %s", port, error.strerror)
+            yield 0
+            return
+        self._stun_port = port
+        try:
+            yield port
+        finally:
+            transport.close()
 
     @asynccontextmanager
     async def serving(self, host: str, port: int) -> AsyncIterator[int]:
         """Serve while the context is open; yield the port. Port 0 takes a free one."""
         app = web.Application(client_max_size=MAX_REQUEST_BYTES)
         app.router.add_routes(self._more)
-        app.router.add_get("/v1/link", self._link)
+        app.router.add_get(LINK_PATH, self._link)
+        app.router.add_get(PASS_PATH, self._pass)
         app.router.add_get("/healthz", self._health)
         app.router.add_get("/metrics", self._metrics)
         runner = web.AppRunner(
@@ -84,6 +111,15 @@ class RelayWeb:
             await runner.cleanup()
 
     async def _link(self, request: web.Request) -> web.StreamResponse:
+        return await self._admit(request, self._receive)
+
+    async def _pass(self, request: web.Request) -> web.StreamResponse:
+        passing = self._reception.meetings.passing
+        return await self._admit(request, lambda socket, _: passing.receive(socket))
+
+    async def _admit(
+        self, request: web.Request, receive: Callable[[WebSocket, str], Awaitable[None]]
+    ) -> web.StreamResponse:
         address = self._address(request)
         now_ms = self._reception.steady_ms()
         is_admitted = self._visits.take(address, now_ms)
@@ -94,24 +130,38 @@ class RelayWeb:
         self._visits_in_all += 1
         try:
             socket, response = await WebSocket.accept(request)
-            await self._receive(socket, address)
+            await receive(socket, address)
         finally:
             self._visitors -= 1
         return response
 
     async def _receive(self, socket: WebSocket, address: str) -> None:
         """Do what a visitor wants, until it has gone."""
-        keys, keeper = self._reception.keys, self._reception.keeper(address)
+        keeper = self._reception.keeper(address, self._stun_port)
         try:
-            entered = await receive_visit(socket, keys, keeper)
-            if isinstance(entered, BoxVisit):
-                await self._reception.boxes.converse(entered)
+            entered = await receive_visit(socket, self._reception.keys, keeper)
+            if isinstance(entered, MeetingVisit):
+                await self._reception.meetings.converse(entered)
             elif entered is not None:
-                await self._spaces.converse(*entered)
+                await self._converse(entered, address)
         except FractalityError as error:
             _log.warning("a visit ended: %s", error)
         except Exception:  # noqa: BLE001  # logged here, without the address
             _log.exception("a visit ended by a fault of this program")
+
+    async def _converse(
+        self, entered: tuple[SpaceId, Link] | BoxVisit, address: str
+    ) -> None:
+        self._linked[address] += 1
+        try:
+            if isinstance(entered, BoxVisit):
+                await self._reception.boxes.converse(entered)
+            else:
+                await self._spaces.converse(*entered)
+        finally:
+            self._linked[address] -= 1
+            if not self._linked[address]:
+                del self._linked[address]
 
     def _address(self, request: web.Request) -> str:
         return visitor_address(request, is_behind_proxy=self._is_behind_proxy)
@@ -136,6 +186,7 @@ class RelayWeb:
         is_forwarded = "X-Forwarded-For" in request.headers
         if is_forwarded or request.remote not in {"127.0.0.1", "::1"}:
             raise web.HTTPNotFound
+        meetings = self._reception.meetings
         figures: dict[str, float] = {
             "relay_linked_devices": self._spaces.links,
             "relay_visitors": self._visitors,
@@ -143,6 +194,9 @@ class RelayWeb:
             "relay_refused_visits_total": self._refused,
             "relay_open_spaces": self._spaces.open_spaces,
             "relay_devices_linked_with_boxes": self._reception.boxes.links,
+            "relay_devices_in_meetings": meetings.links,
+            "relay_passed_links": meetings.passing.links,
+            "relay_passed_bytes_total": meetings.passing.bytes_in_all,
         }
         if (standby := self._reception.mailbox.standby) is not None:
             figures |= {

@@ -8,7 +8,7 @@ from enum import Enum
 from itertools import chain, product
 from pathlib import Path
 from types import NoneType
-from typing import Any, Final, get_args, get_type_hints
+from typing import Any, Final, Literal, get_args, get_origin, get_type_hints
 
 import msgspec
 import pytest
@@ -41,6 +41,8 @@ def examples(kind: Any) -> Iterator[Any]:
     """Yield values of a type, with every value of an enumeration in it."""
     if kind in VALUES:
         yield from VALUES[kind]
+    elif get_origin(kind) is Literal:
+        yield from get_args(kind)
     elif get_args(kind):
         yield from chain.from_iterable(map(examples, get_args(kind)))
     elif issubclass(kind, Enum):

@@ -47,8 +47,10 @@ STREAM_LIMIT_BYTES: Final = 1024 * 1024
 
 Handler: TypeAlias = Callable[[bytes, str], Awaitable[bytes | None]]
 """Takes a body and the sender's address; returns the answer, None for an empty 404."""
-Stream: TypeAlias = Callable[[asyncio.StreamWriter], None]
-"""Takes a connection over, after an empty answer, until one side closes it."""
+Stream: TypeAlias = Callable[
+    [asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]
+]
+"""Uses a connection, after an empty answer; it is closed when this returns."""
 
 
 class PostFailure(StrEnum):
@@ -160,12 +162,12 @@ class Endpoint(RunningPart):
                 request = parse_request(await reader.readuntil(END_OF_HEAD))
                 body = await reader.readexactly(request.length)
             connection.is_silent = False
-            stream = self._streams.get(request.name, _no_stream)(body)
+            is_stream = request.name in self._streams and self._is_in_rate(address)
+            stream = self._streams[request.name](body) if is_stream else None
             if stream is not None:
                 connection.is_stream = True
                 writer.write(format_response(b""))
-                stream(writer)
-                await reader.read(1)  # nothing comes there but the end
+                await stream(reader, writer)
                 return
             answer = await self._ask(request.name, body, address)
             await _finish(writer, format_response(answer))
@@ -176,9 +178,12 @@ class Endpoint(RunningPart):
         finally:
             writer.transport.abort()
 
+    def _is_in_rate(self, address: str) -> bool:
+        return self._rates.take(network_of(address), int(time.monotonic() * 1000))
+
     async def _ask(self, name: str, body: bytes, address: str) -> bytes | None:
-        handler, now_ms = self._handlers.get(name), int(time.monotonic() * 1000)
-        if handler is None or not self._rates.take(network_of(address), now_ms):
+        handler = self._handlers.get(name)
+        if handler is None or not self._is_in_rate(address):
             return None
         try:
             async with asyncio.timeout(HANDLE_SECONDS):
@@ -188,10 +193,6 @@ class Endpoint(RunningPart):
         except Exception as error:  # noqa: BLE001 - a stranger's bytes end no service
             self._failed(error)
             return None
-
-
-def _no_stream(_: bytes) -> Stream | None:
-    return None
 
 
 def network_of(address: str) -> str:
@@ -222,6 +223,9 @@ async def open_stream(
                 return reader, writer
     except (OSError, MalformedError, asyncio.LimitOverrunError, EOFError):
         pass
+    except BaseException:
+        writer.transport.abort()
+        raise
     writer.transport.abort()
     raise PostError(PostFailure.SILENT)
 

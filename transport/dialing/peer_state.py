@@ -20,10 +20,14 @@ from transport.dialing.reasons import (
     Reason,
     SuspectLink,
 )
+from transport.link import LinkKind
 
 FIRST_WAIT_MS: Final = 500
 MAX_WAIT_MS: Final = 30_000
 """The longest wait between two dials."""
+FIRST_BETTER_MS: Final = 20_000
+MAX_BETTER_MS: Final = 300_000
+"""The first and the longest wait after a dial for a better link has failed."""
 MIN_GAP_MS: Final = 500
 """The shortest time between the starts of two dials to one device."""
 NEWS_GAP_MS: Final = 2_000
@@ -37,6 +41,8 @@ class Attempt(msgspec.Struct, frozen=True):
     addresses: int
     """The number of addresses that it tries."""
     started_ms: int
+    is_for_better: bool = False
+    """Whether there was a sound link when it began."""
 
 
 class EndedDial(msgspec.Struct, frozen=True):
@@ -51,7 +57,7 @@ class PeerState(msgspec.Struct):
     """The state of one device to which there should be a link."""
 
     due_ms: int
-    """When to dial next, if there is no sound link and no running dial."""
+    """When to dial next, unless the link is the best one or a dial is running."""
     addresses: tuple[Address, ...] = ()
     attempt: Attempt | None = None
     started_ms: int | None = None
@@ -69,6 +75,16 @@ class PeerState(msgspec.Struct):
     """Whether news of the device came during the running dial."""
     was_held: bool = False
     """Whether an offer by the device itself has postponed the next dial."""
+
+    kind: LinkKind = "webrtc"
+    """Of the current link."""
+    is_at_relay: bool = False
+    """Whether the device is in a meeting with this one, so that offers get there."""
+
+    @property
+    def longest_wait_ms(self) -> int:
+        """The longest time until the next dial."""
+        return MAX_BETTER_MS if self.is_sound else MAX_WAIT_MS
 
     @property
     def is_sound(self) -> bool:
@@ -91,15 +107,17 @@ class PeerState(msgspec.Struct):
         self.was_held = self.has_news = False
 
     def fail(self, failure: FailedDial, tried: int, now_ms: int, jitter: float) -> None:
-        """Note a failed dial and double the wait, up to `MAX_WAIT_MS`.
+        """Note a failed dial and double the wait, up to the longest one.
 
         `jitter`, from 0 to below 1, shortens the wait by up to a half, so that two
         devices do not dial each other at the same moment every time.
         """
-        self.last = EndedDial(failure, tried, now_ms)
+        if not self.is_sound:
+            self.last = EndedDial(failure, tried, now_ms)
         self.failures += 1
+        first_ms = FIRST_BETTER_MS if self.is_sound else FIRST_WAIT_MS
         doublings = min(self.failures - 1, MAX_WAIT_MS.bit_length())
-        wait_ms = min(FIRST_WAIT_MS << doublings, MAX_WAIT_MS)
+        wait_ms = min(first_ms << doublings, self.longest_wait_ms)
         at_ms = now_ms + round(wait_ms * (1 - jitter / 2))
         self.due_ms = self._after_gap(at_ms, MIN_GAP_MS)
         if self.has_news:
@@ -119,7 +137,7 @@ def reason_of(state: PeerState, now_ms: int) -> Reason:
     """
     if state.linked_ms is not None:
         for_ms = now_ms - state.linked_ms
-        return SuspectLink(for_ms) if state.is_suspect else Linked(for_ms)
+        return SuspectLink(for_ms) if state.is_suspect else Linked(for_ms, state.kind)
     if state.last is not None:
         return _reason_of_failure(state, state.last, now_ms)
     if state.attempt is not None:

@@ -9,9 +9,11 @@ time. Each method returns the actions to carry out. Rules of this file:
    most `MAX_DIALS` run at once. Dials to relays come on top: a relay can forward
    offers to the devices that are waiting.
 3. A suspect link stays open until a new one is ready: make before break.
+4. While a link is not by WebRTC, a better one is dialled now and then. Such dials take
+   at most half of the places.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 from typing import Final, TypeAlias
 
 import msgspec
@@ -26,11 +28,14 @@ from transport.dialing.reasons import (
     NotWanted,
     Reason,
 )
+from transport.link import LinkKind
 
 MAX_DIALS: Final = 4
 """Dials that run at once; each costs sockets and about 10 ms of CPU time."""
 MAX_ADDRESSES: Final = 8
 """Addresses of a device that one dial tries: the first ones."""
+FIRST_ADDRESSES: Final = 3
+"""Addresses that are tried before the way through a third."""
 STAGGER_MS: Final = 300
 """If no address has answered after this time, the next one is tried as well."""
 DIAL_MS: Final = 20_000
@@ -41,13 +46,17 @@ HOLD_MS: Final = 15_000
 """While we answer an offer of the device, our own dial waits for this time."""
 STABLE_MS: Final = 10_000
 """A link that ends sooner counts as a failed dial."""
+RETRY_MS: Final = 1_000
+"""So long after a link over a stream began, WebRTC is tried with all its time."""
+HANDOVER_MS: Final = 3_000
+"""A link that ends so soon after a better one was dialled may be replaced by that."""
 
 
 class DialStep(msgspec.Struct, frozen=True):
     """One address to try in a dial."""
 
     address: Address | None
-    """The endpoint to send the offer to. None: forward it through a common peer."""
+    """The endpoint to send the offer to. None: through a relay or a common peer."""
     after_ms: int
     """Try it at this time after the start of the dial, if nothing has answered yet."""
 
@@ -129,14 +138,32 @@ class DialPolicy:
             state.note_news(now_ms + self._head_start(peer))
         return self._start_due(now_ms)
 
-    def link_up(self, peer: DeviceId, now_ms: int) -> list[DialAction]:
+    def set_at_relay(
+        self, present: Container[DeviceId], arrived: Container[DeviceId], now_ms: int
+    ) -> list[DialAction]:
+        """Note which devices are in a meeting with this one, and which just came."""
+        for peer, state in self._peers.items():
+            is_new = peer in arrived or (peer in present and not state.is_at_relay)
+            state.is_at_relay = peer in present
+            if is_new:
+                state.failures = 0
+                state.note_news(now_ms + self._head_start(peer))
+        return self._start_due(now_ms)
+
+    def link_up(
+        self, peer: DeviceId, now_ms: int, kind: LinkKind = "webrtc"
+    ) -> list[DialAction]:
         """Note a new link, no matter which side dialled."""
         state = self._peers.get(peer)
         if state is None or self._is_paused:
             return [HangUp(peer)]
         actions = self._abandon(peer)
         state.linked_ms = state.seen_ms = now_ms
-        state.is_suspect, state.last = False, None
+        state.is_suspect, state.last, state.kind = False, None, kind
+        if self._may_be_better(peer):
+            # WebRTC may only have been slow, or have lacked its outer address.
+            state.was_held = False
+            state.due_ms = now_ms + RETRY_MS + 8 * self._head_start(peer)
         for other in self._peers.values():
             # This peer can forward offers to the devices that it is linked to.
             if other is not state and not other.is_sound:
@@ -150,23 +177,26 @@ class DialPolicy:
             return []
         was_stable = self._was_stable(state, now_ms)
         state.linked_ms, state.is_suspect, state.seen_ms = None, False, now_ms
+        actions = self._give_up_better(peer, now_ms - HANDOVER_MS)
         if was_stable:
             state.failures = 0
             state.schedule(now_ms + self._head_start(peer))
         elif state.attempt is None:
             failure = FailedDial(FailureCause.CUT_SHORT)
             state.fail(failure, 0, now_ms, self._random())
-        return self._start_due(now_ms)
+        return actions + self._start_due(now_ms)
 
     def link_suspect(self, peer: DeviceId, now_ms: int) -> list[DialAction]:
         """Note that a device does not answer on its link: prepare another link."""
         state = self._peers.get(peer)
+        actions: list[DialAction] = []
         if state is not None and state.is_sound:
             state.is_suspect = True
+            actions = self._give_up_better(peer, now_ms)
             if self._was_stable(state, now_ms):
                 state.failures = 0
             state.schedule(now_ms)
-        return self._start_due(now_ms)
+        return actions + self._start_due(now_ms)
 
     def link_recovered(self, peer: DeviceId, now_ms: int) -> list[DialAction]:
         """Note that a device answers again: no other link is needed."""
@@ -218,11 +248,10 @@ class DialPolicy:
         return actions + self._start_due(now_ms)
 
     def sync_now(self, now_ms: int) -> list[DialAction]:
-        """Dial all devices without a sound link now: a person asked for it."""
-        for state in self._peers.values():
-            if not state.is_sound and state.attempt is None:
-                state.failures = 0
-                state.schedule(now_ms)
+        """Dial all devices without the best link now: a person asked for it."""
+        for _, state in self._idle():
+            state.failures = 0
+            state.schedule(now_ms)
         return self._start_due(now_ms)
 
     def pause(self, now_ms: int, *, is_paused: bool) -> list[DialAction]:
@@ -258,11 +287,11 @@ class DialPolicy:
             if state.attempt is not None
         ]
         if not self._is_paused:
-            is_full = self._running >= MAX_DIALS
+            running = self._running
             times += (
                 state.due_ms
                 for peer, state in self._idle()
-                if not is_full or self._is_relay(peer)
+                if self._has_place(peer, running)
             )
         return max(now_ms, min(*times, now_ms + MAX_WAIT_MS)) if times else None
 
@@ -281,18 +310,18 @@ class DialPolicy:
         actions: list[DialAction] = []
         for peer, state in sorted(self._idle(), key=lambda each: each[1].due_ms):
             # If the clock was set back, the wait must not become longer.
-            state.due_ms = min(state.due_ms, now_ms + MAX_WAIT_MS)
-            is_relay = self._is_relay(peer)
-            if state.due_ms > now_ms or (running >= MAX_DIALS and not is_relay):
+            state.due_ms = min(state.due_ms, now_ms + state.longest_wait_ms)
+            if state.due_ms > now_ms or not self._has_place(peer, running):
                 continue
             steps = self._steps(state)
             if not steps:
                 failure = FailedDial(FailureCause.NO_ADDRESS)
                 state.fail(failure, 0, now_ms, self._random())
                 continue
-            running += not is_relay
+            running += not self._is_relay(peer)
             self._attempts += 1
-            state.start(Attempt(self._attempts, len(state.addresses), now_ms))
+            addresses = len(state.addresses)
+            state.start(Attempt(self._attempts, addresses, now_ms, state.is_sound))
             actions.append(Dial(peer, self._attempts, steps))
         return actions
 
@@ -305,15 +334,29 @@ class DialPolicy:
         )
 
     def _idle(self) -> Iterator[tuple[DeviceId, PeerState]]:
-        """Yield the devices that have no sound link and no running dial."""
+        """Yield the devices that lack the best link and have no running dial."""
         for peer, state in self._peers.items():
-            if not state.is_sound and state.attempt is None:
+            is_lacking = not state.is_sound or self._may_be_better(peer)
+            if is_lacking and state.attempt is None:
                 yield peer, state
+
+    def _may_be_better(self, peer: DeviceId) -> bool:
+        return self._peers[peer].kind != "webrtc" and not self._is_relay(peer)
+
+    def _has_place(self, peer: DeviceId, running: int) -> bool:
+        places = MAX_DIALS // 2 if self._peers[peer].is_sound else MAX_DIALS
+        return running < places or self._is_relay(peer)
+
+    def _give_up_better(self, peer: DeviceId, begun_ms: int) -> list[DialAction]:
+        """Abandon a dial for a better link that began by then: any link will do."""
+        attempt = self._peers[peer].attempt
+        is_late = attempt and attempt.is_for_better and attempt.started_ms <= begun_ms
+        return self._abandon(peer) if is_late else []
 
     def _steps(self, state: PeerState) -> tuple[DialStep, ...]:
         addresses: list[Address | None] = [*state.addresses]
-        if any(each.is_sound for each in self._peers.values()):
-            addresses.append(None)  # through a common peer
+        if state.is_at_relay or any(each.is_sound for each in self._peers.values()):
+            addresses.insert(FIRST_ADDRESSES, None)  # through a relay or a common peer
         return tuple(
             DialStep(address, place * STAGGER_MS)
             for place, address in enumerate(addresses)

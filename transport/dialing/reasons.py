@@ -10,6 +10,8 @@ from typing import Final, TypeAlias, assert_never
 
 import msgspec
 
+from transport.link import LinkKind
+
 _SECOND_MS: Final = 1000
 _MINUTE_MS: Final = 60 * _SECOND_MS
 _HOUR_MS: Final = 60 * _MINUTE_MS
@@ -21,6 +23,7 @@ class FailureCause(StrEnum):
     UNREACHABLE = "nothing answered at any address"
     UNANSWERED = "something answered, but not the device"
     BLOCKED = "the device answered, but then no packet came through"
+    NOT_PASSED = "the device answered through a third, but no link came about"
     CLOCK = "the clocks differ too much"
     REFUSED = "the device refused"
     TIMED_OUT = "it took too long"
@@ -57,6 +60,7 @@ class Linked(msgspec.Struct, frozen=True):
     """There is a link."""
 
     for_ms: int
+    kind: LinkKind = "webrtc"
 
 
 class SuspectLink(msgspec.Struct, frozen=True):
@@ -239,8 +243,12 @@ FIXES: Final[Mapping[FailureCause | RelayFailure, str]] = {
         " device does not answer unknown devices or old messages."
     ),
     FailureCause.BLOCKED: (
-        "A firewall drops UDP between the devices. Allow it, or configure a TURN"
-        " server."
+        "Update Fractality on both devices: from 0.3.0 on, a link needs only the port"
+        " that answered. With 'is_relay_only', check the TURN server."
+    ),
+    FailureCause.NOT_PASSED: (
+        "The routers allow no direct link. From 0.3.0 on, a relay passes the link on:"
+        " update both devices and the relay, or ask who runs it about its limits."
     ),
     RelayFailure.UNREACHABLE: (
         "Check that the relay runs, and that this network leads there. Devices go on"

@@ -175,6 +175,8 @@ class ChunkedLink:
                 if frame is not None:
                     self._frames[channel].append(frame)
                     self._arrived.set()
+                elif self._liveness.owes_sign(now_ms):
+                    self._wire.send(Channel.CONTROL, encode_message(Pong(0)))
             case AbandonFrame():
                 self._send_credit(self._receive_windows[channel].abandon())
             case Credit(of_channel, taken):

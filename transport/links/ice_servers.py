@@ -1,4 +1,4 @@
-"""Settings of the STUN and TURN servers that help devices to connect; none by default.
+"""Settings of the STUN and TURN servers that help devices to connect.
 
 A STUN server tells a device its public address. A TURN server passes the packets of two
 devices that cannot connect directly; it cannot decrypt them.
@@ -52,7 +52,7 @@ class TurnServer(Confidential, frozen=True, forbid_unknown_fields=True):
 
 
 class IceServers(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
-    """The servers that a device uses; by default it contacts only its peers."""
+    """The servers that a device uses; without one for STUN, it asks its relay."""
 
     stun: StunServer | None = None
     turn: TurnServer | None = None

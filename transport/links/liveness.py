@@ -39,6 +39,7 @@ class Liveness:
         "_awaits_reply",
         "_heard_ms",
         "_pinged_ms",
+        "_signed_ms",
         "_spoke_ms",
         "_unanswered",
         "number",
@@ -48,7 +49,7 @@ class Liveness:
     def __init__(self, now_ms: float) -> None:
         self._heard_ms = now_ms
         self._spoke_ms = now_ms - IDLE_MS
-        self._pinged_ms = now_ms
+        self._pinged_ms = self._signed_ms = now_ms
         self._awaits_reply = False
         self._awaits_pong = False
         self._unanswered = 0
@@ -78,6 +79,16 @@ class Liveness:
         self._heard_ms = self._spoke_ms = now_ms
         self._awaits_reply = False
         self._unanswered = 0
+
+    def owes_sign(self, now_ms: float) -> bool:
+        """Whether to show the peer that we listen, while a long frame comes slowly.
+
+        Its pings wait behind that frame, if both share a stream.
+        """
+        if now_ms - self._signed_ms < REPLY_MS:
+            return False
+        self._signed_ms = now_ms
+        return True
 
     def note_pong(self, number: int, now_ms: float) -> None:
         """Note that a pong arrived, and measure the round-trip time."""

@@ -9,7 +9,7 @@ import logging
 import random
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Final
+from typing import Final, cast
 
 import aioice.ice
 from aioice import TransportPolicy
@@ -50,6 +50,8 @@ ANSWER_SECONDS: Final = 4.0
 """It has this time to answer: a busy line may take more than a second."""
 REPEATED_QUESTIONS: Final = 3
 """If no answer comes, it is asked again after 0.5, 1.5 and 3.5 s."""
+_PADDING: Final = " " * 20
+_ask_stun_server: Final = aioice.ice.server_reflexive_candidate
 
 
 def configure_libraries() -> None:
@@ -57,11 +59,34 @@ def configure_libraries() -> None:
 
     They send a lost packet again after 0.25 s instead of 1.
     """
+    aioice.ice.server_reflexive_candidate = _outer_candidate
     rtcsctptransport.SCTP_RTO_MIN = 0.25  # type: ignore[assignment]  # a float works, too
     rtcsctptransport.SCTP_RTO_INITIAL = 1.0
     for library in ("aioice", "aiortc"):
         # Their less severe messages contain addresses of peers.
         logging.getLogger(library).setLevel(logging.WARNING)
+
+
+class _Padding:
+    """A socket of aioice whose requests are as long as their answers."""
+
+    def __init__(self, protocol: aioice.ice.StunProtocol) -> None:
+        self._protocol = protocol
+        self.local_candidate = protocol.local_candidate
+
+    async def request(
+        self, request: aioice.stun.Message, address: tuple[str, int]
+    ) -> tuple[aioice.stun.Message, tuple[str, int]]:
+        request.attributes["SOFTWARE"] = _PADDING
+        return await self._protocol.request(request, address)
+
+
+async def _outer_candidate(
+    protocol: aioice.ice.StunProtocol, stun_server: tuple[str, int]
+) -> tuple[aioice.Candidate, None]:
+    """Ask a STUN server. A relay answers strangers no more bytes than they sent."""
+    padding = cast("aioice.ice.StunProtocol", _Padding(protocol))
+    return await _ask_stun_server(padding, stun_server)
 
 
 class Ice(aioice.ice.Connection):

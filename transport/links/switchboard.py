@@ -7,12 +7,14 @@ HTTP or through other peers. Rules of this file:
    of the device with the lower id wins.
 2. The WebRTC libraries are imported for the first offer, to a peer or from one, or when
    the caller expects one. A device without peers does not need them.
+3. If WebRTC is late, the dialling device may make a link over a stream. Then both ends
+   give WebRTC up, so that they use the same link.
 """
 
 import asyncio
 import os
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Coroutine
 from contextlib import suppress
 from enum import StrEnum
 from threading import Lock
@@ -21,6 +23,7 @@ from typing import TYPE_CHECKING, Final, Self, TypeAlias
 from weakref import WeakSet
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import ForgedError, FractalityError, PeerError
 from crdt.ids import DeviceId
@@ -29,7 +32,8 @@ from transport.link import Link, UnconnectedError
 from transport.links.admission import OfferAdmission, our_offer_wins
 from transport.links.chunked_link import ChunkedLink
 from transport.links.chunks import Bind, Channel, decode_message, encode_message
-from transport.links.ice_servers import IceServers
+from transport.links.description import Description
+from transport.links.ice_servers import IceServers, StunServer
 from transport.links.lean_libraries import lean_libraries
 from transport.links.signalling import (
     SESSION_BYTES,
@@ -37,6 +41,7 @@ from transport.links.signalling import (
     LinkTranscript,
     MemberLookup,
     Offer,
+    Sealed,
     SignallingMember,
     StrangerError,
     open_answer,
@@ -52,6 +57,10 @@ if TYPE_CHECKING:
 CONNECT_SECONDS: Final = 15
 """Time limit from the offer to the link."""
 BIND_SECONDS: Final = 5
+ROUTE_SECONDS: Final = 1.5
+"""If no packet has come through by then, a stream is tried."""
+HANDSHAKE_SECONDS: Final = 5.0
+"""The same, if packets come through and still there is no link after this time."""
 CROSSING_SECONDS: Final = 2
 """If offers cross and ours wins, a peer's offer waits this long for our dial."""
 MAX_ANSWERING: Final = 16
@@ -59,6 +68,8 @@ MAX_WAITING_LINKS: Final = 64
 
 SendOffer: TypeAlias = Callable[[bytes], Awaitable[bytes | None]]
 """Sends a sealed offer to the peer; returns its sealed answer, None without one."""
+DialStream: TypeAlias = Callable[[], Awaitable[Link | None]]
+"""Makes a link to the peer without WebRTC; returns None if it cannot."""
 
 
 class DialFailure(StrEnum):
@@ -109,19 +120,22 @@ class Switchboard:
         member: MemberLookup,
         *,
         servers: IceServers | None = None,
+        stun: Callable[[], StunServer | None] = lambda: None,
         refused: Callable[[PeerError], None] = lambda error: None,
         answering: Callable[[DeviceId], None] = lambda peer: None,
         wall_ms: Callable[[], int] = lambda: time.time_ns() // 1_000_000,
     ) -> None:
         """Set up; `member` looks up devices in the roster.
 
+        `stun` returns the server to ask if `servers` name none.
         `refused` receives the error of each offer or answer that was ignored.
         `answering` is called when this device begins to answer an offer of a peer.
         `wall_ms` returns the time of day, in ms since 1970, for the offers.
         """
-        self._me = me
+        self.me: Final = me
         self._member = member
         self._servers = servers or IceServers()
+        self._stun = stun
         self._refused = refused
         self._on_answer = answering
         self._wall_ms = wall_ms
@@ -175,7 +189,56 @@ class Switchboard:
         """The number of links that wait for `accept`."""
         return self._accepted.qsize()
 
-    async def dial(self, peer: DeviceId, send_offer: SendOffer) -> Link:
+    def member(self, peer: DeviceId) -> SignallingMember:
+        """Return a present member, or raise `StrangerError`."""
+        member = self._member(peer)
+        if member is None or member.is_removed:
+            detail = "The device is not a member of this roster, or was removed."
+            raise StrangerError(detail)
+        return member
+
+    def offer(
+        self, peer: DeviceId, description: Description
+    ) -> tuple[SignallingMember, Sealed]:
+        """Return a member, and a new offer to it. Raises `StrangerError`."""
+        member = self.member(peer)
+        return member, seal_offer(
+            self.me,
+            member,
+            description,
+            session=os.urandom(SESSION_BYTES),
+            nonce=os.urandom(SESSION_BYTES),
+            now_ms=self._wall_ms(),
+        )
+
+    def admit(self, sealed: bytes) -> Offer | None:
+        """Return an offer that passes all checks and is new, else None."""
+        try:
+            offer = open_offer(self.me, self._member, sealed, self._wall_ms())
+            self._admission.admit(offer, int(steady_ms()))
+        except PeerError as error:
+            self._refused(error)
+            return None
+        return offer
+
+    @property
+    def takes_streams(self) -> bool:
+        """Whether links may go another way than by WebRTC."""
+        return not (self._servers.is_relay_only or self._is_closed)
+
+    async def hand_in(self, link: Link) -> bool:
+        """Let `accept` return a link over a stream, or close it; return which."""
+        if not self.takes_streams or self._accepted.full():
+            await link.aclose()
+            return False
+        if (given_up := self._answering.pop(link.peer, None)) is not None:
+            given_up.abort()
+        self._accepted.put_nowait(link)
+        return True
+
+    async def dial(
+        self, peer: DeviceId, send_offer: SendOffer, stream: DialStream | None = None
+    ) -> Link:
         """Return a new link to `peer`; `send_offer` transports the offer.
 
         If cancelled, it releases everything, and the next dial waits for that. Raises
@@ -184,16 +247,13 @@ class Switchboard:
         """
         while (earlier := self._dials.get(peer)) is not None:
             await earlier.has_ended.wait()
-        member = self._member(peer)
-        if member is None or member.is_removed:
-            detail = "The device is not a member of this roster, or was removed."
-            raise StrangerError(detail)
+        self.member(peer)
         if peer in self._answering:
             raise DialError(DialFailure.SUPERSEDED)
         dial = self._dials[peer] = _Dial()
         try:
             async with asyncio.timeout(CONNECT_SECONDS):
-                return await self._dial(dial, member, send_offer)
+                return await self._dial(dial, peer, send_offer, stream)
         except (TimeoutError, UnconnectedError):
             answered = dial.is_answered
             failure = DialFailure.NO_ROUTE if answered else DialFailure.NO_ANSWER
@@ -212,11 +272,8 @@ class Switchboard:
         `accept` returns the link when it is ready. `source` is not used; the endpoint
         passes it to each handler.
         """
-        try:
-            offer = open_offer(self._me, self._member, sealed, self._wall_ms())
-            self._admission.admit(offer, int(steady_ms()))
-        except PeerError as error:
-            self._refused(error)
+        offer = self.admit(sealed)
+        if offer is None:
             return None
         peer = offer.sender.device
         if (
@@ -234,7 +291,7 @@ class Switchboard:
         if earlier is not None:
             earlier.abort()
         answer = seal_answer(
-            self._me, offer, connection.description(), nonce=os.urandom(SESSION_BYTES)
+            self.me, offer, connection.description(), nonce=os.urandom(SESSION_BYTES)
         )
         self._tasks.create_task(self._complete(connection, offer, answer.hash))
         return answer.encoded
@@ -244,25 +301,28 @@ class Switchboard:
         return await self._accepted.get()
 
     async def _dial(
-        self, dial: _Dial, member: SignallingMember, send_offer: SendOffer
+        self,
+        dial: _Dial,
+        peer: DeviceId,
+        send_offer: SendOffer,
+        stream: DialStream | None,
     ) -> Link:
         connection = await self._gather(is_offerer=True)
         try:
-            offer = seal_offer(
-                self._me,
-                member,
-                connection.description(),
-                session=os.urandom(SESSION_BYTES),
-                nonce=os.urandom(SESSION_BYTES),
-                now_ms=self._wall_ms(),
-            )
+            member, offer = self.offer(peer, connection.description())
             sealed = await self._exchange_offer(dial, send_offer, offer.encoded)
-            answer = open_answer(self._me, member, offer.hash, sealed)
+            answer = open_answer(self.me, member, offer.hash, sealed)
             dial.is_answered = True
             dial.note_outcome()
-            await connection.connect(answer.description)
-            transcript = LinkTranscript(offer.hash, answer.hash, connection.exporter())
-            return await self._bind(connection, member, transcript, BindRole.OFFERER)
+
+            async def connect() -> Link:
+                await connection.connect(answer.description)
+                proof = LinkTranscript(offer.hash, answer.hash, connection.exporter())
+                return await self._bind(connection, member, proof, BindRole.OFFERER)
+
+            if stream is None or not self.takes_streams:
+                return await connect()
+            return await _either(connection, connect(), stream)
         except BaseException:
             connection.abort()
             raise
@@ -293,7 +353,7 @@ class Switchboard:
         dial = self._dials.get(peer)
         if dial is None:
             return True
-        if our_offer_wins(self._me.device, peer):
+        if our_offer_wins(self.me.device, peer):
             with suppress(TimeoutError):
                 async with asyncio.timeout(CROSSING_SECONDS):
                     await dial.outcome_known.wait()
@@ -335,11 +395,12 @@ class Switchboard:
         webrtc = await asyncio.shield(self.prepare())
         self._check_open()
         transports = list(self._turn_transports)
+        servers = replace(self._servers, stun=self._servers.stun or self._stun())
         while True:
             transport = transports.pop(0) if transports else None
             connection = webrtc.connection(
                 webrtc.certificate,
-                self._servers,
+                servers,
                 self._tasks,
                 is_offerer=is_offerer,
                 turn_transport=transport,
@@ -376,7 +437,7 @@ class Switchboard:
     ) -> Link:
         """Prove our identity, check the peer's, and return the link."""
         async with asyncio.timeout(BIND_SECONDS):
-            ours = Bind(transcript.sign(self._me, role))
+            ours = Bind(transcript.sign(self.me, role))
             connection.send(Channel.CONTROL, encode_message(ours))
             first = await connection.first_control_message()
         theirs = decode_message(Channel.CONTROL, first)
@@ -386,13 +447,33 @@ class Switchboard:
             )
             raise ForgedError(detail)
         transcript.verify(peer, BindRole(1 - role), theirs.signature)
-        known = self._member(peer.device)
-        if known is None or known.is_removed:
-            detail = "A device was removed while it connected; it was disconnected."
-            raise StrangerError(detail)
+        self.member(peer.device)  # it may have been removed meanwhile
         link = ChunkedLink(peer.device, "webrtc", connection, steady_ms)
         connection.attach(link)
         return link
+
+
+async def _either(
+    connection: "RtcConnection",
+    connecting: Coroutine[None, None, Link],
+    stream: DialStream,
+) -> Link:
+    """Return the link by WebRTC, or one over a stream if that is late or fails."""
+    direct = asyncio.create_task(connecting)
+    direct.add_done_callback(lambda done: done.cancelled() or done.exception())
+    try:
+        await asyncio.wait([direct], timeout=ROUTE_SECONDS)
+        if connection.has_route:
+            await asyncio.wait([direct], timeout=HANDSHAKE_SECONDS - ROUTE_SECONDS)
+        is_needed = not direct.done() or isinstance(
+            direct.exception(), UnconnectedError
+        )
+        if is_needed and (link := await stream()) is not None:
+            connection.abort()
+            return link
+        return await direct
+    finally:
+        direct.cancel()
 
 
 class _WebRtc(msgspec.Struct, frozen=True):

@@ -103,6 +103,11 @@ class RtcConnection:
         candidates = self._gatherer.getLocalCandidates()
         return any(candidate.type == "relay" for candidate in candidates)
 
+    @property
+    def has_route(self) -> bool:
+        """Whether packets have come through in both directions."""
+        return self._ice.state == "completed"
+
     def description(self) -> Description:
         """Return the description that the peer needs to connect."""
         parameters = self._gatherer.getLocalParameters()

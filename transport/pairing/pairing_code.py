@@ -51,6 +51,8 @@ class PairingLink(msgspec.Struct, frozen=True):
 
     code: PairingCode
     addresses: Sequence[str] = ()
+    relays: Sequence[str] = ()
+    """Those at which the inviter waits, too."""
 
 
 def new_code(randomness: bytes) -> PairingCode:
@@ -90,6 +92,7 @@ def parse_code(text: str) -> PairingCode:
 def format_link(link: PairingLink) -> str:
     """Return the text of a QR code."""
     places = "".join(f"&at={quote(each, safe=':[]')}" for each in link.addresses)
+    places += "".join(f"&relay={quote(each, safe=':[]/')}" for each in link.relays)
     return f"{_SCHEME}:{_PURPOSE}?code={link.code}{places}"
 
 
@@ -110,7 +113,8 @@ def parse_link(text: str) -> PairingLink:
     codes = fields.get("code", [])
     if parts.path != _PURPOSE or len(codes) != 1:
         raise InvalidError("code", "is a link, but not one that pairs devices")
-    return PairingLink(parse_code(codes[0]), tuple(fields.get("at", [])))
+    addresses, relays = (tuple(fields.get(each, [])) for each in ("at", "relay"))
+    return PairingLink(parse_code(codes[0]), addresses, relays)
 
 
 def _complete_word(typed: str, place: int) -> str:

@@ -29,6 +29,7 @@ MAX_PAGE_BYTES: Final = 4 * MAX_STATEMENT_BYTES
 MAX_PAGE_STATEMENTS: Final = 1024
 MAX_ANSWER_BYTES: Final = MAX_PAGE_BYTES + 16 * 1024
 """The largest answer of a relay: a full page, and the sizes in it."""
+_Nameplate: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=99)]
 
 
 class RefusalCause(IntEnum):
@@ -109,6 +110,44 @@ class EnterAttachments(msgspec.Struct, frozen=True, array_like=True, tag=4):
     proof: SpaceProof
 
 
+class MeetDevices(msgspec.Struct, frozen=True, array_like=True, tag=5):
+    """A device wants to meet the other devices of its space."""
+
+    proof: SpaceProof
+
+
+class MeetMembers(Confidential, frozen=True, array_like=True, tag=6):
+    """A device of a circle wants to meet those that have the key of the same box."""
+
+    box: Bytes32
+    signature: Bytes64
+    """By the key of the box."""
+    allowance: Bytes32
+    proof: SpaceProof
+    """By the device's key in the circle; the first half of `box` stands as space."""
+
+
+class OfferPairing(msgspec.Struct, frozen=True, array_like=True, tag=7):
+    """A device of a space waits for a new one, under the number of its code."""
+
+    proof: SpaceProof
+    nameplate: _Nameplate
+
+
+class SeekPairing(msgspec.Struct, frozen=True, array_like=True, tag=8):
+    """A new device wants to speak with the one that waits under a number."""
+
+    nameplate: _Nameplate
+
+
+class MeetingEntered(msgspec.Struct, frozen=True, array_like=True, tag=6):
+    """The answer to who enters a meeting: from now on the connection is a link."""
+
+    stun_port: Annotated[int, msgspec.Meta(ge=0, le=65535)]
+    """Where the relay answers STUN; 0 if it does not."""
+    passes_links: bool
+
+
 class SpaceEntered(Confidential, frozen=True, array_like=True, tag=0):
     """The answer to `EnterSpace`: from now on the connection is a link."""
 
@@ -149,9 +188,18 @@ class VisitRefused(msgspec.Struct, frozen=True, array_like=True, tag=4):
     cause: RefusalCause
 
 
-Visit: TypeAlias = EnterSpace | JoinSpace | RecoverSpaces | EnterBox | EnterAttachments
+MeetingWish: TypeAlias = MeetDevices | MeetMembers | OfferPairing | SeekPairing
+Visit: TypeAlias = (
+    EnterSpace | JoinSpace | RecoverSpaces | EnterBox | EnterAttachments | MeetingWish
+)
 VisitAnswer: TypeAlias = (
-    SpaceEntered | RelayConsent | StatementPage | PagesEnd | BoxEntered | VisitRefused
+    SpaceEntered
+    | RelayConsent
+    | StatementPage
+    | PagesEnd
+    | BoxEntered
+    | MeetingEntered
+    | VisitRefused
 )
 
 

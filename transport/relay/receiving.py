@@ -9,7 +9,7 @@ Specification: docs/protocol/relay-link.md. Rules of this file:
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import suppress
-from typing import Final, Protocol
+from typing import Final, Protocol, TypeAlias
 
 import msgspec
 
@@ -35,11 +35,17 @@ from transport.relay.greeting import (
     EnterBox,
     EnterSpace,
     JoinSpace,
+    MeetDevices,
+    MeetingEntered,
+    MeetingWish,
+    MeetMembers,
+    OfferPairing,
     PagesEnd,
     RecoverSpaces,
     RefusalCause,
     RelayConsent,
     RelayWelcome,
+    SeekPairing,
     Signer,
     SpaceEntered,
     SpaceProof,
@@ -51,6 +57,7 @@ from transport.relay.greeting import (
     sign_exporter,
     verify_exporter,
 )
+from transport.relay.meeting_frames import INVITER
 from transport.streams.connection import MessageSocket, SecureConnection
 from transport.streams.wire import open_link
 
@@ -97,6 +104,30 @@ class BoxVisit(msgspec.Struct, frozen=True):
     """Whether the box has attachments of a space, and not records of a circle."""
 
 
+class MeetingSeat(msgspec.Struct, frozen=True):
+    """The place of a device in a meeting."""
+
+    meeting: bytes
+    device: DeviceId
+    """By this id the others know it."""
+    account: bytes = b""
+    """For the limits of passed-on links; without one it gets none."""
+    member: tuple[SpaceId, DeviceId] | None = None
+    """It may stay as long as it is this device of this space."""
+    is_guest: bool = False
+    """Whether it is a stranger that wants to be paired."""
+
+
+class MeetingVisit(msgspec.Struct, frozen=True):
+    """A device that has entered a meeting."""
+
+    seat: MeetingSeat
+    link: Link
+
+
+Entered: TypeAlias = tuple[SpaceId, Link] | BoxVisit | MeetingVisit
+
+
 class Keeper(Protocol):
     """What a relay decides about its visitors."""
 
@@ -135,17 +166,20 @@ class Keeper(Protocol):
         The visitor is a member of the space that has the account.
         """
 
+    def meet(self, seat: MeetingSeat) -> MeetingEntered | RefusalCause:
+        """Return what the relay offers in a meeting, or why the seat is refused."""
+
 
 async def receive_visit(
     socket: MessageSocket, keys: RelayKeys, keeper: Keeper
-) -> tuple[SpaceId, Link] | BoxVisit | None:
+) -> Entered | None:
     """Greet a visitor; return the space and the link if it is a device that enters.
 
-    Who enters a box is returned as a `BoxVisit`. Otherwise the visit is over, and the
-    socket is closed. `link.peer` is the device or the box.
+    Who enters a box or a meeting is returned as such. Otherwise the visit is over, and
+    the socket is closed. `link.peer` is the device or the box.
     """
     connection = SecureConnection(socket, is_server=True)
-    entered: tuple[SpaceId, Link] | BoxVisit | None = None
+    entered: Entered | None = None
     try:
         with suppress(OSError, PeerError):  # a TimeoutError is an OSError
             entered = await _Reception(connection, keys, keeper).receive()
@@ -166,7 +200,7 @@ class _Reception:
         self._keeper = keeper
         self._exporter = b""
 
-    async def receive(self) -> tuple[SpaceId, Link] | BoxVisit | None:
+    async def receive(self) -> Entered | None:
         """Greet the visitor and do what it wants."""
         async with asyncio.timeout(GREETING_SECONDS) as limit:
             visit = await self._greet()
@@ -177,6 +211,8 @@ class _Reception:
                     return await self._open_box(visit)
                 case EnterAttachments():
                     return await self._open_attachments(visit)
+                case MeetDevices() | MeetMembers() | OfferPairing() | SeekPairing():
+                    return await self._meet(visit)
                 case JoinSpace(space, person, code):
                     consent = await self._keeper.join(SpaceId(space), person, code)
                     if isinstance(consent, RefusalCause):
@@ -248,6 +284,36 @@ class _Reception:
         link = open_link(self._connection, device_id(visit.proof.public_key))
         return BoxVisit(place, link, is_own=True, has_attachments=True)
 
+    async def _meet(self, wish: MeetingWish) -> MeetingVisit | None:
+        seat = await self._seat(wish)
+        answer = RefusalCause.UNKNOWN if seat is None else self._keeper.meet(seat)
+        if isinstance(answer, RefusalCause):
+            await self._answer(VisitRefused(answer))
+        elif seat is not None:
+            await self._answer(answer)
+            return MeetingVisit(seat, open_link(self._connection, seat.device))
+        return None
+
+    async def _seat(self, wish: MeetingWish) -> MeetingSeat | None:
+        """Return the seat that a visitor has a right to; raises `ForgedError`."""
+        if isinstance(wish, SeekPairing):
+            guest = DeviceId(self._exporter[:16])
+            return MeetingSeat(bytes([wish.nameplate]), guest, is_guest=True)
+        proof = wish.proof
+        space, device = SpaceId(proof.space), device_id(proof.public_key)
+        if isinstance(wish, MeetMembers):
+            account = account_of(self._keys.signing_seed, wish.allowance)
+            if account is None:
+                return None
+            verify_exporter(wish.box, Signer.BOX, wish.signature, self._exporter)
+            self._check(proof)
+            return MeetingSeat(account + wish.box, device, account)
+        if not await self._is_member(proof):
+            return None
+        if isinstance(wish, OfferPairing):
+            return MeetingSeat(bytes([wish.nameplate]), INVITER, member=(space, device))
+        return MeetingSeat(space, device, space, (space, device))
+
     async def _is_own(self, visit: EnterBox) -> bool:
         """Whether the allowance was given to the space of the visiting device."""
         proof = visit.proof
@@ -258,10 +324,13 @@ class _Reception:
 
     async def _is_member(self, proof: SpaceProof) -> bool:
         """Whether a device belongs to the space; raise `ForgedError` if it lies."""
-        space = SpaceId(proof.space)
+        self._check(proof)
+        device = device_id(proof.public_key)
+        return await self._keeper.is_member(SpaceId(proof.space), device)
+
+    def _check(self, proof: SpaceProof) -> None:
         key, signature = proof.public_key, proof.signature
-        verify_exporter(key, Signer.DEVICE, signature, self._exporter, space)
-        return await self._keeper.is_member(space, device_id(key))
+        verify_exporter(key, Signer.DEVICE, signature, self._exporter, proof.space)
 
     async def _hand_over(self, visit: RecoverSpaces) -> None:
         """Send all statements of the person's spaces."""

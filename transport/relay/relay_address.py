@@ -17,6 +17,7 @@ from transport.addresses import Address, parse_address
 RELAY_PORT: Final = 7375
 """The port on which a relay listens unless it is told another."""
 LINK_PATH: Final = "/v1/link"
+PASS_PATH: Final = "/v1/pass"  # noqa: S105  # no password
 MAX_RELAY_ADDRESS_BYTES: Final = 255
 """It is the relay's name in the roster."""
 MAX_CODE_CHARACTERS: Final = 128
@@ -39,6 +40,11 @@ class RelayAddress(msgspec.Struct, frozen=True):
         """The URL of the WebSocket for links."""
         scheme = "wss" if self.is_https else "ws"
         return f"{scheme}://{self.host}{self.path}{LINK_PATH}"
+
+    @property
+    def pass_url(self) -> str:
+        """The URL of the WebSocket for a link that the relay passes on."""
+        return self.url.removesuffix(LINK_PATH) + PASS_PATH
 
     def __str__(self) -> str:
         """Return the text that `parse_relay_address` reads."""

@@ -29,10 +29,16 @@ from transport.relay.greeting import (
     EnterBox,
     EnterSpace,
     JoinSpace,
+    MeetDevices,
+    MeetingEntered,
+    MeetingWish,
+    MeetMembers,
+    OfferPairing,
     PagesEnd,
     RecoverSpaces,
     RelayConsent,
     RelayWelcome,
+    SeekPairing,
     Signer,
     SpaceEntered,
     SpaceProof,
@@ -45,6 +51,7 @@ from transport.relay.greeting import (
     sign_exporter,
     verify_exporter,
 )
+from transport.relay.meeting import EnteredMeeting
 from transport.relay.relay_address import RelayAddress, RelayInvitation
 from transport.relay.websocket import WebSocket
 from transport.streams.connection import MessageSocket, SecureConnection
@@ -103,6 +110,54 @@ async def enter_attachments(
     """Enter the box with this id for attachments, or raise `RelayError`."""
     socket = await WebSocket.connect(address.url)
     return await enter_attachments_over(socket, relay_public_key, box, own)
+
+
+async def meet_devices(
+    address: RelayAddress, relay_public_key: bytes, own: SpaceDevice, nameplate: int = 0
+) -> EnteredMeeting:
+    """Enter the meeting of a space, or raise `RelayError`.
+
+    With a `nameplate`, wait for a device that wants to be paired instead.
+    """
+
+    def wish(visit: _Visit) -> MeetingWish:
+        if visit.relay.public_key != relay_public_key:
+            raise RelayError(RelayFailure.NOT_PROVED)
+        proof = visit.proof(own.space, own.identity)
+        return OfferPairing(proof, nameplate) if nameplate else MeetDevices(proof)
+
+    return await _meet(address, wish)
+
+
+async def meet_members(
+    address: RelayAddress, allowance: bytes, key: SigningKey, device: Identity
+) -> EnteredMeeting:
+    """Enter the meeting of those who have the key of a box, or raise `RelayError`."""
+
+    def wish(visit: _Visit) -> MeetingWish:
+        signature = sign_exporter(key, Signer.BOX, visit.exporter)
+        proof = visit.proof(SpaceId(key.public_key[:16]), device)
+        return MeetMembers(key.public_key, signature, allowance, proof)
+
+    return await _meet(address, wish)
+
+
+async def meet_inviter(address: RelayAddress, nameplate: int) -> EnteredMeeting:
+    """Meet the device that invites under a number, or raise `RelayError`."""
+    return await _meet(address, lambda _: SeekPairing(nameplate))
+
+
+async def _meet(
+    address: RelayAddress, wish: Callable[["_Visit"], MeetingWish]
+) -> EnteredMeeting:
+    async with _visit(await WebSocket.connect(address.url)) as visit:
+        await visit.send(wish(visit))
+        match await visit.answer():
+            case MeetingEntered(stun_port, passes_links):
+                link = open_link(visit.connection, device_id(visit.relay.public_key))
+                return EnteredMeeting(link, address, stun_port, passes_links)
+            case _:
+                raise RelayError(RelayFailure.MALFORMED)
 
 
 async def join(

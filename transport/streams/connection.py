@@ -1,4 +1,4 @@
-"""An encrypted connection inside the messages of a WebSocket.
+"""An encrypted connection inside a WebSocket or a TCP connection.
 
 Specification: docs/protocol/relay-link.md. Until it becomes a link, only one task uses
 it, which sends and receives packets in turn.
@@ -21,7 +21,7 @@ limited, too."""
 
 
 class MessageSocket(Protocol):
-    """A WebSocket, as far as a connection needs it."""
+    """A WebSocket or a TCP connection, as far as a connection needs it."""
 
     async def send(self, message: bytes) -> None:
         """Send a binary message, or raise `ConnectionError`."""
@@ -81,7 +81,7 @@ class SecureConnection:
         arrived = await self.socket.receive()
         allowance -= max(len(arrived), _LEAST_BYTES)
         if allowance < 0:
-            detail = "Too much arrived on a connection with a relay; it was closed."
+            detail = "Too much arrived on an encrypted connection; it was closed."
             raise MalformedError(detail)
         self.packets.add(self.tls.receive(arrived))
         await self._send_waiting()

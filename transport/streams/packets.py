@@ -37,7 +37,7 @@ class PacketReader:
             return None
         end = _SIZE_BYTES + int.from_bytes(self._arrived[:_SIZE_BYTES])
         if not _SIZE_BYTES < end <= _SIZE_BYTES + max_bytes:
-            detail = "A message on the link with a relay has a wrong size."
+            detail = "A message on an encrypted connection has a wrong size."
             raise MalformedError(detail)
         if len(self._arrived) < end:
             return None

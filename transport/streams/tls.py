@@ -1,7 +1,7 @@
 """One end of a TLS 1.3 connection whose bytes somebody else carries.
 
-It computes only. The relay's certificate is made for one run of its program and proves
-nothing; who is at the other end is proved by the `greeting` inside the connection.
+It computes only. The server's certificate is made for one run of its program and proves
+nothing; who is at the other end is proved by signatures inside the connection.
 """
 
 from contextlib import suppress
@@ -49,7 +49,7 @@ class TlsEnd:
                 self._shake_hands()
             return self._decrypt() if self.is_ready else b""
         except SSL.Error:
-            detail = "A connection with a relay was disturbed; it was closed."
+            detail = "An encrypted connection was disturbed; it was closed."
             raise ForgedError(detail) from None
 
     def take(self) -> bytes:
@@ -106,7 +106,7 @@ class TlsEnd:
 
 @cache
 def _context(*, is_server: bool) -> SSL.Context:
-    """Return the settings of an end; a relay's have a certificate for this run."""
+    """Return the settings of an end; a server's have a certificate for this run."""
     context = SSL.Context(SSL.TLS_METHOD)
     context.set_min_proto_version(SSL.TLS1_3_VERSION)
     context.set_options(SSL.OP_NO_TICKET)

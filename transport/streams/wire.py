@@ -14,7 +14,7 @@ from typing import Final
 
 from crdt.errors import PeerError
 from crdt.ids import DeviceId
-from transport.link import Link, LinkEnd
+from transport.link import Link, LinkEnd, LinkKind
 from transport.links.chunked_link import ChunkedLink
 from transport.links.chunks import MAX_MESSAGE_BYTES, Channel
 from transport.links.switchboard import steady_ms
@@ -28,13 +28,15 @@ FAREWELL_SECONDS: Final = 1
 _CHANNELS: Final = {bytes([channel]): channel for channel in Channel}
 
 
-def open_link(connection: SecureConnection, peer: DeviceId) -> Link:
+def open_link(
+    connection: SecureConnection, peer: DeviceId, kind: LinkKind = "relay"
+) -> Link:
     """Return the link to `peer`, which has proved to be at the other end.
 
     From now on, the connection belongs to the link, and is closed with it.
     """
     wire = _Wire(connection)
-    link = ChunkedLink(peer, "relay", wire, steady_ms)
+    link = ChunkedLink(peer, kind, wire, steady_ms)
     wire.start(link)
     return link
 

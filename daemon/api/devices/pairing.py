@@ -17,9 +17,9 @@ from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.interchange.timestamps import format_time
+from daemon.pairing.afar import parse_place
 from daemon.pairing.joining import PairingLostError
 from daemon.pairing.pairing import InvitationStatus
-from transport.addresses import parse_address
 from transport.pairing.pairing_code import parse_link
 
 MAX_WAIT_SECONDS: Final = 30
@@ -37,6 +37,8 @@ class Opened(Confidential, frozen=True):
     expires_at: str
     endpoint: str | None
     """Address of this device, needed if the new device does not find it."""
+    relay: str | None = None
+    """Address of a relay at which this device waits, for one in another network."""
 
 
 class PairingStanding(msgspec.Struct, frozen=True):
@@ -69,7 +71,7 @@ class JoinContent(Confidential, Request, frozen=True):
     code: str
     """The code as it was typed, or the link in the QR code."""
     endpoint: str | None = None
-    """HOST:PORT of the inviting device; without it, the local network is searched."""
+    """Address of the inviter or its relay; else the local network is searched."""
     name: str | None = None
     """New name of this device; without it, the name stays."""
     again: bool = False
@@ -111,6 +113,7 @@ async def post_pairing(call: Call) -> web.Response:
             link=opened.link,
             expires_at=format_time(call.service.wall_ms() + opened.lifetime_ms),
             endpoint=opened.endpoint,
+            relay=opened.relay,
         ),
         HTTPStatus.CREATED,
     )
@@ -142,7 +145,7 @@ async def post_join(call: Call, body: JoinContent) -> web.Response:
     """Make this device belong to the person who invited it."""
     link = parse_link(body.code)
     given = body.endpoint
-    address = None if given is None else parse_address(given, "endpoint")
+    address = None if given is None else parse_place(given, "endpoint")
     name = call.service.identity.device_name if body.name is None else body.name
     check_name(name, "name")
     try:

@@ -8,7 +8,7 @@ Rules of this file:
 
 import asyncio
 import logging
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from typing import Final
@@ -51,6 +51,7 @@ from daemon.links.calling import ENROL, SIGNAL
 from daemon.links.mesh_listener import MeshListener
 from transport.dialing.endpoint import Handler
 from transport.lifetime import RunningPart, ended_with
+from transport.links.switchboard import Switchboard
 from transport.pairing.circle_ticket import parse_ticket
 from transport.rate_limit import TokenBucket
 from transport.space_sync.frames import AnnouncedCircles, OwnCircle, SideFrame
@@ -139,6 +140,11 @@ class Circles(RunningPart, MeshListener):
             ENROL: enrol,
             HANDLER_NAME: self._answer_question,
         }
+
+    def switchboards(self) -> Iterator[Switchboard]:
+        """Yield what takes the links of each circle."""
+        for circle in list(self._circles.values()):
+            yield from circle.participation.connecting.switchboards
 
     def all(self) -> Sequence[Circle]:
         """Return the circles that this person is or was in."""

@@ -8,9 +8,8 @@ Rules of this file:
 """
 
 import asyncio
-from collections.abc import Awaitable, Callable, Mapping
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack
-from functools import partial
 from typing import Final
 
 from crdt.ids import DeviceId
@@ -18,10 +17,13 @@ from crdt.roster.circle_keys import CircleIdentity
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.members.neighbours import farther, neighbours
 from daemon.clocks import Clocks
-from daemon.links.calling import Introducing, call
+from daemon.links.answering import attendee_of
+from daemon.links.calling import Dialler, Introducing, Reached
 from daemon.links.links import Links
+from daemon.links.meetings import Meetings
 from transport.dialing.address_book import AddressBook, AddressOrigin
-from transport.dialing.policy import DialPolicy
+from transport.dialing.policy import DialPolicy, DialStep
+from transport.dialing.reasons import FailedDial
 from transport.discovery.local_addresses import local_addresses
 from transport.lifetime import RunningPart, run_with
 from transport.link import Link
@@ -58,13 +60,17 @@ class Connecting(RunningPart):
         self._turn = 0
         self._book = AddressBook()
         self._switchboard = Switchboard(
-            who.device, self._member, servers=servers, answering=self._expect_link
+            who.device,
+            self._member,
+            servers=servers,
+            stun=lambda: self.meetings.stun(),  # noqa: PLW0108  # it is made below
+            answering=self._expect_link,
         )
+        self.meetings: Meetings = Meetings(attendee_of(self._switchboard, self._met))
+        self._introducing = introducing
         self.links = Links(
             DialPolicy(self._me, clocks.dice),
-            partial(
-                call, self._switchboard, forwarding=_forward, introducing=introducing
-            ),
+            self._call,
             self._switchboard.accept,
             self._run_link,
             now_ms=clocks.steady_ms,
@@ -75,10 +81,16 @@ class Connecting(RunningPart):
         """Begin to dial known devices."""
         await parts.enter_async_context(self._switchboard)
         await parts.enter_async_context(self.links)
+        await parts.enter_async_context(self.meetings)
         await run_with(parts, self._keep_choosing())
         self._is_open = True
         parts.callback(setattr, self, "_is_open", False)  # noqa: FBT003  # a value
         self._choose_links()
+
+    @property
+    def switchboards(self) -> Sequence[Switchboard]:
+        """The one that takes links of this circle; none while it is not open."""
+        return (self._switchboard,) if self._is_open else ()
 
     async def answer(self, sealed: bytes, source: str) -> bytes | None:
         """Return the answer to an offer, None if it is not from a member's device."""
@@ -102,16 +114,28 @@ class Connecting(RunningPart):
         """Dial again: this machine woke up or has other addresses."""
         if self._is_open:
             self.links.network_changed()
+            self.meetings.network_changed()
 
     def sync_now(self) -> None:
         """Dial every device that has no link now."""
         if self._is_open:
             self.links.sync_now()
+            self.meetings.hurry()
 
     @property
     def linked(self) -> frozenset[DeviceId]:
         """The devices with which there is a link."""
         return self.links.linked
+
+    async def _call(
+        self, peer: DeviceId, steps: Sequence[DialStep]
+    ) -> Reached | FailedDial | None:
+        ways = _forward, self._introducing, self.meetings.find
+        dialler = Dialler(self._switchboard, *ways, self.links.sound_link)
+        return await dialler.call(peer, steps)
+
+    def _met(self, arrived: frozenset[DeviceId]) -> None:
+        self.links.set_at_relay(self.meetings.present, arrived)
 
     def _member(self, device: DeviceId, /) -> KnownDevice | None:
         return self._known.get(device)
@@ -155,6 +179,7 @@ class Connecting(RunningPart):
         self.links.set_wanted(chosen | self._guests.keys())
         for device in self.links.wanted - former:
             self._pass_addresses(device)
+        self._met(frozenset())
 
     def _drop_late_guests(self) -> None:
         """Make room for others: no link came of these in time."""

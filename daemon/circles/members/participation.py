@@ -17,6 +17,7 @@ from typing import Final
 
 import msgspec
 
+from crdt.circle_records.box_keys import BoxKeys
 from crdt.circle_records.card import Card, decode_card, make_card, newest, verify_card
 from crdt.circle_records.items import ItemKind
 from crdt.errors import FractalityError, PeerError
@@ -46,7 +47,7 @@ from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.sync_port import RecordsOfPeer, RecordsOfPeerDeps
 from daemon.clocks import Clocks
-from daemon.store_and_forward.box_client import ReachBox, reaching_as
+from daemon.store_and_forward.box_client import MeetAtRelay, ReachBox, reaching_as
 from transport.circle_sync.actions import CircleEnd, CircleNews
 from transport.circle_sync.frames import CircleSetState, SetSummary
 from transport.lifetime import RunningPart, run_with
@@ -77,6 +78,7 @@ class ParticipationDeps(msgspec.Struct, frozen=True):
     relays: Callable[[], KnownAllowances] = dict
     """Returns the relays of this person."""
     reach_box: ReachBox = reaching_as(None)
+    meet: MeetAtRelay | None = None
 
     def places(self, circle: CircleId, named: Iterable[str] = ()) -> tuple[str, ...]:
         """Return where members of a circle reach this device: addresses, then relays.
@@ -253,6 +255,18 @@ class Participation(RunningPart):
         self.connecting.update_devices(self._known)
         self._is_due.set()
 
+    def _attend_meetings(self) -> None:
+        """Meet at each relay of the circle those who have the present epoch, too."""
+        meet, epoch = self._deps.meet, self._records.membership.present_epoch
+        if meet is None or epoch is None or self._is_gone():
+            self.connecting.meetings.attend({})
+            return
+        keys, device = BoxKeys.of_epoch(self._who.circle, epoch), self._who.device
+        relays = self.boxes.relays
+        self.connecting.meetings.attend(
+            {(each, epoch): partial(meet, each, keys, device) for each in relays}
+        )
+
     def _may_have(self, device: DeviceId, kind: ItemKind) -> bool:
         """Whether a device may get and send items of a kind."""
         if kind is ItemKind.STATEMENT:
@@ -290,6 +304,7 @@ class Participation(RunningPart):
 
     async def _do_what_is_due(self) -> None:
         self._let_go()
+        self._attend_meetings()
         if self._is_gone():
             if self._is_known_to_be_gone():
                 self.ended.set()

@@ -99,6 +99,11 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
             {add.address} <span class="device-address">{invitation.endpoint}</span>
           </p>
         )}
+        {invitation.relay && (
+          <p class="faint">
+            {add.relay} <span class="device-address">{invitation.relay}</span>
+          </p>
+        )}
         <p class="device-ways">
           <Button onClick={close}>{texts.common.cancel}</Button>
         </p>

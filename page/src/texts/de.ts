@@ -310,6 +310,7 @@ export const de: Texts = {
       how: (minutes) =>
         `Scanne das mit dem neuen Gerät, oder tippe die Wörter dort ein. Sie gelten einmal, noch ${minutes === 1 ? "eine Minute" : `${minutes} Minuten`}.`,
       address: "Findet es dieses nicht, braucht es auch die Adresse:",
+      relay: "Aus einem anderen Netz:",
       joining: (name) => `„${name}“ kommt dazu`,
       joined: (name) => `„${name}“ ist jetzt eines deiner Geräte.`,
       over: "Der Code gilt nicht mehr.",

@@ -295,6 +295,7 @@ export const en = {
       how: (minutes: number) =>
         `Scan this with the new device, or type the words there. They work once, for ${minutes === 1 ? "one more minute" : `${minutes} more minutes`}.`,
       address: "If it does not find this one, it needs the address, too:",
+      relay: "From another network:",
       joining: (name: string) => `${name} is joining`,
       joined: (name: string) => `${name} is one of your devices now.`,
       over: "The code does not work any more.",

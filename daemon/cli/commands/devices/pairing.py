@@ -69,7 +69,8 @@ def pair(session: Session) -> None:
     "--at",
     "endpoint",
     metavar="HOST:PORT",
-    help="Address of the inviting device. Needed if it is not found automatically.",
+    help="Address of the inviting device, or of your relay. Needed if the device is not"
+    " found automatically.",
 )
 @click.option("--name", help="Name of this device.  [default: the machine's name]")
 @click.option(
@@ -140,15 +141,15 @@ def _join_without_daemon(
     # These imports are slow, and other commands should not wait for them.
     import asyncio
 
+    from daemon.pairing.afar import parse_place
     from daemon.pairing.joining_home import join_home
     from daemon.pairing.nearby import nearby_deps
-    from transport.addresses import parse_address
     from transport.pairing.pairing_code import parse_link
 
     joining = join_home(
         home,
         parse_link(code),
-        None if endpoint is None else parse_address(endpoint, "--at"),
+        None if endpoint is None else parse_place(endpoint, "--at"),
         name=name,
         key_source=key_source,
         ask_passphrase=ask_new_passphrase,
@@ -169,6 +170,9 @@ def _print_invitation(opened: Document) -> None:
         click.echo(
             f"If it does not find this device: fractality join {code} --at {address}"
         )
+    if opened.get("relay"):
+        relay = safe_line(opened["relay"])
+        click.echo(f"From another network: fractality join {code} --at {relay}")
     click.echo()
 
 

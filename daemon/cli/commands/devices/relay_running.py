@@ -2,6 +2,8 @@
 
 import logging
 import os
+from collections.abc import Iterator
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
@@ -96,6 +98,26 @@ def default_folder() -> Path:
     help="MiB that the attachments of each space may take besides; 0 takes none.",
 )
 @click.option(
+    "--pass-links",
+    default=100,
+    show_default=True,
+    type=WholeNumber(min=0),
+    help="Links that are passed on for each space or circle at once; 0 passes none on.",
+)
+@click.option(
+    "--pass-rate",
+    default=2048,
+    show_default=True,
+    type=WholeNumber(min=64),
+    help="KiB each second that these links may carry together.",
+)
+@click.option(
+    "--stun-port",
+    type=WholeNumber(min=0, max=65535),
+    help="UDP port at which devices learn their outer address; 0 for none.  [default:"
+    " the number of --port]",
+)
+@click.option(
     "--behind-proxy",
     is_flag=True,
     help="A reverse proxy on this machine passes visitors on.",
@@ -116,6 +138,9 @@ def run(
     port: int,
     quota: int,
     attachments: int,
+    pass_links: int,
+    pass_rate: int,
+    stun_port: int | None,
     behind_proxy: bool,
     open_circles: bool,
 ) -> None:
@@ -127,30 +152,40 @@ def run(
     """
     if read_dsn is not None and dsn is None:
         raise click.UsageError(_NO_STANDBY)
-    try:
+    with _needing_packages():
         from relay.database.standby import StandbyOptions
+        from relay.meetings.passing import PassLimits
         from relay.server.running import RelayOptions, run_relay
+    logging.basicConfig(level=logging.INFO, format="%(levelname)s %(name)s %(message)s")
+    options = RelayOptions(
+        folder=folder,
+        dsn=dsn,
+        standby=None if read_dsn is None else StandbyOptions(read_dsn, max_lag),
+        programs=programs,
+        host=host or (_THIS_MACHINE if behind_proxy else _EVERYWHERE),
+        port=port,
+        quota_bytes=quota * _MEBIBYTE,
+        attachment_bytes=attachments * _MEBIBYTE,
+        is_behind_proxy=behind_proxy,
+        has_open_circles=open_circles,
+        pass_limits=PassLimits(pass_links, pass_rate * 1024),
+        stun_host=host or _EVERYWHERE,  # no proxy passes UDP on
+        stun_port=stun_port,
+    )
+    run_relay(options, partial(_welcome, options.host, is_behind_proxy=behind_proxy))
+
+
+@contextmanager
+def _needing_packages() -> Iterator[None]:
+    """Raise `StoreError` if an import lacks a package of the extra `relay`."""
+    try:
+        yield
     except ModuleNotFoundError as error:
         if error.name in {"asyncpg", "strawberry"}:
             from daemon.installation import install_command
 
             raise StoreError(f"{_NOT_INSTALLED} {install_command('relay')}") from None
         raise
-    logging.basicConfig(level=logging.INFO, format="%(levelname)s %(name)s %(message)s")
-    host = host or (_THIS_MACHINE if behind_proxy else _EVERYWHERE)
-    options = RelayOptions(
-        folder=folder,
-        dsn=dsn,
-        standby=None if read_dsn is None else StandbyOptions(read_dsn, max_lag),
-        programs=programs,
-        host=host,
-        port=port,
-        quota_bytes=quota * _MEBIBYTE,
-        attachment_bytes=attachments * _MEBIBYTE,
-        is_behind_proxy=behind_proxy,
-        has_open_circles=open_circles,
-    )
-    run_relay(options, partial(_welcome, host, is_behind_proxy=behind_proxy))
 
 
 def _welcome(host: str, relay: "RunningRelay", *, is_behind_proxy: bool) -> None:
@@ -161,4 +196,8 @@ def _welcome(host: str, relay: "RunningRelay", *, is_behind_proxy: bool) -> None
         f"The relay answers at port {relay.port}. Add it on any device:\n"
         f"  fractality relay add {address}#{relay.code}"
     )
+    if relay.stun_port:
+        click.echo(
+            f"For direct links, a firewall must allow UDP port {relay.stun_port}."
+        )
     notify(os.environ, READY)

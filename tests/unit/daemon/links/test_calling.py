@@ -6,7 +6,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 
 from crdt.ids import DeviceId
-from daemon.links.calling import SIGNAL, Reached, call
+from daemon.links.calling import SIGNAL, Dialler, Reached
 from tests.support.links.known_devices import HIGHER, LOWER, ROSTER
 from transport.addresses import Address
 from transport.dialing.endpoint import Endpoint
@@ -61,7 +61,7 @@ async def test_the_address_that_answered_is_told() -> None:
     async with devices() as (lower, higher, address):
         steps = (DialStep(nobody_there(), 0), DialStep(address, 50))
         outcome, accepted = await asyncio.gather(
-            call(lower, HIGHER.device, steps, nobody_carries, NoIntroduction()),
+            Dialler(lower, nobody_carries, NoIntroduction()).call(HIGHER.device, steps),
             higher.accept(),
         )
 
@@ -79,7 +79,9 @@ async def test_a_carried_answer_tells_no_address() -> None:
             return await higher.answer(offer)
 
         outcome, accepted = await asyncio.gather(
-            call(lower, HIGHER.device, (DialStep(None, 0),), carry, NoIntroduction()),
+            Dialler(lower, carry, NoIntroduction()).call(
+                HIGHER.device, (DialStep(None, 0),)
+            ),
             higher.accept(),
         )
 
@@ -92,8 +94,8 @@ async def test_nobody_anywhere_is_unreachable() -> None:
     """If nothing listens at any address, that is the cause."""
     async with devices() as (lower, _, _):
         steps = (DialStep(nobody_there(), 0), DialStep(None, 0))
-        outcome = await call(
-            lower, HIGHER.device, steps, nobody_carries, NoIntroduction()
+        outcome = await Dialler(lower, nobody_carries, NoIntroduction()).call(
+            HIGHER.device, steps
         )
 
         assert outcome == FailedDial(FailureCause.UNREACHABLE)
@@ -110,8 +112,8 @@ async def test_somebody_else_does_not_answer() -> None:
 
         async with Endpoint(0, {SIGNAL: silence}) as stranger:
             steps = (DialStep(Address("127.0.0.1", stranger.port), 0),)
-            outcome = await call(
-                lower, HIGHER.device, steps, nobody_carries, NoIntroduction()
+            outcome = await Dialler(lower, nobody_carries, NoIntroduction()).call(
+                HIGHER.device, steps
             )
 
         assert outcome == FailedDial(FailureCause.UNANSWERED)

@@ -8,6 +8,8 @@ from crdt.ids import SpaceId
 from relay.database.mailbox import Mailbox
 from relay.mailbox.boxes import Boxes
 from relay.mailbox.spaces import Spaces
+from relay.meetings.meetings import RelayMeetings
+from relay.meetings.passing import PassedLinks, PassLimits
 from relay.server.reception import GUESSES, Reception, VisitorKeeper
 from tests.support.links.relay_visits import RELAY_KEYS
 from tests.support.relay.keeping import CLOCKS, SPACE
@@ -24,8 +26,9 @@ async def keeper(dsn: str) -> AsyncIterator[VisitorKeeper]:
     async with Mailbox(dsn) as mailbox:
         spaces = Spaces(RELAY_KEYS.device, mailbox, CLOCKS)
         boxes = Boxes(mailbox.boxes, 2**20, CLOCKS)
+        meetings = RelayMeetings(PassedLinks(PassLimits()), spaces.is_member, int)
         reception = Reception(
-            RELAY_KEYS, "sesame", 2**20, spaces, mailbox, boxes, steady_ms=lambda: 0
+            RELAY_KEYS, "sesame", 2**20, spaces, mailbox, boxes, int, meetings
         )
         found = reception.keeper("192.0.2.1")
         assert isinstance(await found.join(SPACE, PERSON, "sesame"), bytes)

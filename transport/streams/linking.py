@@ -1,0 +1,90 @@
+"""Makes a link between two devices over a stream, where WebRTC finds no way.
+
+Specification: docs/protocol/signalling.md, "Links over a stream". The stream is a TCP
+connection, or one that a relay passes on. Rules of this file:
+
+1. A stream begins with an offer that has passed all checks. So a stranger gets no
+   handshake.
+2. Both ends sign what only they can derive from the encryption. So whoever carries the
+   stream can neither read it nor take part.
+"""
+
+import asyncio
+from collections.abc import Awaitable, Callable
+from typing import TYPE_CHECKING, Final, TypeAlias
+
+from crdt.errors import PeerError
+from crdt.ids import DeviceId
+from transport.link import Link, LinkKind
+from transport.links.description import Description
+from transport.links.signalling import BindRole, LinkTranscript, SignallingMember
+from transport.links.switchboard import BIND_SECONDS, Switchboard
+
+if TYPE_CHECKING:
+    from transport.streams.connection import MessageSocket
+
+_SIGNATURE_BYTES: Final = 64
+_NO_ANSWER: Final = bytes(32)
+"""Stands for the hash of the answer: there is none."""
+_NO_WEBRTC: Final = Description("none", "0" * 22, bytes(32), ())
+
+OpenStream: TypeAlias = Callable[[bytes], Awaitable["MessageSocket | None"]]
+"""Sends a sealed offer; returns the stream if the peer accepts it."""
+TakeStream: TypeAlias = Callable[["MessageSocket", LinkKind], Awaitable[bool]]
+"""Makes a link of a stream, or closes it; returns whether there is a link."""
+
+
+async def dial_stream(
+    switchboard: Switchboard, peer: DeviceId, open_stream: OpenStream, kind: LinkKind
+) -> Link | None:
+    """Return a link to `peer` over a stream, None if none came about."""
+    member, offer = switchboard.offer(peer, _NO_WEBRTC)
+    socket = await open_stream(offer.encoded)
+    if socket is None:
+        return None
+    return await _bind(
+        switchboard, socket, kind, (member, offer.hash), BindRole.OFFERER
+    )
+
+
+def accept_stream(switchboard: Switchboard, sealed: bytes) -> TakeStream | None:
+    """Return what takes the stream of an offer, None if the offer is ignored."""
+    offer = switchboard.admit(sealed) if switchboard.takes_streams else None
+    if offer is None:
+        return None
+
+    async def take(socket: "MessageSocket", kind: LinkKind) -> bool:
+        role = BindRole.ANSWERER
+        link = await _bind(switchboard, socket, kind, (offer.sender, offer.hash), role)
+        return link is not None and await switchboard.hand_in(link)
+
+    return take
+
+
+async def _bind(
+    switchboard: Switchboard,
+    socket: "MessageSocket",
+    kind: LinkKind,
+    offered: tuple[SignallingMember, bytes],
+    role: BindRole,
+) -> Link | None:
+    """Prove who we are, and check who the peer is; close the stream if that fails."""
+    peer, offer_hash = offered
+    try:
+        async with asyncio.timeout(BIND_SECONDS):
+            await asyncio.shield(switchboard.prepare())  # it loads OpenSSL in a thread
+            from transport.streams.connection import SecureConnection
+            from transport.streams.wire import open_link
+
+            connection = SecureConnection(socket, is_server=role is BindRole.ANSWERER)
+            transcript = LinkTranscript(offer_hash, _NO_ANSWER, await connection.open())
+            await connection.send(transcript.sign(switchboard.me, role))
+            theirs = await connection.receive(_SIGNATURE_BYTES)
+        transcript.verify(peer, BindRole(1 - role), theirs)
+        switchboard.member(peer.device)  # it may have been removed meanwhile
+    except BaseException as error:
+        await socket.aclose()
+        if isinstance(error, OSError | PeerError):  # a TimeoutError is an OSError
+            return None
+        raise
+    return open_link(connection, peer.device, kind)
