@@ -78,7 +78,8 @@ class Visits:
             try:
                 result = await visit()
             except FractalityError as error:
-                logger.info("%s failed: %s", self._what, type(error).__name__)
+                if self.fault is None:
+                    logger.info("%s failed: %s", self._what, type(error).__name__)
                 self.fault = error
             else:
                 self.fault = None

@@ -5,7 +5,7 @@ import logging
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
-from typing import Final, TypeAlias
+from typing import Any, Final, TypeAlias
 
 from aiohttp import web
 
@@ -61,7 +61,7 @@ class RelayWeb:
         self._is_behind_proxy = is_behind_proxy
         self._more = more
         self._visits: TokenBuckets[str] = TokenBuckets(VISITS, VISITS_PER_SECOND)
-        self._visitors = 0
+        self._visiting: set[asyncio.Task[Any]] = set()
         self._visits_in_all = 0
         self._refused = 0
         self._linked: Counter[str] = Counter()
@@ -95,6 +95,7 @@ class RelayWeb:
         app.router.add_get(PASS_PATH, self._pass)
         app.router.add_get("/healthz", self._health)
         app.router.add_get("/metrics", self._metrics)
+        app.on_shutdown.append(self._end_visits)
         runner = web.AppRunner(
             app,
             access_log=None,
@@ -110,6 +111,11 @@ class RelayWeb:
         finally:
             await runner.cleanup()
 
+    async def _end_visits(self, _: web.Application) -> None:
+        """End links now: they would not end by themselves."""
+        for task in self._visiting:
+            task.cancel()
+
     async def _link(self, request: web.Request) -> web.StreamResponse:
         return await self._admit(request, self._receive)
 
@@ -123,16 +129,18 @@ class RelayWeb:
         address = self._address(request)
         now_ms = self._reception.steady_ms()
         is_admitted = self._visits.take(address, now_ms)
-        if not is_admitted or self._visitors >= MAX_VISITORS:
+        if not is_admitted or len(self._visiting) >= MAX_VISITORS:
             self._refused += 1
             raise web.HTTPTooManyRequests(headers={"Retry-After": "30"})
-        self._visitors += 1
+        task = asyncio.current_task()
+        assert task is not None  # noqa: S101  # for the type checker
+        self._visiting.add(task)
         self._visits_in_all += 1
         try:
             socket, response = await WebSocket.accept(request)
             await receive(socket, address)
         finally:
-            self._visitors -= 1
+            self._visiting.discard(task)
         return response
 
     async def _receive(self, socket: WebSocket, address: str) -> None:
@@ -189,7 +197,7 @@ class RelayWeb:
         meetings = self._reception.meetings
         figures: dict[str, float] = {
             "relay_linked_devices": self._spaces.links,
-            "relay_visitors": self._visitors,
+            "relay_visitors": len(self._visiting),
             "relay_visits_total": self._visits_in_all,
             "relay_refused_visits_total": self._refused,
             "relay_open_spaces": self._spaces.open_spaces,

@@ -54,3 +54,36 @@ def test_a_device_is_no_relay(method: str) -> None:
         answer = laptop.api.request(method, path)
         assert answer.status == (200 if method == "GET" else 404)
         assert me not in answer.content.decode()
+
+
+def test_a_device_pairs_through_the_relay_with_two_tries() -> None:
+    """All who come there share two of the five tries, and the relay stores nothing."""
+    with (
+        scratch_folder() as folder,
+        served_relay() as relay,
+        devices(folder, "laptop") as (laptop,),
+    ):
+        line, place = CommandLine(laptop.home), relay.address.partition("#")[0]
+        line.run("relay", "add", relay.address)
+        said(line, place)
+        new = CommandLine(folder / "phone")
+
+        def join(code: str) -> str:
+            ended = new.run(
+                "join", code, "--at", place, "--key-file", "--name", "phone"
+            )
+            return ended.stdout + ended.stderr
+
+        assert "No device invites under the number 7" in join("7-orbit-ladder")
+        opened = laptop.api.request("POST", "/v1/pairing", {}).document
+        assert opened["relay"] == place
+        stored = relay.dump()
+        wrong = opened["code"].split("-")[0] + "-zoo-zoo"
+        assert not any(
+            "Joined" in join(each) for each in (wrong, wrong, opened["code"])
+        )
+        assert laptop.api.get("/v1/pairing")["tries_left"] == 3
+        assert relay.dump() == stored
+
+        code = laptop.api.request("POST", "/v1/pairing", {}).document["code"]
+        assert "Joined" in join(code)

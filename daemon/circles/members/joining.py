@@ -259,6 +259,7 @@ def _addresses(ticket: Ticket) -> list[Address]:
 _FOREIGN: Final = "is for no circle that this version of Fractality understands"
 _NOBODY: Final = (
     "The device that gave this ticket does not answer. It has to be running, and to be"
-    " reachable from here at one of the addresses that the ticket names."
+    " reachable from here at one of the addresses that the ticket names. From another"
+    " network, ask for a new ticket once it has a relay or an open port."
 )
 _NOTHING_KEPT: Final = "Nothing was kept on this device; try again later."

@@ -171,7 +171,8 @@ def _alone(facts: Facts) -> HealthReport:
         CircleHealth.ALONE,
         "no device of the circle answers",
         (
-            "Nothing to do if they are off: they are tried again and again. You also"
-            " get no answer if you were removed from the circle."
+            "Nothing to do if they are off. If they are in other networks, one member"
+            " needs a relay: 'fractality relay add'. You also get no answer if you were"
+            " removed from the circle."
         ),
     )

@@ -9,7 +9,13 @@ from tests.support.links.known_devices import HIGHER, LOWER
 from transport.link import LinkClosedError, LinkEnd
 from transport.links import liveness
 from transport.links.chunked_link import ChunkedLink
-from transport.links.chunks import MAX_MESSAGE_BYTES, Channel
+from transport.links.chunks import (
+    MAX_MESSAGE_BYTES,
+    Channel,
+    Pong,
+    encode_message,
+    split_frame,
+)
 
 
 class Wire:
@@ -148,3 +154,15 @@ async def test_those_who_wait_are_told_of_the_end() -> None:
             assert caught.value.end is LinkEnd.LOST
     assert wire.is_closed
     await b.aclose()
+
+
+async def test_a_long_frame_that_comes_slowly_is_answered_each_second() -> None:
+    """On a stream the sender's pings wait behind it, and it would give the link up."""
+    wire, clock = Wire(), [0.0]
+    link = ChunkedLink(LOWER.device, "relay", wire, lambda: clock[0])
+    for chunk in list(split_frame(bytes(200_000)))[:10]:
+        clock[0] += liveness.REPLY_MS / 2
+        link.deliver(Channel.BULK, encode_message(chunk))
+    await link.aclose()
+
+    assert wire.sent == [(Channel.CONTROL, encode_message(Pong(0)))] * 5
