@@ -163,14 +163,15 @@ async def _serve_until(
         home, key, config, begin.read_config, clocks, for_peers, begin.browsers
     )
     peer_port = start.peer_port
-    async with (
-        open_daemon(start) as service,
-        ApiServer(service, ROUTES, listening) as server,
-    ):
-        url = f"http://127.0.0.1:{server.port}"
-        # It goes before the port is free: who has that next must not get the token.
-        with run_record_kept(home, RunRecord(os.getpid(), server.port, peer_port, url)):
-            await _run(service, config, url, stop)
+    async with open_daemon(start) as service:
+        async with ApiServer(service, ROUTES, listening) as server:
+            url = f"http://127.0.0.1:{server.port}"
+            record = RunRecord(os.getpid(), server.port, peer_port, url)
+            # It goes before the port is free: who has that next must not get the token.
+            with run_record_kept(home, record):
+                await _run(service, config, url, stop)
+        # No client can write any more, so all that one was told is handed over.
+        await service.peering.handover.before_stop()
     if not service.peering.joiner.has_joined.is_set():
         return None
     config = msgspec.structs.replace(config, port=server.port, peer_port=peer_port)

@@ -61,6 +61,7 @@ from daemon.files.in_threads import AttachmentsInThreads
 from daemon.files.relay_visit import RelayedDeps
 from daemon.files.shelf import Shelf
 from daemon.folders.folders import Folders, FolderStep
+from daemon.folders.handover import Handover
 from daemon.home.config import Config
 from daemon.home.home import home_token_check
 from daemon.home.setup import Secrets, load_secrets
@@ -410,7 +411,8 @@ async def _serve_peers(
         await enter(discovery)
         await run_with(store.parts, mesh.whereabouts.follow_discovery(discovery))
     joiner = HomeJoiner(home, store.key, owner, nearby_deps(), clocks.wall_ms)
-    return Peering(mesh, overview, pairing, joiner, folders)
+    handover = Handover(overview, folders, clocks.awake_ms)
+    return Peering(mesh, overview, pairing, joiner, folders, handover)
 
 
 def _relayed_deps(store: _Store, mesh: Mesh) -> RelayedDeps:

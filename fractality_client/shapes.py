@@ -34,6 +34,8 @@ class Replication(msgspec.Struct, frozen=True):
 
     safe_on: int = 1
     pending: bool = False
+    at_relays: int | msgspec.UnsetType = msgspec.UNSET
+    """How many of `safe_on` are relays, which only say so; absent if none is."""
 
 
 class NodeSource(msgspec.Struct, frozen=True):

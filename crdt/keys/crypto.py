@@ -99,6 +99,7 @@ class Domain(Enum):
     RELAY = b"fractality/1 relay\0"
     FOLDER = b"fractality/1 folder\0"
     ANCHOR = b"fractality/1 anchor\0"
+    CONFIRMATION = b"fractality/1 confirmation\0"
 
 
 class SigningKey:

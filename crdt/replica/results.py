@@ -40,17 +40,20 @@ class ReplicaState(msgspec.Struct, frozen=True):
         envelopes: Collection[tuple[DeviceId | None, int] | None],
         own: DeviceId,
         vectors: Mapping[DeviceId, VersionVector],
+        among: Collection[DeviceId] | None = None,
     ) -> list[tuple[int, bool]]:
         """Return how many devices hold nodes as they are, and if another lacks them.
 
         `envelopes` have their last changes, see `NodeFigures`. `own` is this device,
-        `vectors` is what others have acknowledged.
+        `vectors` is what others have acknowledged. Only those `among` count, if given.
         """
         others = [
             each.device
             for each in self.roster.members.values()
             if not each.is_removed and each.device != own
         ]
+        if among is not None:
+            others = [each for each in others if each in among]
         if self.floor is None or not others:
             return [(1, False)] * len(envelopes)
         changes = [

@@ -74,6 +74,47 @@ def write_folders(connection: apsw.Connection, folders: Sequence[SharedFolder]) 
     )
 
 
+class PeerNotes(msgspec.Struct, frozen=True, array_like=True):
+    """What is known of another device beside the envelopes that it acknowledged."""
+
+    in_step_at: dict[DeviceId, int] | None = None
+    """The version vector at which both last showed the same graph."""
+    through: str | None = None
+    """The relay or folder by which that became known."""
+    unknown_relays: dict[DeviceId, int] = {}
+    """The relays added here that it may not know, and how many envelopes it had written
+    by then."""
+
+
+_NOTES: Final = "notes of "
+
+
+def read_peer_notes(connection: apsw.Connection) -> dict[DeviceId, PeerNotes]:
+    """Return what is noted of other devices."""
+    rows = connection.execute(
+        "SELECT name, value FROM setting WHERE name GLOB ?", (f"{_NOTES}*",)
+    )
+    return {
+        DeviceId(bytes.fromhex(str(name).removeprefix(_NOTES))): (
+            msgspec.msgpack.decode(value, type=PeerNotes)
+        )
+        for name, value in rows
+    }
+
+
+def write_peer_notes(
+    connection: apsw.Connection, notes: Mapping[DeviceId, PeerNotes]
+) -> None:
+    """Replace the notes of some devices, in the caller's transaction."""
+    connection.executemany(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+        [
+            (f"{_NOTES}{device.hex()}", msgspec.msgpack.encode(each))
+            for device, each in notes.items()
+        ],
+    )
+
+
 def read_files_key(connection: apsw.Connection) -> bytes | None:
     """Return the key of all attachments, None if there is none yet.
 

@@ -27,6 +27,7 @@ from daemon.devices.overview import Overview
 from daemon.files.attachments import Attachments
 from daemon.first_run.first_run import FirstRun
 from daemon.folders.folders import Folders
+from daemon.folders.handover import Handover
 from daemon.live.bodies import LiveBodies
 from daemon.meaning.land import Land
 from daemon.meaning.meaning import Meaning
@@ -76,6 +77,7 @@ class Peering(msgspec.Struct, frozen=True):
     pairing: Pairing
     joiner: HomeJoiner
     folders: Folders
+    handover: Handover
 
 
 class Service(ServedHome, kw_only=True):

@@ -24,13 +24,18 @@ from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Member
-from crdt.store.settings import write_addresses, write_pause
+from crdt.store.settings import (
+    PeerNotes,
+    write_addresses,
+    write_pause,
+    write_peer_notes,
+)
 from daemon.clocks import Clocks
 from daemon.devices.checkpoint_spool import CheckpointSpool
+from daemon.devices.confirmations import Confirmations
 from daemon.devices.device_addresses import Whereabouts
 from daemon.devices.forwarding import SignalForwarder
 from daemon.devices.introduction import Introductions
-from daemon.devices.peer_record import PeerRecord
 from daemon.devices.relays import RelayVisits, is_relay
 from daemon.devices.roster_upkeep import provide_keys, state_splits
 from daemon.devices.sessions import Sessions
@@ -55,9 +60,11 @@ from transport.links.signalling import ClockSkewError
 from transport.links.switchboard import Switchboard
 from transport.space_sync.frames import (
     Addresses,
+    Confirmed,
     FileNews,
     FilePiece,
     Forward,
+    KeepsConfirmations,
     ProgramVersion,
     SideFrame,
 )
@@ -92,6 +99,7 @@ class Mesh(RunningPart):
     links: Links
     meetings: Meetings
     whereabouts: Whereabouts
+    confirmations: Confirmations
 
     def __init__(
         self, deps: MeshDeps, *, tell: Notice = lambda kind, peer: None
@@ -125,16 +133,17 @@ class Mesh(RunningPart):
             deps.identity, start.keys, newer or start.holding, start.is_paused
         )
         self.view.left_behind = start.left_behind
-        for device, vector in start.acknowledged.items():
-            heard_ms = start.heard_ms.get(device)
-            self.view.records[device] = PeerRecord(dict(vector), heard_ms)
+        self.view.records = start.records()
+        self._saved_notes = dict(start.notes)
         self._make_links(AddressBook.from_stored(start.addresses))
         self._make_sessions()
         parts.push_async_callback(self._save)
         for part in (self._tasks, self.switchboard, self.links, self.meetings):
             await parts.enter_async_context(part)
         watching = self.whereabouts.watch_network(self._sessions.retry_storing)
-        await run_with(parts, self._keep_saving(), watching)
+        await run_with(
+            parts, self._keep_saving(), watching, self.confirmations.keep_leaving()
+        )
         self._tell_pause()
         self._follow_roster()
         # Nobody dials this device at this moment, as it was off.
@@ -187,6 +196,13 @@ class Mesh(RunningPart):
             heard=self._receive,
             tell=self._tell_of_session,
         )
+        self.confirmations = Confirmations(
+            self.view,
+            self._sessions,
+            lambda: deps.owner.replica.keys,
+            deps.clocks,
+            self._tell,
+        )
         self._signals = SignalForwarder(
             self.view,
             deps.clocks,
@@ -219,6 +235,7 @@ class Mesh(RunningPart):
         has_new_dispute = bool(committed.state.disputed - self.view.holding.disputed)
         self.view.holding = committed.state
         self._sessions.committed(committed)
+        self.confirmations.changed()
         if has_new_dispute:
             self._keep_up_roster()
 
@@ -235,6 +252,7 @@ class Mesh(RunningPart):
         if change.has_new_keys:
             self.view.lacks_key = False
         self._sessions.statements_changed()
+        self.confirmations.changed()
         self._follow_roster()
         if change.statements:
             self._keep_up_roster()
@@ -272,6 +290,10 @@ class Mesh(RunningPart):
         self.meetings.hurry()
         for each in self._listeners:
             each.sync_now()
+
+    def has_agreed(self, peer: DeviceId) -> bool:
+        """Whether a linked device or relay has all statements of this one."""
+        return self._sessions.has_agreed(peer)
 
     def broadcast(self, frame: SideFrame) -> None:
         """Send a frame that is not part of the graph to every linked device."""
@@ -313,6 +335,8 @@ class Mesh(RunningPart):
             each.check_now()
 
     def _tell_of_session(self, kind: str, peer: DeviceId) -> None:
+        if kind == "sync.progress":
+            self.confirmations.agreed(peer)
         for each in () if self.view.is_relay(peer) else self._listeners:
             if kind == "sync.progress":
                 each.agreed(peer)
@@ -378,6 +402,7 @@ class Mesh(RunningPart):
     def _greet(self, peer: DeviceId) -> None:
         """Send a device what it shall know after its hello."""
         if self.view.is_relay(peer):
+            self.confirmations.greeted(peer)
             self._check_now()  # it may allow other boxes
             self.meetings.hurry()
             return
@@ -397,6 +422,8 @@ class Mesh(RunningPart):
                 self.view.record(peer).version = version
             case Addresses():
                 self.whereabouts.receive(peer, frame)
+            case Confirmed() | KeepsConfirmations():
+                self.confirmations.receive(peer, frame)
             case Forward():
                 self._signals.receive(peer, frame)
             case _:
@@ -453,12 +480,20 @@ class Mesh(RunningPart):
         now_ms = self._deps.clocks.wall_ms()
         known = book.stored(now_ms) if book.is_changed else None
         book.is_changed = False
-        if not vectors and known is None:
+        heard = {peer: self.view.record(peer).last_ack_ms for peer in unsaved}
+        notes = {
+            peer: present
+            for peer, record in self.view.records.items()
+            if (present := record.notes) != self._saved_notes.get(peer, PeerNotes())
+        }
+        if not vectors and not notes and known is None:
             return
 
         def note(replica: Replica) -> None:
             for peer, vector in vectors.items():
-                replica.note_acknowledged(peer, vector, now_ms)
+                replica.note_acknowledged(peer, vector, heard[peer] or now_ms)
+            if notes:
+                replica.write_store(lambda aside: write_peer_notes(aside, notes))
             if known is not None:
                 replica.write_store(lambda aside: write_addresses(aside, known))
 
@@ -468,3 +503,5 @@ class Mesh(RunningPart):
             # Peers repeat their vectors only in their next hello, so keep these.
             self._sessions.unsaved |= vectors.keys()
             book.is_changed |= known is not None
+        else:
+            self._saved_notes |= notes

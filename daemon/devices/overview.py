@@ -14,6 +14,7 @@ from crdt.roster.roster import Member
 from crdt.store.settings import LeftBehind
 from crdt.vectors import count_missing, merged
 from daemon.devices.mesh import Mesh
+from daemon.devices.peer_record import ByRelays
 from daemon.devices.relays import is_relay
 from daemon.devices.report import (
     DeviceReport,
@@ -92,7 +93,9 @@ class Overview(msgspec.Struct, frozen=True):
 
         Raises `InvalidError` or `ConflictError`.
         """
-        device, changes = await self.mesh.relays.add(address)
+        device, changes, is_new = await self.mesh.relays.add(address)
+        if is_new:
+            self.mesh.view.note_added(device)
         for change in changes:
             self.mesh.roster_changed(change)
         self.mesh.links.sync_now()
@@ -156,6 +159,18 @@ class Overview(msgspec.Struct, frozen=True):
         vectors = {device: record.vector for device, record in view.records.items()}
         return view.holding.copies(envelopes, view.identity.device, vectors)
 
+    def at_relays(
+        self, envelopes: Collection[tuple[DeviceId | None, int] | None]
+    ) -> list[int]:
+        """Return how many of those that `safe_on` counts are relays."""
+        view = self.mesh.view
+        records = view.records.items()
+        vectors = {each: known.vector for each, known in records if view.is_relay(each)}
+        if not vectors:
+            return [0] * len(envelopes)
+        copies = view.holding.copies(envelopes, view.identity.device, vectors, vectors)
+        return [count - 1 for count, _ in copies]
+
     async def enrol(self, words: str) -> DeviceReport:
         """Let an upgraded device sync, by the 24 words; raises a `RefusedError`."""
         entropy = parse_phrase(words)
@@ -190,6 +205,10 @@ class Overview(msgspec.Struct, frozen=True):
     def sync_now(self) -> list[PlanReport]:
         """Dial every device now; return what is done about each."""
         self.mesh.sync_now()
+        return self.plans()
+
+    def plans(self) -> list[PlanReport]:
+        """Return what is done about each device now."""
         return [
             PlanReport(each.device, self.mesh.view.name(each), self._plan(each))
             for each in self._others()
@@ -218,26 +237,38 @@ class Overview(msgspec.Struct, frozen=True):
         return None if link is None else link.kind
 
     def _status(self, member: Member) -> PeerStatus:
-        relay = None if is_relay(member) else self._full_relay()
-        return self._status_beside(relay, member)
+        relays = ByRelays() if is_relay(member) else self._by_relays(member.device)
+        return self._status_beside(relays, member)
 
-    def _full_relay(self) -> str | None:
-        """Return the address of a linked relay that has everything, if there is one."""
+    def _by_relays(self, peer: DeviceId) -> ByRelays:
+        """Return what the relays mean for a device; one that is not old goes first."""
         view = self.mesh.view
+        unknown = min(map(view.name, view.unknown_relays(peer)), default=None)
+        found = []
         for device in view.others - view.other_devices:
             member = view.holding.roster.members[device]
-            status = self._status_beside(None, member)
+            status = self._status_beside(ByRelays(), member)
             if status.link is not None and status.is_safe:
-                return view.name(member)
-        return None
+                is_old = self.mesh.confirmations.are_kept_by(device) is False
+                found.append((is_old, view.name(member)))
+        is_old, full = min(found, default=(False, None))
+        return ByRelays(full, is_old, unknown)
 
-    def _status_beside(self, relay: str | None, member: Member) -> PeerStatus:
+    def _unknown_to(self, relay: Member) -> list[str]:
+        view = self.mesh.view
+        return sorted(
+            view.name(view.holding.roster.members[each])
+            for each in view.other_devices - self.mesh.links.linked
+            if relay in view.unknown_relays(each)
+        )
+
+    def _status_beside(self, relays: ByRelays, member: Member) -> PeerStatus:
         return self.mesh.view.record(member.device).status(
             member,
             self.mesh.view.this_device,
             self._link(member.device),
             self.mesh.links.explain(member.device),
-            relay,
+            relays,
         )
 
     def _report(self, member: Member) -> DeviceReport:
@@ -262,13 +293,16 @@ class Overview(msgspec.Struct, frozen=True):
             version=VERSION
             if is_this
             else self.mesh.view.record(member.device).version,
+            through=status.through,
+            unknown_to=self._unknown_to(member) if is_relay(member) else (),
+            keeps_confirmations=self.mesh.confirmations.are_kept_by(member.device),
         )
 
     def _plan(self, member: Member) -> str:
         status = self._status(member)
         if status.trouble is not None:
             return explain(status.trouble)[0]
-        if status.is_synced and status.link is not None:
+        if status.is_synced:
             return "in step already"
         if status.link is not None:
             return (

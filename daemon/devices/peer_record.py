@@ -1,4 +1,4 @@
-"""Records what one other device has said since the start, and derives its status.
+"""Records what one other device has said, and derives its status.
 
 Rule: the record keeps what the device said, unchanged. Whether it is in step is
 computed from this when somebody asks.
@@ -9,10 +9,12 @@ from typing import Final
 
 import msgspec
 
+from crdt.envelopes.confirmation import Confirmation
 from crdt.ids import DeviceId
 from crdt.replica.staging.mass_deletions import HeldDeletion
 from crdt.roster.roster import Member
-from crdt.vectors import VersionVector, count_missing
+from crdt.store.settings import PeerNotes
+from crdt.vectors import VersionVector, advances, count_missing, covers
 from daemon.devices.relays import is_relay
 from daemon.devices.report import ReportedLinkKind
 from daemon.devices.status import (
@@ -26,12 +28,15 @@ from daemon.devices.status import (
     MassDeletion,
     Misbehaved,
     NewerVersion,
+    NotBrought,
+    OldRelay,
     PeerStatus,
     Removed,
     Stopped,
     Stuck,
     SyncPaused,
     Trouble,
+    UnknownRelay,
     Unlinked,
     foremost,
 )
@@ -78,6 +83,20 @@ class ThisDevice(msgspec.Struct, frozen=True):
     held_deletions: Mapping[DeviceId, HeldDeletion] = {}
 
 
+class ByRelays(msgspec.Struct, frozen=True):
+    """What the relays mean for one other device; each is named by its address."""
+
+    full: str | None = None
+    """A linked one that has everything for it."""
+    is_old: bool = False
+    """Whether that one keeps no confirmations."""
+    unknown: str | None = None
+    """One that the device may not know."""
+
+
+_NO_RELAYS: Final = ByRelays()
+
+
 class PeerRecord(msgspec.Struct, eq=False):
     """The state of one other device."""
 
@@ -104,6 +123,40 @@ class PeerRecord(msgspec.Struct, eq=False):
     """How far its clock was ahead of ours in its last refused offer."""
     version: str | None = None
     """That of its program, as it said in its last session. 0.1.0 does not say it."""
+    confirmation: Confirmation | None = None
+    """The newest one that a relay or folder has brought since the start."""
+    confirmed_at: str | None = None
+    """That relay or folder."""
+    through: str | None = None
+    """The same, if its confirmation showed the graph of `in_step_at`."""
+    unknown_relays: dict[DeviceId, int] = {}
+    """See `PeerNotes`."""
+
+    @property
+    def notes(self) -> PeerNotes:
+        """What is stored of it beside its acknowledgements."""
+        in_step_at = None if self.in_step_at is None else dict(self.in_step_at)
+        return PeerNotes(in_step_at, self.through, dict(self.unknown_relays))
+
+    def confirm(
+        self, said: Confirmation, held: VersionVector, place: str, now_ms: int
+    ) -> bool:
+        """Note a confirmation, of which `held` counts; return if anything is to store.
+
+        What it holds says which of two is newer: its clock may have been set back.
+        """
+        last = self.confirmation
+        if last is None or (
+            said.time_ms > last.time_ms
+            if said.held == last.held
+            else not covers(last.held, said.held)
+        ):
+            self.confirmation, self.confirmed_at = said, place
+        more = advances(self.vector, held)
+        self.vector.update(more)
+        before = self.last_ack_ms
+        self.last_ack_ms = max(before or 0, min(said.time_ms, now_ms))
+        return bool(more) or self.last_ack_ms != before
 
     def acknowledge(self, vector: VersionVector, now_ms: int) -> None:
         """Note what it holds durably: everything after a hello, else what grew."""
@@ -126,14 +179,16 @@ class PeerRecord(msgspec.Struct, eq=False):
                 self.condition = condition
             case Progress():
                 self._progressed(news)
+                self.unknown_relays.clear()  # it is told only while the rosters agree
             case CheckpointProgress(done, total):
                 self.progress = news if done < total else None
                 self.ended = None
             case Compared(is_equal=True):
+                self.through = self.through if self.in_step_at == here else None
                 self.in_step_at, self.differs_at = dict(here), None
                 self.ended, self.lacks_key_there = None, False
             case Compared():
-                self.differs_at = dict(here)
+                self.in_step_at, self.differs_at = None, dict(here)
             case NotAccepted(refusal=RefusalCode.NO_KEY, is_here=False):
                 self.lacks_key_there = True
             case NotAccepted():
@@ -179,12 +234,10 @@ class PeerRecord(msgspec.Struct, eq=False):
         here: ThisDevice,
         link: ReportedLinkKind | None,
         reason: Reason,
-        relay: str | None = None,
+        relays: ByRelays = _NO_RELAYS,
     ) -> PeerStatus:
-        """Return the device's sync status, compared with this device.
-
-        `relay` is the address of a relay that has everything for it.
-        """
+        """Return the device's sync status, compared with this device."""
+        is_confirmed = link is None and self._is_in_step(here)
         return PeerStatus(
             device=member.device,
             link=link,
@@ -194,9 +247,13 @@ class PeerRecord(msgspec.Struct, eq=False):
             last_ack_ms=self.last_ack_ms,
             # A relay has no graph that could differ.
             is_digest_equal=is_relay(member) or self.in_step_at == dict(here.vector),
-            trouble=foremost(self._troubles(member, here, link, reason, relay)),
+            trouble=foremost(self._troubles(member, here, link, reason, relays)),
             is_stalled=link is not None and self.stalled is not None,
+            through=self.through if is_confirmed else None,
         )
+
+    def _is_in_step(self, here: ThisDevice) -> bool:
+        return here.is_sealed and self.in_step_at == here.vector == self.vector
 
     def _troubles(
         self,
@@ -204,7 +261,7 @@ class PeerRecord(msgspec.Struct, eq=False):
         here: ThisDevice,
         link: ReportedLinkKind | None,
         reason: Reason,
-        relay: str | None,
+        relays: ByRelays,
     ) -> list[Trouble]:
         if here.is_removed or member.is_removed:
             return [Removed(is_here=here.is_removed)]
@@ -221,11 +278,8 @@ class PeerRecord(msgspec.Struct, eq=False):
             found.append(KeyMissing(is_here=True))
         if here.is_paused:
             found.append(SyncPaused(is_here=True))
-        if link is None and self.folder is not None:
-            if self.in_step_at != dict(here.vector):
-                found.append(Carried(self.folder))
-        elif link is None:
-            found.append(self._unlinked(reason, relay))
+        if link is None:
+            found += self._unlinked_troubles(here, reason, relays)
         else:
             found += self._linked_troubles()
         if self.ended in _BROKEN and (link is not None or _is_reached(reason)):
@@ -245,14 +299,32 @@ class PeerRecord(msgspec.Struct, eq=False):
             found.append(MassDeletion(held.nodes, held.all_nodes))
         return found
 
-    def _unlinked(self, reason: Reason, relay: str | None) -> Trouble:
+    def _unlinked_troubles(
+        self, here: ThisDevice, reason: Reason, relays: ByRelays
+    ) -> list[Trouble]:
+        found: list[Trouble] = []
+        if relays.unknown is not None:
+            found.append(UnknownRelay(relays.unknown))
+        is_in_step = self._is_in_step(here)
+        if self.folder is not None:
+            return found if is_in_step else [*found, Carried(self.folder)]
+        is_refused = isinstance(reason, ClockSkew | DialRefused) or self.skew_ms
+        if is_in_step and self.through is not None and not is_refused:
+            return found
+        return [*found, self._unlinked(here, reason, relays)]
+
+    def _unlinked(self, here: ThisDevice, reason: Reason, relays: ByRelays) -> Trouble:
         if self.skew_ms is not None:
             return Unlinked(ClockSkew(self.skew_ms))
         if _is_cut_short(reason) and self.ended is EndCause.PEER_LEFT:
             return Stopped()
-        if relay is not None and not isinstance(reason, ClockSkew | DialRefused):
-            return AtRelay(relay)
-        return Unlinked(reason)
+        if relays.full is None or isinstance(reason, ClockSkew | DialRefused):
+            return Unlinked(reason)
+        if relays.is_old:
+            return OldRelay(relays.full)
+        if self.confirmation is not None and not covers(here.vector, self.vector):
+            return NotBrought(relays.full)
+        return AtRelay(relays.full, has_confirmed=self.confirmation is not None)
 
     def _linked_troubles(self) -> list[Trouble]:
         found: list[Trouble] = []

@@ -28,9 +28,11 @@ from crdt.roster.roster import Member, Role
 from crdt.roster.statement import Applicant
 from daemon.clocks import Clocks
 from daemon.devices.roster_upkeep import remove_device, rename_device
+from daemon.devices.sync_port import STATEMENTS_AT_ONCE
 from daemon.home.upgrade import check_enrolled
 from daemon.links.calling import Reached
 from daemon.owner.owner import Owner
+from daemon.store_and_forward.statements import ask_statements
 from transport.dialing.reasons import FIXES, FailedDial, FailureCause, RelayFailure
 from transport.relay.allowances import EnteredBox, SpaceDevice
 from transport.relay.failures import RelayError
@@ -133,11 +135,12 @@ class RelayVisits(msgspec.Struct, frozen=True):
         own = SpaceDevice(self.space, self.identity)
         return await meet_devices(address, relay.public_key, own, nameplate)
 
-    async def add(self, text: str) -> tuple[DeviceId, Sequence[RosterChange]]:
+    async def add(self, text: str) -> tuple[DeviceId, Sequence[RosterChange], bool]:
         """Ask the relay at an address to keep this space, and add it to the roster.
 
-        The address may end with `#` and an access code. Returns the relay, and the
-        changes of the roster. Raises `InvalidError` or `ConflictError`.
+        The address may end with `#` and an access code. None is needed if another
+        device has added the relay. Returns the relay, the changes of the roster, and
+        whether this device added it. Raises `InvalidError` or `ConflictError`.
         """
         invitation = parse_relay_invitation(text)
         check_enrolled(self.owner.replica.roster)
@@ -145,6 +148,8 @@ class RelayVisits(msgspec.Struct, frozen=True):
         from transport.relay.visiting import join
 
         try:
+            if not invitation.code and (found := await self._learn(invitation.address)):
+                return *found, False
             joined = await join(invitation, self.space, self.identity.person_public_key)
         except RelayError as error:
             message = (
@@ -158,8 +163,48 @@ class RelayVisits(msgspec.Struct, frozen=True):
             str(invitation.address),
             joined.consent,
         )
+        relay = device_id(joined.public_key)
+        is_new = self.owner.replica.roster.member(relay) is None
         changes = await self.owner.run(lambda replica: self._added(replica, applicant))
-        return device_id(joined.public_key), changes
+        return relay, changes, is_new
+
+    async def _learn(
+        self, address: RelayAddress
+    ) -> tuple[DeviceId, Sequence[RosterChange]] | None:
+        """Take the statements of a relay that keeps the space; None if it does not.
+
+        Statements prove themselves, so any relay may bring them. Raises `RelayError`.
+        """
+        from transport.relay.visiting import enter
+
+        try:
+            link = await enter(address, None, self.space, self.identity)
+        except RelayError as error:
+            if error.failure is RelayFailure.UNKNOWN_HERE:
+                return None
+            raise
+        statements = await ask_statements(link, self.space, self.owner.replica.roster)
+        changes = []
+        for start in range(0, len(statements), STATEMENTS_AT_ONCE):
+            some = statements[start : start + STATEMENTS_AT_ONCE]
+            receive = partial(Replica.receive_statements, encoded=some)
+            now_ms = self.clocks.wall_ms()
+            changes.append(await self.owner.run(partial(receive, now_ms=now_ms)))
+        if not is_relay(self.owner.replica.roster.member(link.peer)):
+            return None
+        move = partial(self._moved, relay=link.peer, address=str(address))
+        return link.peer, [*changes, *await self.owner.run(move)]
+
+    def _moved(
+        self, replica: Replica, relay: DeviceId, address: str
+    ) -> Sequence[RosterChange]:
+        """Give a relay of the roster its new address, if it has one."""
+        known = replica.roster.members[relay]
+        if known.is_removed:
+            raise ConflictError(_REMOVED_BEFORE)
+        if open_name(replica.keys, relay, known.sealed_name) == address:
+            return []
+        return [rename_device(replica, relay, address, self.clocks.wall_ms())]
 
     def _added(self, replica: Replica, applicant: Applicant) -> Sequence[RosterChange]:
         """Add a relay, and remove one that had another key at the same address.
@@ -169,14 +214,8 @@ class RelayVisits(msgspec.Struct, frozen=True):
         """
         now_ms = self.clocks.wall_ms()
         known = replica.roster.member(device_id(applicant.public_key))
-        if known is not None and known.is_removed:
-            raise ConflictError(_REMOVED_BEFORE)
         if known is not None:
-            if open_name(replica.keys, known.device, known.sealed_name) == (
-                applicant.name
-            ):
-                return []
-            return [rename_device(replica, known.device, applicant.name, now_ms)]
+            return self._moved(replica, known.device, applicant.name)
         changes = [
             replica.make_statement(
                 lambda roster, identity, keys: add(

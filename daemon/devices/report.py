@@ -30,6 +30,12 @@ class DeviceReport(msgspec.Struct, frozen=True):
     cause: str | None
     fix: str | None
     version: str | None = None
+    through: str | None = None
+    """The relay or folder by which it is known to be in step, if there is no link."""
+    unknown_to: Sequence[str] = ()
+    """Of a relay: names of the devices without a link that may not know it."""
+    keeps_confirmations: bool | None = None
+    """Of a linked relay: False if it is too old for that."""
 
 
 class PeerReport(msgspec.Struct, frozen=True):

@@ -30,8 +30,10 @@ from transport.space_sync.actions import (
 from transport.space_sync.exchange import Exchange
 from transport.space_sync.frames import (
     Condition,
+    Confirmed,
     FilePiece,
     Forward,
+    KeepsConfirmations,
     PartialCheckpoint,
     RefusalCode,
     SideFrame,
@@ -140,6 +142,11 @@ class Sessions:
         for peer in filter(partial(self._is_shared_with, frame), peers):
             self._exchanges[peer].tell(frame)
         return bool(peers)
+
+    def has_agreed(self, peer: DeviceId) -> bool:
+        """Whether there is a session with a peer, and it has all our statements."""
+        exchange = self._exchanges.get(peer)
+        return exchange is not None and exchange.has_agreed
 
     async def give_piece(self, peer: DeviceId, piece: FilePiece) -> None:
         """Send a piece of a file when there is nothing else for the peer.
@@ -253,8 +260,10 @@ class Sessions:
     def _is_shared_with(self, frame: SideFrame, peer: DeviceId) -> bool:
         """Whether such a frame goes to or comes from a peer.
 
-        Relays only forward sealed offers. They are told nothing else, nor believed.
+        Relays only pass on what is sealed. They are told nothing else, nor believed.
         """
+        if isinstance(frame, Confirmed | KeepsConfirmations):
+            return self._view.is_relay(peer)
         return isinstance(frame, Forward) or not self._view.is_relay(peer)
 
     def _new_exchange(self, link: Link) -> tuple[Exchange, ReplicaOfPeer]:

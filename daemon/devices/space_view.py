@@ -19,11 +19,13 @@ from crdt.roster.roster import Member
 from crdt.store.settings import (
     KnownAddresses,
     LeftBehind,
+    PeerNotes,
     read_addresses,
     read_left_behind,
     read_pause,
+    read_peer_notes,
 )
-from crdt.vectors import VersionVector
+from crdt.vectors import VersionVector, merged
 from daemon.devices.peer_record import PeerRecord, ThisDevice
 from daemon.devices.relays import is_relay
 from transport.space_sync.actions import (
@@ -46,6 +48,23 @@ class StartState(msgspec.Struct, frozen=True):
     heard_ms: Mapping[DeviceId, int]
     is_paused: bool
     left_behind: LeftBehind
+    notes: Mapping[DeviceId, PeerNotes]
+
+    def records(self) -> dict[DeviceId, PeerRecord]:
+        """Return what is known of each other device from earlier runs."""
+        found = {}
+        for device in self.acknowledged.keys() | self.notes.keys():
+            notes = self.notes.get(device, PeerNotes())
+            # After a kill the acknowledgements can be older than the notes.
+            held = merged(self.acknowledged.get(device, {}), notes.in_step_at or {})
+            found[device] = PeerRecord(
+                dict(self.holding.roster.counted(held)),
+                self.heard_ms.get(device) if held else None,
+                in_step_at=notes.in_step_at,
+                through=notes.through,
+                unknown_relays=dict(notes.unknown_relays),
+            )
+        return found
 
 
 def read_start_state(replica: Replica) -> StartState:
@@ -58,6 +77,7 @@ def read_start_state(replica: Replica) -> StartState:
         heard_ms=dict(replica.heard_ms),
         is_paused=replica.read_store(read_pause),
         left_behind=replica.read_store(read_left_behind),
+        notes=replica.read_store(read_peer_notes),
     )
 
 
@@ -139,6 +159,25 @@ class SpaceView(msgspec.Struct, eq=False):
     def record(self, device: DeviceId) -> PeerRecord:
         """Return the record of a device, a new one if there is none."""
         return self.records.setdefault(device, PeerRecord())
+
+    def note_added(self, relay: DeviceId) -> None:
+        """Note that this device has added a relay, which no other one knows yet."""
+        for device in self.other_devices:
+            written = self.holding.vector.get(device, 0)
+            self.record(device).unknown_relays[relay] = written
+
+    def unknown_relays(self, device: DeviceId) -> list[Member]:
+        """Return the relays added here of which a device has shown no sign to know.
+
+        An older program confirms nothing. If its changes come, statements reach it.
+        """
+        record, written = self.record(device), self.holding.vector.get(device, 0)
+        return [
+            self.holding.roster.members[relay]
+            for relay, before in record.unknown_relays.items()
+            if relay in self.others
+            and (record.confirmation is not None or written <= before)
+        ]
 
     def roster_state(self, peer: DeviceId) -> RosterState:
         """Return the roster as a session with a peer needs it."""

@@ -7,6 +7,7 @@ Rules of this file:
 3. If there are several troubles, the one to deal with first is shown.
 """
 
+import shlex
 from collections.abc import Iterable, Mapping
 from enum import StrEnum
 from typing import Final, Literal, TypeAlias, assert_never
@@ -100,6 +101,26 @@ class AtRelay(msgspec.Struct, frozen=True):
 
     relay: str
     """Its address."""
+    has_confirmed: bool = True
+    """Whether the device leaves confirmations there, as far as is known."""
+
+
+class OldRelay(msgspec.Struct, frozen=True):
+    """The same, but the relay keeps no confirmations."""
+
+    relay: str
+
+
+class NotBrought(msgspec.Struct, frozen=True):
+    """The device confirmed envelopes that the relay has not passed on."""
+
+    relay: str
+
+
+class UnknownRelay(msgspec.Struct, frozen=True):
+    """A relay was added here, and the device has shown no sign that it knows it."""
+
+    relay: str
 
 
 class Stuck(msgspec.Struct, frozen=True):
@@ -128,6 +149,9 @@ Trouble: TypeAlias = (
     | Stopped
     | Carried
     | AtRelay
+    | OldRelay
+    | NotBrought
+    | UnknownRelay
     | Stuck
     | BrokenOff
 )
@@ -144,7 +168,10 @@ _ORDER: Final = (
     Stuck,
     BrokenOff,
     Carried,
+    UnknownRelay,
     AtRelay,
+    OldRelay,
+    NotBrought,
     Stopped,
     Unlinked,
 )
@@ -181,6 +208,8 @@ class PeerStatus(msgspec.Struct, frozen=True):
     trouble: Trouble | None
     is_stalled: bool = False
     """Whether something is pending without progress, whatever `trouble` is."""
+    through: str | None = None
+    """The relay or folder by which it is known to be in step, if there is no link."""
 
     @property
     def is_safe(self) -> bool:
@@ -234,8 +263,8 @@ def explain(trouble: Trouble) -> tuple[str, str | None]:
             return "it was stopped", "Start Fractality there; nothing is lost."
         case Carried(folder):
             return f"changes are on their way through the folder {folder}", _CARRIED
-        case AtRelay(relay):
-            return f"not linked; the relay {relay} has everything for it", _AT_RELAY
+        case AtRelay() | OldRelay() | NotBrought() | UnknownRelay():
+            return _of_relay(trouble)
         case Stuck(cause):
             fix = _WITHHELD if cause is StallCause.WITHHELD else _STUCK
             return f"stalled: {cause}", fix
@@ -258,6 +287,36 @@ def explain(trouble: Trouble) -> tuple[str, str | None]:
             return _of_one_side(trouble)
         case _:
             assert_never(trouble)
+
+
+def _of_relay(
+    trouble: AtRelay | OldRelay | NotBrought | UnknownRelay,
+) -> tuple[str, str]:
+    match trouble:
+        case AtRelay(relay, has_confirmed):
+            fix = _AT_RELAY if has_confirmed else _NEVER_CONFIRMED
+            return f"not linked; the relay {relay} has everything for it", fix
+        case OldRelay(relay):
+            return (
+                (
+                    f"not linked; the relay {relay} has everything for it, but is too"
+                    " old to tell what has arrived"
+                ),
+                "Nothing is lost. Ask who runs the relay to update Fractality there.",
+            )
+        case NotBrought(relay):
+            return (
+                f"it has changes that the relay {relay} has not brought yet",
+                "If this stays, call 'fractality sync' on that device.",
+            )
+        case UnknownRelay(relay):
+            return (
+                f"it has not said yet that it knows the relay {relay}",
+                (
+                    "It learns of it at the next link. If it is away, run there:"
+                    f" fractality relay add {shlex.quote(relay)}"
+                ),
+            )
 
 
 def _of_strange_changes(
@@ -299,6 +358,10 @@ _WITHHELD: Final = (
 )
 _CARRIED: Final = "Nothing to do, if something carries it and the other device is on."
 _AT_RELAY: Final = "Nothing to do: it gets its changes there as soon as it is on."
+_NEVER_CONFIRMED: Final = (
+    "It gets its changes there as soon as it is on. If this stays although it was,"
+    " update Fractality on it: older versions do not say what has arrived."
+)
 _SIDES: Final[Mapping[type, tuple[tuple[str, str], tuple[str, str]]]] = {
     Removed: (
         (

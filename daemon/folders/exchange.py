@@ -15,10 +15,11 @@ from typing import Final, Protocol
 
 import msgspec
 
+from crdt.envelopes.confirmation import Confirmation
 from crdt.errors import PeerError
 from crdt.ids import DeviceId, SpaceId
 from crdt.keys.crypto import SigningKey
-from crdt.vectors import VersionVector, are_equal, covers
+from crdt.vectors import VersionVector, covers
 from daemon.folders.manifests import FolderManifests
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 from daemon.store_and_forward.sealed_folder import SealedFolder
@@ -27,6 +28,7 @@ from transport.folder_sync.manifest import (
     EnvelopeFile,
     Manifest,
     StoredFile,
+    confirmation_of,
     held_vector,
     sign_manifest,
 )
@@ -95,10 +97,8 @@ class FolderPort(Protocol):
         Returns None without that key, or if some changes are not sealed yet.
         """
 
-    def heard(
-        self, device: DeviceId, held: VersionVector, *, is_equal: bool | None
-    ) -> None:
-        """Note what a device holds, and whether its graph is equal, if known."""
+    def heard(self, device: DeviceId, confirmation: Confirmation) -> None:
+        """Note what a device says in its manifest that it holds and shows."""
 
     async def keep_statements(
         self, writer: DeviceId, statements: Sequence[bytes]
@@ -146,6 +146,9 @@ class FolderStanding(msgspec.Struct, frozen=True):
     """Whether another device writes there in the name of this one."""
     devices: frozenset[DeviceId] = frozenset()
     """The other devices that use the folder."""
+    given: tuple[VersionVector, bytes] | None = None
+    """The vector and the roster that this device confirms there, as far as the folder
+    brings them."""
 
 
 class _Memory(msgspec.Struct):
@@ -162,7 +165,8 @@ class _Memory(msgspec.Struct):
     when the carrier may not have brought the newest files yet."""
     settling: VersionVector = {}
     settling_ms: int | None = None
-    heard: dict[DeviceId, object] = {}
+    heard: dict[DeviceId, int] = {}
+    """The number of the last manifest of each device that was passed on."""
 
 
 class FolderExchange:
@@ -198,6 +202,7 @@ class FolderExchange:
         try:
             await self._look()
             await self._take()
+            self._pass_on()  # statements may have added their writers
         except FolderFaultError as error:
             return FolderStanding(error.fault)
         fault = None
@@ -216,7 +221,16 @@ class FolderExchange:
             self._manifests.is_newer,
             self._manifests.is_copied,
             frozenset(view.manifests) - {self._device},
+            self._given(view),
         )
+
+    def _given(self, view: FolderView) -> tuple[VersionVector, bytes] | None:
+        own = view.manifests.get(self._device)
+        if own is None or not all(map(view.is_here, own.statements)):
+            return None
+        there = available(view)
+        held = held_vector(own).items()
+        return {each: min(n, there.get(each, 0)) for each, n in held}, own.roster
 
     def _complete(self, view: FolderView) -> tuple[VersionVector, bytes] | None:
         state = self._port.state()
@@ -253,19 +267,10 @@ class FolderExchange:
     def _pass_on(self) -> None:
         """Pass on what other devices say that they hold, if it is new."""
         for device, manifest in self._view().manifests.items():
-            held = held_vector(manifest)
-            news = held, self._is_equal(manifest)
-            if device != self._device and self._memory.heard.get(device) != news:
-                self._memory.heard[device] = news
-                self._port.heard(device, held, is_equal=news[1])
-
-    def _is_equal(self, manifest: Manifest) -> bool | None:
-        """Whether a device shows the same graph; None if that cannot be told."""
-        is_comparable = are_equal(held_vector(manifest), self._port.state().vector)
-        own = self._port.digest(manifest.epoch) if is_comparable else None
-        if own is None or manifest.digest is None:
-            return None
-        return own == manifest.digest
+            is_new = self._memory.heard.get(device) != manifest.number
+            if device != self._device and is_new:
+                self._memory.heard[device] = manifest.number
+                self._port.heard(device, confirmation_of(manifest))
 
     def _view(self) -> FolderView:
         now_ms, missing_ms = self._awake_ms(), self._memory.missing_ms

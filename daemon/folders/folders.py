@@ -23,7 +23,7 @@ from daemon.devices.mesh import Mesh
 from daemon.faults import logged
 from daemon.folders.exchange import FolderExchange, FolderStanding
 from daemon.folders.mesh_port import MeshPort
-from daemon.folders.report import FolderReport, explain_folder
+from daemon.folders.report import FolderProgress, FolderReport, explain_folder
 from daemon.home.upgrade import check_enrolled
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.disk import (
@@ -47,6 +47,25 @@ SILENT_MS: Final = 60_000
 FolderStep: TypeAlias = Callable[[], Awaitable[None]]
 
 
+class _Steps(msgspec.Struct):
+    """The steps in one folder, and whether somebody waits for one."""
+
+    visits: Visits
+    asked: int = 0
+    served: int = 0
+    """How many of those who asked got a whole step that began afterwards."""
+
+    @property
+    def is_wanted(self) -> bool:
+        """Whether somebody waits, so that nothing should wait for more."""
+        return self.served < self.asked
+
+    def ask(self) -> None:
+        """Let a step begin now, or right after the present one."""
+        self.asked += 1
+        self.visits.hurry()
+
+
 class _Used(msgspec.Struct, eq=False):
     """A folder in use."""
 
@@ -55,9 +74,10 @@ class _Used(msgspec.Struct, eq=False):
     exchange: FolderExchange
     standing: FolderStanding = msgspec.field(default_factory=FolderStanding)
     last_ms: int | None = None
-    visits: Visits = msgspec.field(default_factory=lambda: Visits("a folder"))
-    is_urgent: bool = False
-    """Whether the next step writes also what would wait for more."""
+    steps: _Steps = msgspec.field(default_factory=lambda: _Steps(Visits("a folder")))
+    inner_steps: _Steps = msgspec.field(
+        default_factory=lambda: _Steps(Visits("an inner folder"))
+    )
     tasks: "list[asyncio.Task[None]]" = []
 
 
@@ -105,8 +125,22 @@ class Folders(RunningPart):
     def sync_now(self) -> None:
         """Look at every folder now, and write what would wait for more."""
         for each in self._used.values():
-            each.is_urgent = True
-            each.visits.hurry()
+            each.steps.ask()
+            each.inner_steps.ask()
+
+    def progress(self) -> list[FolderProgress]:
+        """Return how far each folder is with what `sync_now` asked for."""
+        return [
+            FolderProgress(
+                self._report(each),
+                each.standing.given if each.standing.fault is None else None,
+                is_served=not each.steps.is_wanted,
+                has_files=not each.inner_steps.is_wanted,
+                is_silent=each.thread.waiting_ms > SILENT_MS,
+                waiting_ms=each.thread.waiting_ms,
+            )
+            for each in self._used.values()
+        ]
 
     async def add(self, text: str) -> FolderReport:
         """Use a folder from now on. Raises `InvalidError` or `ConflictError`."""
@@ -161,7 +195,12 @@ class Folders(RunningPart):
             thread,
             FolderExchange(
                 SealedFolder(files, thread, keys, clocks.randomness),
-                MeshPort(self._mesh, self._owner, DeviceId(clocks.randomness(16))),
+                MeshPort(
+                    self._mesh,
+                    self._owner,
+                    DeviceId(clocks.randomness(16)),
+                    folder.path,
+                ),
                 self._owner.replica.keys.space,
                 identity.signing_key(),
                 identity.device,
@@ -177,8 +216,8 @@ class Folders(RunningPart):
             SealedFolder(inner, own_thread, keys, clocks.randomness)
         )
         loops = (
-            used.visits.keep(partial(self._visit, partial(self._step, used))),
-            Visits("an inner folder").keep(partial(self._visit, step)),
+            self._keep(used.steps, partial(self._step, used)),
+            self._keep(used.inner_steps, step),
         )
         used.tasks = [asyncio.create_task(each) for each in loops]
         self._used[folder.path] = used
@@ -190,19 +229,24 @@ class Folders(RunningPart):
             with suppress(asyncio.CancelledError):
                 await task
 
-    async def _visit(self, step: FolderStep) -> float:
+    async def _keep(self, steps: _Steps, step: FolderStep) -> None:
+        await steps.visits.keep(partial(self._visit, steps, step))
+
+    async def _visit(self, steps: _Steps, step: FolderStep) -> float:
         """Do a step; return when to look again, for no folder tells of its changes."""
+        if self._mesh.view.is_paused:
+            return LOOK_SECONDS
+        asked = steps.asked
         try:
-            if not self._mesh.view.is_paused:
-                await step()
+            await step()
         except Exception as error:  # noqa: BLE001  # it is tried again
             # If the store of this device failed, `status` says so.
             logger.warning("a folder was left: %s", logged(error))
+        steps.served = asked
         return LOOK_SECONDS
 
     async def _step(self, used: _Used) -> None:
-        is_urgent, used.is_urgent = used.is_urgent, False
-        used.standing = await used.exchange.step(is_urgent=is_urgent)
+        used.standing = await used.exchange.step(is_urgent=used.steps.is_wanted)
         if used.standing.fault is None:
             used.last_ms = self._clocks.wall_ms()
         self._note_devices()

@@ -9,15 +9,15 @@ from typing import Final
 
 import msgspec
 
+from crdt.envelopes.confirmation import Confirmation, digest_tag
 from crdt.ids import DeviceId
-from crdt.vectors import VersionVector, advances
+from crdt.vectors import VersionVector
 from daemon.devices.mesh import Mesh
 from daemon.devices.sync_port import ReplicaOfPeer
 from daemon.folders.exchange import LocalState
 from daemon.owner.owner import Owner
-from transport.folder_sync.manifest import digest_tag
 from transport.folder_sync.sealed_file import bundles
-from transport.space_sync.actions import Compared, KeepCheckpointParts
+from transport.space_sync.actions import KeepCheckpointParts
 
 _PARTS_AT_ONCE: Final = 4
 """Parts of a checkpoint that are merged in one transaction."""
@@ -30,6 +30,7 @@ class MeshPort(msgspec.Struct, frozen=True):
     owner: Owner
     folder: DeviceId
     """A random id: stands for the folder where sessions ask who gives a checkpoint."""
+    path: str
 
     def state(self) -> LocalState:
         """Return the present state."""
@@ -59,15 +60,9 @@ class MeshPort(msgspec.Struct, frozen=True):
         )
         return digest_tag(key, digest) if key is not None and digest else None
 
-    def heard(
-        self, device: DeviceId, held: VersionVector, *, is_equal: bool | None
-    ) -> None:
-        """Note what a device holds, and whether its graph is equal, if known."""
-        sessions = self._replica(device).deps
-        before = self.mesh.view.record(device).vector
-        sessions.acknowledged(device, advances(before, held))
-        if is_equal is not None:
-            sessions.report(device, Compared(is_equal))
+    def heard(self, device: DeviceId, confirmation: Confirmation) -> None:
+        """Note what a device says in its manifest that it holds and shows."""
+        self.mesh.confirmations.hear(device, confirmation, self.path)
 
     async def keep_statements(
         self, writer: DeviceId, statements: Sequence[bytes]

@@ -5,6 +5,7 @@ from typing import Final
 
 import msgspec
 
+from crdt.vectors import VersionVector
 from daemon.folders.exchange import FolderStanding
 from daemon.store_and_forward.disk import FolderFault
 
@@ -52,6 +53,22 @@ class FolderReport(msgspec.Struct, frozen=True):
     """Names of the other devices that use it."""
     cause: str | None
     fix: str | None
+
+
+class FolderProgress(msgspec.Struct, frozen=True):
+    """How far a folder is, for who waits until it has everything."""
+
+    report: FolderReport
+    given: tuple[VersionVector, bytes] | None
+    """See `FolderStanding`."""
+    is_served: bool
+    """Whether a whole step was done since somebody last asked for one."""
+    has_files: bool
+    """The same for the step that leaves attachments."""
+    is_silent: bool
+    """Whether it counts as not answering."""
+    waiting_ms: int
+    """How long its disk or network has not answered."""
 
 
 def explain_folder(

@@ -89,6 +89,10 @@ class Links(RunningPart):
         """Return the newest link to a device."""
         return next(reversed(self._open.get(peer, {})), None)
 
+    def is_dialling(self, peer: DeviceId) -> bool:
+        """Whether a dial runs; `explain` tells of the last failure meanwhile."""
+        return any(each == peer for each, _ in self._dials)
+
     def sound_link(self, peer: DeviceId) -> LinkKind | None:
         """Return the kind of the link to a device, None if it may not answer there."""
         reason = self.explain(peer)

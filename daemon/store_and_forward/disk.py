@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import Final, TypeVar
 
 from crdt.errors import FractalityError, InvalidError
+from crdt.store.private_files import flush
 from crdt.store.settings import SharedFolder
 
 Found = TypeVar("Found")
@@ -101,6 +102,15 @@ class FolderFiles:
                 with suppress(OSError):
                     temporary.unlink()
                 raise
+            self._flush_names()
+
+    def _flush_names(self) -> None:
+        """Else a stick that is pulled keeps a file under its temporary name."""
+        try:
+            flush(self._path)
+        except OSError as error:
+            if error.errno not in {errno.EINVAL, errno.ENOTSUP, errno.ENOSYS}:
+                raise  # with these, the file system cannot flush a folder
 
     def delete(self, name: str) -> None:
         """Delete a file, if it is there."""

@@ -1,14 +1,65 @@
-"""Finds the statements of a person's spaces in a folder, with the 24 words alone.
+"""Gets statements from a folder or a relay with which this device does not sync yet.
 
-Whoever has lost every device begins with them: they bring members and keys. After that
-the folder is read as by any other device.
+They bring members and keys. After that the place is used as by any other device.
 """
+
+import asyncio
+from typing import Final
 
 from crdt.errors import PeerError
 from crdt.ids import SpaceId
+from crdt.roster.roster import Roster
 from daemon.store_and_forward.sealed_folder import SealedFolder
+from transport.dialing.reasons import RelayFailure
 from transport.folder_sync.manifest import read_manifest
 from transport.folder_sync.sealed_file import FileKind
+from transport.link import Link, LinkClosedError
+from transport.relay.failures import RelayError
+from transport.space_sync.frames import (
+    Bye,
+    Condition,
+    Farewell,
+    Hello,
+    RosterHashes,
+    Statements,
+    StatementsKept,
+    decode,
+    encode,
+)
+
+ASK_SECONDS: Final = 20.0
+MAX_ASKED_BYTES: Final = 64 * 1024 * 1024
+
+
+async def ask_statements(link: Link, space: SpaceId, roster: Roster) -> list[bytes]:
+    """Return the statements that a relay has beyond `roster`, not checked yet.
+
+    This is the beginning of a session in which nothing is given. Closes the link.
+    Raises `RelayError`.
+    """
+    # No roster has this fingerprint, so the relay expects the request.
+    hello = Hello(space, bytes(8), 0, bytes(32), {}, 0, Condition.PAUSED)
+    found, size = list[bytes](), 0
+    try:
+        async with asyncio.timeout(ASK_SECONDS):
+            await link.send(encode(hello))
+            await link.send(encode(RosterHashes(tuple(sorted(roster.hashes)))))
+            while size <= MAX_ASKED_BYTES:
+                encoded = await link.receive()
+                size += len(encoded)
+                if isinstance(frame := decode(encoded), Statements):
+                    found += frame.statements
+                    if frame.is_last:
+                        await link.send(encode(Bye(Farewell.CLOSING)))
+                        return found
+                    await link.send(encode(StatementsKept(bytes(32))))
+    except (TimeoutError, LinkClosedError):
+        raise RelayError(RelayFailure.BROKE_OFF) from None
+    except PeerError:
+        raise RelayError(RelayFailure.MALFORMED) from None
+    finally:
+        await link.aclose()
+    raise RelayError(RelayFailure.MALFORMED)
 
 
 async def find_statements(folder: SealedFolder) -> dict[SpaceId, list[bytes]]:

@@ -24,6 +24,7 @@ from transport.lifetime import RunningPart
 _REGISTER: Final = one_by_one(spaces.register)
 _EMPTY: Final = one_by_one(spaces.empty)
 _ADD_STATEMENTS: Final = one_by_one(spaces.add_statements)
+_PUT_CONFIRMATION: Final = one_by_one(spaces.put_confirmation)
 _PUT_PART: Final = one_by_one(checkpoints.put_part)
 _COMPLETE: Final = one_by_one(checkpoints.complete)
 _PRUNE: Final = one_by_one(checkpoints.prune)
@@ -206,6 +207,16 @@ class Mailbox(RunningPart):
         """
         note = spaces.Acknowledged(space, reader, vector)
         await self._writer.write(spaces.note_acknowledged, note)
+
+    async def put_confirmation(
+        self, space: SpaceId, device: DeviceId, encoded: bytes
+    ) -> None:
+        """Store the confirmation of a device, in place of its last one.
+
+        Raises `NotFoundError` if the relay does not keep the space.
+        """
+        left = spaces.LeftConfirmation(space, device, encoded)
+        await self._writer.write(_PUT_CONFIRMATION, left)
 
     async def prune(self, space: SpaceId, vector: VersionVector) -> None:
         """Delete the envelopes that `vector` counts and that the checkpoint covers."""

@@ -13,7 +13,7 @@ from relay.database.envelopes import add_bytes, unknown_space
 from relay.database.stored_space import StoredCheckpoint, StoredSpace
 from relay.database.writer import Refusals
 
-_CONTENT: Final = ("envelope", "checkpoint_part", "checkpoint", "chain")
+_CONTENT: Final = ("envelope", "checkpoint_part", "checkpoint", "chain", "confirmation")
 
 
 class Registration(msgspec.Struct, frozen=True):
@@ -38,6 +38,14 @@ class Acknowledged(msgspec.Struct, frozen=True):
     space: SpaceId
     reader: DeviceId
     vector: VersionVector
+
+
+class LeftConfirmation(msgspec.Struct, frozen=True):
+    """A request to store the confirmation of a device."""
+
+    space: SpaceId
+    device: DeviceId
+    encoded: bytes
 
 
 async def register(connection: PostgresConnection, wanted: Registration) -> None:
@@ -129,6 +137,21 @@ async def note_acknowledged(
     }
 
 
+async def put_confirmation(
+    connection: PostgresConnection, left: LeftConfirmation
+) -> None:
+    """Replace the confirmation of a device. The roster bounds them, not the quota."""
+    if not await is_registered(connection, left.space):
+        raise unknown_space()
+    await connection.execute(
+        "INSERT INTO confirmation (space_id, device_id, encoded) VALUES ($1, $2, $3)"
+        " ON CONFLICT (space_id, device_id) DO UPDATE SET encoded = excluded.encoded",
+        left.space,
+        left.device,
+        left.encoded,
+    )
+
+
 async def is_registered(connection: PostgresConnection, space: SpaceId) -> bool:
     """Whether the relay keeps a space."""
     return bool(
@@ -167,6 +190,9 @@ async def read_space(
         chains = await connection.fetch(
             "SELECT device_id, sequence, hash FROM chain WHERE space_id = $1", space
         )
+        confirmations = await connection.fetch(
+            "SELECT device_id, encoded FROM confirmation WHERE space_id = $1", space
+        )
         return StoredSpace(
             person_public_key=row["person_public_key"],
             statements=tuple(each[0] for each in statements),
@@ -175,6 +201,7 @@ async def read_space(
             acknowledged=await _read_acknowledged(connection, space),
             bytes=row["stored_bytes"],
             quota_bytes=row["quota_bytes"],
+            confirmations={DeviceId(each[0]): each[1] for each in confirmations},
         )
 
 

@@ -37,6 +37,8 @@ class StoredSpace(msgspec.Struct, frozen=True):
     checkpoint: StoredCheckpoint | None
     acknowledged: Mapping[DeviceId, VersionVector]
     """By device, which envelopes it has."""
+    confirmations: Mapping[DeviceId, bytes]
+    """The last one of each device, sealed."""
     bytes: int
     """What counts against the quota: statements, envelopes and the checkpoint."""
     quota_bytes: int

@@ -20,6 +20,7 @@ from crdt.ids import DeviceId, SpaceId
 from crdt.vectors import VersionVector, covers, merged
 from relay.database.mailbox import Mailbox
 from relay.database.stored_space import QuotaError, StoredSpace
+from relay.mailbox.confirmations import KeptConfirmations
 from relay.mailbox.judging import judge_envelopes
 from relay.mailbox.known_space import KnownSpace
 from transport.link import Link, LinkClosedError
@@ -72,6 +73,9 @@ class OpenSpace:
         self._storing = asyncio.Lock()
         self._forwarder = Forwarder(relay)
         self._exchanges: dict[DeviceId, Exchange] = {}
+        self.confirmations: Final = KeptConfirmations(
+            self.state, space, stored.confirmations, mailbox, self._exchanges
+        )
         self._unsaved: dict[DeviceId, VersionVector] = {}
         """What devices have, as far as it is not stored yet."""
         self._condition = Condition.READY
@@ -103,6 +107,7 @@ class OpenSpace:
                 del self._exchanges[peer]
             with suppress(StoreError):  # the device says it again
                 await self._save_acknowledged()
+            await self.confirmations.wait_stored()
             _log.info("a session ended: %s", cause or "the link was lost")
 
     async def keep(self, encoded: Sequence[bytes]) -> StoredEnvelopes:

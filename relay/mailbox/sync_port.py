@@ -11,14 +11,16 @@ from relay.mailbox.open_space import OpenSpace
 from transport.links.forwarding import decode_message
 from transport.space_sync.actions import (
     Checkpoint,
+    Greeted,
     Holdings,
     KeepCheckpointParts,
     LoadedPart,
     News,
+    Progress,
     RosterState,
 )
 from transport.space_sync.exchange import StoredEnvelopes
-from transport.space_sync.frames import Forward, PartialCheckpoint, SideFrame
+from transport.space_sync.frames import Confirmed, Forward, PartialCheckpoint, SideFrame
 
 
 class RelayPort:
@@ -34,6 +36,8 @@ class RelayPort:
         """What the checkpoint covers that it gives: it had this before it began."""
         self._awaits_checkpoint = False
         """Whether the device first has to take what the present checkpoint covers."""
+        self._has_confirmations = False
+        """Whether the device was sent those of the space."""
 
     async def keep(self, envelopes: Sequence[bytes]) -> StoredEnvelopes:
         """Judge and store envelopes."""
@@ -97,10 +101,14 @@ class RelayPort:
         return not self._awaits_checkpoint
 
     def hand(self, frame: SideFrame) -> None:
-        """Pass on signalling between devices; the rest is not for a relay."""
-        if isinstance(frame, Forward):
+        """Pass on signalling and confirmations; the rest is not for a relay."""
+        if isinstance(frame, Confirmed):
+            self._space.confirmations.keep(self._peer, frame.content)
+        elif isinstance(frame, Forward):
             with suppress(MalformedError):
                 self._space.forward(self._peer, decode_message(frame.content))
 
     def report(self, news: News) -> None:
-        """Ignore news: a relay shows nothing to a person."""
+        """Send the confirmations after the Hello, or when statements add the device."""
+        if isinstance(news, Greeted | Progress) and not self._has_confirmations:
+            self._has_confirmations = self._space.confirmations.give(self._peer)

@@ -241,7 +241,7 @@ def test_a_relay_is_added_and_removed_by_clicks(
             expect(entry).to_contain_text("Has everything")
             expect(field).to_have_value("")
             news = page.get_by_role("heading", level=1)
-            expect(news).to_have_text("Everything is safe in two places.")
+            expect(news).to_have_text("Everything is on this device and at the relay.")
             entry.scroll_into_view_if_needed()
             keep_picture(page, "devices-relay-light")
 
@@ -281,3 +281,37 @@ def test_folder_backup_and_name(browser: Browser, mill: Api, tmp_path: Path) -> 
         expect(page.get_by_role("heading", name="Old desk")).to_be_visible()
         expect(page.get_by_role("button", name="Rename")).to_be_focused()
         keep_picture(page, "devices-alone-light")
+
+
+def test_a_device_that_is_off_is_in_step_by_the_relay(
+    browser: Browser, tmp_path: Path
+) -> None:
+    """The page says how it is linked, and later what it has confirmed at the relay."""
+    with served_relay() as relay, devices(tmp_path, "laptop", "phone") as both:
+        laptop, phone = both
+        laptop.api.request("POST", "/v1/relays", {"address": relay.address})
+        wait_until(lambda: phone.api.get("/v1/relays")["items"])
+        with on_devices(browser, laptop.api) as page:
+            card = page.get_by_role("listitem", name="phone")
+            expect(card).to_contain_text("Linked directly")
+        assert phone.stop() == 0
+        fill(laptop.api)
+        with on_devices(browser, laptop.api) as page:
+            expect(page.get_by_role("banner")).to_contain_text("Here and at the relay")
+            keep_picture(page, "devices-at-relay-light")
+        assert laptop.stop() == 0
+        start(phone)
+        wait_until(lambda: phone.api.space()["nodes"] == len(THOUGHTS))
+        wait_until(lambda: phone.api.space()["state"] == "synced")
+        assert phone.stop() == 0
+
+        with on_devices(browser, start(laptop).api) as page:
+            card = page.get_by_role("listitem", name="phone")
+            expect(card).to_contain_text("In step, through 127.0.0.1")
+            expect(page.get_by_role("banner")).to_contain_text("Safe on 2 devices")
+            keep_picture(page, "devices-in-step-by-relay-light")
+        with on_devices(browser, laptop.api, NARROW, "dark", "de-DE") as page:
+            card = page.get_by_role("listitem", name="phone")
+            expect(card).to_contain_text("Auf demselben Stand, über 127.0.0.1")
+            card.scroll_into_view_if_needed()
+            keep_picture(page, "devices-in-step-by-relay-narrow-dark")

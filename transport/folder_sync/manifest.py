@@ -10,16 +10,15 @@ from typing import Annotated, Final, Literal, TypeAlias
 import msgspec
 
 from crdt.decoding import Bytes16, Bytes32, is_of_later_version, read_msgpack
+from crdt.envelopes.confirmation import Confirmation
 from crdt.errors import MalformedError
 from crdt.ids import DeviceId
 from crdt.keys.crypto import (
     Domain,
     SigningKey,
-    derive,
     device_id,
     verify_signature,
 )
-from crdt.keys.space_keys import EpochKey
 from crdt.vectors import MAX_SEQUENCE, VersionVector
 
 VERSION: Final = 1
@@ -106,13 +105,12 @@ def held_vector(manifest: Manifest) -> VersionVector:
     return {DeviceId(each): count for each, count in manifest.held.items()}
 
 
-def digest_tag(epoch: EpochKey, digest: bytes) -> bytes:
-    """Return a value by which members compare digests.
-
-    A removed device knows the key of the digest itself, and could test its guesses
-    about the graph. It lacks the key of the present epoch.
-    """
-    return derive(epoch.secret, "folder digest", context=digest)
+def confirmation_of(manifest: Manifest) -> Confirmation:
+    """Return what a device says of itself in its manifest."""
+    held = dict(held_vector(manifest))
+    return Confirmation(
+        manifest.number, held, manifest.roster, manifest.epoch, manifest.digest
+    )
 
 
 def sign_manifest(manifest: Manifest, signer: SigningKey) -> tuple[bytes, bytes]:

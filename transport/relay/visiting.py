@@ -76,14 +76,15 @@ class JoinedRelay(msgspec.Struct, frozen=True):
 
 async def enter(
     address: RelayAddress,
-    relay_public_key: bytes,
+    relay_public_key: bytes | None,
     space: SpaceId,
     identity: Identity,
     note_allowances: NoteAllowances = lambda _: None,
 ) -> Link:
     """Return a link to a relay of the space, or raise `RelayError`.
 
-    `note_allowances` is told what the relay lets the person's circles use.
+    `note_allowances` is told what the relay lets the person's circles use. Without
+    a key, any relay at the address will do; `link.peer` says which one it is.
     """
     socket = await WebSocket.connect(address.url)
     return await enter_over(socket, relay_public_key, space, identity, note_allowances)
@@ -181,14 +182,14 @@ async def recover(
 
 async def enter_over(
     socket: MessageSocket,
-    relay_public_key: bytes,
+    relay_public_key: bytes | None,
     space: SpaceId,
     identity: Identity,
     note_allowances: NoteAllowances = lambda _: None,
 ) -> Link:
     """Do what `enter` does, over an open socket."""
     async with _visit(socket) as visit:
-        if visit.relay.public_key != relay_public_key:
+        if relay_public_key not in (None, visit.relay.public_key):
             raise RelayError(RelayFailure.NOT_PROVED)
         key = identity.signing_key()
         signature = sign_exporter(key, Signer.DEVICE, visit.exporter, space)
@@ -197,7 +198,7 @@ async def enter_over(
         match await visit.answer():
             case SpaceEntered(allowances):
                 note_allowances(allowances)
-                return open_link(visit.connection, device_id(relay_public_key))
+                return open_link(visit.connection, device_id(visit.relay.public_key))
             case _:
                 raise RelayError(RelayFailure.MALFORMED)
 

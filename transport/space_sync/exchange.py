@@ -150,6 +150,11 @@ class Exchange:
         """Bytes of control frames that wait for room on the link."""
         return self._runner.waiting_bytes
 
+    @property
+    def has_agreed(self) -> bool:
+        """Whether the peer has answered our Hello, and has all our statements."""
+        return self._session.has_agreed
+
     def tell(self, frame: SideFrame | CheckpointWanted) -> None:
         """Send a frame that does not concern the session; drop it if many wait."""
         is_over = self._session.state in {State.GREETING, State.ENDED}

@@ -10,6 +10,7 @@ from typing import Annotated, Final, TypeAlias
 import msgspec
 
 from crdt.decoding import Bytes8, Bytes16, Bytes32, Bytes64
+from crdt.envelopes.confirmation import MAX_CONFIRMATION_BYTES
 from crdt.envelopes.envelope import MAX_ENVELOPE_BYTES
 from crdt.ids import CircleId, DeviceId, SpaceId
 from crdt.roster.statement import MAX_STATEMENT_BYTES
@@ -310,6 +311,18 @@ class ProgramVersion(_Frame, frozen=True, tag=71):
     version: VersionText
 
 
+class Confirmed(_Frame, frozen=True, tag=72):
+    """A sealed confirmation, for a relay or from it. The session only passes it on."""
+
+    content: Annotated[
+        bytes, msgspec.Meta(min_length=1, max_length=MAX_CONFIRMATION_BYTES)
+    ]
+
+
+class KeepsConfirmations(_Frame, frozen=True, tag=73):
+    """The sender, a relay, keeps confirmations, and has sent those that it has."""
+
+
 SideFrame: TypeAlias = (
     Presence
     | Addresses
@@ -318,6 +331,8 @@ SideFrame: TypeAlias = (
     | FileNews
     | FilePiece
     | ProgramVersion
+    | Confirmed
+    | KeepsConfirmations
 )
 SyncFrame: TypeAlias = (
     Hello
@@ -352,5 +367,5 @@ def decode(encoded: bytes) -> Frame | None:
     )
 
 
-_SIDE_KINDS: Final = frozenset({64, 65, 66, 67, 68, 69, 70, 71})
+_SIDE_KINDS: Final = frozenset({64, 65, 66, 67, 68, 69, 70, 71, 72, 73})
 _DECODER: Final[msgspec.msgpack.Decoder[Frame]] = msgspec.msgpack.Decoder(Frame)

@@ -52,6 +52,10 @@ class ProgressReporter:
         self._reported: Progress | None = None
         self._reported_ms = 0
 
+    def forget(self) -> None:
+        """Let the next report go at once: it shows that the rosters agree again."""
+        self._reported = None
+
     def report(
         self, here: VersionVector, there: VersionVector, now_ms: int
     ) -> list[Action]:

@@ -12,7 +12,7 @@ Specification: docs/protocol/sync.md. Rules of this file:
 """
 
 from collections.abc import Sequence
-from typing import Final, TypeAlias, assert_never
+from typing import Final, TypeAlias
 
 from crdt.ids import DeviceId
 from transport.space_sync.actions import (
@@ -45,18 +45,16 @@ from transport.space_sync.frames import (
     CheckpointPart,
     CheckpointWanted,
     Condition,
+    Confirmed,
     Envelopes,
     EnvelopesRefused,
     Farewell,
-    FileNews,
-    FilePiece,
     Forward,
     Frame,
     GraphDigest,
     Hello,
     PartialCheckpoint,
     Presence,
-    ProgramVersion,
     RefusalCode,
     RosterHashes,
     SideFrame,
@@ -91,6 +89,8 @@ REST_MS: Final = 60_000
 """The same while both devices hold the same, and neither says anything."""
 _NEEDS_PROOF: Final = (Farewell.FORKED, Farewell.ROLLED_BACK)
 """A device says the truth about these. A relay has to show a signed envelope."""
+_LIMITED: Final = (Presence, Addresses, Forward, AnnouncedCircles, Confirmed)
+"""Side frames that are dropped if there are too many."""
 
 ActionsOrEnd: TypeAlias = list[Action] | EndCause
 
@@ -172,6 +172,12 @@ class SyncSession:
         """Whether no envelope or part is on its way to a peer that would take some."""
         return self._sender.may_send and self._sender.is_idle
 
+    @property
+    def has_agreed(self) -> bool:
+        """Whether the peer has answered our Hello, and has all our statements."""
+        is_syncing = self.state is State.SYNCING
+        return is_syncing and self._roster.is_done and self._sender.may_use_bulk
+
     def receive(self, frame: Frame, now_ms: int) -> list[Action]:
         """Handle a frame of the peer."""
         if self.state is State.ENDED:
@@ -218,20 +224,18 @@ class SyncSession:
                 return [AdmitCheckpoint()]
             case CheckpointAccept():
                 return self._sender.checkpoint_accepted()
-            case Presence() | Addresses() | Forward() | AnnouncedCircles():
-                is_taken = self._rate_limit.admits_side_frame(now_ms)
-                return self._hand_over(frame) if is_taken else []
-            case FileNews() | FilePiece() | ProgramVersion():
-                return self._hand_over(frame)
             case CheckpointWanted():
                 self._is_checkpoint_wanted = True
                 return []
             case Bye():
                 return []
             case _:
-                assert_never(frame)
+                return self._hand_over(frame, now_ms)
 
-    def _hand_over(self, frame: SideFrame) -> list[Action]:
+    def _hand_over(self, frame: SideFrame, now_ms: int) -> list[Action]:
+        is_limited = isinstance(frame, _LIMITED)
+        if is_limited and not self._rate_limit.admits_side_frame(now_ms):
+            return []
         is_member = self._roster.roster.peer is MemberStatus.MEMBER
         return [HandOver(frame)] if is_member else []
 
@@ -474,6 +478,8 @@ class SyncSession:
             there = self._sender.held_by_peer
             actions += self._digests.pump(self._holdings, there, now_ms)
             actions += self._progress.report(self._holdings.vector, there, now_ms)
+        else:
+            self._progress.forget()
         return actions
 
     def _check_members(self) -> EndCause | None:

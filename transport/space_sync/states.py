@@ -18,6 +18,7 @@ from transport.space_sync.frames import (
     CheckpointOffer,
     CheckpointPart,
     CheckpointWanted,
+    Confirmed,
     Envelopes,
     EnvelopesRefused,
     Farewell,
@@ -27,6 +28,7 @@ from transport.space_sync.frames import (
     Frame,
     GraphDigest,
     Hello,
+    KeepsConfirmations,
     Presence,
     ProgramVersion,
     RosterHashes,
@@ -72,6 +74,8 @@ TRANSITIONS: Final[Mapping[tuple[State, Cue], State]] = {
     (State.AGREEING, AnnouncedCircles): State.AGREEING,
     (State.AGREEING, FileNews): State.AGREEING,
     (State.AGREEING, FilePiece): State.AGREEING,
+    (State.AGREEING, Confirmed): State.AGREEING,
+    (State.AGREEING, KeepsConfirmations): State.AGREEING,
     (State.AGREEING, Bye): State.ENDED,
     (State.SYNCING, Acknowledge): State.SYNCING,
     (State.SYNCING, RosterHashes): State.SYNCING,
@@ -92,6 +96,8 @@ TRANSITIONS: Final[Mapping[tuple[State, Cue], State]] = {
     (State.SYNCING, AnnouncedCircles): State.SYNCING,
     (State.SYNCING, FileNews): State.SYNCING,
     (State.SYNCING, FilePiece): State.SYNCING,
+    (State.SYNCING, Confirmed): State.SYNCING,
+    (State.SYNCING, KeepsConfirmations): State.SYNCING,
     (State.SYNCING, Bye): State.ENDED,
 }
 

@@ -1,6 +1,7 @@
 """Routes of the person's devices: list, rename and remove them, and sync with them."""
 
 from http import HTTPStatus
+from typing import Literal
 
 import msgspec
 from aiohttp import web
@@ -46,6 +47,12 @@ class DeviceDocument(msgspec.Struct, frozen=True):
     """What a person can do about it."""
     version: str | None
     """Of its Fractality; null if it has not said it since this device started."""
+    through: str | None = None
+    """Without a link: the relay or folder at which it confirmed to be in step."""
+    unknown_to: list[str] = []
+    """Of a relay added here: names of the devices that may not know it yet."""
+    keeps_confirmations: bool | None = None
+    """Of a linked relay: false if it is too old to tell what devices have got."""
 
 
 class DeviceList(msgspec.Struct, frozen=True):
@@ -91,6 +98,9 @@ class SyncWish(Request, frozen=True):
     """Whether to pause or resume syncing; without `paused`, neither changes."""
 
     paused: bool | None = None
+    wait: bool = False
+    """Answer when relays and folders have everything, or cannot get it; at the latest
+    after 20 s."""
 
 
 class SyncPlan(msgspec.Struct, frozen=True):
@@ -101,11 +111,27 @@ class SyncPlan(msgspec.Struct, frozen=True):
     plan: str
 
 
+class SyncPlace(msgspec.Struct, frozen=True):
+    """A relay or a shared folder, after it was given what it lacked."""
+
+    kind: Literal["relay", "folder"]
+    name: str
+    """The address or the path."""
+    complete: bool
+    """Whether it durably has all that this device had when it was asked."""
+    busy: bool
+    """Whether it is still getting that: ask again."""
+    cause: str | None
+    fix: str | None
+
+
 class SyncAnswer(msgspec.Struct, frozen=True):
     """Whether syncing is paused, and what happens next with each device."""
 
     paused: bool
     devices: list[SyncPlan]
+    places: list[SyncPlace] = []
+    """Only with `wait`."""
 
 
 def device_document(report: DeviceReport) -> DeviceDocument:
@@ -128,6 +154,9 @@ def device_document(report: DeviceReport) -> DeviceDocument:
         cause=report.cause,
         fix=report.fix,
         version=report.version,
+        through=report.through,
+        unknown_to=list(report.unknown_to),
+        keeps_confirmations=report.keeps_confirmations,
     )
 
 
@@ -195,12 +224,18 @@ async def post_sync(call: Call, body: SyncWish) -> web.Response:
     devices = call.service.devices
     if body.paused is not None:
         devices.pause(is_paused=body.paused)
+    devices.sync_now()
+    call.service.peering.folders.sync_now()
+    handed = await call.service.peering.handover.for_person() if body.wait else []
+    places = [
+        SyncPlace(each.kind, each.name, each.has_all, each.is_busy, *each.trouble)
+        for each in handed
+    ]
     plans = [
         SyncPlan(format_id(each.device), each.name, each.plan)
-        for each in devices.sync_now()
+        for each in devices.plans()
     ]
-    call.service.peering.folders.sync_now()
-    return json_response(SyncAnswer(devices.is_paused, plans))
+    return json_response(SyncAnswer(devices.is_paused, plans, places))
 
 
 def device_of(call: Call) -> DeviceId:

@@ -85,26 +85,32 @@ def documents(call: Call, nodes: Sequence[Node]) -> list[shapes.NodeDocument]:
     keys = [node.key for node in nodes]
     call.shown.update(keys)
     figures = service.reader.figures(keys, service.wall_ms())
-    copies = service.devices.safe_on([each.envelope for each in figures])
+    envelopes = [each.envelope for each in figures]
+    copies = service.devices.safe_on(envelopes)
+    at_relays = service.devices.at_relays(envelopes)
     return [
         shapes.node_document(
             node,
             each.atp,
             format_id(each.author) if isinstance(each.author, bytes) else each.author,
-            _replication(held, service.file_copies(node)),
+            _replication(held, relays, service.file_copies(node)),
             service.placement.of(node.key),
         )
-        for node, each, held in zip(nodes, figures, copies, strict=True)
+        for node, each, held, relays in zip(
+            nodes, figures, copies, at_relays, strict=True
+        )
     ]
 
 
 def _replication(
-    node: tuple[int, bool], file: tuple[int, bool] | None
+    node: tuple[int, bool], relays: int, file: tuple[int, bool] | None
 ) -> shapes.Replication:
     """Return where a node is, for which its file counts, too."""
-    if file is None:
-        return shapes.Replication(*node)
-    return shapes.Replication(min(node[0], file[0]), node[1] or file[1])
+    count, is_pending = node
+    if file is not None:
+        count, is_pending = min(count, file[0]), is_pending or file[1]
+        relays = max(0, count - (node[0] - relays))
+    return shapes.Replication(count, is_pending, relays or msgspec.UNSET)
 
 
 def encode_cursor(place: str) -> str:

@@ -109,7 +109,12 @@ def _print_space(space: Document) -> None:
     if space["state"] == "synced" and not all(
         each["online"] for each in space["devices"]
     ):
-        state = "in step on all devices when they were last linked"
+        is_confirmed = any(each.get("through") for each in space["devices"])
+        state += (
+            ", as they last confirmed"
+            if is_confirmed
+            else " when they were last linked"
+        )
     if space["state"] == "stalled":
         state = click.style(state, fg="red", bold=True)
     click.echo("\n" + click.style(safe_line(space.get("name") or "space"), bold=True))

@@ -9,7 +9,7 @@ import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { ago, texts } from "../texts/texts.ts";
 import { DeviceLand, type LandPicture } from "./land_picture.tsx";
 import { NameForm } from "./name_form.tsx";
-import { explained, isNew, standingOf } from "./standing.ts";
+import { explained, isNew, standingOf, wayOf } from "./standing.ts";
 
 const FEW = 3; // thoughts that are named on the card itself
 
@@ -78,9 +78,11 @@ export function DeviceCard({ device, land, onChange }: DeviceCardProps) {
 /** What another device has acknowledged, and if there is trouble, its cause and what helps. */
 export function OtherStanding({ device }: { device: DeviceDocument }) {
   const { text, isTrouble } = standingOf(device, texts);
+  const way = wayOf(device, texts);
   return (
     <>
       <p class={isTrouble ? "device-behind" : ""}>{text}</p>
+      {way && <p class="soft">{way}</p>}
       {device.cause && <p class="soft">{explained([device.cause, device.fix], texts)}</p>}
       {device.last_ack && <p class="faint">{texts.devices.confirmed(ago(device.last_ack))}</p>}
     </>

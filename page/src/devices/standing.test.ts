@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { DeviceDocument } from "../api/schema.ts";
 import { de } from "../texts/de.ts";
 import { en } from "../texts/en.ts";
-import { explained, newsOf, standingOf } from "./standing.ts";
+import { explained, newsOf, standingOf, wayOf } from "./standing.ts";
 
 await de.learn();
 
@@ -15,6 +15,9 @@ function device(name: string, more: Partial<DeviceDocument> = {}): DeviceDocumen
     is_this: false,
     is_removed: false,
     version: null,
+    through: null,
+    unknown_to: [],
+    keeps_confirmations: null,
     online: true,
     link: "webrtc",
     pending_out: 0,
@@ -40,7 +43,8 @@ test("the headline says where everything is safe, and who lacks what", () => {
   assert.deepEqual(news(phone), ["Everything is safe on two devices.", null]);
   assert.deepEqual(news(phone, studio), ["Everything is safe on two devices.", "Studio PC lacks 14 changes."]);
   assert.deepEqual(news(studio), ["Your latest changes are only on this device.", "Studio PC lacks 14 changes."]);
-  assert.deepEqual(news(device("r", { role: "relay" })), ["Everything is safe in two places.", null]);
+  assert.deepEqual(news(device("r", { role: "relay" })), ["Everything is on this device and at the relay.", null]);
+  assert.deepEqual(news(phone, device("r", { role: "relay" })), ["Everything is safe on two devices.", null]);
   assert.deepEqual(news(device("gone", { is_removed: true }))[0], "Everything is only on this device.");
   assert.equal(news(device("Phone", { pending_in: 3 }))[1], "This device still lacks 3 changes.");
 });
@@ -64,6 +68,15 @@ test("what comes by itself is no trouble", () => {
   assert.deepEqual(told({ safe: false, pending_out: 2, ...connecting }), ["Lacks 2 changes", true]);
   const { main, more } = newsOf([here, device("Phone", joined)], en);
   assert.deepEqual([main, more], ["Everything is only on this device.", "Phone is getting its first copy."]);
+});
+
+test("the way to a device is told in plain words", () => {
+  const told = (more: Partial<DeviceDocument>, texts = en) => wayOf(device("Phone", more), texts);
+  assert.equal(told({ link: "tcp" }), "Linked directly, by TCP");
+  assert.equal(told({ link: "relay" }, de), "Über das Relay verbunden, das nicht mitlesen kann");
+  assert.equal(told({ link: "relay", role: "relay" }), null);
+  assert.equal(told({ link: null, through: "relay.example:7375" }), "In step, through relay.example:7375");
+  assert.equal(told({ link: null }), null);
 });
 
 test("phrases of the API become sentences", () => {

@@ -28,10 +28,11 @@ export function newsOf(devices: readonly DeviceDocument[], { devices: texts }: T
     return { main: texts.onlyHere, more: texts.onlyHereMore };
   }
   const behind = others.filter((each) => !each.safe);
-  const count = others.length - behind.length + 1;
-  const safe = others.some(isRelay) ? texts.safeAt(count) : texts.safeOn(count);
+  // Devices sign what they hold. A relay only says it.
+  const count = others.filter((each) => each.safe && !isRelay(each)).length + 1;
   const alone = behind.every(isNew) ? texts.onlyHere : texts.newestOnlyHere;
-  const main = count === 1 ? alone : safe;
+  const unsafe = behind.length < others.length ? texts.hereAndRelay : alone;
+  const main = count === 1 ? unsafe : texts.safeOn(count);
   const [first] = behind;
   if (first === undefined) {
     const arriving = Math.max(...others.map((each) => each.pending_in));
@@ -67,6 +68,14 @@ export function standingOf(device: DeviceDocument, { devices: texts }: Texts): S
     return { text: texts.bringsShort(incoming), isTrouble };
   }
   return device.digest_equal ? { text: texts.hasAll, isTrouble: false } : { text: texts.differs, isTrouble: true };
+}
+
+/** Returns by which way another device is linked, or known to be in step. */
+export function wayOf(device: DeviceDocument, { devices: texts }: Texts): string | null {
+  if (device.link !== null) {
+    return isRelay(device) ? null : (texts.links[device.link] ?? null);
+  }
+  return device.through ? texts.through(device.through) : null;
 }
 
 /** Whether it has not confirmed anything yet: it has just joined. */

@@ -38,11 +38,15 @@ export function TopBar() {
   );
 }
 
-/** Returns on how many devices everything is that this device holds. */
+/** Returns on how many devices everything is that this device holds. A relay is none: it only says that it has it. */
 export function safety({ spaces }: Status): string {
-  const others = spaces[0]?.devices ?? [];
+  const all = spaces[0]?.devices ?? [];
+  const others = all.filter((each) => each.role !== "relay");
   const count = others.length + 1;
   const safe = others.filter((each) => each.safe).length + 1;
+  if (safe === 1 && all.some((each) => each.safe)) {
+    return texts.shell.hereAndRelay;
+  }
   if (count === 1) {
     return texts.shell.onlyHere;
   }

@@ -103,6 +103,8 @@ function Ways({ node, devices, circles }: WaysProps) {
 }
 
 function safetyOf({ sync, updated_at, changed_by }: NodeDocument, devices: readonly DeviceDocument[]): string {
-  const { onlyHere, safeOn, changed } = texts.thought;
-  return `${sync.safe_on > 1 ? safeOn(sync.safe_on) : onlyHere} ${changed(ago(updated_at), whereOf(changed_by, devices))}`;
+  const { onlyHere, hereAndRelay, safeOn, changed } = texts.thought;
+  const count = sync.safe_on - (sync.at_relays ?? 0);
+  const alone = sync.at_relays ? hereAndRelay : onlyHere;
+  return `${count > 1 ? safeOn(count) : alone} ${changed(ago(updated_at), whereOf(changed_by, devices))}`;
 }

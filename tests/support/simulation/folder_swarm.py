@@ -11,8 +11,9 @@ from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Final, TypeVar
 
+from crdt.envelopes.confirmation import Confirmation
 from crdt.ids import DeviceId, SpaceId
-from crdt.vectors import VersionVector
+from crdt.vectors import VersionVector, are_equal
 from daemon.folders.exchange import FolderExchange, FolderStanding, LocalState
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 from daemon.store_and_forward.sealed_folder import SealedFolder
@@ -100,11 +101,11 @@ class SimPort:
         digest = self.replica.holdings().digest
         return None if digest is None else hashlib.sha256(epoch + digest).digest()
 
-    def heard(
-        self, device: DeviceId, held: VersionVector, *, is_equal: bool | None
-    ) -> None:
-        assert is_equal is not False, "equal vectors, different graphs"
-        self.replica.note(device, held)
+    def heard(self, device: DeviceId, said: Confirmation) -> None:
+        own = self.digest(said.epoch)
+        if own and said.digest and are_equal(said.held, self.replica.vector):
+            assert own == said.digest, "equal vectors, different graphs"
+        self.replica.note(device, said.held)
 
     async def keep_statements(
         self, writer: DeviceId, statements: Sequence[bytes]

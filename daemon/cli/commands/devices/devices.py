@@ -1,5 +1,6 @@
 """Commands that show the person's devices, bring them into step and remove them."""
 
+from collections.abc import Sequence
 from datetime import UTC, datetime
 from typing import Any, Final
 
@@ -33,6 +34,12 @@ _PEER_COLUMNS: Final = (
     Column("received", right=True),
     Column("addresses", wide=True),
 )
+_LINKS: Final = {
+    "webrtc": ("direct", "direct (WebRTC)"),
+    "tcp": ("direct, TCP", "direct (TCP); WebRTC did not get through"),
+    "relay": ("by relay", "live through the relay, which cannot read it"),
+}
+"""The kinds of links to a device, for a table and for `why`."""
 _SHORT_ID: Final = 8
 _ONLY: Final = "This is your only device. To add another one: fractality pair"
 
@@ -61,12 +68,26 @@ def device_row(device: Document) -> tuple[str, ...]:
         f"{name} (this one)" if is_here else name,
         safe_line(device["id"])[:_SHORT_ID],
         safe_line(device["role"]),
-        safe_line(device["link"] or "-"),
+        short_link(device),
         str(device["pending_out"]) if is_synced_with else "",
         str(device["pending_in"]) if is_synced_with else "",
         moment(device["last_ack"]),
         "" if is_here else device_state(device),
     )
+
+
+def short_link(device: Document) -> str:
+    """Return the kind of the link to a device or relay in a word or two."""
+    return _link(device)[0]
+
+
+def _link(device: Document) -> tuple[str, str]:
+    kind = device["link"]
+    if kind is None:
+        return "-", "none"
+    if device["role"] == "relay":
+        return safe_line(kind), safe_line(kind)
+    return _LINKS.get(kind, (safe_line(kind), safe_line(kind)))
 
 
 def moment(text: str | None) -> str:
@@ -79,7 +100,8 @@ def device_state(device: Document) -> str:
     if device["cause"]:
         return safe_line(device["cause"])
     if device["safe"] and device["digest_equal"] and not device["pending_in"]:
-        return "in step"
+        through = device.get("through")
+        return f"in step, through {safe_line(through)}" if through else "in step"
     return "syncing" if device["online"] else "not linked"
 
 
@@ -123,7 +145,7 @@ def _print_why(device: Document, own_version: str | None) -> None:
         click.echo("  This is the device that you are using.")
         return
     fields = [
-        ("link", safe_line(device["link"] or "none")),
+        ("link", _link(device)[1]),
         ("stored there", "everything" if device["safe"] else _unsafe(device)),
         ("acknowledged", moment(device["last_ack"])),
     ]
@@ -136,11 +158,24 @@ def _print_why(device: Document, own_version: str | None) -> None:
         )
     if device["pending_in"]:
         fields.append(("to get", many(device["pending_in"], "change")))
+    fields += _relay_fields(device)
     if device["cause"]:
         fields.append(("cause", safe_line(device["cause"])))
     if device["fix"]:
         fields.append(("to do", safe_line(device["fix"])))
     print_fields(fields, indent=2)
+
+
+def _relay_fields(device: Document) -> list[tuple[str, str]]:
+    """Return what a relay or folder tells of a device, or what a relay lacks."""
+    fields = []
+    if through := device.get("through"):
+        fields.append(("in step", f"yes, confirmed through {safe_line(through)}"))
+    if names := device.get("unknown_to"):
+        fields.append(("not known to", ", ".join(map(safe_line, names))))
+    if device.get("keeps_confirmations") is False:
+        fields.append(("version", "too old to tell which changes devices have got"))
+    return fields
 
 
 def _print_why_folder(folder: Document) -> None:
@@ -277,16 +312,40 @@ def _peer_row(peer: Document) -> tuple[str, ...]:
 )
 @pass_session
 def sync(session: Session, *, change: str | None) -> None:
-    """Connect to all your devices now, and say what happens with each."""
-    document = {} if change is None else {"paused": change == "pause"}
-    answer = session.client().call("POST", "/v1/sync", document)
+    """Connect to all your devices now, and say what happens with each.
+
+    It returns when your relays and folders have everything, so that you can pull out
+    a stick. If one of them cannot get it, it says why, and the exit status is 1.
+    """
+    client = session.client()
+    document = {"wait": True} if change is None else {"paused": change == "pause"}
+    answer = client.call("POST", "/v1/sync", document)
+    while any(each["busy"] for each in answer.get("places", ())):
+        answer = client.call("POST", "/v1/sync", document)
     if session.as_json:
         print_json(answer)
         return
+    places = answer.get("places", ())
     if answer["paused"]:
         click.echo(pasteable("Syncing is paused. To go on: fractality sync --resume"))
-        return
-    if not answer["devices"]:
+    else:
+        _print_plans(answer["devices"], places)
+    if not all(each["complete"] for each in places):
+        click.get_current_context().exit(Exit.FAILED)
+
+
+def _print_plans(devices: Sequence[Document], places: Sequence[Document]) -> None:
+    if not devices and not places:
         click.echo(pasteable(_ONLY))
-    for each in answer["devices"]:
-        click.echo(f"{safe_line(each['name'])}: {safe_line(each['plan'])}")
+    relays = {each["name"] for each in places if each["kind"] == "relay"}
+    for each in devices:
+        if each["name"] not in relays:
+            click.echo(f"{safe_line(each['name'])}: {safe_line(each['plan'])}")
+    for each in places:
+        name = safe_line(f"{each['kind']} {each['name']}")
+        if each["complete"]:
+            click.echo(f"{name}: has all changes")
+            continue
+        click.echo(f"{name}: did not get all changes", err=True)
+        for text in filter(None, (each["cause"], each["fix"])):
+            click.echo(f"  {safe_line(text)}", err=True)

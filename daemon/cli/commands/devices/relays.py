@@ -1,5 +1,6 @@
 """Commands for what keeps changes for devices that are not on at the same time."""
 
+import shlex
 import sys
 from typing import Final
 
@@ -55,7 +56,8 @@ def add(session: Session, *, place: str) -> None:
 
     ADDRESS is HOST:PORT or https://HOST/PATH; all your devices use the relay then. If
     it needs an access code, write it behind a #. With - as ADDRESS, it is read from
-    standard input, so that the code stays out of the shell history.
+    standard input, so that the code stays out of the shell history. A relay that
+    another of your devices has added needs no code.
 
     Add a FOLDER on each of your devices; on each machine it may have another path.
     """
@@ -73,6 +75,12 @@ def add(session: Session, *, place: str) -> None:
         "It receives everything encrypted now. 'fractality relay list' shows when all"
         " is stored there."
     )
+    if names := answer.get("unknown_to"):
+        click.echo(
+            f"Not linked now, and so not told yet: {safe_line(', '.join(names))}. A"
+            " device learns of the relay at its next link. If it is away, run there:\n"
+            f"  fractality relay add {shlex.quote(safe_line(answer['name']))}"
+        )
 
 
 @relay.command("list", short_help="List your relays and folders.")

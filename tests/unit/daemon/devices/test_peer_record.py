@@ -10,7 +10,7 @@ from msgspec.structs import replace
 
 from crdt.ids import DeviceId
 from crdt.roster.roster import Member, Role
-from daemon.devices.peer_record import PeerRecord, ThisDevice
+from daemon.devices.peer_record import ByRelays, PeerRecord, ThisDevice
 from daemon.devices.report import ReportedLinkKind
 from daemon.devices.status import (
     AtRelay,
@@ -307,9 +307,9 @@ def test_a_finished_checkpoint_is_no_progress() -> None:
 
 def test_a_relay_with_everything_explains_more_than_a_missing_route() -> None:
     """Devices that meet only there are in no trouble; who is refused still is."""
-    record, relay = PeerRecord(), "relay.example:7375"
+    record, relay = PeerRecord(), ByRelays("relay.example:7375")
     for reason, trouble in (
-        (NoRoute(3, 0, 0), AtRelay(relay)),
+        (NoRoute(3, 0, 0), AtRelay("relay.example:7375", has_confirmed=False)),
         (DialRefused(0), Unlinked(DialRefused(0))),
     ):
         assert record.status(MEMBER, HERE, None, reason, relay).trouble == trouble

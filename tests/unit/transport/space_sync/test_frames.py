@@ -23,6 +23,7 @@ from transport.space_sync.frames import (
     CheckpointOffer,
     CheckpointPart,
     Condition,
+    Confirmed,
     Envelopes,
     EnvelopesRefused,
     Farewell,
@@ -32,6 +33,7 @@ from transport.space_sync.frames import (
     Frame,
     GraphDigest,
     Hello,
+    KeepsConfirmations,
     OwnCircle,
     PartialCheckpoint,
     Presence,
@@ -73,6 +75,8 @@ FRAMES: list[Frame] = [
     Forward(b"x"),
     FileNews(b"x"),
     FilePiece(b"x"),
+    Confirmed(b"x"),
+    KeepsConfirmations(),
     AnnouncedCircles(
         (OwnCircle(CircleId(bytes(32)), b"founding", (b"card",), has_left=False),)
     ),

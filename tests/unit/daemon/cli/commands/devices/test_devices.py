@@ -207,7 +207,7 @@ def test_sync_says_what_is_done(others: FakeDaemon, command_line: CommandLine) -
     others.answers["POST", "/v1/sync"] = ok({"paused": False, "devices": [plan]})
 
     assert command_line.run("sync").stdout == "phone: in step already\n"
-    assert others.requests[-1].document == {}
+    assert others.requests[-1].document == {"wait": True}
 
 
 def test_sync_can_be_paused(others: FakeDaemon, command_line: CommandLine) -> None:

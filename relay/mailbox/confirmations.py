@@ -1,0 +1,76 @@
+"""Keeps the last confirmation of each device of a space, and passes it on.
+
+Specification: docs/protocol/sync.md. Rules of this file:
+
+1. A confirmation is durable before anybody gets it. Its author gets it, too, and so
+   learns that.
+2. Only present members leave or get one. The relay cannot read it, and checks nothing.
+"""
+
+import asyncio
+from collections.abc import Mapping
+from contextlib import suppress
+
+from crdt.errors import NotFoundError, StoreError
+from crdt.ids import DeviceId, SpaceId
+from relay.database.mailbox import Mailbox
+from relay.mailbox.known_space import KnownSpace
+from transport.space_sync.exchange import Exchange
+from transport.space_sync.frames import Confirmed, KeepsConfirmations
+
+
+class KeptConfirmations:
+    """The confirmations of one open space."""
+
+    def __init__(
+        self,
+        state: KnownSpace,
+        space: SpaceId,
+        stored: Mapping[DeviceId, bytes],
+        mailbox: Mailbox,
+        exchanges: Mapping[DeviceId, Exchange],
+    ) -> None:
+        """Continue from those that are `stored`; `exchanges` are the live sessions."""
+        self._state = state
+        self._space = space
+        self._stored = dict(stored)
+        self._mailbox = mailbox
+        self._exchanges = exchanges
+        self._waiting: dict[DeviceId, bytes] = {}
+        self._storing: asyncio.Task[None] | None = None
+
+    def give(self, peer: DeviceId) -> bool:
+        """Send all to a device; return whether it is a member, and so got them."""
+        exchange, is_member = self._exchanges.get(peer), self._is_member(peer)
+        if exchange is not None:
+            for device, content in self._stored.items():
+                if is_member and self._is_member(device):
+                    exchange.tell(Confirmed(content))
+            exchange.tell(KeepsConfirmations())
+        return is_member
+
+    def keep(self, device: DeviceId, content: bytes) -> None:
+        """Store the confirmation of a device soon, in place of its last one."""
+        self._waiting[device] = content
+        if self._storing is None or self._storing.done():
+            self._storing = asyncio.create_task(self._store_all())
+
+    async def wait_stored(self) -> None:
+        """Return when none waits to be stored."""
+        if self._storing is not None:
+            await asyncio.shield(self._storing)
+
+    async def _store_all(self) -> None:
+        while self._waiting:
+            device = next(iter(self._waiting))
+            content = self._waiting.pop(device)
+            with suppress(StoreError, NotFoundError):  # the device leaves it again
+                await self._mailbox.put_confirmation(self._space, device, content)
+                self._stored[device] = content
+                for peer, exchange in list(self._exchanges.items()):
+                    if self._is_member(peer):
+                        exchange.tell(Confirmed(content))
+
+    def _is_member(self, device: DeviceId) -> bool:
+        member = self._state.roster.member(device)
+        return member is not None and not member.is_removed
