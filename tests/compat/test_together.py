@@ -164,6 +164,10 @@ def test_they_use_a_relay_of_either(programs):
             laptop, phone, lambda each: each.api.get("/v1/relays")["items"][0]["safe"]
         )
 
+        if programs[0] == TODAY:
+            wait_until(lambda: "too old to tell" in standing(laptop, phone)["cause"])
+            assert not standing(laptop, phone)["digest_equal"]
+
 
 def test_they_compute_the_same_consensus_in_a_circle(programs, tmp_path, ending):
     """Each accepts the other's ticket, thoughts with their vectors, and votes."""
