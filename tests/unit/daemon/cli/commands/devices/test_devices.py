@@ -93,6 +93,33 @@ def test_why_tells_cause_and_remedy(
     assert command_line.json("why") == [PHONE, TABLET]
 
 
+@pytest.mark.parametrize(
+    ("link", "short", "long"),
+    [("tcp", "direct, TCP", "direct (TCP)"), ("relay", "by relay", "live through the")],
+)
+def test_a_link_is_named_in_words(others, command_line, link, short, long):
+    """The table has a word or two, and `why` says more."""
+    listed = {"items": [LAPTOP, PHONE | {"link": link}], "next": None}
+    others.answers["GET", "/v1/devices"] = ok(listed)
+
+    assert short in command_line.run("devices").stdout
+    assert long in command_line.run("why", "phone").stdout
+
+
+def test_sync_names_a_place_that_lacks_changes(others, command_line):
+    """The exit status says so, too, but with --json it stays as it was."""
+    stick = {"kind": "folder", "name": "/stick", "cause": "it is full", "fix": None}
+    stick |= {"complete": False, "busy": False}
+    answer = {"paused": False, "devices": [], "places": [stick]}
+    others.answers["POST", "/v1/sync"] = ok(answer)
+
+    failed = command_line.run("sync")
+
+    assert failed.exit_code == 1
+    assert "/stick: did not get all changes\n  it is full" in failed.stderr
+    assert command_line.run("--json", "sync").exit_code == 0
+
+
 def test_why_of_an_unknown_device(
     others: FakeDaemon, command_line: CommandLine
 ) -> None:
