@@ -62,10 +62,11 @@ from daemon.files.relay_visit import RelayedDeps
 from daemon.files.shelf import Shelf
 from daemon.folders.folders import Folders, FolderStep
 from daemon.folders.handover import Handover
-from daemon.home.config import Config
+from daemon.home.config import Config, change_settings
 from daemon.home.home import home_token_check
 from daemon.home.setup import Secrets, load_secrets
 from daemon.links.answering import link_stream
+from daemon.links.outer_address import OuterAddress, OuterWish
 from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
 from daemon.live.room import BodyStore
@@ -92,7 +93,7 @@ from daemon.store_and_forward.sealed_folder import SealedFolder
 from daemon.version import VERSION
 from transport.dialing.endpoint import Endpoint, Stream
 from transport.discovery.discovery import Discovery
-from transport.discovery.local_addresses import local_addresses
+from transport.discovery.local_addresses import local_networks
 from transport.discovery.tokens import TOKEN_BYTES, TokenSecrets, token_secrets
 from transport.lifetime import ended_with, run_apart, run_with
 from transport.relay.allowances import SpaceDevice
@@ -242,10 +243,19 @@ def _make_mesh(store: _Store, notices: Notices) -> Mesh:
         clocks=store.clocks,
         servers=store.config.ice,
         peer_port=store.peer_port,
+        outer=_outer_address(store),
     )
     mesh = Mesh(deps, tell=notices.tell)
     store.listeners.append(mesh.committed)
     return mesh
+
+
+def _outer_address(store: _Store) -> OuterAddress:
+    def keep(wish: OuterWish) -> None:
+        change_settings(store.home, store.read_config, msgspec.structs.asdict(wish))
+
+    wish = msgspec.convert(store.config, OuterWish, from_attributes=True)
+    return OuterAddress(wish, store.peer_port, store.held.identity.signing_seed, keep)
 
 
 async def _open_live(store: _Store, mesh: Mesh) -> LiveBodies:
@@ -332,7 +342,7 @@ def _make_circles(
         ParticipationDeps(
             clocks=store.clocks,
             servers=store.config.ice,
-            addresses=partial(own_addresses, store.peer_port),
+            addresses=partial(own_addresses, store.peer_port, mesh.outer),
             announce=announce,
             relays=mesh.relays.allowed,
             reach_box=reaching_as(
@@ -386,6 +396,7 @@ async def _serve_peers(
     by_relays = FilesByRelays(files, _relayed_deps(store, mesh))
     mesh.register(by_relays)
     await enter(mesh)
+    await enter(mesh.outer)
     await enter(circles)
     step = partial(_files_by_folder, store, files)
     folders = await enter(Folders(home, identity, owner, mesh, clocks, inner_step=step))
@@ -454,13 +465,14 @@ def _discovery(store: _Store) -> Discovery:
         replica, device = store.owner.replica, store.held.identity.device
         return token_secrets(device, replica.roster.ranked, replica.keys)
 
-    return Discovery(store.peer_port, secrets, local_addresses, store.clocks.wall_ms)
+    return Discovery(store.peer_port, secrets, local_networks, store.clocks.wall_ms)
 
 
 def _pairing(
     store: _Store, mesh: Mesh, discovery: Discovery | None, at_relays: WaitingAtRelays
 ) -> Pairing:
-    clocks, addresses = store.clocks, partial(own_addresses, store.peer_port)
+    clocks = store.clocks
+    addresses = partial(own_addresses, store.peer_port, mesh.outer)
     admission = RosterAdmission(
         owner=store.owner,
         identity=store.held.identity,

@@ -69,10 +69,19 @@ class Address(msgspec.Struct, frozen=True, order=True):
         """The part of the network from which the address can be reached."""
         ip = self.ip
         if ip is None:
-            return Reach.MACHINE if self.host == "localhost" else Reach.NAME
+            is_here = self.host.rpartition(".")[2] == "localhost"
+            return Reach.MACHINE if is_here else Reach.NAME
         if ip.is_loopback:
             return Reach.MACHINE
         return Reach.INTERNET if ip.is_global else Reach.NEARBY
+
+    @property
+    def is_outer(self) -> bool:
+        """Whether it may lead into a home from outside: a name, or public IPv4.
+
+        Most machines have public IPv6 addresses, and their routers let nobody in.
+        """
+        return self.reach >= Reach.INTERNET and ":" not in self.host
 
     def __str__(self) -> str:
         """Return the text that `parse_address` reads."""

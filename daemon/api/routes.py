@@ -12,7 +12,14 @@ from crdt.errors import ConflictError
 from daemon.api import files, first_run, models, notes_folders, openapi, state
 from daemon.api.access import programs, sessions, tickets
 from daemon.api.circles import circles, consensus, contributions
-from daemon.api.devices import devices, enrolment, folders, pairing, relays
+from daemon.api.devices import (
+    devices,
+    enrolment,
+    folders,
+    outer_address,
+    pairing,
+    relays,
+)
 from daemon.api.graph import (
     batch,
     bodies,
@@ -39,7 +46,7 @@ ROUTES: Final = (
     *_declared(state, openapi, tickets, sessions, programs, first_run, models),
     *_declared(nodes, named, bodies, history, numbers, networks, land, edges),
     *_declared(batch, thoughts, search, transfer, files, notes_folders),
-    *_declared(pairing, enrolment, devices, relays, folders),
+    *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_declared(circles, contributions, consensus),
 )
 

@@ -1,6 +1,5 @@
 """Learns and announces the addresses of devices, and notices changes of the network."""
 
-import asyncio
 from collections.abc import Callable, Sequence
 from typing import Final
 
@@ -9,6 +8,7 @@ from daemon.clocks import Clocks
 from daemon.devices.relays import relay_address
 from daemon.devices.space_view import SpaceView
 from daemon.links.links import Links
+from daemon.links.outer_address import OuterAddress
 from transport.addresses import Address
 from transport.dialing.address_book import AddressBook, AddressOrigin
 from transport.discovery.discovery import Discovery, PeerFound
@@ -16,8 +16,10 @@ from transport.discovery.local_addresses import AddressWatch, local_addresses
 from transport.space_sync.frames import MAX_ADDRESSES, Addresses
 
 _LOOK_SECONDS: Final = 5.0
-"""How often to check whether this machine has slept or has other addresses."""
+"""How often to check whether this machine has slept."""
 _SLEPT_MS: Final = 5_000
+_ANNOUNCE_MS: Final = 24 * 60 * 60 * 1000
+"""Peers forget addresses after a month, and a link may last longer."""
 
 
 class Whereabouts:
@@ -31,18 +33,23 @@ class Whereabouts:
         clocks: Clocks,
         *,
         peer_port: int,
+        outer: OuterAddress,
         network_changed: Callable[[], None],
+        announce: Callable[[], None],
     ) -> None:
         """Begin with the addresses in `book`.
 
         `peer_port` is that of this device's endpoint, or 0. `network_changed` is called
-        when this machine woke up or has other addresses.
+        when this machine woke up or has other addresses, `announce` when linked peers
+        are to be told the addresses again.
         """
         self._view = view
         self._links = links
         self._clocks = clocks
         self.book = book
-        self._peer_port = peer_port
+        self.peer_port = peer_port
+        self._outer = outer
+        self._announce = outer.on_change = announce
         self._tell_change = network_changed
         self._discovery: Discovery | None = None
 
@@ -88,6 +95,10 @@ class Whereabouts:
             return (relay.host,)
         return self.book.of_device(device, self._clocks.wall_ms())
 
+    def outer_of(self, device: DeviceId) -> Address | None:
+        """Return where a device may be reached from other networks, if known."""
+        return next((each for each in self.known(device) if each.is_outer), None)
+
     def note_reached(self) -> None:
         """Note in the book at which addresses devices answered."""
         now_ms = self._clocks.wall_ms()
@@ -112,14 +123,18 @@ class Whereabouts:
         """
         steady_ms, awake_ms = self._clocks.steady_ms, self._clocks.awake_ms
         with AddressWatch() as addresses:
-            asleep_ms = steady_ms() - awake_ms()
+            asleep_ms, announced_ms = steady_ms() - awake_ms(), steady_ms()
             while True:
-                await asyncio.sleep(_LOOK_SECONDS)
+                await addresses.wait(_LOOK_SECONDS)
                 each_time()
                 before_ms, asleep_ms = asleep_ms, steady_ms() - awake_ms()
                 has_slept = asleep_ms - before_ms > _SLEPT_MS
-                if addresses.has_changed() or has_slept:
+                has_changed = addresses.has_changed()
+                if has_changed or has_slept:
                     self._network_changed()
+                if has_changed or steady_ms() - announced_ms > _ANNOUNCE_MS:
+                    announced_ms = steady_ms()
+                    self._announce()
 
     def _network_changed(self) -> None:
         self._links.network_changed()
@@ -131,6 +146,6 @@ class Whereabouts:
         self._links.set_addresses(device, self.known(device))
 
     def _own(self) -> list[Address]:
-        if not self._peer_port:
+        if not self.peer_port:
             return []
-        return [Address.checked(str(ip), self._peer_port) for ip in local_addresses()]
+        return self._outer.among(local_addresses(), self.peer_port)

@@ -46,6 +46,7 @@ from daemon.links.calling import ENROL, SIGNAL, Dialler, Reached
 from daemon.links.links import Links
 from daemon.links.meetings import Meetings
 from daemon.links.mesh_listener import MeshListener
+from daemon.links.outer_address import OuterAddress
 from daemon.owner.owner import Owner
 from daemon.version import VERSION
 from transport.addresses import Address, parse_address
@@ -89,6 +90,7 @@ class MeshDeps(msgspec.Struct, frozen=True):
     servers: IceServers
     peer_port: int = 0
     """The port of this device's endpoint; 0 if it has none."""
+    outer: OuterAddress = msgspec.field(default_factory=OuterAddress)
 
 
 class Mesh(RunningPart):
@@ -110,7 +112,8 @@ class Mesh(RunningPart):
         """
         self._deps = deps
         self._tell = tell
-        self._listeners: list[MeshListener] = []
+        self.outer: Final = deps.outer
+        self._listeners: list[MeshListener] = [deps.outer]
         self._early_commit: Committed | None = None
         """The last commit that was reported before `view` existed."""
         self._helped: dict[DeviceId, bytes] = {}
@@ -180,7 +183,9 @@ class Mesh(RunningPart):
             book,
             deps.clocks,
             peer_port=deps.peer_port,
+            outer=deps.outer,
             network_changed=self._network_changed,
+            announce=self._announce,
         )
 
     def _make_sessions(self) -> None:
@@ -329,6 +334,10 @@ class Mesh(RunningPart):
         self.meetings.network_changed()
         for each in self._listeners:
             each.network_changed()
+
+    def _announce(self) -> None:
+        self.broadcast(self.whereabouts.announcement())
+        self._check_now()
 
     def _check_now(self) -> None:
         for each in self._listeners:

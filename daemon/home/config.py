@@ -5,15 +5,16 @@ source.
 """
 
 import re
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Annotated, Any, Final
 
 import msgspec
 
-from crdt.errors import FractalityError
+from crdt.errors import ConflictError, FractalityError, InvalidError
 from crdt.store.private_files import write_private
 from daemon.home.home import CONFIG_NAME
+from transport.addresses import parse_address
 from transport.links.ice_servers import IceServers
 
 _PREFIX: Final = "FRACTALITY_"
@@ -24,7 +25,6 @@ _NOT_SETTINGS: Final = (
     "FRACTALITY_TOKEN",
 )
 """The beginnings of variables for other parts of the program."""
-_MODEL_LINE: Final = re.compile(r"\s*model\s*=")
 _ENGLISH: Final = ("", "C", "POSIX", "en")
 Port = Annotated[int, msgspec.Meta(ge=0, le=65535)]
 
@@ -42,6 +42,12 @@ class Config(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """Port for other devices; 0 takes any free one."""
     discovery: bool = True
     """Whether to look for peers on the local network and be seen there."""
+    outer_address: str | None = None
+    """`host:port` at which a router forwards the peer port to this device."""
+    map_port: bool = False
+    """Whether to ask the router to forward the peer port."""
+    home_router: str | None = None
+    """MAC address of a router: the two settings above hold only in its network."""
     ice: IceServers = IceServers()
     """Servers that may help two devices to reach each other; none by default."""
     embeddings: bool = True
@@ -89,7 +95,7 @@ def load_config(
         for name, value in layer.items():
             try:
                 values[name] = _checked(name, value, is_text=place == "environment")
-            except (msgspec.ValidationError, KeyError) as fault:
+            except (msgspec.ValidationError, InvalidError, KeyError) as fault:
                 faults.append(f"{place}: {name}: {_explain(fault)}")
     if faults:
         lines = "".join(f"\n  {fault}" for fault in faults)
@@ -99,7 +105,12 @@ def load_config(
 
 
 def write_model(home: Path, name: str) -> None:
-    """Set `model` in config.toml; the rest of the file stays as it is.
+    """Set `model` in config.toml, as `write_settings` does."""
+    write_settings(home, {"model": name})
+
+
+def write_settings(home: Path, values: Mapping[str, str | bool | None]) -> None:
+    """Set some settings in config.toml, or remove them; the rest stays as it is.
 
     Raises `KeyUnavailableError` if the file cannot be written.
     """
@@ -107,9 +118,39 @@ def write_model(home: Path, name: str) -> None:
     lines = path.read_text(encoding="utf-8-sig").splitlines() if path.exists() else []
     # Settings outside of tables stand before the first table.
     end = next((at for at, line in enumerate(lines) if line[:1] == "["), len(lines))
-    others = [line for line in lines[:end] if not _MODEL_LINE.match(line)]
-    written = [f'model = "{name}"', *others, *lines[end:], ""]
-    write_private(path, "\n".join(written).encode())
+    others = [
+        line for line in lines[:end] if line.split("=")[0].strip(" \t\"'") not in values
+    ]
+    new = [
+        f"{name} = {msgspec.json.encode(value).decode()}"
+        for name, value in values.items()
+        if value
+    ]
+    write_private(path, "\n".join([*new, *others, *lines[end:], ""]).encode())
+
+
+def change_settings(
+    home: Path,
+    read_config: Callable[[], Config],
+    values: Mapping[str, str | bool | None],
+) -> None:
+    """Write settings that are to hold after the next start, too.
+
+    Raises `ConflictError` if another source overrides one; then nothing is changed.
+    """
+    path = home / CONFIG_NAME
+    read_config()  # a file with faults is left as it is
+    before = path.read_bytes() if path.exists() else b""
+    write_settings(home, values)
+    config = read_config()
+    for name, value in values.items():
+        if getattr(config, name) != value:
+            write_private(path, before)
+            message = (
+                f"The setting {name} comes from the variable {_PREFIX}{name.upper()} or"
+                " from the file of --config. Change it there; nothing was changed here."
+            )
+            raise ConflictError(message)
 
 
 def speaks_english(environment: Mapping[str, str]) -> bool:
@@ -145,7 +186,8 @@ def _checked(name: str, value: object, *, is_text: bool) -> object:
     Raises `KeyError` for an unknown name, `ValidationError` for a wrong value.
     """
     kinds = {field.name: field.type for field in msgspec.structs.fields(Config)}
-    return msgspec.convert(value, kinds[name], strict=not is_text)
+    checked = msgspec.convert(value, kinds[name], strict=not is_text)
+    return str(parse_address(checked, "it")) if name == "outer_address" else checked
 
 
 def _explain(fault: Exception) -> str:

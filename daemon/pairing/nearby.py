@@ -2,16 +2,22 @@
 
 from collections.abc import AsyncIterator, Sequence
 
+from daemon.links.outer_address import OuterAddress
 from daemon.pairing.joining import JoinDeps
 from transport.addresses import Address
 from transport.discovery.causes import MulticastError
 from transport.discovery.discovery import pairing_offers
-from transport.discovery.local_addresses import local_addresses
+from transport.discovery.local_addresses import local_addresses, local_networks
 
 
-def own_addresses(port: int) -> Sequence[str]:
-    """Return the addresses of this device's endpoint on the local network."""
-    return [str(Address.checked(str(ip), port)) for ip in local_addresses()]
+def own_addresses(port: int, outer: OuterAddress) -> Sequence[str]:
+    """Return the addresses of this device's endpoint, the most promising first."""
+    return [str(each) for each in outer.among(local_addresses(), port)]
+
+
+def endpoints(port: int) -> list[str]:
+    """Return one address of the endpoint in each network, the most promising first."""
+    return [str(Address(str(each.addresses[0]), port)) for each in local_networks()]
 
 
 def nearby_deps() -> JoinDeps:
@@ -28,7 +34,7 @@ class NearbyInviters:
         Ends at once if the network does not allow multicast.
         """
         try:
-            async with pairing_offers(nameplate, local_addresses()) as next_offer:
+            async with pairing_offers(nameplate, local_networks()) as next_offer:
                 while True:
                     for address in await next_offer():
                         yield address

@@ -5,7 +5,6 @@ both asked, and neither learns anything from the question that was meant for the
 """
 
 import time
-from collections.abc import Sequence
 from functools import partial
 from itertools import chain
 from pathlib import Path
@@ -26,7 +25,8 @@ from daemon.store_and_forward.disk import (
 from daemon.store_and_forward.paths import as_folder
 from daemon.store_and_forward.sealed_folder import SealedFolder
 from daemon.store_and_forward.statements import find_statements
-from transport.dialing.reasons import RelayFailure
+from transport.dialing.endpoint import PostError, PostFailure
+from transport.dialing.reasons import FIXES, RelayFailure
 from transport.folder_sync.sealed_file import folder_keys
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import RelayAddress, parse_relay_invitation
@@ -48,34 +48,44 @@ async def _ask_address(
     address: RelayAddress, person: PersonKeys, identity: Identity
 ) -> FoundStatements:
     """Return what the device or the relay at an address has."""
+    may_be_device = False
     if not address.is_https:
         try:
             return await ask_device(address.host, person, identity)
-        except NothingFoundError:
-            pass  # perhaps it is a relay
-    return FoundStatements(await _ask_relay(address, person))
-
-
-async def _ask_relay(address: RelayAddress, person: PersonKeys) -> Sequence[bytes]:
-    """Return the statements that a relay has. Its address is in the roster."""
+        except NothingFoundError as error:  # perhaps it is a relay
+            cause = error.__cause__
+            may_be_device = (
+                not isinstance(cause, PostError) or cause.failure is PostFailure.SILENT
+            )
     from transport.relay.visiting import recover  # loads OpenSSL
 
     try:
         found = await recover(address, person.signing_key)
     except RelayError as error:
-        if error.failure in _NO_RELAY:
-            message = (
-                f"Nothing that belongs to these 24 words answers at {address}. Nothing"
-                " was changed here. Is your device or relay running there? On a device,"
-                " 'fractality pair' shows its address."
-            )
-        else:
-            message = (
-                f"The relay at {address} gave nothing back: {error.failure}. Nothing"
-                " was changed here. Try it again later, or try another place."
-            )
+        message = _not_given(address, error.failure, may_be_device=may_be_device)
         raise NothingFoundError(message) from None
-    return tuple(chain.from_iterable(found.values()))
+    return FoundStatements(tuple(chain.from_iterable(found.values())))
+
+
+def _not_given(
+    address: RelayAddress, failure: RelayFailure, *, may_be_device: bool
+) -> str:
+    """Say why nothing came. A device is silent if the words are not its person's."""
+    if failure in _NO_RELAY and may_be_device:
+        return (
+            f"Nothing that belongs to these 24 words answers at {address}. Nothing"
+            " was changed here. Is your device or relay running there? On a device,"
+            " 'fractality pair' shows its address."
+        )
+    if failure in _NOT_REACHED:
+        return (
+            f"Nothing was reached at {address}: {failure}. Your 24 words were not"
+            f" checked, and nothing was changed here. {_NOT_REACHED[failure]}"
+        )
+    return (
+        f"The relay at {address} gave nothing back: {failure}. Nothing"
+        " was changed here. Try it again later, or try another place."
+    )
 
 
 async def _ask_folder(
@@ -98,3 +108,13 @@ async def _ask_folder(
 
 
 _NO_RELAY: Final = frozenset({RelayFailure.UNREACHABLE, RelayFailure.NO_RELAY})
+_NOT_REACHED: Final = {
+    RelayFailure.UNREACHABLE: (
+        "Is your device or relay running there? On a device, 'fractality pair' shows"
+        " its address."
+    ),
+    RelayFailure.NO_RELAY: FIXES[RelayFailure.NO_RELAY],
+    RelayFailure.GATEWAY: FIXES[RelayFailure.GATEWAY],
+    RelayFailure.TOO_MANY: FIXES[RelayFailure.TOO_MANY],
+    RelayFailure.PROXY: FIXES[RelayFailure.PROXY],
+}

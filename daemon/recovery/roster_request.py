@@ -73,13 +73,13 @@ async def ask_device(
         try:
             reply = await _posted(address, asked, _REPEATS if found else 1)
             answering, new = _read(identity, reply)
-        except (PostError, PeerError):
+        except (PostError, PeerError) as error:
             message = (
                 f"No device that belongs to these 24 words answers at {address}."
                 " Nothing was changed here. Is the daemon running there?"
                 " 'fractality pair' shows its address."
             )
-            raise NothingFoundError(message) from None
+            raise NothingFoundError(message) from error
         known = len(found)
         found |= {statement.hash: statement for statement in new}
         if len(found) == known:

@@ -1,6 +1,7 @@
 """Home routers: NAT and a firewall by nftables, mapped ports by a real miniupnpd."""
 
 import re
+import signal
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Final, Literal, TypeAlias
@@ -55,10 +56,18 @@ class Router(Machine):
         self.number = number
         self.inner = f"192.168.{number}.1"
         self.outer = f"{INTERNET}.{number}"
+        self.miniupnpd = None
         self._folder = folder
         self.set("ipv4/ip_forward", 1)
         self.set("ipv6/conf/all/forwarding", 1)
         self.nft(_RULES % ("random" if nat == "sym" else ""))
+
+    def restart_mapping(self) -> None:
+        """End miniupnpd and forget its mappings, as a power cut would."""
+        self.miniupnpd.kill()
+        self.miniupnpd.wait()
+        self.nft("flush chain inet filter prerouting_miniupnpd")
+        self._start_miniupnpd()
 
     def forward(self, to: str, outer_port: int = PEER_PORT) -> str:
         """Forward a TCP port to the peer port at `to`; return the outer address."""
@@ -77,6 +86,8 @@ class Router(Machine):
             f"route replace default via {INTERNET}.254 dev wan onlink",
         )
         self.run("conntrack", "--flush")
+        if self.miniupnpd is not None:
+            self.miniupnpd.send_signal(signal.SIGUSR1)  # as a router's firmware does
 
     def map_ports(self, protocol: Literal["pcp", "nat-pmp", "upnp"]) -> None:
         """Start miniupnpd, and let it be heard by one protocol alone."""
@@ -86,20 +97,23 @@ class Router(Machine):
                 chain input {{ type filter hook input priority 0
                     udp dport 5351 @th,64,8 {0 if protocol == "pcp" else 2} drop; }}
             }}""")
-        settings = self._folder / f"{self.name}.conf"
-        settings.write_text(
+        (self._folder / f"{self.name}.conf").write_text(
             _MINIUPNPD.format(
                 ports="no" if is_upnp else "yes",
                 upnp="yes" if is_upnp else "no",
                 number=self.number,
             )
         )
+        self._start_miniupnpd()
+
+    def _start_miniupnpd(self) -> None:
+        settings = self._folder / f"{self.name}.conf"
         log, pid = settings.with_suffix(".log"), settings.with_suffix(".pid")
+        pid.unlink(missing_ok=True)
         self.miniupnpd = self.spawn(
             "miniupnpd", "-d", "-f", str(settings), "-P", str(pid), log=log
         )
-        port = ":1900 " if is_upnp else ":5351 "
-        wait_until(lambda: port in self.run("ss", "-uln"), 20)
+        wait_until(lambda: bool(self.run("ss", "-Huln")), 20)
 
     def mapped(self) -> dict[int, str]:
         """Return where miniupnpd leads each outer port."""

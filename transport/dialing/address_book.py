@@ -6,8 +6,10 @@ Rules of this file:
    identity. So a false address costs only time. All are bounded, and expire.
 2. This device announces only addresses that it knows at first hand. If devices passed
    on second-hand addresses, dead ones would circulate for ever.
-3. Peers may name IP addresses only, no host names: a DNS query would tell a third
-   party. They may not name loopback, unless this machine has no network at all.
+3. A peer may give a host name only for itself, because a DNS query tells a third party.
+   Peers may not name loopback, unless this machine has no network at all.
+4. The newest outer IP address and the newest name of a device are never pushed out: a
+   laptop that has seen many networks still finds home.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -104,18 +106,29 @@ class AddressBook(msgspec.Struct):
         *,
         is_alone: bool,
     ) -> set[DeviceId]:
-        """Add the addresses that a linked peer names; return devices with new ones.
+        """Add the addresses that a linked peer names; return devices with other ones.
 
         `claims` has to contain members only. What the peer says of itself counts as
         first-hand. `is_alone`: this machine has no network but loopback.
         """
-        news = set()
+        news, own = set(), []
         for device, text in claims:
             is_own = device == peer
             origin = AddressOrigin.FIRST_HAND if is_own else AddressOrigin.SECOND_HAND
             address = _usable_address(text, is_alone=is_alone)
-            if address is not None and self.learn(device, [address], now_ms, origin):
+            if address is None or (address.ip is None and not is_own):
+                continue
+            if is_own:
+                own.append(address)
+            if self.learn(device, [address], now_ms, origin):
                 news.add(device)
+        if any(map(_is_outer_ip, own)):
+            # The provider has given the former ones to somebody else.
+            known = self._known[peer]
+            for former in set(filter(_is_outer_ip, known)).difference(own):
+                del known[former]
+                news.add(peer)
+                self.is_changed = True
         return news
 
     def of_device(self, device: DeviceId, now_ms: int) -> tuple[Address, ...]:
@@ -130,12 +143,13 @@ class AddressBook(msgspec.Struct):
         self, devices: Iterable[DeviceId], now_ms: int
     ) -> list[tuple[DeviceId, str]]:
         """Return the addresses of these devices to announce to other devices."""
-        return [
-            (device, str(address))
-            for device in devices
-            for address in self._first_hand(device, now_ms)[:MAX_ANNOUNCED]
-            if address.ip is not None
-        ]
+        told = []
+        for device in devices:
+            found = [each for each in self._first_hand(device, now_ms) if each.ip]
+            lasting = _lasting(self._known.get(device, {}))
+            found.sort(key=lambda each: each not in lasting)  # used at once
+            told += [(device, str(each)) for each in found[:MAX_ANNOUNCED]]
+        return told
 
     def stored(self, now_ms: int) -> StoredAddresses:
         """Return what to store: all but second-hand addresses, which peers repeat."""
@@ -161,9 +175,14 @@ class AddressBook(msgspec.Struct):
         second_hand = [
             each for each in known if known[each].origin is AddressOrigin.SECOND_HAND
         ]
-        candidates = second_hand if len(second_hand) > MAX_SECOND_HAND else list(known)
-        if len(second_hand) > MAX_SECOND_HAND or len(known) > MAX_PER_DEVICE:
-            del known[min(candidates, key=lambda each: _rank(known[each]))]
+        if len(second_hand) > MAX_SECOND_HAND:
+            candidates = second_hand
+        elif len(known) > MAX_PER_DEVICE:
+            lasting = _lasting(known)
+            candidates = [each for each in known if each not in lasting]
+        else:
+            return
+        del known[min(candidates, key=lambda each: _rank(known[each]))]
 
     def _expire(self, device: DeviceId, now_ms: int) -> None:
         known = self._known.get(device, {})
@@ -176,12 +195,26 @@ def _rank(entry: _Entry) -> tuple[AddressOrigin, int]:
     return entry.origin, entry.last_ms
 
 
+def _lasting(known: Mapping[Address, _Entry]) -> set[Address]:
+    """Return the newest outer IP address and the newest name at first hand."""
+    newest = {
+        each.ip is None: each
+        for each in sorted(known, key=lambda each: known[each].last_ms)
+        if each.is_outer and known[each].origin is not AddressOrigin.SECOND_HAND
+    }
+    return set(newest.values())
+
+
+def _is_outer_ip(address: Address) -> bool:
+    return address.is_outer and address.ip is not None
+
+
 def _usable_address(text: str, *, is_alone: bool) -> Address | None:
     """Return an address that a peer names, None if it must not be dialled."""
     try:
         address = parse_address(text)
     except InvalidError:
         return None
-    if address.ip is None or (address.reach is Reach.MACHINE and not is_alone):
+    if address.reach is Reach.MACHINE and not (is_alone and address.ip):
         return None
     return address

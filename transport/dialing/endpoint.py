@@ -29,6 +29,7 @@ from transport.dialing.http_messages import (
     parse_request,
     parse_response,
 )
+from transport.dialing.link_local import connect_link_local
 from transport.lifetime import RunningPart
 from transport.rate_limit import TokenBuckets
 
@@ -255,6 +256,8 @@ async def _connect(
     """Return a connection that buffers `limit` bytes, or raise `PostError`."""
     try:
         async with asyncio.timeout(CONNECT_SECONDS):
+            if isinstance(address.ip, IPv6Address) and address.ip.is_link_local:
+                return await connect_link_local(address, limit)
             return await asyncio.open_connection(
                 address.host, address.port, limit=limit, happy_eyeballs_delay=0.25
             )

@@ -36,6 +36,12 @@ class RelayFailure(StrEnum):
 
     UNREACHABLE = "nothing answers at the address of the relay"
     NO_RELAY = "something else than a relay answers at its address"
+    GATEWAY = (
+        "the web server in front of the relay answers, but the relay does not (502,"
+        " 503 or 504)"
+    )
+    TOO_MANY = "the relay gets too many requests from this network (429)"
+    PROXY = "the relay answers neither through the proxy of this network nor directly"
     CERTIFICATE = "the certificate of the server at that address is not valid"
     NOT_PROVED = "what answered could not prove to be the relay"
     BROKE_OFF = "the connection with the relay broke off"
@@ -257,6 +263,17 @@ FIXES: Final[Mapping[FailureCause | RelayFailure, str]] = {
     RelayFailure.NO_RELAY: (
         "Check the address and the port. Behind a reverse proxy, the path has to lead"
         " to the relay, and WebSockets must be allowed."
+    ),
+    RelayFailure.GATEWAY: (
+        "The address is right. If it lasts, ask who runs the relay to start it again."
+    ),
+    RelayFailure.TOO_MANY: (
+        "Wait a minute. If it lasts, and the relay is behind a web server, it needs"
+        " the option --behind-proxy."
+    ),
+    RelayFailure.PROXY: (
+        "Check that the relay runs, and that HTTPS_PROXY names an HTTP proxy, with"
+        " its password if it has one. Many proxies lead only to port 443."
     ),
     RelayFailure.CERTIFICATE: "Ask who runs the server to renew its certificate.",
     RelayFailure.NOT_PROVED: (

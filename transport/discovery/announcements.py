@@ -5,7 +5,7 @@ announcements, so they are decoded within strict limits.
 """
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import Final, TypeAlias
 
 import msgspec
@@ -37,6 +37,8 @@ class RawAnnouncement(msgspec.Struct, frozen=True):
     port: int | None
     hosts: tuple[str, ...]
     """IP addresses as text."""
+    is_link_local: bool = False
+    """Whether this machine has only link-local addresses where it heard this."""
 
 
 class AnnouncedDevice(msgspec.Struct, frozen=True):
@@ -80,7 +82,8 @@ def decode_announcement(
     """Return the checked announcement, or raise `MalformedError`.
 
     Loopback addresses are accepted only if this machine has no other network
-    (`is_alone`): anybody on a network could name them.
+    (`is_alone`): anybody on a network could name them. Link-local ones are accepted
+    only where this machine has no others either.
     """
     properties = raw.properties
     size = sum(len(name) + len(value or b"") for name, value in properties.items())
@@ -90,7 +93,7 @@ def decode_announcement(
         raise MalformedError("An announcement has another version; ignored.")
     if not _LABEL.fullmatch(raw.label):
         raise MalformedError("An announcement has an invalid name; ignored.")
-    addresses = _addresses(raw.hosts, raw.port or 0, is_alone=is_alone)
+    addresses = _addresses(raw, is_alone=is_alone)
     if not addresses:
         raise MalformedError("An announcement has no usable address; ignored.")
     if b"pair" not in properties:
@@ -101,19 +104,18 @@ def decode_announcement(
     return PairingOffer(int(nameplate), addresses)
 
 
-def _addresses(
-    hosts: Iterable[str], port: int, *, is_alone: bool
-) -> tuple[Address, ...]:
-    """Return the usable addresses among `hosts`, at most `MAX_ADDRESSES`."""
+def _addresses(raw: RawAnnouncement, *, is_alone: bool) -> tuple[Address, ...]:
+    """Return the usable addresses of an announcement, at most `MAX_ADDRESSES`."""
     usable: dict[Address, None] = {}
-    for host in hosts:
+    for host in raw.hosts:
         if len(usable) == MAX_ADDRESSES:
             break
         try:
-            address = Address.checked(host, port)
+            address = Address.checked(host, raw.port or 0)
         except InvalidError:
             continue
-        is_allowed = is_alone or address.reach is not Reach.MACHINE
-        if address.ip is not None and not address.ip.is_link_local and is_allowed:
+        if address.ip is None or (address.ip.is_link_local and not raw.is_link_local):
+            continue
+        if is_alone or address.reach is not Reach.MACHINE:
             usable[address] = None
     return tuple(usable)

@@ -6,10 +6,11 @@ Specification: docs/protocol/discovery.md. Rules of this file:
    So a slow caller needs no queue.
 2. If multicast does not work on this network, an event reports the cause, and discovery
    tries again later.
+3. Each network hears only the addresses that this machine has there. A VPN hears none.
 """
 
 import asyncio
-from collections import defaultdict, deque
+from collections import defaultdict
 from collections.abc import (
     AsyncIterator,
     Awaitable,
@@ -19,13 +20,15 @@ from collections.abc import (
     Sequence,
 )
 from contextlib import AsyncExitStack, asynccontextmanager, contextmanager
+from importlib import import_module
+from itertools import product
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 import msgspec
 
 from crdt.errors import MalformedError
 from crdt.ids import DeviceId
-from transport.addresses import Address, IpAddress
+from transport.addresses import Address
 from transport.discovery.announcements import (
     AnnouncedDevice,
     PairingOffer,
@@ -36,8 +39,9 @@ from transport.discovery.announcements import (
     presence_properties,
 )
 from transport.discovery.causes import MulticastCause, MulticastError
+from transport.discovery.local_addresses import LocalNetwork
 from transport.discovery.tokens import TokenSecrets, expected_tokens, own_token, slot_at
-from transport.lifetime import RunningPart, run_with
+from transport.lifetime import RunningPart, run_apart, run_with
 from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:
@@ -46,7 +50,8 @@ if TYPE_CHECKING:
 MAX_STRANGERS: Final = 256
 """Unknown tokens that are kept: one may belong to a member that joins later."""
 MAX_PER_MEMBER: Final = 4
-"""Announcements of one member that are accepted at a time."""
+"""Announcements of one member that are accepted at a time; one for each network."""
+MAX_NETWORKS: Final = 8
 RETRY_SECONDS: Final = 30.0
 CHECK_HOUR_SECONDS: Final = 30.0
 """Interval for checking the clock: tokens change each hour."""
@@ -150,10 +155,10 @@ class Discovery(RunningPart):
         self,
         port: int,
         secrets: Callable[[], TokenSecrets],
-        local: Callable[[], Sequence[IpAddress]],
+        local: Callable[[], Sequence[LocalNetwork]],
         clock_ms: Callable[[], int],
     ) -> None:
-        """Set up; `port` is that of the endpoint, `local` returns our addresses.
+        """Set up; `port` is that of the endpoint, `local` returns our networks.
 
         `secrets` is called when the hour changes and after `refresh_tokens`, `local`
         each time the network is opened.
@@ -211,11 +216,10 @@ class Discovery(RunningPart):
 
     async def _run(self) -> None:
         while True:
-            local = self._local()
             try:
-                async with await _multicast(local) as multicast:
+                async with _opened(self._local()) as networks:
                     self._set_cause(None)
-                    await self._serve(multicast, local)
+                    await self._serve(networks)
             except* MulticastError as failed:
                 self._set_cause(_first_cause(failed))
                 await wait_at_most(self._reopening, RETRY_SECONDS)
@@ -223,20 +227,16 @@ class Discovery(RunningPart):
             self._nearby.clear()
             self._news.set()
 
-    async def _serve(self, multicast: "Multicast", local: Sequence[IpAddress]) -> None:
+    async def _serve(self, networks: Sequence["Multicast"]) -> None:
         """Announce and listen until `reopen` is called."""
         async with asyncio.TaskGroup() as tasks:
-            loops = (
-                tasks.create_task(self._announce(multicast, local)),
-                tasks.create_task(self._listen(multicast, local)),
-            )
+            work = (self._announce(networks), *map(self._listen, networks))
+            loops = [tasks.create_task(each) for each in work]
             await self._reopening.wait()
             for each in loops:
                 each.cancel()
 
-    async def _announce(
-        self, multicast: "Multicast", local: Sequence[IpAddress]
-    ) -> None:
+    async def _announce(self, networks: Sequence["Multicast"]) -> None:
         """Keep our announcements and the expected tokens up to date."""
         announced: set[str] = set()
         while True:
@@ -246,19 +246,20 @@ class Discovery(RunningPart):
             wanted = {label_of(own_token(known, slot)): presence_properties()}
             for label, nameplate in self._offers.items():
                 wanted[label] = pairing_properties(nameplate)
-            for label in wanted.keys() - announced:
-                await multicast.announce(label, self._port, local, wanted[label])
-            for label in announced - wanted.keys():
-                await multicast.withdraw(label)
+            for label, each in product(wanted.keys() - announced, networks):
+                await each.announce(label, self._port, wanted[label])
+            for label, each in product(announced - wanted.keys(), networks):
+                await each.withdraw(label)
             announced = set(wanted)
             await wait_at_most(self._refreshing, CHECK_HOUR_SECONDS)
             self._refreshing.clear()
 
-    async def _listen(self, multicast: "Multicast", local: Sequence[IpAddress]) -> None:
-        is_alone = _is_alone(local)
+    async def _listen(self, multicast: "Multicast") -> None:
+        network = multicast.network
         while True:
             for label, raw in (await multicast.next_changes()).items():
-                self._nearby.update(label, raw, is_alone=is_alone)
+                place = f"{label} {network.interface}"
+                self._nearby.update(place, raw, is_alone=_is_alone(network))
             self._news.set()
 
     def _set_cause(self, cause: MulticastCause | None) -> None:
@@ -268,7 +269,7 @@ class Discovery(RunningPart):
 
 @asynccontextmanager
 async def pairing_offers(
-    nameplate: int, local: Sequence[IpAddress]
+    nameplate: int, local: Sequence[LocalNetwork]
 ) -> AsyncIterator[Callable[[], Awaitable[tuple[Address, ...]]]]:
     """Listen for devices that wait for pairing under `nameplate`.
 
@@ -276,41 +277,54 @@ async def pairing_offers(
     the same number at the same time: only the rest of the pairing code tells which
     device is meant. Raises `MulticastError`.
     """
-    async with await _multicast(local) as multicast:
+    waiting: asyncio.Queue[tuple[Address, ...]] = asyncio.Queue(MAX_STRANGERS)
+    seen: set[tuple[Address, ...]] = set()
 
-        async def next_offer() -> tuple[Address, ...]:
-            while not waiting:
-                for raw in (await multicast.next_changes()).values():
-                    addresses = _offer_addresses(raw, nameplate, local)
-                    if addresses and addresses not in seen:
-                        waiting.append(addresses)
-                        seen.add(addresses)
-            return waiting.popleft()
+    async def listen(multicast: "Multicast") -> None:
+        while True:
+            for raw in (await multicast.next_changes()).values():
+                addresses = _offer_addresses(raw, nameplate, multicast.network)
+                if addresses and addresses not in seen:
+                    seen.add(addresses)
+                    await waiting.put(addresses)
 
-        waiting: deque[tuple[Address, ...]] = deque()
-        seen: set[tuple[Address, ...]] = set()
-        yield next_offer
+    async with _opened(local) as networks, AsyncExitStack() as listening:
+        for each in networks:
+            run_apart(listening, listen(each))
+        yield waiting.get
 
 
-async def _multicast(local: Sequence[IpAddress]) -> "Multicast":
-    """Return the way to the network; a thread loads its library, which takes long."""
+@asynccontextmanager
+async def _opened(local: Sequence[LocalNetwork]) -> AsyncIterator[list["Multicast"]]:
+    """Open all networks that can multicast; raises `MulticastError` if none can."""
+    await asyncio.to_thread(
+        import_module, "transport.discovery.multicast"
+    )  # it is slow
+    from transport.discovery.multicast import Multicast
 
-    def load() -> "Multicast":
-        from transport.discovery.multicast import Multicast
-
-        return Multicast(local)
-
-    return await asyncio.to_thread(load)
+    opened: list[Multicast] = []
+    failure = MulticastError(MulticastCause.NO_INTERFACE)
+    try:
+        for network in [each for each in local if not each.is_vpn][:MAX_NETWORKS]:
+            try:
+                opened.append(await Multicast(network).open())
+            except MulticastError as error:
+                failure = error
+        if not opened:
+            raise failure
+        yield opened
+    finally:
+        await asyncio.gather(*(each.close() for each in opened))
 
 
 def _offer_addresses(
-    raw: RawAnnouncement | None, nameplate: int, local: Sequence[IpAddress]
+    raw: RawAnnouncement | None, nameplate: int, network: LocalNetwork
 ) -> tuple[Address, ...] | None:
     """Return the addresses of a pairing offer under `nameplate`, else None."""
     if raw is None:
         return None
     try:
-        announcement = decode_announcement(raw, is_alone=_is_alone(local))
+        announcement = decode_announcement(raw, is_alone=_is_alone(network))
     except MalformedError:
         return None
     if isinstance(announcement, PairingOffer) and announcement.nameplate == nameplate:
@@ -318,9 +332,9 @@ def _offer_addresses(
     return None
 
 
-def _is_alone(local: Sequence[IpAddress]) -> bool:
+def _is_alone(network: LocalNetwork) -> bool:
     """Whether this machine has no network but loopback."""
-    return all(ip.is_loopback for ip in local)
+    return network.addresses[0].is_loopback
 
 
 def _first_cause(group: BaseExceptionGroup[MulticastError]) -> MulticastCause:

@@ -1,7 +1,10 @@
-"""Asks the operating system for the addresses of this machine."""
+"""Asks the operating system for the networks and addresses of this machine."""
 
+import asyncio
+import errno
 import ipaddress
 import socket
+import struct
 import sys
 from collections.abc import Iterator
 from contextlib import suppress
@@ -9,8 +12,11 @@ from types import TracebackType
 from typing import Final, Self
 
 import ifaddr
+import msgspec
 
 from transport.addresses import IpAddress
+from transport.routers import default_routes
+from transport.waiting import wait_at_most
 
 MAX_LOCAL_ADDRESSES: Final = 8
 _CONTAINER_INTERFACES: Final = (
@@ -22,26 +28,61 @@ _CONTAINER_INTERFACES: Final = (
     "lxd",
     "cni",
     "podman",
+    "vnet",
+    "cali",
 )
 """Interfaces to containers on this machine. Many machines use the same addresses for
 them, and other machines cannot reach them."""
-_NEWS_OF_ADDRESSES: Final = 0x10 | 0x100
-"""The groups `RTMGRP_IPV4_IFADDR` and `RTMGRP_IPV6_IFADDR` of rtnetlink(7)."""
+_VPN_INTERFACES: Final = ("tun", "tap", "utun", "wg", "tailscale", "zt", "ham", "vpn")
+"""On Linux, most tunnels are also known by a flag, whatever their names are."""
+_GET_FLAGS, _POINT_TO_POINT, _HAS_CARRIER = 0x8913, 0x10, 0x40
+"""`SIOCGIFFLAGS`, `IFF_POINTOPOINT` and `IFF_RUNNING` of netdevice(7)."""
+_NEWS_OF_ADDRESSES: Final = 0x1 | 0x10 | 0x100
+"""The groups `RTMGRP_LINK`, `_IPV4_IFADDR` and `_IPV6_IFADDR` of rtnetlink(7)."""
 _NEWS_AT_ONCE: Final = 64
-_LOOPBACK: Final = ipaddress.IPv4Address("127.0.0.1")
-_last_found: list[IpAddress] = [_LOOPBACK]
+_SETTLE_SECONDS: Final = 0.2
+"""Addresses and routes of a new network come one after the other."""
 
 
-def local_addresses() -> tuple[IpAddress, ...]:
-    """Return the addresses at which other machines may reach this one, IPv4 first.
+class LocalNetwork(msgspec.Struct, frozen=True):
+    """A network that this machine is in."""
+
+    interface: str
+    addresses: tuple[IpAddress, ...]
+    """Those of this machine there, IPv4 first; link-local ones if it has no others."""
+    is_vpn: bool = False
+
+    @property
+    def is_link_local(self) -> bool:
+        """Whether nobody gives out addresses there, as on a plain cable."""
+        return self.addresses[0].is_link_local
+
+
+_ALONE: Final = LocalNetwork("", (ipaddress.IPv4Address("127.0.0.1"),))
+_last_found: list[LocalNetwork] = [_ALONE]
+
+
+def local_networks() -> tuple[LocalNetwork, ...]:
+    """Return the networks of this machine: that of its router first, VPNs last.
 
     Without any network this is loopback, so that devices on one machine still find
     each other. If the system cannot answer, because no file descriptor is free, this is
     the answer of last time.
     """
     with suppress(OSError):
-        _last_found[:] = _find_addresses()
+        _last_found[:] = _find_networks()
     return tuple(_last_found)
+
+
+def local_addresses() -> tuple[IpAddress, ...]:
+    """Return the addresses at which other machines may reach this one, the best first.
+
+    The first address of each network comes before all others.
+    """
+    networks = local_networks()
+    first = [each.addresses[0] for each in networks]
+    more = [ip for each in networks for ip in each.addresses[1:]]
+    return tuple(dict.fromkeys(first + more))[:MAX_LOCAL_ADDRESSES]
 
 
 class AddressWatch:
@@ -54,7 +95,7 @@ class AddressWatch:
     def __enter__(self) -> Self:
         """Begin to listen."""
         self._news = _open_news()
-        self._known = list(local_addresses())
+        self._known = set(local_networks())
         self._is_due = False
         return self
 
@@ -68,13 +109,27 @@ class AddressWatch:
         if self._news is not None:
             self._news.close()
 
+    async def wait(self, seconds: float) -> None:
+        """Return when the addresses may be others, or after so many seconds."""
+        if self._news is None:
+            await asyncio.sleep(seconds)
+            return
+        loop, told = asyncio.get_running_loop(), asyncio.Event()
+        loop.add_reader(self._news, told.set)
+        try:
+            await wait_at_most(told, seconds)
+        finally:
+            loop.remove_reader(self._news)
+        if told.is_set():
+            await asyncio.sleep(_SETTLE_SECONDS)
+
     def has_changed(self) -> bool:
         """Return whether the addresses are others than at the last call."""
         self._is_due = self._has_news() or self._is_due
         before = self._known
         if self._is_due:
             with suppress(OSError):  # no file descriptor is free: it asks next time
-                self._known = _find_addresses()
+                self._known = set(_find_networks())
                 self._is_due = False
         return self._known != before
 
@@ -107,17 +162,61 @@ def _open_news() -> socket.socket | None:
     return news
 
 
-def _find_addresses() -> list[IpAddress]:
-    found = sorted(set(_reachable_addresses()), key=lambda ip: (ip.version, int(ip)))
-    return found[:MAX_LOCAL_ADDRESSES] or [_LOOPBACK]
+def _find_networks() -> list[LocalNetwork]:
+    routed = [each.interface for each in default_routes()]
+
+    def rank(network: LocalNetwork) -> tuple[object, ...]:
+        name, ip = network.interface, network.addresses[0]
+        place = routed.index(name) if name in routed else len(routed)
+        return network.is_vpn, place, network.is_link_local, ip.version, ip
+
+    return sorted(_networks(), key=rank) or [_ALONE]
 
 
-def _reachable_addresses() -> Iterator[IpAddress]:
+def _networks() -> Iterator[LocalNetwork]:
+    found: dict[str, set[IpAddress]] = {}
     for adapter in ifaddr.get_adapters():
-        if adapter.name.startswith(_CONTAINER_INTERFACES):
-            continue
-        for each in adapter.ips:
-            text = each.ip if isinstance(each.ip, str) else each.ip[0]
-            ip = ipaddress.ip_address(text)
-            if not (ip.is_loopback or ip.is_link_local or ip.is_unspecified):
-                yield ip
+        if not adapter.name.startswith(_CONTAINER_INTERFACES):
+            name = adapter.name.partition(":")[0]  # eth0:1 is an address of eth0
+            found.setdefault(name, set()).update(_usable_addresses(adapter))
+    for name, addresses in found.items():
+        flags = _flags(name)
+        is_vpn = name.startswith(_VPN_INTERFACES) or bool(flags & _POINT_TO_POINT)
+        given = {ip for ip in addresses if not ip.is_link_local}
+        chosen = given if given or is_vpn else addresses
+        if chosen and flags & _HAS_CARRIER:
+            ordered = sorted(chosen, key=lambda ip: (ip.version, ip))
+            yield LocalNetwork(name, tuple(ordered[:MAX_LOCAL_ADDRESSES]), is_vpn)
+
+
+def _usable_addresses(adapter: ifaddr.Adapter) -> Iterator[IpAddress]:
+    for each in adapter.ips:
+        ip = ipaddress.ip_address(each.ip if isinstance(each.ip, str) else each.ip[0])
+        is_ready = isinstance(each.ip, str) or _is_ready(*each.ip)
+        if is_ready and not (ip.is_loopback or ip.is_unspecified):
+            yield ip
+
+
+def _is_ready(host: str, flow: int, zone: int) -> bool:
+    """Whether an IPv6 address can be used: the system first checks it for a second."""
+    with socket.socket(socket.AF_INET6, socket.SOCK_DGRAM) as probe:
+        try:
+            probe.bind((host, 0, flow, zone))
+        except OSError as error:
+            return error.errno != errno.EADDRNOTAVAIL
+    return True
+
+
+def _flags(interface: str) -> int:
+    if sys.platform != "linux":
+        return _HAS_CARRIER
+    import fcntl
+
+    with socket.socket(type=socket.SOCK_DGRAM) as probe:
+        asked = struct.pack("16s24x", interface.encode(errors="surrogateescape"))
+        try:
+            return int(
+                struct.unpack_from("16xH", fcntl.ioctl(probe, _GET_FLAGS, asked))[0]
+            )
+        except OSError as error:  # it has just gone, or the system does not tell
+            return 0 if error.errno == errno.ENODEV else _HAS_CARRIER

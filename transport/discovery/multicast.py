@@ -1,15 +1,17 @@
 """Announces and finds services by multicast DNS: the only file that uses zeroconf.
 
-An instance uses a fixed set of network interfaces. When they change, make a new one.
+An instance speaks in one network, and tells only the addresses that this machine has
+there (RFC 6762, 6.2). When they change, make a new one.
 """
 
 import asyncio
 import contextlib
 import errno
 import logging
+import os
 import socket
+import sys
 from collections.abc import Mapping, Sequence
-from types import TracebackType
 from typing import Final, Self
 
 from zeroconf import (
@@ -27,6 +29,7 @@ from transport.discovery.announcements import (
     RawAnnouncement,
 )
 from transport.discovery.causes import MulticastCause, MulticastError
+from transport.discovery.local_addresses import LocalNetwork
 
 MAX_WAITING: Final = 256
 """Service names that may wait to be resolved; further ones are dropped."""
@@ -41,30 +44,32 @@ _GROUP: Final = "224.0.0.251"
 class Multicast:
     """Announces services on the local network and reports those of others."""
 
-    def __init__(self, interfaces: Sequence[IpAddress]) -> None:
-        self._interfaces = tuple(interfaces)
+    def __init__(self, network: LocalNetwork) -> None:
+        self.network: Final = network
         self._announced: dict[str, AsyncServiceInfo] = {}
         self._changes: dict[str, ServiceStateChange] = {}
         self._changed = asyncio.Event()
         self._zeroconf: AsyncZeroconf | None = None
         self._browser: AsyncServiceBrowser | None = None
 
-    async def __aenter__(self) -> Self:
+    async def open(self) -> Self:
+        """Begin to listen, until `close`. Raises `MulticastError`."""
         # The library would log names and bytes that strangers sent.
         logging.getLogger("zeroconf").setLevel(logging.CRITICAL + 1)
         # If one interface cannot multicast, the library would fail for all of them.
-        usable = [str(ip) for ip in self._interfaces if _may_join(ip)]
+        usable = [str(ip) for ip in self.network.addresses if _may_join(ip)]
         if not usable:
             raise MulticastError(MulticastCause.NO_INTERFACE)
         try:
             self._zeroconf = AsyncZeroconf(interfaces=usable)
             await self._zeroconf.zeroconf.async_wait_for_start()
         except (OSError, RuntimeError, ZeroconfError) as error:
-            await self._close()
+            await self.close()
             raise MulticastError(_cause(error)) from None
         if not self._zeroconf.zeroconf.engine.senders:
-            await self._close()
+            await self.close()
             raise MulticastError(MulticastCause.NO_INTERFACE)
+        self._keep_to_network(self._zeroconf.zeroconf)
         # Several programs may share the port, and a unicast answer may reach the wrong
         # one. So we ask for multicast answers (QM).
         self._browser = AsyncServiceBrowser(
@@ -75,19 +80,19 @@ class Multicast:
         )
         return self
 
-    async def __aexit__(
-        self,
-        kind: type[BaseException] | None,
-        error: BaseException | None,
-        trace: TracebackType | None,
-    ) -> None:
-        await self._close()
+    def _keep_to_network(self, zeroconf: Zeroconf) -> None:
+        """Hear no other network: Linux passes on all that any socket has asked for."""
+        if sys.platform != "linux" or not self.network.interface:
+            return
+        name = os.fsencode(self.network.interface)
+        for each in zeroconf.engine.readers:
+            with contextlib.suppress(OSError):  # before Linux 5.7, only root may
+                each.sock.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, name)
 
     async def announce(
         self,
         label: str,
         port: int,
-        hosts: Sequence[IpAddress],
         properties: Mapping[bytes, bytes | None],
     ) -> None:
         """Announce a service under `label`, which has to be unique.
@@ -100,7 +105,7 @@ class Multicast:
             port=port,
             properties=dict(properties),
             server=f"{label}.local.",
-            addresses=[ip.packed for ip in hosts],
+            addresses=[ip.packed for ip in self.network.addresses],
         )
         self._announced[label] = service
         try:
@@ -178,6 +183,7 @@ class Multicast:
             properties=dict(service.properties),
             port=service.port,
             hosts=tuple(service.parsed_addresses()),
+            is_link_local=self.network.is_link_local,
         )
 
     def _note(
@@ -198,7 +204,7 @@ class Multicast:
             raise MulticastError(MulticastCause.BROKEN)
         return self._zeroconf
 
-    async def _close(self) -> None:
+    async def close(self) -> None:
         """Withdraw all services, if that works in time, and close the sockets."""
         zeroconf, self._zeroconf = self._zeroconf, None
         if zeroconf is None:

@@ -4,6 +4,7 @@ import asyncio
 import ssl
 from importlib import import_module
 from typing import TYPE_CHECKING, Final, Self
+from urllib.parse import urlsplit
 
 from aiohttp import web
 from aiohttp.client_exceptions import (
@@ -12,16 +13,24 @@ from aiohttp.client_exceptions import (
     WSServerHandshakeError,
 )
 
+from transport.addresses import Address
 from transport.dialing.reasons import RelayFailure
 from transport.relay.failures import RelayError
+from transport.relay.proxies import proxy_for
 from transport.streams.connection import MAX_SOCKET_MESSAGE_BYTES
 
 if TYPE_CHECKING:
     from aiohttp.client import ClientSession, ClientWebSocketResponse
 
+    from transport.relay.tunnel import TunnelConnector
+
 CONNECT_SECONDS: Final = 10
 CLOSE_SECONDS: Final = 1
 """The other end has this time to answer that it closes, too."""
+_STATUSES: Final = {
+    429: RelayFailure.TOO_MANY,
+    **dict.fromkeys((502, 503, 504), RelayFailure.GATEWAY),
+}
 
 
 class WebSocket:
@@ -38,17 +47,45 @@ class WebSocket:
 
     @classmethod
     async def connect(cls, url: str) -> Self:
-        """Return a socket to the relay at `url`, or raise `RelayError`."""
+        """Return a socket to the relay at `url`, or raise `RelayError`.
+
+        A proxy that the environment names is tried first. It may be that of another
+        network, or refuse the port; then the relay is asked directly.
+        """
         # The client is only for relays, and takes a tenth of a second to import.
-        await asyncio.to_thread(import_module, "aiohttp.client")
+        for name in ("aiohttp.client", "urllib.request", "transport.relay.tunnel"):
+            await asyncio.to_thread(import_module, name)
+        from urllib.request import getproxies_environment
+
+        from transport.relay.tunnel import TunnelConnector
+
+        context, relay = await _certificates(url), _address(url)
+        try:
+            proxy = proxy_for(relay, getproxies_environment())
+            tunnel = None if proxy is None else TunnelConnector(proxy, relay, context)
+            return await cls._connect(url, context, tunnel)
+        except RelayError as error:
+            if error.failure is not RelayFailure.PROXY:
+                raise
+        try:
+            return await cls._connect(url, context, None)
+        except RelayError as direct:
+            if direct.failure is RelayFailure.UNREACHABLE:
+                raise RelayError(RelayFailure.PROXY) from None
+            raise
+
+    @classmethod
+    async def _connect(
+        cls, url: str, context: ssl.SSLContext | None, tunnel: "TunnelConnector | None"
+    ) -> Self:
         from aiohttp.client import ClientSession, ClientTimeout, ClientWSTimeout
 
-        session = ClientSession(timeout=ClientTimeout(total=None))
+        session = ClientSession(connector=tunnel, timeout=ClientTimeout(total=None))
         try:
             async with asyncio.timeout(CONNECT_SECONDS):
                 socket = await session.ws_connect(
                     url,
-                    ssl=await _certificates(url),
+                    ssl=context or True,
                     timeout=ClientWSTimeout(ws_close=CLOSE_SECONDS),
                     max_msg_size=MAX_SOCKET_MESSAGE_BYTES,
                 )
@@ -96,19 +133,24 @@ class WebSocket:
                 await self._session.close()
 
 
-async def _certificates(url: str) -> ssl.SSLContext | bool:
+async def _certificates(url: str) -> ssl.SSLContext | None:
     """Return what proves who the relay is: the certificates that this machine trusts.
 
     aiohttp's own context has those that it trusted when the client was imported.
     """
     if not url.startswith("wss:"):
-        return True
+        return None
     return await asyncio.to_thread(ssl.create_default_context)
+
+
+def _address(url: str) -> Address:
+    parts = urlsplit(url)
+    return Address(parts.hostname or "", parts.port or 443)
 
 
 def _failure(error: Exception) -> RelayFailure:
     if isinstance(error, WSServerHandshakeError):
-        return RelayFailure.NO_RELAY
+        return _STATUSES.get(error.status, RelayFailure.NO_RELAY)
     if isinstance(error, ClientConnectorCertificateError):
         return RelayFailure.CERTIFICATE
     return RelayFailure.UNREACHABLE

@@ -8,6 +8,7 @@ from aiohttp import web
 
 from crdt.errors import InvalidError
 from crdt.ids import DeviceId, format_id, parse_id
+from daemon.api.devices.outer_address import OuterDocument, outer_document
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.devices.report import DeviceReport
@@ -79,6 +80,8 @@ class PeerList(msgspec.Struct, frozen=True):
     """The devices with which this one tries to keep a link."""
 
     items: list[PeerDocument]
+    outer: OuterDocument
+    """Where this device is reached from other networks."""
     next: None = None
 
 
@@ -198,7 +201,8 @@ async def list_peers(call: Call) -> web.Response:
                     addresses=list(each.addresses),
                 )
                 for each in call.service.devices.peers()
-            ]
+            ],
+            outer_document(call.service.mesh.outer),
         )
     )
 

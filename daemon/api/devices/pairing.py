@@ -19,6 +19,7 @@ from daemon.api.shapes import Request
 from daemon.interchange.timestamps import format_time
 from daemon.pairing.afar import parse_place
 from daemon.pairing.joining import PairingLostError
+from daemon.pairing.nearby import endpoints
 from daemon.pairing.pairing import InvitationStatus
 from transport.pairing.pairing_code import parse_link
 
@@ -37,6 +38,10 @@ class Opened(Confidential, frozen=True):
     expires_at: str
     endpoint: str | None
     """Address of this device, needed if the new device does not find it."""
+    endpoints: list[str]
+    """`endpoint`, and an address in each other network that this device is in."""
+    outer: str | None
+    """Address of this device for a new device in another home, if it has one."""
     relay: str | None = None
     """Address of a relay at which this device waits, for one in another network."""
 
@@ -106,6 +111,7 @@ async def post_pairing(call: Call) -> web.Response:
         raise ConflictError(message)
     svg = await asyncio.to_thread(_load_svg)
     opened = await call.service.peering.pairing.open()
+    outer = call.service.mesh.outer.state.address
     return json_response(
         Opened(
             code=opened.code,
@@ -114,6 +120,8 @@ async def post_pairing(call: Call) -> web.Response:
             expires_at=format_time(call.service.wall_ms() + opened.lifetime_ms),
             endpoint=opened.endpoint,
             relay=opened.relay,
+            endpoints=endpoints(call.service.mesh.whereabouts.peer_port),
+            outer=None if outer is None else str(outer),
         ),
         HTTPStatus.CREATED,
     )

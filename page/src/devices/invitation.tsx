@@ -99,9 +99,9 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
             {add.address} <span class="device-address">{invitation.endpoint}</span>
           </p>
         )}
-        {invitation.relay && (
+        {(invitation.relay ?? invitation.outer) && (
           <p class="faint">
-            {add.relay} <span class="device-address">{invitation.relay}</span>
+            {add.relay} <span class="device-address">{invitation.relay ?? invitation.outer}</span>
           </p>
         )}
         <p class="device-ways">

@@ -277,6 +277,14 @@ EXAMPLES: Final = {
     "POST /v1/relays": Example(document={"address": "127.0.0.1:1"}, refusal=409),
     "DELETE /v1/relays/{id}": Example(ABSENT_DEVICE, refusal=404),
     "GET /v1/peers": Example(),
+    "GET /v1/peers/outer": Example(),
+    "PATCH /v1/peers/outer": Example(  # nothing here may ask the real router
+        document={"map_port": False},
+        broken={
+            "outer_address": (1, "", "nowhere", "10.0.0.1:7374", "100.64.0.1:7374"),
+            "map_port": (1, None, "yes"),
+        },
+    ),
     "POST /v1/peers": Example(document={"address": "192.0.2.1:7374"}),
     "POST /v1/sync": Example(document={}),
     "GET /v1/files": Example(),

@@ -19,7 +19,7 @@ from transport.discovery.discovery import (
     PeerLost,
     pairing_offers,
 )
-from transport.discovery.local_addresses import local_addresses
+from transport.discovery.local_addresses import local_networks
 from transport.discovery.tokens import TokenSecrets, token_secrets
 
 KEYS = new_space_keys(bytes(32))
@@ -53,7 +53,7 @@ async def take_part(number: int, port: int) -> None:
     async with Discovery(
         port,
         secrets=lambda: known_to(number),
-        local=local_addresses,
+        local=local_networks,
         clock_ms=lambda: int(time.time() * 1000),
     ) as discovery:
         with discovery.offering(number, bytes([number]) * 16):
@@ -64,7 +64,7 @@ async def take_part(number: int, port: int) -> None:
 
 async def look_for(nameplate: int) -> None:
     """Tell where devices wait to be paired under `nameplate`."""
-    async with pairing_offers(nameplate, local_addresses()) as next_offer:
+    async with pairing_offers(nameplate, local_networks()) as next_offer:
         while True:
             say({"offer": [str(each) for each in await next_offer()]})
 

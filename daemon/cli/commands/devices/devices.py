@@ -272,10 +272,35 @@ def chosen_device(known: list[Any], text: str, unknown: str = _UNKNOWN) -> Docum
 @click.option(
     "--add", metavar="HOST:PORT", help="Look for your other devices at this address."
 )
+@click.option(
+    "--outer",
+    metavar="HOST:PORT|off",
+    help="The public address of a port that your router forwards to this device.",
+)
+@click.option(
+    "--map-port",
+    type=click.Choice(("on", "off")),
+    help="Ask the router of this network to forward a port (PCP, NAT-PMP or UPnP).",
+)
 @pass_session
-def peers(session: Session, *, add: str | None) -> None:
-    """List the links to your other devices, or add an address to look for them."""
+def peers(
+    session: Session, *, add: str | None, outer: str | None, map_port: str | None
+) -> None:
+    """List the links to your other devices, or add an address to look for them.
+
+    With --outer or --map-port, your devices and the members of your circles can reach
+    this device from other networks. Both hold only in the network where you set them.
+    """
     client = session.client()
+    wish: dict[str, object] = {}
+    if outer is not None:
+        wish["outer_address"] = None if outer == "off" else outer
+    if map_port is not None:
+        wish["map_port"] = map_port == "on"
+    if wish:
+        _change_outer(session, wish)
+        if add is None:
+            return
     if add is not None:
         answer = client.call("POST", "/v1/peers", {"address": add})
         if session.as_json:
@@ -289,8 +314,34 @@ def peers(session: Session, *, add: str | None) -> None:
         return
     if not items(answer):
         click.echo(pasteable(_ONLY))
-        return
-    print_table(_PEER_COLUMNS, [_peer_row(each) for each in items(answer)])
+    else:
+        print_table(_PEER_COLUMNS, [_peer_row(each) for each in items(answer)])
+    if (state := answer.get("outer")) and (state["announced"] or state["cause"]):
+        click.echo()
+        _print_outer(state)
+
+
+def _change_outer(session: Session, wish: Document) -> None:
+    answer = session.client().call("PATCH", "/v1/peers/outer", wish)
+    if session.as_json:
+        print_json(answer)
+    else:
+        _print_outer(answer)
+    if answer["cause"] and any(wish.values()):
+        click.get_current_context().exit(Exit.FAILED)
+
+
+def _print_outer(state: Document) -> None:
+    if state["announced"]:
+        way = (
+            f"mapped by {state['protocol']}" if state["protocol"] else "as you named it"
+        )
+        click.echo(safe_line(f"Outer address: {state['announced']}, {way}."))
+    elif not state["cause"]:
+        click.echo("This device has no outer address.")
+    if state["cause"]:
+        lack = "No port is mapped" if state["announced"] else "No outer address"
+        click.echo(pasteable(safe_line(f"{lack}: {state['cause']}. {state['fix']}")))
 
 
 def _peer_row(peer: Document) -> tuple[str, ...]:

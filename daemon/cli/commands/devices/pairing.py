@@ -170,9 +170,10 @@ def _print_invitation(opened: Document) -> None:
         click.echo(
             f"If it does not find this device: fractality join {code} --at {address}"
         )
-    if opened.get("relay"):
-        relay = safe_line(opened["relay"])
-        click.echo(f"From another network: fractality join {code} --at {relay}")
+    if others := ", ".join(map(safe_line, opened.get("endpoints", ())[1:])):
+        click.echo(f"In its other networks, this device is at: {others}")
+    if afar := safe_line(opened.get("relay") or opened.get("outer") or ""):
+        click.echo(f"From another network: fractality join {code} --at {afar}")
     click.echo()
 
 

@@ -4,7 +4,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.support.simulation.dialling import address, device
-from transport.addresses import Address
+from transport.addresses import Address, Reach
 from transport.dialing.address_book import (
     KEPT_MS,
     MAX_ANNOUNCED,
@@ -38,7 +38,7 @@ def of_ada(book: AddressBook, now_ms: int = NOW_MS) -> list[str]:
 
 @given(st.lists(st.tuples(st.sampled_from([ADA, BEN, EVE]), texts), max_size=60))
 def test_whatever_a_peer_tells_is_bounded(told: list[tuple[object, str]]) -> None:
-    """A peer places few addresses of others, no names, and nothing of this machine."""
+    """A peer places few addresses of others, no names for them, and no loopback."""
     book = AddressBook()
     book.learn(ADA, [address(5)], NOW_MS)
 
@@ -52,7 +52,24 @@ def test_whatever_a_peer_tells_is_bounded(told: list[tuple[object, str]]) -> Non
     ):
         known = book.of_device(each, NOW_MS)
         assert len(known) <= most
-        assert all(one.ip is not None and not one.ip.is_loopback for one in known)
+        assert all(one.reach is not Reach.MACHINE for one in known)
+        assert each == EVE or all(one.ip is not None for one in known)
+
+
+def test_the_way_home_outlasts_all_other_addresses() -> None:
+    """Links in many networks push out neither the outer address nor the name."""
+    book, home = AddressBook(), ["8.8.8.8:1", "home.example:1"]
+    book.learn_from_peer(ADA, [(ADA, each) for each in home], NOW_MS, is_alone=False)
+    for number in range(1, 2 * MAX_PER_DEVICE):
+        book.learn(ADA, [address(number)], NOW_MS + number, AddressOrigin.LINKED)
+    hear(book, "8.8.4.4:1")
+
+    assert set(home) < set(of_ada(AddressBook.from_stored(book.stored(NOW_MS))))
+    assert (ADA, home[0]) in book.to_announce([ADA], NOW_MS)
+
+    book.learn_from_peer(ADA, [(ADA, "9.9.9.9:1")], NOW_MS + 99, is_alone=False)
+    assert of_ada(book)[-2:] == ["9.9.9.9:1", home[1]]
+    assert home[0] not in of_ada(book)
 
 
 def test_what_led_to_a_link_comes_first() -> None:
