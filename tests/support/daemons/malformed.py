@@ -66,6 +66,7 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "code": (1, None, "", "7", "7-orbit", "7-orbit-lantern", "7" * 3000),
     "address": (1, None, "", "nowhere", "192.0.2.1:0", "192.0.2.1:7374:1"),
     "paused": (1, "yes", []),
+    "wait": (1, "yes", []),
     "endpoint": (1, "", "nowhere", "192.0.2.1:0", "192.0.2.1:7374:1"),
     "name": (1, "", " ", "two\nlines", "n" * 256),
     "preset": (1, None, "", "loose"),
