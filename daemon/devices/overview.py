@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection, Sequence
 from typing import Final
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import NotFoundError
 from crdt.ids import DeviceId
@@ -14,6 +15,7 @@ from crdt.roster.roster import Member
 from crdt.store.settings import LeftBehind
 from crdt.vectors import count_missing, merged
 from daemon.devices.mesh import Mesh
+from daemon.devices.obstacles import Surroundings, apart
 from daemon.devices.peer_record import ByRelays
 from daemon.devices.relays import is_relay
 from daemon.devices.report import (
@@ -24,11 +26,12 @@ from daemon.devices.report import (
     unenrolled_report,
 )
 from daemon.devices.roster_upkeep import found_roster, remove_device, rename_device
-from daemon.devices.status import PeerStatus, SpaceState, explain, space_state
+from daemon.devices.status import PeerStatus, SpaceState, Unlinked, explain, space_state
 from daemon.home.upgrade import steps_left
 from daemon.owner.owner import Owner
 from daemon.version import VERSION
-from transport.dialing.reasons import explained
+from transport.dialing.reasons import NeverSeen, NoAddress, NoRoute, explained
+from transport.discovery.local_addresses import is_any_nearby
 
 _REMINDED_MS: Final = 30 * 24 * 3600 * 1000
 """Who has not done it by then does not want that device or circle any more."""
@@ -238,7 +241,31 @@ class Overview(msgspec.Struct, frozen=True):
 
     def _status(self, member: Member) -> PeerStatus:
         relays = ByRelays() if is_relay(member) else self._by_relays(member.device)
-        return self._status_beside(relays, member)
+        status = self._status_beside(relays, member)
+        match status.trouble:
+            case Unlinked(NoRoute() | NoAddress() | NeverSeen()) if not is_relay(
+                member
+            ):
+                found = apart(self._surroundings(member.device))
+                return replace(status, trouble=found or status.trouble)
+            case _:
+                return status
+
+    def _surroundings(self, peer: DeviceId) -> Surroundings:
+        mesh, members = self.mesh, self.mesh.view.holding.roster.members
+        relays = mesh.view.others - mesh.view.other_devices
+        lost = () if relays & mesh.links.linked else relays
+        there, here = mesh.whereabouts.outer_of(peer), mesh.outer.state
+        known = [each.ip for each in mesh.whereabouts.known(peer)]
+        return Surroundings(
+            lost_relay=min(
+                (mesh.view.name(members[each]) for each in lost), default=None
+            ),
+            outer_there=None if there is None else str(there),
+            outer_here=None if here.address is None else str(here.address),
+            outer_cause=here.cause,
+            is_elsewhere=bool(known) and not is_any_nearby(filter(None, known)),
+        )
 
     def _by_relays(self, peer: DeviceId) -> ByRelays:
         """Return what the relays mean for a device; one that is not old goes first."""

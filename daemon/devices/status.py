@@ -15,6 +15,7 @@ from typing import Final, Literal, TypeAlias, assert_never
 import msgspec
 
 from crdt.ids import DeviceId
+from daemon.devices.obstacles import Apart, explain_apart
 from transport.dialing.reasons import Reason, explained
 from transport.space_sync.actions import EndCause, StallCause
 
@@ -137,6 +138,7 @@ class BrokenOff(msgspec.Struct, frozen=True):
 
 Trouble: TypeAlias = (
     Unlinked
+    | Apart
     | Removed
     | KeyMissing
     | SyncPaused
@@ -173,6 +175,7 @@ _ORDER: Final = (
     OldRelay,
     NotBrought,
     Stopped,
+    Apart,
     Unlinked,
 )
 """The order in which troubles are shown: only the first one is."""
@@ -259,6 +262,8 @@ def explain(trouble: Trouble) -> tuple[str, str | None]:
         case Unlinked(reason):
             words = explained(reason)
             return words.text, words.fix
+        case Apart():
+            return explain_apart(trouble)
         case Stopped():
             return "it was stopped", "Start Fractality there; nothing is lost."
         case Carried(folder):

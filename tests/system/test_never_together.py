@@ -80,7 +80,7 @@ def test_a_relay_alone_tells_the_state():
             assert laptop.stop() == 0  # although the relay says nothing
             relay.kill()
             laptop.start(*ALONE)
-            failed = line.run("sync")
+            failed = line.run("sync", "--check")
             assert failed.exit_code == 1
             assert "nothing answers at the address of the relay" in failed.stderr
         finally:
@@ -101,7 +101,7 @@ def test_a_folder_alone_tells_the_state():
         assert laptop.stop() == 0
         check_in_step(laptop.start(*ALONE), phone, str(drop))
         laptop.api.put_node("weir")
-        failed = line.run("sync")
+        failed = line.run("sync", "--check")
         assert failed.exit_code == 1
         assert "the folder is not there now" in failed.stderr
 

@@ -180,8 +180,8 @@ def explained(reason: Reason) -> Explanation:
             addresses = "1 address" if tried == 1 else f"{tried} addresses"
             return Explanation(
                 _again(f"no route: {addresses} tried", next_in),
-                "Check that the device is on, runs Fractality, and is in a network"
-                " that this one reaches.",
+                "Check that the device is on and runs Fractality. If it is in another"
+                " network, add a relay on both: 'fractality relay add ADDRESS#CODE'.",
             )
         case ClockSkew(skew):
             return Explanation(

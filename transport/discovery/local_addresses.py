@@ -6,7 +6,7 @@ import ipaddress
 import socket
 import struct
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from types import TracebackType
 from typing import Final, Self
@@ -83,6 +83,22 @@ def local_addresses() -> tuple[IpAddress, ...]:
     first = [each.addresses[0] for each in networks]
     more = [ip for each in networks for ip in each.addresses[1:]]
     return tuple(dict.fromkeys(first + more))[:MAX_LOCAL_ADDRESSES]
+
+
+def is_any_nearby(addresses: Iterable[IpAddress]) -> bool:
+    """Whether one of the addresses is in a network of this machine, or may be."""
+    try:
+        own = [each for adapter in ifaddr.get_adapters() for each in adapter.ips]
+    except OSError:
+        return True
+    networks = [
+        ipaddress.ip_network(
+            (each.ip if isinstance(each.ip, str) else each.ip[0], each.network_prefix),
+            strict=False,
+        )
+        for each in own
+    ]
+    return any(ip in network for ip in addresses for network in networks)
 
 
 class AddressWatch:

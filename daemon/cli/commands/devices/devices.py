@@ -361,27 +361,29 @@ def _peer_row(peer: Document) -> tuple[str, ...]:
 @click.option(
     "--resume", "change", flag_value="resume", help="Sync again after a pause."
 )
+@click.option(
+    "--check", is_flag=True, help="Exit with 1 if a relay or folder lacks changes."
+)
 @pass_session
-def sync(session: Session, *, change: str | None) -> None:
+def sync(session: Session, *, change: str | None, check: bool) -> None:
     """Connect to all your devices now, and say what happens with each.
 
     It returns when your relays and folders have everything, so that you can pull out
-    a stick. If one of them cannot get it, it says why, and the exit status is 1.
+    a stick. If one of them cannot get it, it says why.
     """
     client = session.client()
     document = {"wait": True} if change is None else {"paused": change == "pause"}
     answer = client.call("POST", "/v1/sync", document)
     while any(each["busy"] for each in answer.get("places", ())):
         answer = client.call("POST", "/v1/sync", document)
+    places = answer.get("places", ())
     if session.as_json:
         print_json(answer)
-        return
-    places = answer.get("places", ())
-    if answer["paused"]:
+    elif answer["paused"]:
         click.echo(pasteable("Syncing is paused. To go on: fractality sync --resume"))
     else:
         _print_plans(answer["devices"], places)
-    if not all(each["complete"] for each in places):
+    if check and not all(each["complete"] for each in places):
         click.get_current_context().exit(Exit.FAILED)
 
 

@@ -113,11 +113,11 @@ def test_sync_names_a_place_that_lacks_changes(others, command_line):
     answer = {"paused": False, "devices": [], "places": [stick]}
     others.answers["POST", "/v1/sync"] = ok(answer)
 
-    failed = command_line.run("sync")
+    failed = command_line.run("sync", "--check")
 
     assert failed.exit_code == 1
     assert "/stick: did not get all changes\n  it is full" in failed.stderr
-    assert command_line.run("--json", "sync").exit_code == 0
+    assert command_line.run("sync").exit_code == 0  # as in every release
 
 
 def test_why_of_an_unknown_device(
