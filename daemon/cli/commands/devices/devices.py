@@ -327,7 +327,8 @@ def _change_outer(session: Session, wish: Document) -> None:
         print_json(answer)
     else:
         _print_outer(answer)
-    if answer["cause"] and any(wish.values()):
+    lacks_address = wish.get("outer_address") and not answer["announced"]
+    if lacks_address or (wish.get("map_port") and answer["cause"]):
         click.get_current_context().exit(Exit.FAILED)
 
 
@@ -339,9 +340,12 @@ def _print_outer(state: Document) -> None:
         click.echo(safe_line(f"Outer address: {state['announced']}, {way}."))
     elif not state["cause"]:
         click.echo("This device has no outer address.")
-    if state["cause"]:
-        lack = "No port is mapped" if state["announced"] else "No outer address"
-        click.echo(pasteable(safe_line(f"{lack}: {state['cause']}. {state['fix']}")))
+    if state["cause"] and state["announced"]:
+        told = f"No port is mapped: {state['cause']}. So it must be forwarded by hand."
+        click.echo(safe_line(told))
+    elif state["cause"]:
+        told = f"No outer address: {state['cause']}. {state['fix']}"
+        click.echo(pasteable(safe_line(told)))
 
 
 def _peer_row(peer: Document) -> tuple[str, ...]:
