@@ -37,7 +37,8 @@ from daemon.home.upgrade import announce_in_terminal, upgrade_home
 from daemon.meaning.model_offer import offer_model
 from daemon.metrics import forget_stalls, run_measured
 from daemon.operations.backups import ScheduledBackups
-from daemon.operations.notify import (
+from daemon.operations.watchdog import loop_watched
+from daemon.services.notify import (
     ALIVE,
     READY,
     STOPPING,
@@ -45,7 +46,6 @@ from daemon.operations.notify import (
     status,
     watchdog_interval,
 )
-from daemon.operations.watchdog import loop_watched
 from daemon.version import VERSION
 from daemon.wiring import DaemonStart, open_daemon
 from transport.dialing.endpoint import bind_port

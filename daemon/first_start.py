@@ -42,8 +42,8 @@ from daemon.home.setup import AskPassphrase, initialise, open_key
 from daemon.home.words import words_shown
 from daemon.metrics import Metrics
 from daemon.operations.browser import open_address
-from daemon.operations.notify import writes_to_journal
 from daemon.pairing.nearby import nearby_deps
+from daemon.services.notify import writes_to_journal
 from daemon.terminal import lines_heard
 
 _INVITATION: Final = """\

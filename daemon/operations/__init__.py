@@ -1,5 +1,4 @@
-"""Runs the daemon as a systemd service, makes backups, and diagnoses faults (`doctor`).
+"""Makes backups, watches the event loop, and diagnoses faults (`doctor`).
 
-What the daemon does for its person does not belong here. Read first: `service`, then
-`doctor`.
+What the daemon does for its person does not belong here. Read first: `doctor`.
 """

@@ -35,11 +35,11 @@ from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import load_secrets, open_key
 from daemon.home.upgrade import upgrade_home
 from daemon.installation import install_command
-from daemon.operations import service
 from daemon.operations.backups import backup_age
 from daemon.operations.finding import CheckFailedError, Finding, check
 from daemon.operations.store_examination import examine_store
-from daemon.operations.systemctl import Machine, Scope, ServiceError, this_machine
+from daemon.services import service
+from daemon.services.systemctl import Machine, Scope, ServiceError, this_machine
 
 if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
     from crdt.store.journal import Totals

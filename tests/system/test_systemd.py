@@ -10,7 +10,7 @@ from typing import Final
 import pytest
 
 from daemon.cli.commands.devices.relay_running import ROOTS_FOLDER
-from daemon.operations.unit_file import fill
+from daemon.services.unit_file import fill
 
 REPOSITORY: Final = Path(__file__).parents[2]
 SCOPES: Final = ("user", "system")

@@ -29,7 +29,7 @@ from daemon.client import connect
 if TYPE_CHECKING:
     from crdt.store.key_sources import KeySource
     from daemon.home.setup import InitResult
-    from daemon.operations.systemctl import Scope
+    from daemon.services.systemctl import Scope
 
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
@@ -368,7 +368,7 @@ def service(
     session: Session, *, verb: Literal["install", "remove", "status"], system: bool
 ) -> None:
     """Install or remove the systemd service that runs the daemon, or show its state."""
-    from daemon.operations.service import SYSTEM_HOME, install, remove, status
+    from daemon.services.service import SYSTEM_HOME, install, remove, status
 
     home = SYSTEM_HOME if system and session.home == default_home() else session.home
     scope: Scope = "system" if system else "user"

@@ -13,7 +13,7 @@ import click
 from crdt.errors import StoreError
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.session import default_home
-from daemon.operations.notify import READY, notify
+from daemon.services.notify import READY, notify
 from transport.relay.relay_address import RELAY_PORT
 
 if TYPE_CHECKING:

@@ -21,8 +21,8 @@ from daemon.home.setup import initialise, open_key
 from daemon.operations.backups import note_backup
 from daemon.operations.doctor import LEAST_FREE_BYTES, examine, free_space
 from daemon.operations.finding import CheckFailedError, Finding
-from daemon.operations.systemctl import Machine
-from daemon.operations.unit_file import fill as fill_unit
+from daemon.services.systemctl import Machine
+from daemon.services.unit_file import fill as fill_unit
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.fake_daemon import fake_daemon, ok, problem
 from tests.support.daemons.recorded_systemctl import RecordedSystemctl

@@ -11,7 +11,7 @@ from crdt.keys.phrase import new_phrase, parse_phrase
 from crdt.store.database import Database
 from daemon.home.home import has_store
 from daemon.home.setup import load_secrets, open_key
-from daemon.operations.unit_file import fill
+from daemon.services.unit_file import fill
 from tests.support.daemons.command_line import CommandLine, tells_words
 from tests.support.daemons.recorded_systemctl import RecordedSystemctl
 from tests.support.replicas.homes import new_home, open_home

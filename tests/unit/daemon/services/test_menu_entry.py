@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from daemon.operations.menu_entry import MENU_ENTRY, write_menu_entry
+from daemon.services.menu_entry import MENU_ENTRY, write_menu_entry
 
 
 @pytest.mark.parametrize("name", ["home", "my home", 'a"b', "50%", "$HOME`id`", "a\\b"])

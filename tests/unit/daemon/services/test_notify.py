@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from daemon.operations import notify
+from daemon.services import notify
 
 
 @pytest.fixture(params=["a file", "an abstract name"])

@@ -19,8 +19,8 @@ from typing import Final
 import crdt
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from daemon.home.config import load_config
-from daemon.operations.menu_entry import remove_menu_entry, write_menu_entry
-from daemon.operations.systemctl import (
+from daemon.services.menu_entry import remove_menu_entry, write_menu_entry
+from daemon.services.systemctl import (
     UNIT,
     Machine,
     Scope,
@@ -29,7 +29,7 @@ from daemon.operations.systemctl import (
     systemctl,
     this_machine,
 )
-from daemon.operations.unit_file import fill
+from daemon.services.unit_file import fill
 
 SYSTEM_HOME: Final = Path("/var/lib/fractality")
 _HIDDEN: Final = (Path("/home"), Path("/root"), Path("/run/user"))

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from crdt.errors import InvalidError
-from daemon.operations.unit_file import fill
+from daemon.services.unit_file import fill
 
 
 def test_paths_are_escaped_as_systemd_reads_them() -> None:

@@ -6,9 +6,9 @@ import pytest
 from msgspec.structs import replace
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError
-from daemon.operations import service
-from daemon.operations.menu_entry import MENU_ENTRY
-from daemon.operations.systemctl import Machine, ServiceError, this_machine
+from daemon.services import service
+from daemon.services.menu_entry import MENU_ENTRY
+from daemon.services.systemctl import Machine, ServiceError, this_machine
 from tests.support.daemons.recorded_systemctl import RecordedSystemctl
 
 REPOSITORY = Path(__file__).parents[4]

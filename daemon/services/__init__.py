@@ -1,0 +1,4 @@
+"""Lets the system start the daemon, and tells the system how the daemon is.
+
+What the daemon does for its person does not belong here. Read first: `service`.
+"""
