@@ -109,6 +109,7 @@ compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Let all releases work wi
 
 .PHONY: networks
 networks: $(DEVELOPING) postgresql routers ## Let devices meet across homes and routers; needs root.
+	@command -v nginx /usr/sbin/nginx > /dev/null || scripts/debian nginx
 	@command -v tinyproxy > /dev/null || scripts/debian tinyproxy-bin
 	CI=true scripts/tests $(PYTHON_HERE) tests/networks --dist load $(PYTEST)
 

@@ -176,6 +176,10 @@ class _Attempt(msgspec.Struct, frozen=True):
             given = await self._gift(introduction, proposal)
             try:
                 joined = check_gift(given.gift, proposal, identity)
+                if isinstance(self.inviter, Address) and self.inviter.is_outer:
+                    # The inviter need not know that its port is forwarded.
+                    known = dict.fromkeys((*joined.addresses, str(self.inviter)))
+                    joined = msgspec.structs.replace(joined, addresses=tuple(known))
                 await self.applicant.keep(joined)
             except BaseException:
                 # The inviter removes the device again; without this after a timeout.

@@ -201,3 +201,28 @@ def wait_for_edit(writer: Device, reader: Device) -> None:
 def _end(device: Device) -> None:
     if device.process is not None:
         device.kill()
+
+
+def add_relay(relay: Relay, device: Device, *others: Device) -> None:
+    """Add a relay on one device; return when the others have a link with it, too."""
+    device.command("relay", "add", relay.invitation)
+
+    def is_linked(each: Device) -> bool:
+        return each.api.get("/v1/status")["relay"]["state"] == "linked"
+
+    wait_until(lambda: all(map(is_linked, (device, *others))), PATIENCE_SECONDS)
+
+
+def join_circle(founder: Device, friend: Device) -> None:
+    """Let a friend join a new circle by a ticket; return when both have a link."""
+    founded = founder.api.request("POST", "/v1/circles", {"name": "mill", "alias": "a"})
+    route = f"/v1/circles/{founded.document['id']}"
+    ticket = founder.api.request("POST", f"{route}/invites", {}).document["ticket"]
+    friend.command("circle", "join", ticket, "--as", "b")
+    founder.command("sync")  # else it looks for requests at a relay once a minute
+
+    def is_linked(each: Device) -> bool:
+        circle = each.api.request("GET", route).document
+        return circle.get("links") == 1 and circle["in_step"]
+
+    wait_until(lambda: is_linked(founder) and is_linked(friend))
