@@ -55,7 +55,7 @@ async def test_nobody_at_an_address_is_told(tmp_path: Path) -> None:
     """The person learns that nothing was changed, and where to look."""
     async with Endpoint(0, {}) as endpoint:
         place = f"127.0.0.1:{endpoint.port}"
-        with pytest.raises(NothingFoundError, match=r"reached at 127.*not checked"):
+        with pytest.raises(NothingFoundError, match=r"Nothing .* answers at 127"):
             await asked(place, tmp_path)
     with pytest.raises(NothingFoundError, match=r"reached at 127.*not checked"):
         await asked(place, tmp_path)
