@@ -19,6 +19,7 @@ NODE_PACKAGES := page/node_modules/.package-lock.json
 API_TYPES := page/src/api/schema.ts
 RELEASES := 52c76a9 501b8976 179f0aa1
 PACKAGES := consensus crdt daemon fractality fractality_client relay transport
+SYSTEMS := linux win32 darwin
 UNITS := $(wildcard systemd/*/*.service)
 
 export PATH := $(CURDIR)/$(VENV)/nodejs/bin:$(PATH)
@@ -86,8 +87,19 @@ lint: $(DEVELOPING) ## Look for faults with ruff.
 	$(VENV)/bin/ruff check .
 
 .PHONY: types
-types: $(DEVELOPING) $(API_TYPES) ## Check the types with mypy, and those of the page.
-	$(VENV)/bin/mypy
+types: $(DEVELOPING) $(API_TYPES) ## Check the types with mypy for each system, and those of the page.
+	@$(MAKE) --no-print-directory --jobs 2 --output-sync $(SYSTEMS:%=.types-%) .types-page
+
+.PHONY: $(SYSTEMS:%=.types-%) .types-page
+.types-linux:
+	$(VENV)/bin/mypy --platform linux
+
+# A relay and the benchmark run on Linux only.
+.types-win32 .types-darwin: .types-%:
+	$(VENV)/bin/mypy --platform $* --cache-dir .mypy_cache/$* --follow-imports silent \
+		$(filter-out relay,$(PACKAGES))
+
+.types-page:
 	cd page && node_modules/.bin/tsc
 
 .PHONY: layers

@@ -5,7 +5,6 @@ import gc
 import logging
 import os
 import random
-import signal
 import socket
 import sys
 import time
@@ -48,6 +47,7 @@ from daemon.services.notify import (
 )
 from daemon.version import VERSION
 from daemon.wiring import DaemonStart, open_daemon
+from fractality_client import platform
 from transport.dialing.endpoint import bind_port
 from transport.lifetime import run_with
 from transport.links.switchboard import steady_ms
@@ -73,6 +73,7 @@ def run(home: Path, flags: Mapping[str, object]) -> int:
     A home without a device gets one first, unless the output goes to systemd's journal.
     Raises a `FractalityError` that says what to do if the daemon cannot start.
     """
+    platform.allow_many_files()
     read_config = partial(load_config, home, os.environ, flags)
     config = read_config()
     logging.basicConfig(
@@ -141,9 +142,7 @@ async def _serve(home: Path, key: StoreKey, begin: _Start) -> _Start | None:
     with the ports that were in use, and the same browsers.
     """
     stop = asyncio.Event()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        asyncio.get_running_loop().add_signal_handler(number, stop.set)
-    with loop_watched():
+    with platform.stop_requests(stop.set), loop_watched():
         return await _serve_until(stop, home, key, begin)
 
 

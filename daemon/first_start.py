@@ -9,7 +9,6 @@ Rules of this file:
 
 import asyncio
 import os
-import signal
 import socket
 import sys
 import time
@@ -40,11 +39,12 @@ from daemon.home.home import (
 )
 from daemon.home.setup import AskPassphrase, initialise, open_key
 from daemon.home.words import words_shown
-from daemon.metrics import Metrics
+from daemon.metrics import Metrics, run_measured
 from daemon.operations.browser import open_address
 from daemon.pairing.nearby import nearby_deps
 from daemon.services.notify import writes_to_journal
 from daemon.terminal import lines_heard
+from fractality_client import platform
 
 _INVITATION: Final = """\
 There is no device in {home} yet.
@@ -89,7 +89,7 @@ def make_device(
         raise ConflictError(message)
     first = None
     if can_choose_in_browser(config):
-        first = asyncio.run(choose_in_browser(home, config))
+        first = run_measured(choose_in_browser(home, config))
         if first.ending is not FirstRunEnd.TYPED:
             return first
     made = initialise(home, None, None, ask_passphrase)
@@ -116,11 +116,10 @@ async def choose_in_browser(home: Path, config: Config) -> FirstStart:
     """
     make_private(home)
     endings: asyncio.Queue[FirstRunEnd] = asyncio.Queue()
-    for number in (signal.SIGTERM, signal.SIGINT):
-        asyncio.get_running_loop().add_signal_handler(
-            number, endings.put_nowait, FirstRunEnd.STOPPED
-        )
     with ExitStack() as parts:
+        parts.enter_context(
+            platform.stop_requests(lambda: endings.put_nowait(FirstRunEnd.STOPPED))
+        )
         first_run = parts.enter_context(FirstRun(home, nearby_deps()))
         listening = bound_socket(config.port)
         parts.enter_context(_closed_on_error(listening))

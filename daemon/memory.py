@@ -1,37 +1,21 @@
-"""Returns memory to the system, measures it, and keeps it out of core files.
+"""Returns memory to the system.
 
 The C library keeps freed memory for later use. Without this, a daemon that is idle
 after an import would hold hundreds of megabytes more.
 """
 
-import ctypes
 import gc
-import resource
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from typing import Final
 
+from fractality_client import platform
+
 GROWN_BYTES: Final = 8 * 1024 * 1024
 """Memory is released when a process takes so much more than after the last time."""
 _EXAMINE_SECONDS: Final = 3600.0
 """After this time all objects are examined, however few there are."""
-_PR_SET_DUMPABLE: Final = 4
-"""From Linux's `<linux/prctl.h>`."""
-
-
-def forbid_core_files() -> None:
-    """Keep the memory of this process out of core files, because keys are in it.
-
-    Linux also passes cores to programs such as Apport, whatever the limit is. It does
-    not if the process is not dumpable. Then other programs of the same user cannot read
-    the memory, either.
-    """
-    if resource.getrlimit(resource.RLIMIT_CORE) != (0, 0):
-        resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    set_option = getattr(ctypes.CDLL(None), "prctl", None)
-    if set_option is not None:
-        set_option(_PR_SET_DUMPABLE, 0, 0, 0, 0)
 
 
 @contextmanager
@@ -54,7 +38,7 @@ class MemoryWatch:
 
     def __init__(self) -> None:
         """Begin with the present memory."""
-        self._least_bytes = resident_bytes()
+        self._least_bytes = platform.resident_bytes()
         self._examined = gc.get_freeze_count()
         """How many objects remained when all of them were last examined."""
         self._due = time.monotonic() + _EXAMINE_SECONDS
@@ -65,15 +49,15 @@ class MemoryWatch:
 
         `drop` frees what can be had again.
         """
-        now = resident_bytes()
+        now = platform.resident_bytes()
         self._least_bytes = min(self._least_bytes, now)
         # If the system does not tell, both are 0.
         if now and now < self._least_bytes + GROWN_BYTES:
             return
         drop()
         self._collect()
-        return_free_memory()
-        self._least_bytes = resident_bytes()
+        platform.return_free_memory()
+        self._least_bytes = platform.resident_bytes()
 
     def _collect(self) -> None:
         """Collect garbage among new objects; among all if they have doubled, or hourly.
@@ -89,20 +73,3 @@ class MemoryWatch:
         if examines_all:
             self._examined = gc.get_freeze_count()
             self._due = time.monotonic() + _EXAMINE_SECONDS
-
-
-def return_free_memory() -> None:
-    """Return free memory of the C library to the system, where it supports that."""
-    trim = getattr(ctypes.CDLL(None), "malloc_trim", None)
-    if trim is not None:
-        trim(0)
-
-
-def resident_bytes() -> int:
-    """Return the resident memory of this process; 0 if the system does not tell."""
-    try:
-        with open("/proc/self/statm", encoding="ascii") as file:
-            pages = int(file.read().split()[1])
-    except OSError:
-        return 0
-    return pages * 4096

@@ -32,6 +32,7 @@ from urllib.parse import quote, urlencode
 
 import msgspec
 
+from fractality_client import platform
 from fractality_client.confidential import Confidential
 from fractality_client.errors import FractalityError
 
@@ -329,10 +330,8 @@ class Client(Confidential, frozen=True):
 
 
 def default_home(environment: Mapping[str, str] = os.environ) -> Path:
-    """Return the home that is used if none is named (XDG base directories, 0.8)."""
-    given = Path(environment.get("XDG_STATE_HOME", ""))
-    state = given if given.is_absolute() else Path.home() / ".local" / "state"
-    return state / "fractality"
+    """Return the home that is used if none is named."""
+    return platform.default_home(environment)
 
 
 def connect(
@@ -363,10 +362,8 @@ def connect(
 
 def _check_alive(process: int) -> None:
     """Raise `FileNotFoundError` unless `process` lives and is this user's."""
-    try:
-        os.kill(process, 0)
-    except OSError as error:
-        raise FileNotFoundError(process) from error
+    if not platform.is_alive(process):
+        raise FileNotFoundError(process)
 
 
 def node_path(key: str, part: str = "") -> str:

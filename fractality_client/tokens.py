@@ -1,11 +1,10 @@
 """Reads the token of a program from the home, where the daemon has put it."""
 
-import os
 import re
-import stat
 from pathlib import Path
 from typing import Final
 
+from fractality_client import platform
 from fractality_client.errors import InvalidError, KeyUnavailableError
 
 _NAME: Final = re.compile(r"[a-z0-9][a-z0-9-]{0,31}")
@@ -25,8 +24,8 @@ def read_program_token(home: Path, name: str) -> str:
     path = home / "programs" / name
     try:
         with path.open("rb") as file:
-            # The mode of the open file, so that nobody can swap it after the check.
-            mode = os.fstat(file.fileno()).st_mode
+            # The rights of the open file, so that nobody can swap it after the check.
+            is_private = platform.is_private(file.fileno())
             token = file.read(_MAX_BYTES).strip()
     except FileNotFoundError:
         message = (
@@ -37,10 +36,9 @@ def read_program_token(home: Path, name: str) -> str:
         raise KeyUnavailableError(message) from None
     except OSError as error:
         raise KeyUnavailableError(f"{path} cannot be read: {error.strerror}.") from None
-    if mode & (stat.S_IRWXG | stat.S_IRWXO):
-        message = (
-            f"{path} can be read by others, so it is not used: run  chmod 600 {path}"
-        )
+    if not is_private:
+        remedy = platform.MAKE_PRIVATE.format(path)
+        message = f"{path} can be read by others, so it is not used: run  {remedy}"
         raise KeyUnavailableError(message)
     if _TOKEN.fullmatch(token) is None:
         message = f"{path} is damaged: it does not contain a whole token."

@@ -10,13 +10,15 @@ Rules of this file:
 
 import asyncio
 import logging
+import subprocess
 import sys
 from collections import deque
 from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 from types import TracebackType
-from typing import Final, Self
+from typing import IO, Final, Self, TypeAlias
 
 from consensus.embedding.worker_life import BATCH_MS, LOAD_MS, WorkerLife, WorkerState
 from consensus.embedding.worker_messages import (
@@ -41,6 +43,7 @@ logger = logging.getLogger(__name__)
 
 WORKER: Final = (sys.executable, "-P", "-m", "consensus.embedding.worker")
 IDLE_MS: Final = 120_000
+_Process: TypeAlias = subprocess.Popen[bytes]
 _WORKER_FAILURES: Final = (OSError, EOFError, MalformedError, TimeoutError)
 """Raised if the process is gone, hangs, or sends an invalid response."""
 
@@ -74,7 +77,9 @@ class Embedder:
         self._urgent: deque[_Batch] = deque()
         self._waiting: deque[_Batch] = deque()
         self._has_batch = asyncio.Event()
-        self._process: asyncio.subprocess.Process | None = None
+        self._process: _Process | None = None
+        self._thread = ThreadPoolExecutor(1, "embedder")
+        """It waits at the pipes: not on every system can the event loop do that."""
         self._number = 0
         self._dimension = 0
         self.life = WorkerLife(idle_ms)
@@ -95,6 +100,7 @@ class Embedder:
         with suppress(asyncio.CancelledError):
             await self._serving
         await self._kill()
+        self._thread.shutdown()
         for batch in (*self._urgent, *self._waiting):
             batch.done.cancel()
 
@@ -106,7 +112,7 @@ class Embedder:
     @property
     def state(self) -> WorkerState:
         """The state of the process; `IDLE` if somebody killed it while it waited."""
-        is_gone = self._process is None or self._process.returncode is not None
+        is_gone = self._process is None or self._process.poll() is not None
         if self.life.state is WorkerState.READY and is_gone:
             return WorkerState.IDLE
         return self.life.state
@@ -174,7 +180,7 @@ class Embedder:
         return (self._urgent or self._waiting).popleft()
 
     async def _embed_batch(self, batch: _Batch) -> list[bytes]:
-        if self._process is not None and self._process.returncode is not None:
+        if self._process is not None and self._process.poll() is not None:
             await self._handle_failure()
         process = self._process or await self._start()
         self._number += 1
@@ -189,15 +195,15 @@ class Embedder:
         self.life.served(self._monotonic_ms())
         return vectors
 
-    async def _start(self) -> asyncio.subprocess.Process:
+    async def _start(self) -> _Process:
         if not self.life.start(self._monotonic_ms()):
             raise NoModelError(self.life.cause)
         try:
-            process = self._process = await asyncio.create_subprocess_exec(
-                *self._command,
-                stdin=asyncio.subprocess.PIPE,
-                stdout=asyncio.subprocess.PIPE,
-                stderr=asyncio.subprocess.DEVNULL,
+            process = self._process = subprocess.Popen(  # noqa: ASYNC220, S603  # ours; it does not wait
+                self._command,
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.DEVNULL,
             )
             response = await self._request(process, self._open_request, LOAD_MS)
         except _WORKER_FAILURES as error:
@@ -214,20 +220,14 @@ class Embedder:
 
     async def _request(
         self,
-        process: asyncio.subprocess.Process,
+        process: _Process,
         request: OpenModel | EmbedTexts,
         timeout_ms: int,
     ) -> WorkerResponse:
         """Send a request and return the response. Raises one of `_WORKER_FAILURES`."""
-        if process.stdin is None or process.stdout is None:
-            raise EOFError
+        loop = asyncio.get_running_loop()
         async with asyncio.timeout(timeout_ms / 1000):
-            process.stdin.write(frame(request))
-            await process.stdin.drain()
-            prefix = await process.stdout.readexactly(LENGTH.size)
-            return decode_response(
-                await process.stdout.readexactly(content_length(prefix))
-            )
+            return await loop.run_in_executor(self._thread, _ask, process, request)
 
     async def _handle_failure(self, unusable: ModelUnusable | None = None) -> None:
         process = self._process
@@ -239,9 +239,31 @@ class Embedder:
     async def _kill(self) -> None:
         process, self._process = self._process, None
         if process is not None:
-            with suppress(ProcessLookupError):
-                process.kill()
-            await process.wait()
+            process.kill()
+            await asyncio.shield(
+                asyncio.wrap_future(self._thread.submit(_end, process))
+            )
+
+
+def _ask(process: _Process, request: OpenModel | EmbedTexts) -> WorkerResponse:
+    if process.stdin is None or process.stdout is None:
+        raise EOFError
+    process.stdin.write(frame(request))
+    process.stdin.flush()
+    size = content_length(_read(process.stdout, LENGTH.size))
+    return decode_response(_read(process.stdout, size))
+
+
+def _read(pipe: IO[bytes], size: int) -> bytes:
+    content = pipe.read(size)
+    if len(content) < size:
+        raise EOFError
+    return content
+
+
+def _end(process: _Process) -> None:
+    with suppress(OSError), process:  # closes its pipes, and waits for it
+        pass
 
 
 def _vectors(

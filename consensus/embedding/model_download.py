@@ -6,7 +6,6 @@ Rules of this file:
 """
 
 import errno
-import fcntl
 import shutil
 import urllib.request
 from collections.abc import Callable, Mapping
@@ -20,6 +19,7 @@ from consensus.embedding import model_folder
 from consensus.embedding.model_folder import is_whole, published_folder
 from consensus.embedding.published_models import PublishedFile, PublishedModel
 from crdt.errors import FractalityError
+from fractality_client import platform
 
 HUB: Final = "https://huggingface.co"
 HUB_VARIABLE: Final = "HF_ENDPOINT"
@@ -54,7 +54,7 @@ def download_model(
             raise DownloadError(f"{HUB_VARIABLE} must begin with https:// or http://.")
         folder.parent.mkdir(parents=True, exist_ok=True)
         with folder.with_name(f"{model.name}.lock").open("w") as lock:
-            fcntl.flock(lock, fcntl.LOCK_EX)  # a command and the daemon may both ask
+            platform.lock(lock.fileno(), wait=True)  # a command and the daemon may ask
             if not _is_complete(folder, model):
                 _complete(folder, model, hub, progress)
     except (OSError, HTTPException, ValueError) as error:

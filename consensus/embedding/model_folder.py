@@ -23,17 +23,9 @@ from consensus.embedding.published_models import (
     PublishedModel,
 )
 from consensus.model_tag import model_tag
+from fractality_client import platform
 
-
-def _data_folder() -> Path:
-    """Return where a person's programs keep data (XDG base directories, 0.8)."""
-    given = Path(os.environ.get("XDG_DATA_HOME", ""))
-    # An account of a service may have no home folder; then `Path.home` raises.
-    usual = Path("/", os.path.expanduser("~"), ".local", "share")
-    return given if given.is_absolute() else usual
-
-
-MODELS: Final = _data_folder() / "fractality" / "models"
+MODELS: Final = platform.models_folder(os.environ)
 BESIDE_PROGRAM: Final = Path(sys.prefix) / "share" / "fractality" / "models"
 """Models for all who use this installation, such as the machine's service. Version 0.1
 put all models there."""

@@ -16,6 +16,8 @@ import msgspec
 import numpy as np
 import numpy.typing as npt
 
+from fractality_client import platform
+
 Tensor: TypeAlias = npt.NDArray[np.float32]
 _LENGTH_BYTES: Final = 8
 _MAX_HEADER_BYTES: Final = 1024 * 1024
@@ -55,7 +57,7 @@ class MatrixRows:
         self._count, columns = entries[name].shape
         self._begin = begin + entries[name].data_offsets[0]
         self._row_bytes = columns * _FLOAT_BYTES
-        self._file = os.open(path, os.O_RDONLY)
+        self._file = platform.open_file(path, os.O_RDONLY)
         weakref.finalize(self, os.close, self._file)
 
     def read(self, numbers: Sequence[int]) -> Tensor:
@@ -64,7 +66,8 @@ class MatrixRows:
             raise IndexError("the matrix has no such row")
         size = self._row_bytes
         content = b"".join(
-            os.pread(self._file, size, self._begin + size * each) for each in numbers
+            platform.read_at(self._file, size, self._begin + size * each)
+            for each in numbers
         )
         return np.frombuffer(content, "<f4").reshape(len(numbers), -1)
 

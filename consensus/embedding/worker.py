@@ -9,7 +9,6 @@ import json
 import os
 import sys
 from collections.abc import Sequence
-from contextlib import suppress
 from pathlib import Path
 from typing import BinaryIO, Final, Protocol
 
@@ -30,9 +29,9 @@ from consensus.embedding.worker_messages import (
 )
 from consensus.model_tag import MAX_DIMENSION, POOLING
 from crdt.errors import MalformedError
+from fractality_client import platform
 
 _POOLING_FILE: Final = Path("1_Pooling") / "config.json"
-_NICENESS: Final = 5
 _THREADS: Final = ("OPENBLAS_NUM_THREADS", "OMP_NUM_THREADS", "VECLIB_MAXIMUM_THREADS")
 """Variables that tell the libraries below numpy how many threads to use."""
 
@@ -50,8 +49,7 @@ class Encoder(Protocol):
 def main() -> int:
     """Answer requests until standard input is closed; return the exit status."""
     responses = _own_output()
-    with suppress(OSError):
-        os.nice(_NICENESS)  # interactive programs go first
+    platform.lower_priority()
     try:
         first = _read(sys.stdin.buffer)
         if not isinstance(first, OpenModel):
@@ -72,7 +70,7 @@ def main() -> int:
 def _own_output() -> BinaryIO:
     """Return the pipe for responses, and discard everything that is printed."""
     responses = os.fdopen(os.dup(1), "wb")
-    nowhere = os.open(os.devnull, os.O_WRONLY)
+    nowhere = platform.open_file(os.devnull, os.O_WRONLY)
     os.dup2(nowhere, 1)
     os.dup2(nowhere, 2)
     return responses

@@ -36,6 +36,7 @@ from crdt.store.database import (
     store_errors,
     write_copy,
 )
+from fractality_client import platform
 
 MAGIC: Final = b"fractality backup 1\n"
 TRAILER_BYTES: Final = len(MAGIC) + 2 * hashlib.sha256().digest_size
@@ -126,7 +127,7 @@ def _new_file(target: Path) -> Iterator[Path]:
     unfinished = target.with_name(f"{target.name}.unfinished")
     _remove(unfinished)
     try:
-        os.close(os.open(unfinished, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600))
+        os.close(platform.open_file(unfinished, os.O_WRONLY | os.O_CREAT | os.O_EXCL))
         yield unfinished
         unfinished.rename(target)
     except BaseException:
@@ -211,7 +212,7 @@ def _seal(target: Path, key: bytes) -> None:
         summed.update(trailer)
         file.write(trailer + summed.digest())
         file.flush()
-        os.fsync(file.fileno())
+        platform.flush(file.fileno())
 
 
 def _verify_seal(file: IO[bytes], key: bytes) -> None:

@@ -33,6 +33,7 @@ from crdt.errors import (
     WrongKeyError,
 )
 from crdt.store.private_files import NO_ROOM, write_private
+from fractality_client import platform
 
 Connection: TypeAlias = apsw.Connection
 """An open SQLite file."""
@@ -113,12 +114,12 @@ class Database:
                 if not is_new:
                     verify_commits(self.writer, marked_commit(self.home))
                 self._prepare(is_new=is_new)
-                os.chmod(path, 0o600)
+                platform.make_private(path)
                 self.writer.config(apsw.SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 0)
             except BaseException:
                 self.writer.close()
                 raise
-        self._mark = os.open(self.home / MARK_NAME, os.O_WRONLY | os.O_CREAT, 0o600)
+        self._mark = platform.open_file(self.home / MARK_NAME, os.O_WRONLY | os.O_CREAT)
         return self
 
     def __exit__(
@@ -220,7 +221,7 @@ class Database:
         # The commit is durable even if this write fails: an older mark only detects
         # fewer lost commits.
         with suppress(OSError):
-            os.pwrite(self._mark, _MARK.pack(commit), 0)
+            platform.write_at(self._mark, _MARK.pack(commit), 0)
 
     def _has_much_room(self) -> bool:
         """Whether nobody will miss a few megabytes on the disk."""
@@ -261,6 +262,9 @@ def connect(
     connection.pragma("temp_store", "memory")
     # Pages are encrypted: overwriting freed ones protects nothing more.
     connection.pragma("secure_delete", 0)
+    # On macOS, fsync leaves the bytes in the cache of the drive. Others ignore these.
+    connection.pragma("fullfsync", 1)
+    connection.pragma("checkpoint_fullfsync", 1)
     connection.set_busy_timeout(_BUSY_MS)
     return connection
 

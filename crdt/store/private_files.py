@@ -2,18 +2,17 @@
 
 import errno
 import os
-import stat
 from pathlib import Path
 from typing import Final
 
 from crdt.errors import DiskFullError, KeyUnavailableError
+from fractality_client import platform
 
 NO_ROOM: Final = (
     "There is no room left on the disk. This write was not stored; everything stored"
     " before is safe. Free some space and try again."
 )
 _MAX_BYTES: Final = 4096
-_OTHERS: Final = stat.S_IRWXG | stat.S_IRWXO
 
 
 def read_small(path: Path, *, is_secret: bool) -> bytes:
@@ -24,14 +23,15 @@ def read_small(path: Path, *, is_secret: bool) -> bytes:
     """
     try:
         with path.open("rb") as file:
-            # The mode of the open file, so that nobody can swap it after the check.
-            mode = os.fstat(file.fileno()).st_mode
+            # The rights of the open file, so that nobody can swap it after the check.
+            is_open = is_secret and not platform.is_private(file.fileno())
             content = file.read(_MAX_BYTES + 1)
     except OSError as error:
         msg = f"{path} cannot be read: {error.strerror}."
         raise KeyUnavailableError(msg) from None
-    if is_secret and mode & _OTHERS:
-        msg = f"{path} can be read by others, so it is not used: run  chmod 600 {path}"
+    if is_open:
+        remedy = platform.MAKE_PRIVATE.format(path)
+        msg = f"{path} can be read by others, so it is not used: run  {remedy}"
         raise KeyUnavailableError(msg)
     if len(content) > _MAX_BYTES:
         msg = f"{path} is damaged: it is too long. Restore it from a backup."
@@ -40,7 +40,7 @@ def read_small(path: Path, *, is_secret: bool) -> bytes:
 
 
 def write_private(path: Path, content: bytes, *, is_flushed: bool = True) -> None:
-    """Write a file with mode 0600 so that a crash leaves it whole or absent.
+    """Write a private file so that a crash leaves it whole or absent.
 
     If it is not flushed to the disk, this is not so after a power cut.
     Raises `DiskFullError`, or `KeyUnavailableError` if it cannot be written otherwise.
@@ -49,25 +49,16 @@ def write_private(path: Path, content: bytes, *, is_flushed: bool = True) -> Non
     try:
         unfinished.unlink(missing_ok=True)
         flags = os.O_WRONLY | os.O_CREAT | os.O_EXCL
-        with os.fdopen(os.open(unfinished, flags, 0o600), "wb") as file:
+        with os.fdopen(platform.open_file(unfinished, flags), "wb") as file:
             file.write(content)
             if is_flushed:
                 file.flush()
-                os.fsync(file.fileno())
+                platform.flush(file.fileno())
         unfinished.replace(path)
         if is_flushed:
-            flush(path.parent)
+            platform.flush_path(path.parent)
     except OSError as error:
         if error.errno in {errno.ENOSPC, errno.EDQUOT}:
             raise DiskFullError(NO_ROOM) from None
         msg = f"{path} cannot be written: {error.strerror}."
         raise KeyUnavailableError(msg) from None
-
-
-def flush(path: Path) -> None:
-    """Make a file, or the names in a folder, survive a power cut (fsync)."""
-    descriptor = os.open(path, os.O_RDONLY)
-    try:
-        os.fsync(descriptor)
-    finally:
-        os.close(descriptor)

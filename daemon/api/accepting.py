@@ -11,10 +11,11 @@ Every program on this machine can connect. So that silent connections keep nobod
 """
 
 import asyncio
-import resource
 import socket
 from collections.abc import Callable
 from typing import Final
+
+from fractality_client import platform
 
 MAX_UNPROVED: Final = 256
 PROVE_SECONDS: Final = 10.0
@@ -101,18 +102,22 @@ class Acceptor:
         If needed, the oldest connection without the token is closed for it. Returns
         None, and closes the new one, if all others have shown the token.
         """
-        if len(self._unproved) < MAX_UNPROVED and not _is_reserved(accepted):
+        if len(self._unproved) < MAX_UNPROVED and not platform.is_reserved(
+            accepted, _RESERVED_PART
+        ):
             return accepted
         for transport in list(self._unproved):
             if transport.is_closing():  # by its client
                 self._close(transport)
-        if len(self._unproved) >= MAX_UNPROVED or _is_reserved(accepted):
+        if len(self._unproved) >= MAX_UNPROVED or platform.is_reserved(
+            accepted, _RESERVED_PART
+        ):
             for oldest in list(self._unproved)[:1]:
                 self._close(oldest)
         await asyncio.sleep(0)  # The event loop closes the oldest one now.
         with accepted:
             moved = accepted.dup()  # It gets the lowest free number.
-        if _is_reserved(moved):
+        if platform.is_reserved(moved, _RESERVED_PART):
             moved.close()
             return None
         return moved
@@ -130,10 +135,3 @@ class Acceptor:
         self._unproved.pop(transport).cancel()
         if isinstance(transport, asyncio.Transport):
             transport.abort()
-
-
-def _is_reserved(connection: socket.socket) -> bool:
-    """Whether the number of a descriptor is in the highest quarter of those allowed."""
-    limit, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
-    first_reserved = limit - limit // _RESERVED_PART
-    return limit != resource.RLIM_INFINITY and connection.fileno() >= first_reserved

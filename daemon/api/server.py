@@ -16,6 +16,7 @@ from daemon.api.page import add_page
 from daemon.api.routing import Route, aiohttp_handler, guard
 from daemon.api.service import ServedHome, Service
 from daemon.faults import places
+from fractality_client import platform
 from transport.lifetime import RunningPart
 
 LOOPBACK: Final = "127.0.0.1"
@@ -119,7 +120,7 @@ def bound_socket(port: int) -> socket.socket:
     """
     listening = socket.socket(socket.AF_INET, socket.SOCK_STREAM)
     listening.settimeout(0)
-    listening.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    platform.claim_port(listening)
     try:
         listening.bind((LOOPBACK, port))
         # Until somebody listens, Linux lets several programs bind the same port.

@@ -26,10 +26,10 @@ from daemon.api.routing import Call, json_response, route
 from daemon.devices.report import DeviceReport
 from daemon.home.config import ConfigError
 from daemon.interchange.timestamps import format_time
-from daemon.memory import resident_bytes
 from daemon.operations.backups import backed_up_ms
 from daemon.owner.event_log import EventsLost
 from daemon.version import VERSION
+from fractality_client import platform
 
 _LAST_EVENT_ID: Final = "Last-Event-ID"
 _KEEP_ALIVE_SECONDS: Final = 60.0
@@ -200,7 +200,7 @@ async def get_metrics(call: Call) -> web.Response:
     gauges = {
         "nodes": totals.nodes,
         "edges": totals.edges,
-        "resident_bytes": resident_bytes(),
+        "resident_bytes": platform.resident_bytes(),
         "store_bytes": service.store_bytes(),
         "event_loop_longest_stall_seconds": metrics.longest_stall_seconds(),
         "links": len(service.mesh.links.linked),

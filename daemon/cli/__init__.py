@@ -9,7 +9,8 @@ import io
 import os
 import sys
 
-from daemon.memory import forbid_core_files, uncollected
+from daemon.memory import uncollected
+from fractality_client import platform
 
 with uncollected():  # nothing of this is garbage, so each command starts sooner
     from daemon.cli.root import cli
@@ -17,7 +18,8 @@ with uncollected():  # nothing of this is garbage, so each command starts sooner
 
 def main() -> None:
     """Run the command that the arguments of this process name."""
-    forbid_core_files()
+    platform.forbid_core_files()
+    platform.prepare_command()
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
             stream.reconfigure(errors="backslashreplace")

@@ -4,14 +4,13 @@ Rule: only what is typed after a question has appeared can answer it. So what wa
 before, while a command was busy, is thrown away.
 """
 
-import contextlib
 import sys
-import termios
 
 import click
 
 from crdt.errors import InvalidError
 from daemon.cli.output import hint
+from fractality_client import platform
 
 
 def confirm(question: str, *, err: bool = True) -> bool:
@@ -54,5 +53,4 @@ def read_words() -> str:
 def _drop_typed() -> None:
     """Throw away what waits on a terminal; a pipe or a file keeps its answers."""
     if sys.stdin.isatty():
-        with contextlib.suppress(termios.error):
-            termios.tcflush(sys.stdin, termios.TCIFLUSH)
+        platform.drop_typed()

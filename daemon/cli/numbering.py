@@ -3,13 +3,13 @@
 The daemon keeps the numbers, for each terminal those of its last list.
 """
 
-import os
 from collections.abc import Iterable, Sequence
 from typing import Final
 
 from daemon.cli.output import Column, print_table
 from daemon.client import Client, Document, ProblemError
 from daemon.shown_numbers import MAX_NUMBERED
+from fractality_client import platform
 
 _NUMBERS: Final = "/v1/numbers"
 _NUMBER: Final = Column("#", right=True)
@@ -22,7 +22,7 @@ def number_nodes(client: Client, nodes: Iterable[Document]) -> list[str]:
     Nodes beyond the first 300 have none: an empty text.
     """
     keys = [node["key"] for node in nodes]
-    shown = {"terminal": _terminal(), "keys": keys[:MAX_NUMBERED]}
+    shown = {"terminal": platform.terminal_name(), "keys": keys[:MAX_NUMBERED]}
     client.call("PUT", _NUMBERS, shown)
     places = range(1, len(keys) + 1)
     return [str(place) if place <= MAX_NUMBERED else "" for place in places]
@@ -54,14 +54,11 @@ def key_of_number(client: Client, text: str) -> str | None:
     if text not in _POSSIBLE:
         return None
     try:
-        found = client.get(_NUMBERS, {"terminal": _terminal(), "number": text})
+        found = client.get(
+            _NUMBERS, {"terminal": platform.terminal_name(), "number": text}
+        )
     except ProblemError as error:
         if error.status == 404:
             return None
         raise
     return str(found["key"])
-
-
-def _terminal() -> str:
-    """Return a name for the terminal: each has a session of processes of its own."""
-    return str(os.getsid(0))

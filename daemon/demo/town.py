@@ -21,6 +21,7 @@ import msgspec
 
 from crdt.errors import FractalityError
 from daemon.client import Client, DaemonAbsentError, connect
+from fractality_client import platform
 
 PROGRAM: Final = (sys.executable, "-P", "-c", "from daemon.cli import main; main()")
 _PREFIX: Final = "fractality-demo-"
@@ -29,7 +30,7 @@ _STEP_SECONDS: Final = 90.0
 _STOP_SECONDS: Final = 5.0
 _POLL_SECONDS: Final = 0.05
 _LOG_END: Final = 2_000
-_INTERRUPTS: Final = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+_INTERRUPTS: Final = (signal.SIGINT, *platform.END_SIGNALS)
 
 
 class StuckError(FractalityError):
@@ -88,12 +89,13 @@ class Town:
         if self.is_kept and error is None:
             return
         # A second Ctrl-C must not interrupt the cleanup.
-        before = signal.pthread_sigmask(signal.SIG_BLOCK, _INTERRUPTS)
+        before = {each: signal.signal(each, signal.SIG_IGN) for each in _INTERRUPTS}
         try:
             self._end()
         finally:
             shutil.rmtree(self.folder, ignore_errors=True)
-            signal.pthread_sigmask(signal.SIG_SETMASK, before)
+            for number, handler in before.items():
+                signal.signal(number, handler)
 
     def found_person(self, plan: TownPlan) -> DemoDevice:
         """Make a person with one device, and start it."""
@@ -139,7 +141,7 @@ class Town:
                 stdin=subprocess.DEVNULL,
                 stdout=written,
                 stderr=written,
-                start_new_session=True,
+                **platform.DETACHED,
             )
         self._processes.append(process)
 

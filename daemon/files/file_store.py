@@ -34,10 +34,10 @@ from crdt.errors import (
     StoreError,
 )
 from crdt.keys.crypto import Randomness, derive
-from crdt.store.private_files import flush
 from daemon.files.sealed_file import SALT_BYTES, SealedFile, piece_hash
 from daemon.home.home import FILES_NAME, FORMER_NAME
 from daemon.interchange.chunks import ByteReader
+from fractality_client import platform
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import MAX_FILE_BYTES, FileHash
 from transport.file_sync.piece_tree import (
@@ -117,7 +117,7 @@ class NewFile:
             self._file.write_hashes(self._pieces)
             self._file.flush()
             self._path.replace(self._path_of(self._file.hash))
-            flush(self._path.parent)
+            platform.flush_path(self._path.parent)
         self._file.close()
         return WantedFile(self._file.hash, self._size, PieceTree(self._pieces).root)
 
@@ -305,7 +305,7 @@ class FileStore:
             partial.file.write_hashes(partial.pieces)
             partial.file.flush()
             path.replace(self.path(file))
-            flush(self._folder)
+            platform.flush_path(self._folder)
         return True
 
     def pause(self, file: FileHash) -> None:

@@ -5,12 +5,12 @@ pieces go over the link instead.
 """
 
 import asyncio
-import socket
 from collections.abc import AsyncGenerator, Sequence
 from contextlib import suppress
 from typing import Final
 
 from crdt.errors import PeerError
+from fractality_client import platform
 from transport.addresses import Address
 from transport.dialing.endpoint import PostError, open_stream
 from transport.file_sync.piece_tree import PIECE_BYTES
@@ -53,12 +53,8 @@ class GivingPipe:
         self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
     ) -> None:
         """Send pieces over a connection, until one side closes it."""
-        connection = writer.get_extra_info("socket")
-        if hasattr(socket, "TCP_NOTSENT_LOWAT"):
-            # What waits in the kernel would be in the way of texts on the link.
-            connection.setsockopt(
-                socket.IPPROTO_TCP, socket.TCP_NOTSENT_LOWAT, PIECE_BYTES
-            )
+        # What waits in the kernel would be in the way of texts on the link.
+        platform.limit_unsent(writer.get_extra_info("socket"), PIECE_BYTES)
         writer.transport.set_write_buffer_limits(high=PIECE_BYTES)
         self._writer = writer
         await reader.read(1)  # nothing comes there but the end

@@ -12,6 +12,7 @@ from typing import Final, Self
 
 from crdt.errors import DamagedError, ForgedError
 from crdt.keys.crypto import derive, open_once, seal_once
+from fractality_client import platform
 from transport.file_sync.frames import FileHash
 from transport.file_sync.piece_tree import (
     HASH_BYTES,
@@ -46,8 +47,8 @@ class SealedFile:
     def create(cls, path: Path, key: bytes, salt: bytes) -> Self:
         """Make a new file, without a head yet; `key` is that of all files."""
         flags = os.O_RDWR | os.O_CREAT | os.O_EXCL
-        descriptor = os.open(path, flags, 0o600)
-        os.pwrite(descriptor, MAGIC + salt, 0)
+        descriptor = platform.open_file(path, flags)
+        platform.write_at(descriptor, MAGIC + salt, 0)
         return cls(descriptor, derive(key, _KEY_LABEL, salt=salt))
 
     @classmethod
@@ -56,9 +57,9 @@ class SealedFile:
 
         Raises `OSError`, or `DamagedError` if it is none of this home.
         """
-        opened = cls(os.open(path, os.O_RDWR), b"")
+        opened = cls(platform.open_file(path, os.O_RDWR), b"")
         try:
-            head = os.pread(opened.descriptor, HEAD_BYTES, 0)
+            head = platform.read_at(opened.descriptor, HEAD_BYTES, 0)
             start = len(MAGIC) + SALT_BYTES
             if head[: len(MAGIC)] != MAGIC:
                 raise _damaged()
@@ -76,32 +77,34 @@ class SealedFile:
         self.hash, self.size = hash_, size
         plain = hash_ + size.to_bytes(_SIZE_BYTES)
         sealed = self._sealed(_HEAD_INDEX, plain)
-        os.pwrite(self.descriptor, sealed, len(MAGIC) + SALT_BYTES)
+        platform.write_at(self.descriptor, sealed, len(MAGIC) + SALT_BYTES)
 
     def write_piece(self, index: int, content: bytes) -> None:
         """Write a piece in its place."""
-        os.pwrite(self.descriptor, self._sealed(index, content), _offset(index))
+        platform.write_at(self.descriptor, self._sealed(index, content), _offset(index))
 
     def read_piece(self, index: int) -> bytes:
         """Return a piece; raise `DamagedError` if it is not there as it was written."""
         size = piece_bytes(self.size, index) + _TAG_BYTES
-        return self._opened(index, os.pread(self.descriptor, size, _offset(index)))
+        return self._opened(
+            index, platform.read_at(self.descriptor, size, _offset(index))
+        )
 
     def write_hashes(self, pieces: list[bytes]) -> None:
         """Write the hashes of all pieces behind them: then the file is complete."""
         sealed = self._sealed(_TREE_INDEX, b"".join(pieces))
-        os.pwrite(self.descriptor, sealed, self._end)
+        platform.write_at(self.descriptor, sealed, self._end)
 
     def read_hashes(self) -> list[bytes]:
         """Return the hashes of all pieces, or raise `DamagedError`."""
         size = piece_count(self.size) * HASH_BYTES
-        sealed = os.pread(self.descriptor, size + _TAG_BYTES, self._end)
+        sealed = platform.read_at(self.descriptor, size + _TAG_BYTES, self._end)
         plain = self._opened(_TREE_INDEX, sealed)
         return [plain[at : at + HASH_BYTES] for at in range(0, size, HASH_BYTES)]
 
     def flush(self) -> None:
         """Return when everything that was written is on the disk."""
-        os.fsync(self.descriptor)
+        platform.flush(self.descriptor)
 
     def close(self) -> None:
         """Close the file, if it is open.

@@ -10,6 +10,7 @@ from typing import IO, Final
 
 from crdt.errors import DiskFullError, InvalidError
 from daemon.home.home import GIVEN_BACKUP_NAME
+from fractality_client import platform
 
 _NEW_FILE: Final = os.O_WRONLY | os.O_CREAT | os.O_EXCL
 _NOT_KEPT: Final = (
@@ -57,7 +58,7 @@ class GivenBackup:
         """Yield a file that takes the place of the last one if the block succeeds."""
         unfinished = self._home / f"{GIVEN_BACKUP_NAME}-{token_hex(8)}"
         try:
-            with os.fdopen(os.open(unfinished, _NEW_FILE, 0o600), "wb") as file:
+            with os.fdopen(platform.open_file(unfinished, _NEW_FILE), "wb") as file:
                 yield file
             unfinished.replace(self._path)
         except ConnectionError:

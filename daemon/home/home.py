@@ -21,7 +21,6 @@ joined                 the complete store of a device that joined; replaces the 
 before-upgrade         the store as it was before each upgrade
 """
 
-import fcntl
 import hmac
 import logging
 import os
@@ -38,6 +37,7 @@ import msgspec
 from crdt.errors import InvalidError, KeyUnavailableError, StoreInUseError
 from crdt.store.database import DATABASE_NAME
 from crdt.store.private_files import read_small, write_private
+from fractality_client import platform
 
 CONFIG_NAME: Final = "config.toml"
 TOKEN_NAME: Final = "token"  # noqa: S105  # the name of its file
@@ -78,7 +78,7 @@ def has_store(home: Path) -> bool:
 
 def make_private(home: Path) -> None:
     """Create a home that only its owner can enter; an existing one is not changed."""
-    home.mkdir(mode=0o700, parents=True, exist_ok=True)
+    platform.make_private_folder(home)
 
 
 @contextmanager
@@ -102,10 +102,10 @@ def hide_from_git(home: Path) -> None:
 @contextmanager
 def locked(home: Path) -> Iterator[None]:
     """Lock the home for this process, or raise `StoreInUseError` at once."""
-    descriptor = os.open(home / LOCK_NAME, os.O_RDWR | os.O_CREAT, 0o600)
+    descriptor = platform.open_file(home / LOCK_NAME, os.O_RDWR | os.O_CREAT)
     try:
         try:
-            fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+            platform.lock(descriptor)
         except BlockingIOError:
             message = (
                 f"Another process uses the home {home}: a daemon is running there."

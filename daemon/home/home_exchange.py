@@ -31,7 +31,7 @@ from crdt.store.database import (
     Database,
     store_errors,
 )
-from crdt.store.private_files import flush, write_private
+from crdt.store.private_files import write_private
 from crdt.store.settings import (
     ALL_CARRIED,
     SharedFolder,
@@ -47,6 +47,7 @@ from daemon.home.home import (
     UNFINISHED_NAME,
 )
 from daemon.home.setup import Secrets, store_secrets
+from fractality_client import platform
 
 
 class FormerStore(Confidential, frozen=True):
@@ -92,8 +93,8 @@ def write_device(folder: Path, key: bytes, made: NewDevice, now_ms: int) -> None
     if made.former is not None:
         (folder / FORMER_NAME).write_text(format_id(made.former.device))
     for path in folder.iterdir():
-        flush(path)
-    flush(folder)
+        platform.flush_path(path)
+    platform.flush_path(folder)
 
 
 def _write_former(connection: Connection, former: FormerStore) -> None:
@@ -106,7 +107,7 @@ def _write_former(connection: Connection, former: FormerStore) -> None:
 def mark_joined(home: Path) -> None:
     """Make the complete device in the folder `unfinished` this home's device."""
     (home / UNFINISHED_NAME).replace(home / JOINED_NAME)
-    flush(home)
+    platform.flush_path(home)
 
 
 def mark_upgraded(home: Path) -> None:
@@ -115,7 +116,7 @@ def mark_upgraded(home: Path) -> None:
     free = (n for n in count(1) if not (home / BEFORE_UPGRADE_NAME / str(n)).exists())
     write_private(folder / BEFORE_UPGRADE_NAME, str(next(free)).encode())
     for path in (*folder.iterdir(), folder):
-        flush(path)
+        platform.flush_path(path)
     mark_joined(home)
 
 
@@ -129,7 +130,7 @@ def install_joined_device(home: Path) -> None:
         if (folder / name).exists():
             _set_aside(home, home / name / (folder / name).read_text())
             (folder / name).unlink()
-            flush(folder)
+            platform.flush_path(folder)
     if (folder / DATABASE_NAME).exists():
         # SQLite would replay the write-ahead log of the old store into the new one.
         for ending in ("-wal", "-shm"):
@@ -137,10 +138,10 @@ def install_joined_device(home: Path) -> None:
         # The store itself comes last: until then the next start does all this again.
         for path in sorted(folder.iterdir(), key=lambda path: path.suffix == ".db"):
             path.replace(home / path.name)
-        flush(home)
+        platform.flush_path(home)
     if folder.exists():
         folder.rmdir()
-        flush(home)
+        platform.flush_path(home)
 
 
 def _set_aside(home: Path, folder: Path) -> None:
@@ -152,7 +153,7 @@ def _set_aside(home: Path, folder: Path) -> None:
         if (home / name).exists() and not (folder / DATABASE_NAME).is_file():
             (home / name).replace(folder / name)
     for each in (folder, folder.parent, home):
-        flush(each)
+        platform.flush_path(each)
 
 
 def former_stores(home: Path) -> list[Path]:

@@ -53,7 +53,6 @@ from crdt.store.key_sources import (
     has_store_key,
     set_passphrase,
 )
-from crdt.store.private_files import flush
 from daemon.home.config import speaks_english, write_model
 from daemon.home.home import (
     CONFIG_NAME,
@@ -63,6 +62,7 @@ from daemon.home.home import (
     make_private,
     unfinished_folder,
 )
+from fractality_client import platform
 
 if TYPE_CHECKING:
     from crdt.store.legacy_store import LegacyStore
@@ -299,11 +299,11 @@ def _moved_on_success(home: Path) -> Iterator[Path]:
     with unfinished_folder(home) as folder:
         yield folder
         for path in folder.iterdir():
-            flush(path)
+            platform.flush_path(path)
         # The store itself comes last: with it the home has a device.
         for path in sorted(folder.iterdir(), key=lambda path: path.suffix == ".db"):
             path.replace(home / path.name)
-        flush(home)
+        platform.flush_path(home)
 
 
 def refuse_existing(home: Path) -> None:

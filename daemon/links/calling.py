@@ -95,7 +95,7 @@ class Dialler(msgspec.Struct, frozen=True):
             if error.failure is DialFailure.SUPERSEDED:
                 return None
             if error.failure is DialFailure.NO_ANSWER and not routes.is_heard:
-                return FailedDial(FailureCause.UNREACHABLE)
+                return FailedDial(routes.unreached)
             if error.failure is DialFailure.NO_ROUTE and routes.answered_at is None:
                 return FailedDial(FailureCause.NOT_PASSED)
             return FailedDial(_CAUSES[error.failure])
@@ -116,6 +116,8 @@ class _Routes:
         """The address that answered."""
         self.is_heard = False
         """Whether the offer has reached a program, also if that did not answer."""
+        self.unreached = FailureCause.UNREACHABLE
+        """The cause, if it has reached none."""
         self._silent: list[Address] = []
         """Addresses that accepted the offer and did not answer it."""
 
@@ -158,6 +160,8 @@ class _Routes:
             if error.failure is PostFailure.SILENT:
                 self.is_heard = True
                 self._silent.append(address)
+            elif error.failure is PostFailure.DENIED:
+                self.unreached = FailureCause.DENIED
             return None
         self.answered_at = address
         return answer

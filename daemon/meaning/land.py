@@ -25,8 +25,8 @@ from crdt.land.planning import Laid, Unplanned, draw_plan
 from crdt.read_model.meaning.land_reader import LandReader, write_places
 from crdt.replica.results import Committed
 from daemon.meaning.meaning import EmbeddedQuestion
-from daemon.memory import return_free_memory
 from daemon.owner.owner import Owner
+from fractality_client import platform
 from transport.lifetime import RunningPart, run_apart
 
 logger = logging.getLogger(__name__)
@@ -205,7 +205,7 @@ class Land(RunningPart):
 
 def _release_memory(reader: LandReader) -> None:
     reader.drop_cache()
-    return_free_memory()
+    platform.return_free_memory()
 
 
 def _planned(

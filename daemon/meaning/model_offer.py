@@ -8,15 +8,14 @@ Rules of this file:
 
 import asyncio
 import logging
-import os
 import sys
-import termios
 from contextlib import suppress
 from typing import Final
 
 from daemon.meaning.meaning import not_installed
 from daemon.meaning.model_downloads import ModelDownloads, ModelState
 from daemon.terminal import lines_heard
+from fractality_client import platform
 
 logger = logging.getLogger(__name__)
 
@@ -42,7 +41,7 @@ async def offer_model(downloads: ModelDownloads) -> None:
             yes.set()
 
     while model.state == "absent":
-        termios.tcflush(sys.stdin, termios.TCIFLUSH)
+        platform.drop_typed()
         yes.clear()
         _write(_OFFER.format(name=model.name, size=_megabytes(model.size)))
         with lines_heard(heard):
@@ -66,10 +65,7 @@ async def _shown(downloads: ModelDownloads, model: ModelState) -> ModelState:
 
 def _has_terminal() -> bool:
     """Whether a person can answer: the process is not in the background."""
-    try:
-        return sys.stdout.isatty() and os.tcgetpgrp(sys.stdin.fileno()) == os.getpgrp()
-    except (OSError, ValueError):
-        return False
+    return sys.stdout.isatty() and platform.is_foreground()
 
 
 def _megabytes(count: int) -> int:

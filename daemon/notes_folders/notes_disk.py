@@ -33,6 +33,7 @@ from daemon.notes_folders.note_paths import folded, item_at, second_version
 from daemon.sources import foreign_files
 from daemon.store_and_forward.careful_renames import exchange, rename_if_free
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from fractality_client import platform
 
 MAX_NOTES: Final = 200_000
 _CHUNK_BYTES: Final = 1024 * 1024
@@ -254,7 +255,7 @@ class NotesDisk:
                     self._keep_rights(path, file.fileno())
                     file.writelines(chunks)
                     file.flush()
-                    os.fsync(file.fileno())
+                    platform.flush(file.fileno())
             except BaseException:
                 self.discard(temporary)
                 raise
@@ -363,9 +364,9 @@ class NotesDisk:
                     self.discard(path)
 
     def _open(self, path: str) -> BinaryIO:
-        flags = os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK
+        flags = os.O_RDONLY | platform.NO_FOLLOW
         try:
-            return open(os.open(f"{self._root}/{path}", flags), "rb")
+            return open(platform.open_file(f"{self._root}/{path}", flags), "rb")
         except PermissionError as error:
             raise BlockedFileError(_UNREADABLE) from error
 
@@ -383,8 +384,7 @@ class NotesDisk:
                 yield
             except OSError as error:
                 reason = _BLOCKS.get(error.errno or 0)
-                rights = os.R_OK | os.W_OK | os.X_OK
-                if reason and os.access(self._root, rights, effective_ids=True):
+                if reason and platform.may_change(self._root):
                     raise BlockedFileError(reason) from error
                 raise
 
@@ -396,7 +396,7 @@ class NotesDisk:
     def _keep_rights(self, path: str, file: int) -> None:
         """Let a new file be read by those who may read the one that it replaces."""
         with suppress(OSError):  # there is none, or the disk knows no rights
-            os.fchmod(file, os.lstat(self._root / path).st_mode & 0o777)
+            platform.copy_rights(self._root / path, file)
 
     def aside(self, path: str) -> str:
         """Return a path for a temporary file beside another file.

@@ -7,11 +7,10 @@ it is silent when the system's queue overflows or a disk is unmounted.
 
 import logging
 import os
-import select
 import threading
 import time
 from collections.abc import Callable, Collection, Iterator
-from contextlib import ExitStack, suppress
+from contextlib import suppress
 from pathlib import Path
 from typing import Final
 
@@ -19,6 +18,7 @@ from watchfiles import Change, watch
 
 from crdt.ids import has_control_characters
 from daemon.sources.foreign_files import stands_for
+from fractality_client import platform
 
 logger = logging.getLogger(__name__)
 logging.getLogger("watchfiles").setLevel(logging.WARNING)  # it tells each change
@@ -53,7 +53,7 @@ class Watcher:
         self._begun, self._ended = threading.Event(), threading.Event()
         self._is_late = False
         self._folders: dict[str, tuple[int, int]] = {}
-        self._mounts = select.poll()
+        self._have_mounts_changed: Callable[[], bool] = bool
         self._asked = self._checked = 0.0
         self.is_watching = False
         """Whether all changes are told now."""
@@ -93,13 +93,10 @@ class Watcher:
             return False
         self._checked = self._asked
         is_same = _identity(self._root) == self._folders.get(self._root)
-        return not is_same or bool(self._mounts.poll(0))
+        return not is_same or self._have_mounts_changed()
 
     def _run(self) -> None:
-        with ExitStack() as stack:
-            with suppress(OSError):  # Linux signals each mount and unmount there
-                mounts = stack.enter_context(open("/proc/self/mounts", "rb"))
-                self._mounts.register(mounts, select.POLLPRI)
+        with platform.mount_watch() as self._have_mounts_changed:
             while not self._ended.is_set():
                 began = time.monotonic()
                 self._folders = dict(_folders(self._root))

@@ -22,6 +22,7 @@ from crdt.store.key_sources import RECORD_NAME
 from crdt.store.private_files import write_private
 from daemon.home.home import BACKED_UP_NAME, BACKUP_NAME, FILES_NAME
 from daemon.operations.finding import CheckFailedError
+from fractality_client import platform
 
 if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
     from crdt.replica.replica import Replica
@@ -65,7 +66,7 @@ def back_up(replica: "Replica", home: Path, now_ms: int) -> IO[bytes]:
     path.unlink(missing_ok=True)
     replica.back_up(path, now_ms)
     try:
-        return path.open("rb")
+        return open(path, "rb", opener=platform.open_file)
     finally:
         path.unlink()
 
@@ -80,7 +81,7 @@ def copy_whole(file: IO[bytes], path: Path, is_over: threading.Event) -> None:
         with unfinished.open("wb") as copy:
             copy.writelines(_chunks(file, is_over))
             copy.flush()
-            os.fsync(copy.fileno())
+            platform.flush(copy.fileno())
         unfinished.replace(path)
     except BaseException:
         unfinished.unlink(missing_ok=True)

@@ -5,15 +5,14 @@ Rule: `examine` changes nothing, shows no secret and works while a daemon runs.
 """
 
 import os
-import platform
 import shlex
 import shutil
-import stat
 import sys
 from collections.abc import Iterator, Mapping
 from getpass import getpass
 from importlib.metadata import version
 from pathlib import Path
+from platform import python_version
 from typing import TYPE_CHECKING, Final
 
 from consensus.embedding.model_folder import find_model
@@ -40,6 +39,7 @@ from daemon.operations.finding import CheckFailedError, Finding, check
 from daemon.operations.store_examination import examine_store
 from daemon.services import service
 from daemon.services.systemctl import Machine, Scope, ServiceError, this_machine
+from fractality_client import platform
 
 if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
     from crdt.store.journal import Totals
@@ -127,12 +127,12 @@ def _program() -> str:
         f"{name} {version(package)}"
         for name, package in (("apsw", "apsw-sqlite3mc"), ("pycrdt", "pycrdt"))
     )
-    python = platform.python_version()
+    python = python_version()
     return f"fractality {version('fractality')}, Python {python}, {libraries}"
 
 
 def _home(home: Path) -> str:
-    if _is_open(home):
+    if not platform.is_private(home):
         raise CheckFailedError(f"others on this machine can enter {home}")
     return f"{home}, closed to others"
 
@@ -141,15 +141,11 @@ def _files(home: Path) -> str:
     open_files = sorted(
         path.name
         for path in home.iterdir()
-        if path.name != CONFIG_NAME and path.is_file() and _is_open(path)
+        if path.name != CONFIG_NAME and path.is_file() and not platform.is_private(path)
     )
     if open_files:
         raise CheckFailedError(f"others have rights to {', '.join(open_files)}")
     return "all are their owner's alone"
-
-
-def _is_open(path: Path) -> bool:
-    return bool(path.stat().st_mode & (stat.S_IRWXG | stat.S_IRWXO))
 
 
 def _settings(home: Path, environment: Mapping[str, str]) -> str:

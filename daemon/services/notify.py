@@ -29,7 +29,9 @@ def notify(environment: Mapping[str, str], *states: str) -> bool:
         address = "\0" + address[1:]
     message = "\n".join(states).encode()
     try:
-        with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as channel:
+        with socket.socket(
+            socket.AddressFamily["AF_UNIX"], socket.SOCK_DGRAM
+        ) as channel:
             channel.settimeout(0)
             channel.connect(address)
             return channel.send(message) == len(message)

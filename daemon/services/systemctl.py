@@ -3,7 +3,6 @@
 Specification: systemctl(1).
 """
 
-import os
 import shutil
 import subprocess
 import sys
@@ -14,6 +13,7 @@ from typing import Final, Literal, TypeAlias
 import msgspec
 
 from crdt.errors import FractalityError
+from fractality_client import platform
 
 Scope: TypeAlias = Literal["user", "system"]
 
@@ -64,7 +64,7 @@ def this_machine(scope: Scope, environment: Mapping[str, str]) -> Machine:
         unit_folder=folders[scope],
         template=Path(sys.prefix, "share", "fractality", "systemd", scope, UNIT),
         program=Path(sys.prefix, "bin", "fractality"),
-        user_id=os.geteuid(),
+        user_id=platform.user_id(),
         menu_folder=data / "applications" if scope == "user" else None,
     )
 

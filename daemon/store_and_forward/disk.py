@@ -19,8 +19,8 @@ from pathlib import Path
 from typing import Final, TypeVar
 
 from crdt.errors import FractalityError, InvalidError
-from crdt.store.private_files import flush
 from crdt.store.settings import SharedFolder
+from fractality_client import platform
 
 Found = TypeVar("Found")
 MAX_ENTRIES: Final = 100_000
@@ -96,7 +96,7 @@ class FolderFiles:
                 with temporary.open("wb") as file:
                     file.write(content)
                     file.flush()
-                    os.fsync(file.fileno())
+                    platform.flush(file.fileno())
                 temporary.replace(self._path / name)
             except BaseException:
                 with suppress(OSError):
@@ -107,7 +107,7 @@ class FolderFiles:
     def _flush_names(self) -> None:
         """Else a stick that is pulled keeps a file under its temporary name."""
         try:
-            flush(self._path)
+            platform.flush_path(self._path)
         except OSError as error:
             if error.errno not in {errno.EINVAL, errno.ENOTSUP, errno.ENOSYS}:
                 raise  # with these, the file system cannot flush a folder

@@ -24,7 +24,8 @@ from typing import Final
 from urllib.parse import quote
 
 from crdt.errors import StoreError, StoreInUseError
-from crdt.store.private_files import flush, write_private
+from crdt.store.private_files import write_private
+from fractality_client import platform
 from relay.database.server_programs import can_reach, server_account, server_programs
 
 _log: Final = logging.getLogger(__name__)
@@ -160,7 +161,7 @@ class EmbeddedServer:
         if made.returncode != 0:
             raise _no_start(made.stderr)
         unfinished.rename(self._data)
-        flush(self._folder)
+        platform.flush_path(self._folder)
 
     async def _start(self) -> asyncio.subprocess.Process:
         """Start the server and return when it answers, however long it recovers.

@@ -147,3 +147,20 @@ def is_secret(statement: ast.stmt) -> bool:
         and ast.unparse(statement.target) in SECRETS
         and re.search(r"\b(str|bytes)\b", ast.unparse(statement.annotation)) is not None
     )
+
+
+def test_one_room_knows_the_system() -> None:
+    """Nobody else asks which system this is, or calls what works on some only."""
+    theirs = re.compile(
+        r"sys\.platform|os\.name|platform\.(system|uname)|(has|get)attr\((os|socket)\b"
+        r"|\bos\.(open|kill|fsync|pread|pwrite)\(|SO_REUSEADDR|add_signal_handler"
+        r"|create_subprocess_|/proc/"
+    )
+    allowed = ("fractality_client/platform/", "relay/")
+    found = {
+        name: match[0]
+        for path in sources(*PACKAGES)
+        if not (name := path.relative_to(REPOSITORY).as_posix()).startswith(allowed)
+        and (match := theirs.search(path.read_text(encoding="utf-8")))
+    }
+    assert found == {}

@@ -20,7 +20,8 @@ from typing import Final, TypeAlias
 import msgspec
 
 from crdt.errors import FractalityError, MalformedError
-from transport.addresses import Address
+from fractality_client import platform
+from transport.addresses import Address, Reach
 from transport.dialing.http_messages import (
     END_OF_HEAD,
     MAX_HEAD_BYTES,
@@ -58,6 +59,7 @@ class PostFailure(StrEnum):
     """The reason why a request got no answer."""
 
     UNREACHABLE = "nothing listens at this address, or the network does not lead there"
+    DENIED = "the system keeps this program from the local network"
     SILENT = "the program at this address did not answer"
 
 
@@ -261,8 +263,12 @@ async def _connect(
             return await asyncio.open_connection(
                 address.host, address.port, limit=limit, happy_eyeballs_delay=0.25
             )
-    except (OSError, UnicodeError):  # also timeouts and invalid host names
-        raise PostError(PostFailure.UNREACHABLE) from None
+    except OSError as error:  # also a timeout
+        if platform.is_denied_locally(error) and address.reach is Reach.NEARBY:
+            raise PostError(PostFailure.DENIED) from None
+    except UnicodeError:  # an invalid host name
+        pass
+    raise PostError(PostFailure.UNREACHABLE)
 
 
 async def _finish(writer: asyncio.StreamWriter, response: bytes) -> None:
@@ -291,7 +297,7 @@ def bind_port(port: int) -> list[socket.socket]:
         except OSError:
             continue  # the machine lacks this kind of network
         try:
-            listening.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+            platform.claim_port(listening)
             if family == socket.AF_INET6:
                 listening.setsockopt(socket.IPPROTO_IPV6, socket.IPV6_V6ONLY, 1)
             listening.bind((address, port))

@@ -21,6 +21,7 @@ class FailureCause(StrEnum):
     """The cause with which a dial failed."""
 
     UNREACHABLE = "nothing answered at any address"
+    DENIED = "no route; macOS may deny Fractality the local network"
     UNANSWERED = "something answered, but not the device"
     BLOCKED = "the device answered, but then no packet came through"
     NOT_PASSED = "the device answered through a third, but no link came about"
@@ -244,6 +245,10 @@ _START_IT: Final = (
 )
 _TRY_LATER: Final = "Nothing is lost: it is tried again by itself."
 FIXES: Final[Mapping[FailureCause | RelayFailure, str]] = {
+    FailureCause.DENIED: (
+        "If the device is on: allow Python in System Settings, Privacy & Security,"
+        " Local Network. If it is not listed, start 'fractality run' in Terminal."
+    ),
     FailureCause.UNANSWERED: (
         "Check that the device runs Fractality and that both clocks are right: a"
         " device does not answer unknown devices or old messages."

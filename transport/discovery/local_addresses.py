@@ -4,8 +4,6 @@ import asyncio
 import errno
 import ipaddress
 import socket
-import struct
-import sys
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from types import TracebackType
@@ -14,8 +12,8 @@ from typing import Final, Self
 import ifaddr
 import msgspec
 
+from fractality_client import platform
 from transport.addresses import IpAddress
-from transport.routers import default_routes
 from transport.waiting import wait_at_most
 
 MAX_LOCAL_ADDRESSES: Final = 8
@@ -35,10 +33,17 @@ _CONTAINER_INTERFACES: Final = (
 them, and other machines cannot reach them."""
 _VPN_INTERFACES: Final = ("tun", "tap", "utun", "wg", "tailscale", "zt", "ham", "vpn")
 """On Linux, most tunnels are also known by a flag, whatever their names are."""
-_GET_FLAGS, _POINT_TO_POINT, _HAS_CARRIER = 0x8913, 0x10, 0x40
-"""`SIOCGIFFLAGS`, `IFF_POINTOPOINT` and `IFF_RUNNING` of netdevice(7)."""
-_NEWS_OF_ADDRESSES: Final = 0x1 | 0x10 | 0x100
-"""The groups `RTMGRP_LINK`, `_IPV4_IFADDR` and `_IPV6_IFADDR` of rtnetlink(7)."""
+_VPN_MAKERS: Final = (
+    "VPN",
+    "WireGuard",
+    "Tailscale",
+    "Wintun",
+    "TAP-",
+    "ZeroTier",
+    "Virtual",
+)
+"""Words in the descriptions of interfaces on Windows, where names are numbers. Virtual
+ones count as VPNs: they come last, but one of them may be the real network."""
 _NEWS_AT_ONCE: Final = 64
 _SETTLE_SECONDS: Final = 0.2
 """Addresses and routes of a new network come one after the other."""
@@ -110,7 +115,7 @@ class AddressWatch:
 
     def __enter__(self) -> Self:
         """Begin to listen."""
-        self._news = _open_news()
+        self._news = platform.address_news()
         self._known = set(local_networks())
         self._is_due = False
         return self
@@ -162,24 +167,8 @@ class AddressWatch:
         return True
 
 
-def _open_news() -> socket.socket | None:
-    """Return a socket that can be read after a change, None if the system has none."""
-    if sys.platform != "linux":
-        return None
-    news = None
-    try:
-        kind = socket.SOCK_RAW | socket.SOCK_NONBLOCK
-        news = socket.socket(socket.AF_NETLINK, kind, socket.NETLINK_ROUTE)
-        news.bind((0, _NEWS_OF_ADDRESSES))
-    except OSError:
-        if news is not None:
-            news.close()
-        return None
-    return news
-
-
 def _find_networks() -> list[LocalNetwork]:
-    routed = [each.interface for each in default_routes()]
+    routed = platform.routed_interfaces()
 
     def rank(network: LocalNetwork) -> tuple[object, ...]:
         name, ip = network.interface, network.addresses[0]
@@ -191,16 +180,19 @@ def _find_networks() -> list[LocalNetwork]:
 
 def _networks() -> Iterator[LocalNetwork]:
     found: dict[str, set[IpAddress]] = {}
+    tunnels = set()
     for adapter in ifaddr.get_adapters():
-        if not adapter.name.startswith(_CONTAINER_INTERFACES):
-            name = adapter.name.partition(":")[0]  # eth0:1 is an address of eth0
+        name = adapter.name.partition(":")[0]  # eth0:1 is an address of eth0
+        if not name.startswith(_CONTAINER_INTERFACES):
             found.setdefault(name, set()).update(_usable_addresses(adapter))
+        if any(each in adapter.nice_name for each in _VPN_MAKERS):
+            tunnels.add(name)
     for name, addresses in found.items():
-        flags = _flags(name)
-        is_vpn = name.startswith(_VPN_INTERFACES) or bool(flags & _POINT_TO_POINT)
+        is_connected, is_tunnel = platform.interface_state(name)
+        is_vpn = is_tunnel or name in tunnels or name.startswith(_VPN_INTERFACES)
         given = {ip for ip in addresses if not ip.is_link_local}
         chosen = given if given or is_vpn else addresses
-        if chosen and flags & _HAS_CARRIER:
+        if chosen and is_connected:
             ordered = sorted(chosen, key=lambda ip: (ip.version, ip))
             yield LocalNetwork(name, tuple(ordered[:MAX_LOCAL_ADDRESSES]), is_vpn)
 
@@ -221,18 +213,3 @@ def _is_ready(host: str, flow: int, zone: int) -> bool:
         except OSError as error:
             return error.errno != errno.EADDRNOTAVAIL
     return True
-
-
-def _flags(interface: str) -> int:
-    if sys.platform != "linux":
-        return _HAS_CARRIER
-    import fcntl
-
-    with socket.socket(type=socket.SOCK_DGRAM) as probe:
-        asked = struct.pack("16s24x", interface.encode(errors="surrogateescape"))
-        try:
-            return int(
-                struct.unpack_from("16xH", fcntl.ioctl(probe, _GET_FLAGS, asked))[0]
-            )
-        except OSError as error:  # it has just gone, or the system does not tell
-            return 0 if error.errno == errno.ENODEV else _HAS_CARRIER

@@ -8,9 +8,7 @@ import asyncio
 import contextlib
 import errno
 import logging
-import os
 import socket
-import sys
 from collections.abc import Mapping, Sequence
 from typing import Final, Self
 
@@ -22,6 +20,7 @@ from zeroconf import (
 from zeroconf import Error as ZeroconfError
 from zeroconf.asyncio import AsyncServiceBrowser, AsyncServiceInfo, AsyncZeroconf
 
+from fractality_client import platform
 from transport.addresses import IpAddress
 from transport.discovery.announcements import (
     LABEL_CHARACTERS,
@@ -81,13 +80,9 @@ class Multicast:
         return self
 
     def _keep_to_network(self, zeroconf: Zeroconf) -> None:
-        """Hear no other network: Linux passes on all that any socket has asked for."""
-        if sys.platform != "linux" or not self.network.interface:
-            return
-        name = os.fsencode(self.network.interface)
-        for each in zeroconf.engine.readers:
-            with contextlib.suppress(OSError):  # before Linux 5.7, only root may
-                each.sock.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, name)
+        """Hear no other network."""
+        for each in zeroconf.engine.readers if self.network.interface else ():
+            platform.keep_to_interface(each.sock, self.network.interface)
 
     async def announce(
         self,

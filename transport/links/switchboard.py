@@ -28,6 +28,7 @@ from msgspec.structs import replace
 from crdt.errors import ForgedError, FractalityError, PeerError
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
+from fractality_client import platform
 from transport.link import Link, UnconnectedError
 from transport.links.admission import OfferAdmission, our_offer_wins
 from transport.links.chunked_link import ChunkedLink
@@ -502,7 +503,4 @@ def _load_webrtc() -> _WebRtc:
 
 def steady_ms() -> float:
     """Return milliseconds of a monotonic clock that also runs during sleep."""
-    return time.clock_gettime_ns(_STEADY_CLOCK) / 1_000_000
-
-
-_STEADY_CLOCK: Final = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
+    return platform.steady_ns() / 1_000_000

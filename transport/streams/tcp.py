@@ -5,6 +5,8 @@ import socket
 from contextlib import suppress
 from typing import Final
 
+from fractality_client import platform
+
 _READ_BYTES: Final = 64 * 1024
 _CLOSE_SECONDS: Final = 1
 
@@ -21,10 +23,8 @@ class TcpSocket:
         connection = writer.get_extra_info("socket")
         with suppress(OSError):  # it has ended already, which `receive` tells
             connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-            if hasattr(socket, "TCP_NOTSENT_LOWAT"):
-                # An edit would wait behind all that the kernel holds.
-                option = socket.TCP_NOTSENT_LOWAT
-                connection.setsockopt(socket.IPPROTO_TCP, option, _READ_BYTES)
+            # An edit would wait behind all that the kernel holds.
+            platform.limit_unsent(connection, _READ_BYTES)
 
     async def send(self, message: bytes) -> None:
         """Send bytes, or raise `ConnectionError`."""

@@ -29,8 +29,9 @@ from consensus.rule.resonance import Resonance
 from consensus.rule.result import ConsensusNode, Result
 from crdt.errors import FractalityError
 from crdt.ids import CircleId
-from daemon.memory import return_free_memory, uncollected
+from daemon.memory import uncollected
 from daemon.single_flight import SingleFlight
+from fractality_client import platform
 from transport.lifetime import RunningPart
 
 NearNode: TypeAlias = tuple[Contribution, int]
@@ -92,7 +93,7 @@ class Engine:
     def release(self) -> None:
         """Free the memory at once, without waiting for the garbage collector."""
         self._resonance = Resonance(self._circle, self._preset)
-        return_free_memory()
+        platform.return_free_memory()
 
     def _check_stopped(self) -> None:
         if self._is_stopped:

@@ -14,6 +14,7 @@ from crdt.errors import FractalityError
 from daemon.cli.exits import Exit
 from daemon.cli.session import Session, pass_session
 from daemon.cli.text import safe_line
+from fractality_client import platform
 
 if TYPE_CHECKING:
     from daemon.demo.town import Town
@@ -70,7 +71,7 @@ def _ended_like_interrupted() -> Iterator[None]:
         del number, frame
         raise KeyboardInterrupt
 
-    numbers = (signal.SIGTERM, signal.SIGHUP)
+    numbers = platform.END_SIGNALS
     before = [signal.signal(number, interrupt) for number in numbers]
     try:
         yield

@@ -1,7 +1,6 @@
 """Commands that import, export and back up whole graphs."""
 
 import contextlib
-import fcntl
 import glob
 import hashlib
 import json
@@ -17,7 +16,6 @@ import click
 import msgspec
 
 from crdt.errors import ConflictError
-from crdt.store.private_files import flush
 from daemon.cli.asking import confirm
 from daemon.cli.exits import Exit
 from daemon.cli.folder import unpack
@@ -30,6 +28,7 @@ from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line, size
 from daemon.client import AnswerError, ApiAnswer, Client, ProblemError
 from daemon.interchange.chunks import gathered
+from fractality_client import platform
 
 _CHUNK_BYTES: Final = 64 * 1024
 _SENT_BYTES: Final = 128 * 1024
@@ -305,7 +304,7 @@ def save_answer(answer: ApiAnswer, target: Path, title: str) -> int:
     """Write an answer to `target`, and return the number of bytes.
 
     The file appears only when it is complete and on the disk. Only its owner can read
-    it (mode 0600).
+    it.
     """
     written = 0
     with _new_file(target) as file, progress(title, answer.size) as bar:
@@ -320,16 +319,18 @@ def _new_file(target: Path) -> Iterator[IO[bytes]]:
     """Open a temporary file that replaces `target` at the end; remove it on errors."""
     _remove_abandoned(target)
     handle, name = tempfile.mkstemp(_UNFINISHED, f".{target.name}.", target.parent)
+    os.close(handle)
     try:
-        with os.fdopen(handle, "wb") as file:
-            with contextlib.suppress(OSError):  # some network disks have no locks
-                fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        with open(name, "r+b", opener=platform.open_file) as file:
+            with contextlib.suppress(OSError):  # not every disk has rights and locks
+                platform.lock(file.fileno())
+                platform.make_private(Path(name))
             yield file
             file.flush()
-            os.fsync(file.fileno())
+            platform.flush(file.fileno())
             os.replace(name, target)
             with contextlib.suppress(OSError):  # some network disks cannot do it
-                flush(target.parent)
+                platform.flush_path(target.parent)
     except BaseException:
         Path(name).unlink(missing_ok=True)
         raise
@@ -340,8 +341,11 @@ def _remove_abandoned(target: Path) -> None:
     pattern = f".{glob.escape(target.name)}.*{_UNFINISHED}"
     for path in target.parent.glob(pattern):
         # A file that cannot be locked belongs to a command that still writes it.
-        with contextlib.suppress(OSError), path.open("rb") as file:
-            fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        with (
+            contextlib.suppress(OSError),
+            open(path, "rb", opener=platform.open_file) as file,
+        ):
+            platform.lock(file.fileno())
             path.unlink()
 
 

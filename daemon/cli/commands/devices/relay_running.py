@@ -14,6 +14,7 @@ from crdt.errors import StoreError
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.session import default_home
 from daemon.services.notify import READY, notify
+from fractality_client import platform
 from transport.relay.relay_address import RELAY_PORT
 
 if TYPE_CHECKING:
@@ -38,7 +39,7 @@ def default_folder() -> Path:
     PostgreSQL does not run as root, so root's relay needs a folder that other accounts
     can enter.
     """
-    if os.geteuid() == 0:
+    if platform.user_id() == 0:
         return ROOTS_FOLDER
     return default_home().with_name("fractality-relay")
 

@@ -11,6 +11,7 @@ from hypothesis import strategies as st
 
 from crdt.errors import DamagedError, ForgedError, NotFoundError, StoreError
 from daemon.files.file_store import FileStore
+from fractality_client import platform
 from tests.support.replicas.replicas import scratch_folder
 from transport.file_sync.frames import FileHash
 from transport.file_sync.piece_tree import PIECE_BYTES, piece_count
@@ -229,7 +230,7 @@ def test_a_faulty_disk_is_an_error_of_the_store(
     def fail(*_: object) -> bytes:
         raise OSError(errno.EIO, os.strerror(errno.EIO))
 
-    monkeypatch.setattr(os, "pread", fail)
+    monkeypatch.setattr(platform, "read_at", fail)
     for work in (
         lambda: store.piece(file.hash, 0),
         lambda: list(store.read(file.hash)),

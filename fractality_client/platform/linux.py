@@ -1,0 +1,194 @@
+"""Linux. It also says what the names do that `posix` does not have."""
+
+import errno
+import os
+import sys
+import time
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import ExitStack, contextmanager, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from fractality_client.platform import posix
+from fractality_client.platform.posix import *  # noqa: F403
+
+if TYPE_CHECKING:
+    import socket
+
+assert sys.platform == "linux"  # noqa: S101  # for the type checker
+
+NAME: Final[str] = "linux"
+_HERE: Final = -100
+"""`AT_FDCWD`: paths begin in the working directory."""
+_PR_SET_DUMPABLE: Final = 4
+_GET_FLAGS, _POINT_TO_POINT, _RUNNING = 0x8913, 0x10, 0x40
+"""`SIOCGIFFLAGS`, `IFF_POINTOPOINT` and `IFF_RUNNING` of netdevice(7)."""
+_NEWS_OF_ADDRESSES: Final = 0x1 | 0x10 | 0x100
+"""The groups `RTMGRP_LINK`, `_IPV4_IFADDR` and `_IPV6_IFADDR` of rtnetlink(7)."""
+_IS_COMPLETE: Final = 0x2
+"""The flag `ATF_COM` of arp(7)."""
+
+
+def default_home(environment: Mapping[str, str]) -> Path:
+    """Return the home that is used if none is named."""
+    return posix._xdg_folder(environment, "XDG_STATE_HOME", ".local/state")
+
+
+def models_folder(environment: Mapping[str, str]) -> Path:
+    """Return where the person's models lie."""
+    return posix._xdg_folder(environment, "XDG_DATA_HOME", ".local/share") / "models"
+
+
+def flush(file: int) -> None:
+    """Return when all that was written to a file would survive a power cut."""
+    os.fsync(file)
+
+
+def flush_path(path: Path) -> None:
+    """Do the same for a closed file, or for the names in a folder."""
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        flush(descriptor)
+    finally:
+        os.close(descriptor)
+
+
+def rename_at_once(path: str, to: str, *, is_swap: bool) -> bool:
+    """Swap two names, or take a free one, in one step; False if the disk cannot."""
+    old, new = os.fsencode(path), os.fsencode(to)
+    return posix._renamed("renameat2", _HERE, old, _HERE, new, 2 if is_swap else 1)
+
+
+@contextmanager
+def mount_watch() -> Iterator[Callable[[], bool]]:
+    """Yield what tells whether a disk was mounted or unmounted since it was asked."""
+    import select
+
+    changes = select.poll()
+    with ExitStack() as stack:
+        with suppress(OSError):
+            mounts = stack.enter_context(open("/proc/self/mounts", "rb"))
+            changes.register(mounts, select.POLLPRI)
+        yield lambda: bool(changes.poll(0))
+
+
+def forbid_core_files() -> None:
+    """Keep the memory of this process out of core files, because keys are in it.
+
+    Linux also passes cores to programs such as Apport, whatever the limit is. It does
+    not if the process is not dumpable. Then other programs of the same user cannot read
+    the memory, either.
+    """
+    import ctypes
+
+    posix._forbid_core_files()
+    ctypes.CDLL(None).prctl(_PR_SET_DUMPABLE, 0, 0, 0, 0)
+
+
+def allow_many_files() -> None:
+    """Raise the limit of open files, if the system's is too low for a daemon."""
+
+
+def return_free_memory() -> None:
+    """Return free memory of the C library to the system, where it supports that."""
+    import ctypes
+
+    trim = getattr(ctypes.CDLL(None), "malloc_trim", None)
+    if trim is not None:
+        trim(0)
+
+
+def resident_bytes() -> int:
+    """Return the resident memory of this process; 0 if the system does not tell."""
+    try:
+        with open("/proc/self/statm", encoding="ascii") as file:
+            pages = int(file.read().split()[1])
+    except OSError:
+        return 0
+    return pages * os.sysconf("SC_PAGE_SIZE")  # 16 KiB on some ARM machines
+
+
+def steady_ns() -> int:
+    """Return the time of a monotonic clock that also runs during sleep."""
+    return time.clock_gettime_ns(time.CLOCK_BOOTTIME)
+
+
+def file_opener(environment: Mapping[str, str]) -> Callable[[Path], bool] | None:
+    """Return what shows a file as a double click does; None without a desktop."""
+    has_desktop = environment.get("DISPLAY") or environment.get("WAYLAND_DISPLAY")
+    return posix._opening_by("xdg-open", environment) if has_desktop else None
+
+
+def is_denied_locally(error: OSError) -> bool:
+    """Whether the system may keep this program from the local network by an error."""
+    return False
+
+
+def address_news() -> "socket.socket | None":
+    """Return a socket that can be read when addresses have changed, or None."""
+    import socket
+
+    with suppress(OSError), ExitStack() as failing:
+        kind = socket.SOCK_RAW | socket.SOCK_NONBLOCK
+        news = socket.socket(socket.AF_NETLINK, kind, socket.NETLINK_ROUTE)
+        failing.callback(news.close)
+        news.bind((0, _NEWS_OF_ADDRESSES))
+        failing.pop_all()
+        return news
+    return None
+
+
+def interface_state(name: str) -> tuple[bool, bool]:
+    """Return whether an interface is connected, and whether it is known as a tunnel."""
+    import fcntl
+    import socket
+    import struct
+
+    with socket.socket(type=socket.SOCK_DGRAM) as probe:
+        asked = struct.pack("16s24x", name.encode(errors="surrogateescape"))
+        try:
+            (flags,) = struct.unpack_from("16xH", fcntl.ioctl(probe, _GET_FLAGS, asked))
+        except OSError as error:  # it has just gone, or the system does not tell
+            return error.errno != errno.ENODEV, False
+    return bool(flags & _RUNNING), bool(flags & _POINT_TO_POINT)
+
+
+def keep_to_interface(hearing: "socket.socket", name: str) -> None:
+    """Let a socket hear no other network: Linux passes on what any has asked for."""
+    import socket
+
+    with suppress(OSError):  # before Linux 5.7, only root may
+        hearing.setsockopt(socket.SOL_SOCKET, socket.SO_BINDTODEVICE, os.fsencode(name))
+
+
+def routed_interfaces() -> list[str]:
+    """Return those that lead to a router, the best first, if that is quick to learn."""
+    return [name for name, _ in gateways()]
+
+
+def gateways() -> list[tuple[str, str]]:
+    """Return interface and IPv4 address of each router, the best first. May wait."""
+    import socket
+
+    found = sorted(
+        (int(metric), name, int(gateway, 16).to_bytes(4, sys.byteorder))
+        for name, _, gateway, _, _, _, metric, mask, *_ in _table("route")
+        if int(gateway, 16) and not int(mask, 16)
+    )
+    return [(name, socket.inet_ntoa(gateway)) for _, name, gateway in found]
+
+
+def hardware_address(interface: str, neighbour: str) -> str | None:
+    """Return the MAC address of a neighbour, if the system knows it. May wait."""
+    for ip, _, flags, hardware, *_, name in _table("arp"):
+        if int(flags, 16) & _IS_COMPLETE and (ip, name) == (neighbour, interface):
+            return hardware
+    return None
+
+
+def _table(name: str) -> list[list[str]]:
+    try:  # under systemd, /proc/net may be hidden
+        lines = Path("/proc/self/net", name).read_text(errors="replace").splitlines()
+    except OSError:
+        return []
+    return [line.split() for line in lines[1:]]

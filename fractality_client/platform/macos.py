@@ -1,0 +1,140 @@
+"""macOS. `posix` and `linux` say what each name does."""
+
+import errno
+import fcntl
+import os
+import re
+import sys
+import time
+from collections.abc import Callable, Mapping
+from contextlib import AbstractContextManager, nullcontext, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from fractality_client.platform import posix
+from fractality_client.platform.posix import *  # noqa: F403
+
+if TYPE_CHECKING:
+    import socket
+
+assert sys.platform != "win32"  # noqa: S101  # for the type checker
+
+NAME: Final[str] = "macos"
+_FULL_FSYNC: Final = 51
+"""`F_FULLFSYNC` of fcntl(2)."""
+_OPEN_FILES: Final = 10_240
+"""`OPEN_MAX`; a program starts with 256."""
+
+
+def default_home(environment: Mapping[str, str]) -> Path:
+    former = posix._xdg_folder(environment, "XDG_STATE_HOME", ".local/state")
+    return _folder(former, "XDG_STATE_HOME" in environment, "home")
+
+
+def models_folder(environment: Mapping[str, str]) -> Path:
+    former = posix._xdg_folder(environment, "XDG_DATA_HOME", ".local/share") / "models"
+    return _folder(former, "XDG_DATA_HOME" in environment, "models")
+
+
+def _folder(former: Path, is_named: bool, name: str) -> Path:  # noqa: FBT001
+    """Return the folder that releases before 0.3.0 used, if there is one."""
+    if is_named or former.exists():
+        return former
+    from platformdirs.macos import MacOS
+
+    return MacOS("fractality").user_data_path / name
+
+
+def flush(file: int) -> None:
+    try:  # fsync leaves the bytes in the cache of the drive
+        fcntl.fcntl(file, _FULL_FSYNC)
+    except OSError as error:
+        if error.errno not in {errno.ENOTSUP, errno.ENOTTY, errno.EINVAL}:
+            raise
+        os.fsync(file)  # a disk on the network
+
+
+def flush_path(path: Path) -> None:
+    descriptor = os.open(path, os.O_RDONLY)
+    try:
+        flush(descriptor)
+    finally:
+        os.close(descriptor)
+
+
+def rename_at_once(path: str, to: str, *, is_swap: bool) -> bool:
+    old, new = os.fsencode(path), os.fsencode(to)
+    return posix._renamed("renamex_np", old, new, 2 if is_swap else 4)
+
+
+def mount_watch() -> AbstractContextManager[Callable[[], bool]]:
+    return nullcontext(lambda: False)
+
+
+def forbid_core_files() -> None:
+    posix._forbid_core_files()
+
+
+def allow_many_files() -> None:
+    import resource
+
+    now, most = resource.getrlimit(resource.RLIMIT_NOFILE)
+    if 0 <= now < _OPEN_FILES:
+        wanted = _OPEN_FILES if most < 0 else min(most, _OPEN_FILES)
+        resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, most))
+
+
+def return_free_memory() -> None:
+    pass
+
+
+def resident_bytes() -> int:
+    return 0
+
+
+def steady_ns() -> int:
+    return time.clock_gettime_ns(time.CLOCK_MONOTONIC)
+
+
+def file_opener(environment: Mapping[str, str]) -> Callable[[Path], bool] | None:
+    return posix._opening_by("open", environment)
+
+
+def is_denied_locally(error: OSError) -> bool:
+    return error.errno == errno.EHOSTUNREACH
+
+
+def address_news() -> "socket.socket | None":
+    return None
+
+
+def interface_state(name: str) -> tuple[bool, bool]:
+    return True, False
+
+
+def keep_to_interface(hearing: "socket.socket", name: str) -> None:
+    pass
+
+
+def routed_interfaces() -> list[str]:
+    return []
+
+
+def gateways() -> list[tuple[str, str]]:
+    said = _output("/usr/sbin/netstat", "-rn", "-f", "inet")
+    found = re.findall(r"^default +([\d.]+) +\S+ +(\w+)", said, re.MULTILINE)
+    return [(name, ip) for ip, name in found]
+
+
+def hardware_address(interface: str, neighbour: str) -> str | None:
+    said = _output("/usr/sbin/arp", "-n", "-i", interface, neighbour)
+    found = re.search(r" at ((?:[0-9a-f]{1,2}:){5}[0-9a-f]{1,2}) ", said)
+    return found and ":".join(each.zfill(2) for each in found[1].split(":"))
+
+
+def _output(*command: str) -> str:
+    import subprocess
+
+    with suppress(OSError, subprocess.SubprocessError):
+        return subprocess.check_output(command, text=True, timeout=5)  # noqa: S603  # the system's own
+    return ""

@@ -1,0 +1,230 @@
+"""What Linux and macOS do in the same way."""
+
+import errno
+import os
+import signal
+import stat
+import sys
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+if TYPE_CHECKING:
+    import socket
+
+assert sys.platform != "win32"  # noqa: S101  # for the type checker
+
+DETACHED: Final[Mapping[str, Any]] = {"start_new_session": True}
+"""Arguments of `Popen` for a process that lives on without the terminal."""
+END_SIGNALS: Final = (signal.SIGTERM, signal.SIGHUP)
+"""By them the system ends a command, as Ctrl-C does."""
+NO_FOLLOW: Final = os.O_NOFOLLOW | os.O_NONBLOCK
+"""Flags of `open_file` that neither follow a symbolic link nor wait at a pipe."""
+MAKE_PRIVATE: Final = "chmod 600 {}"
+"""The command by which a person closes a file to others."""
+_LINE_BYTES: Final = 4096
+_START_SECONDS: Final = 2.0
+"""A command that runs for so long has started the browser and waits for its end."""
+
+read_at: Final = os.pread
+write_at: Final = os.pwrite
+user_id: Final = os.geteuid
+
+
+def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
+    """Do as `os.open`, for bytes. The file can be renamed and deleted while open."""
+    return os.open(path, flags, mode)
+
+
+def lock(file: int, *, wait: bool = False) -> None:
+    """Lock a file until it is closed, or raise `BlockingIOError` if somebody has."""
+    import fcntl
+
+    fcntl.flock(file, fcntl.LOCK_EX | (0 if wait else fcntl.LOCK_NB))
+
+
+def make_private_folder(folder: Path) -> None:
+    """Create a folder that only its owner can enter; an existing one is not changed."""
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+
+
+def make_private(file: Path) -> None:
+    """Let only its owner use a file."""
+    file.chmod(0o600)
+
+
+def is_private(file: int | Path) -> bool:
+    """Whether no other person has rights to a file or folder."""
+    return not os.stat(file).st_mode & (stat.S_IRWXG | stat.S_IRWXO)
+
+
+def copy_rights(source: Path, file: int) -> None:
+    """Let those use a new file who may use the one that it will replace."""
+    os.fchmod(file, os.lstat(source).st_mode & 0o777)
+
+
+def may_change(folder: Path) -> bool:
+    """Whether this process may list a folder and write into it."""
+    return os.access(folder, os.R_OK | os.W_OK | os.X_OK, effective_ids=True)
+
+
+def is_alive(process: int) -> bool:
+    """Whether a process lives, and is this user's."""
+    try:
+        os.kill(process, 0)
+    except OSError:
+        return False
+    return True
+
+
+def ask_to_stop(process: int) -> None:
+    """Let a daemon end in order, or raise `OSError`."""
+    os.kill(process, signal.SIGTERM)
+
+
+@contextmanager
+def stop_requests(stop: Callable[[], None]) -> Iterator[None]:
+    """Call `stop` in the running loop when a person or the system wants the end."""
+    import asyncio
+
+    for number in (signal.SIGTERM, signal.SIGINT):
+        asyncio.get_running_loop().add_signal_handler(number, stop)
+    yield  # the loop removes them when it closes
+
+
+def lower_priority() -> None:
+    """Let interactive programs go before this process, if the system allows it."""
+    with suppress(OSError):
+        os.nice(5)
+
+
+def is_reserved(connection: "socket.socket", part: int) -> bool:
+    """Whether a connection takes one of the last `1 / part` of the descriptors."""
+    import resource
+
+    limit, _ = resource.getrlimit(resource.RLIMIT_NOFILE)
+    first_reserved = limit - limit // part
+    return limit != resource.RLIM_INFINITY and connection.fileno() >= first_reserved
+
+
+def claim_port(listening: "socket.socket") -> None:
+    """Let a socket take a port at once after a restart, and share it with nobody."""
+    import socket
+
+    listening.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+
+
+def limit_unsent(connection: "socket.socket", size: int) -> None:
+    """Let the system hold at most so many bytes of a TCP connection that are unsent."""
+    import socket
+
+    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NOTSENT_LOWAT, size)
+
+
+def prepare_command() -> None:
+    """Make the standard streams fit for any text."""
+
+
+def terminal_name() -> str:
+    """Return a name that the commands in one terminal share."""
+    return str(os.getsid(0))
+
+
+def is_foreground() -> bool:
+    """Whether this process gets what a person types into its terminal."""
+    try:
+        return os.tcgetpgrp(sys.stdin.fileno()) == os.getpgrp()
+    except (OSError, ValueError):
+        return False
+
+
+def drop_typed() -> None:
+    """Throw away what was typed into the terminal and is not read yet."""
+    import termios
+
+    with suppress(termios.error):
+        termios.tcflush(sys.stdin, termios.TCIFLUSH)
+
+
+@contextmanager
+def typed_lines(typed: Callable[[bytes], None]) -> Iterator[None]:
+    """Call `typed` in the running loop with each line that comes from the terminal."""
+    import asyncio
+
+    loop, terminal = asyncio.get_running_loop(), sys.stdin.fileno()
+
+    def read() -> None:
+        try:
+            line = os.read(terminal, _LINE_BYTES)
+        except OSError:
+            line = b""  # This process is in the background.
+        if line:
+            typed(line)
+        else:
+            loop.remove_reader(terminal)
+
+    # Otherwise the system stops a process in the background that reads.
+    before = signal.signal(signal.SIGTTIN, signal.SIG_IGN)
+    loop.add_reader(terminal, read)
+    try:
+        yield
+    finally:
+        loop.remove_reader(terminal)
+        signal.signal(signal.SIGTTIN, before)
+
+
+def _opening_by(
+    name: str, environment: Mapping[str, str]
+) -> Callable[[Path], bool] | None:
+    """Return what opens a file by a command of the system, None if there is none."""
+    import shutil
+    import subprocess
+
+    command = shutil.which(name, path=environment.get("PATH"))
+    if command is None:
+        return None
+
+    def open_(file: Path) -> bool:
+        process = subprocess.Popen(  # noqa: S603  # the system's command, our own file
+            [command, file.as_uri()],
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+            env=dict(environment),
+            start_new_session=True,
+        )
+        try:
+            return process.wait(_START_SECONDS) == 0
+        except subprocess.TimeoutExpired:
+            return True
+
+    return open_
+
+
+def _renamed(function: str, *arguments: object) -> bool:
+    """Rename by a function of the C library; return False if it or the disk cannot."""
+    import ctypes
+
+    rename = getattr(ctypes.CDLL(None, use_errno=True), function, None)
+    if rename is None:
+        return False
+    failed, number = rename(*arguments), ctypes.get_errno()
+    if failed and number not in {errno.EINVAL, errno.ENOSYS, errno.ENOTSUP}:
+        raise OSError(number, os.strerror(number))
+    return not failed
+
+
+def _xdg_folder(environment: Mapping[str, str], variable: str, usual: str) -> Path:
+    """Return a folder of the XDG base directories (0.8)."""
+    given = Path(environment.get(variable, ""))
+    # An account of a service may have no home folder; then `Path.home` raises.
+    home = Path("/", os.path.expanduser("~"))
+    return (given if given.is_absolute() else home / usual) / "fractality"
+
+
+def _forbid_core_files() -> None:
+    import resource
+
+    if resource.getrlimit(resource.RLIMIT_CORE) != (0, 0):
+        resource.setrlimit(resource.RLIMIT_CORE, (0, 0))

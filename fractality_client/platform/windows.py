@@ -1,0 +1,263 @@
+"""Windows. `posix` and `linux` say what each name does."""
+
+import ctypes
+import io
+import os
+import signal
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
+from ctypes import byref, c_void_p
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Final
+
+if TYPE_CHECKING:
+    import socket
+
+assert sys.platform == "win32"  # noqa: S101  # for the type checker
+
+import msvcrt  # noqa: E402
+
+from fractality_client.platform.windows_files import *  # noqa: E402, F403
+from fractality_client.platform.windows_files import (  # noqa: E402
+    _ME,
+    _check,
+    _kernel,
+    _user_of,
+)
+
+NAME: Final[str] = "windows"
+DETACHED: Final[Mapping[str, Any]] = {"creationflags": 0x08000200}
+"""`CREATE_NO_WINDOW` and `CREATE_NEW_PROCESS_GROUP`."""
+END_SIGNALS: Final = (signal.SIGTERM, signal.SIGBREAK)
+_STOP_EVENT: Final = "Local\\fractality-stop-{}"
+_QUERY_AND_WAIT, _MAY_SET, _STILL_WAITING, _FOR_EVER = 0x00101000, 2, 258, -1
+_BELOW_NORMAL: Final = 0x4000
+_MAX_SOCKETS: Final = 512
+"""More than these end the event loop: see `select`."""
+for _function in (_kernel.OpenProcess, _kernel.CreateEventW, _kernel.OpenEventW):
+    _function.restype = c_void_p
+
+
+def default_home(environment: Mapping[str, str]) -> Path:
+    return _data_folder(environment) / "home"
+
+
+def models_folder(environment: Mapping[str, str]) -> Path:
+    return _data_folder(environment) / "models"
+
+
+def _data_folder(environment: Mapping[str, str]) -> Path:
+    if given := environment.get("LOCALAPPDATA"):
+        return Path(given, "fractality")
+    from platformdirs import user_data_path
+
+    return user_data_path("fractality", appauthor=False)
+
+
+@contextmanager
+def _opened(handle: int | None) -> Iterator[c_void_p]:
+    _check(handle)
+    try:
+        yield c_void_p(handle)
+    finally:
+        _kernel.CloseHandle(c_void_p(handle))
+
+
+def user_id() -> int:
+    return -1
+
+
+def is_alive(process: int) -> bool:
+    # `os.kill` would end the process, whatever the signal is.
+    with (
+        suppress(OSError),
+        _opened(_kernel.OpenProcess(_QUERY_AND_WAIT, 0, process)) as handle,
+    ):
+        has_ended = _kernel.WaitForSingleObject(handle, 0) != _STILL_WAITING
+        return not has_ended and _user_of(handle) == _ME
+    return False
+
+
+def ask_to_stop(process: int) -> None:
+    with _opened(_kernel.OpenEventW(_MAY_SET, 0, _STOP_EVENT.format(process))) as event:
+        _check(_kernel.SetEvent(event))
+
+
+@contextmanager
+def stop_requests(stop: Callable[[], None]) -> Iterator[None]:
+    import asyncio
+
+    loop, is_over = asyncio.get_running_loop(), threading.Event()
+    name = _STOP_EVENT.format(os.getpid())
+    with _opened(_kernel.CreateEventW(None, 0, 0, name)) as event:
+
+        def wait() -> None:
+            while not (
+                _kernel.WaitForSingleObject(event, _FOR_EVER) or is_over.is_set()
+            ):
+                loop.call_soon_threadsafe(stop)
+
+        def console_ends(cause: int) -> int:
+            _kernel.SetEvent(event)
+            if cause > 1:  # the window closes: the process ends when this returns
+                is_over.wait()
+            return 1
+
+        handler = ctypes.WINFUNCTYPE(ctypes.c_int, ctypes.c_uint)(console_ends)
+        waiting = threading.Thread(target=wait, name="stop", daemon=True)
+        waiting.start()
+        _kernel.SetConsoleCtrlHandler(handler, 1)
+        try:
+            yield
+        finally:
+            is_over.set()
+            _kernel.SetConsoleCtrlHandler(handler, 0)
+            _kernel.SetEvent(event)
+            waiting.join()
+
+
+def lower_priority() -> None:
+    _kernel.SetPriorityClass(c_void_p(-1), _BELOW_NORMAL)
+
+
+def forbid_core_files() -> None:
+    _kernel.SetErrorMode(_kernel.GetErrorMode() | 2)  # no report of a crash
+
+
+def allow_many_files() -> None:
+    pass
+
+
+def return_free_memory() -> None:
+    pass
+
+
+def resident_bytes() -> int:
+    counters = (ctypes.c_size_t * 9)()  # PROCESS_MEMORY_COUNTERS
+    _kernel.K32GetProcessMemoryInfo(c_void_p(-1), counters, ctypes.sizeof(counters))
+    return int(counters[2])
+
+
+def steady_ns() -> int:
+    return time.perf_counter_ns()
+
+
+def mount_watch() -> AbstractContextManager[Callable[[], bool]]:
+    return nullcontext(lambda: False)
+
+
+def prepare_command() -> None:
+    # In a pipe or a file they would use the code page, which lacks most letters.
+    for stream in (sys.stdin, sys.stdout, sys.stderr):
+        if isinstance(stream, io.TextIOWrapper):
+            stream.reconfigure(encoding="utf-8", errors=stream.errors)
+
+
+def terminal_name() -> str:
+    return str(_kernel.GetConsoleWindow())
+
+
+def is_foreground() -> bool:
+    mode = ctypes.c_uint()  # `isatty` is also true of NUL
+    with suppress(OSError, ValueError):
+        terminal = c_void_p(msvcrt.get_osfhandle(sys.stdin.fileno()))
+        return bool(_kernel.GetConsoleMode(terminal, byref(mode)))
+    return False
+
+
+def drop_typed() -> None:
+    while msvcrt.kbhit():
+        msvcrt.getwch()
+
+
+@contextmanager
+def typed_lines(typed: Callable[[bytes], None]) -> Iterator[None]:
+    import asyncio
+
+    async def read() -> None:
+        line = ""
+        while True:  # the loop can wait for sockets only
+            await asyncio.sleep(0.1)
+            while msvcrt.kbhit():
+                line += msvcrt.getwche()
+                if line.endswith("\r"):
+                    typed(line.encode(errors="replace"))
+                    line = ""
+
+    reading = asyncio.get_running_loop().create_task(read())
+    try:
+        yield
+    finally:
+        reading.cancel()
+
+
+def file_opener(environment: Mapping[str, str]) -> Callable[[Path], bool] | None:
+    def open_(file: Path) -> bool:
+        with suppress(OSError):
+            os.startfile(file)  # noqa: S606  # our own file
+            return True
+        return False
+
+    return None if "SSH_CONNECTION" in environment else open_
+
+
+def is_reserved(connection: "socket.socket", part: int) -> bool:
+    import asyncio
+
+    selector = getattr(asyncio.get_running_loop(), "_selector", None)
+    watched = 0 if selector is None else len(selector.get_map())
+    return watched >= _MAX_SOCKETS - _MAX_SOCKETS // part
+
+
+def claim_port(listening: "socket.socket") -> None:
+    import socket
+
+    # With SO_REUSEADDR, any program could take the port away.
+    listening.setsockopt(socket.SOL_SOCKET, socket.SO_EXCLUSIVEADDRUSE, 1)
+
+
+def limit_unsent(connection: "socket.socket", size: int) -> None:
+    pass
+
+
+def is_denied_locally(error: OSError) -> bool:
+    return False
+
+
+def address_news() -> "socket.socket | None":
+    return None
+
+
+def interface_state(name: str) -> tuple[bool, bool]:
+    return True, False
+
+
+def keep_to_interface(hearing: "socket.socket", name: str) -> None:
+    pass
+
+
+def routed_interfaces() -> list[str]:
+    return []
+
+
+def gateways() -> list[tuple[str, str]]:
+    import socket
+
+    route = (ctypes.c_uint32 * 14)()  # MIB_IPFORWARDROW; it only looks the way up
+    anywhere = int.from_bytes(socket.inet_aton("192.0.2.1"), "little")
+    if ctypes.WinDLL("iphlpapi").GetBestRoute(anywhere, 0, route) or not route[3]:
+        return []
+    return [(str(route[4]), socket.inet_ntoa(route[3].to_bytes(4, "little")))]
+
+
+def hardware_address(interface: str, neighbour: str) -> str | None:
+    import socket
+
+    found, size = ctypes.create_string_buffer(8), ctypes.c_uint32(8)
+    ip = int.from_bytes(socket.inet_aton(neighbour), "little")
+    if ctypes.WinDLL("iphlpapi").SendARP(ip, 0, found, byref(size)) or not size.value:
+        return None
+    return found.raw[: size.value].hex(":")

@@ -1,0 +1,175 @@
+"""Files on Windows: bytes, locks, durability and rights. See `posix` and `linux`."""
+
+import ctypes
+import errno
+import os
+import re
+import sys
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import Any, Final
+
+assert sys.platform == "win32"  # noqa: S101  # for the type checker
+
+import msvcrt  # noqa: E402
+from ctypes import byref, c_void_p, wintypes  # noqa: E402
+
+NO_FOLLOW: Final = 1 << 30
+MAKE_PRIVATE: Final = 'icacls "{}" /inheritance:r /grant:r "%USERNAME%":F'
+
+_kernel: Final = ctypes.WinDLL("kernel32", use_last_error=True)
+_security: Final = ctypes.WinDLL("advapi32", use_last_error=True)
+_kernel.CreateFileW.restype = ctypes.c_ssize_t
+_READ, _WRITE, _SHARE_ALL, _ALSO_FOLDERS = 0x80000000, 0x40000000, 7, 0x02000000
+_CREATE_NEW, _CREATE_ALWAYS, _OPEN_EXISTING, _OPEN_ALWAYS = 1, 2, 3, 4
+_RIGHTS, _NOT_INHERITED, _OF_FILE, _LOCKED = 4, 0x80000000, 1, 33
+_OTHERS: Final = re.compile(r"NO_ACCESS_CONTROL|\(A;[^)]*;(WD|AU|BU|BG|IU|AN|DU)\)")
+"""In SDDL: no list of rights at all, or a right for a group such as Everyone."""
+_seeking: Final = threading.Lock()
+
+
+class _Attributes(ctypes.Structure):
+    _fields_ = (("size", wintypes.DWORD), ("rights", c_void_p), ("heir", wintypes.BOOL))
+
+
+def _check(result: Any) -> None:
+    if not result:
+        raise ctypes.WinError(ctypes.get_last_error())
+
+
+def _user_of(process: c_void_p) -> str:
+    """Return the SID of the user of a process."""
+    token, text, size = c_void_p(), wintypes.LPWSTR(), wintypes.DWORD()
+    user = (c_void_p * 64)()
+    _check(_security.OpenProcessToken(process, 8, byref(token)))
+    try:
+        room = ctypes.sizeof(user)
+        _check(_security.GetTokenInformation(token, 1, user, room, byref(size)))
+        _check(_security.ConvertSidToStringSidW(c_void_p(user[0]), byref(text)))
+        return str(text.value)
+    finally:
+        _kernel.LocalFree(text)
+        _kernel.CloseHandle(token)
+
+
+_ME: Final = _user_of(c_void_p(-1))
+
+
+@contextmanager
+def _own_rights() -> Iterator[_Attributes]:
+    """Yield rights for this user and the system alone; what is inside inherits them."""
+    rights, text = c_void_p(), f"D:P(A;OICI;FA;;;{_ME})(A;OICI;FA;;;SY)"
+    read = _security.ConvertStringSecurityDescriptorToSecurityDescriptorW
+    _check(read(text, 1, byref(rights), None))
+    try:
+        yield _Attributes(ctypes.sizeof(_Attributes), rights, 0)
+    finally:
+        _kernel.LocalFree(rights)
+
+
+def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
+    if flags & NO_FOLLOW and os.path.islink(path):
+        raise OSError(errno.ELOOP, os.strerror(errno.ELOOP), str(path))
+    access = {os.O_RDONLY: _READ, os.O_WRONLY: _WRITE}.get(flags & 3, _READ | _WRITE)
+    how = {
+        0: _OPEN_EXISTING,
+        os.O_CREAT: _OPEN_ALWAYS,
+        os.O_CREAT | os.O_TRUNC: _CREATE_ALWAYS,
+    }.get(flags & (os.O_CREAT | os.O_EXCL | os.O_TRUNC), _CREATE_NEW)
+    with _own_rights() as own:
+        rights = None if mode & 0o077 else byref(own)
+        handle = _kernel.CreateFileW(
+            str(path), access, _SHARE_ALL, rights, how, _ALSO_FOLDERS, None
+        )
+        if handle == -1:
+            number = ctypes.get_last_error()
+            raise OSError(0, ctypes.FormatError(number), str(path), number)
+    return msvcrt.open_osfhandle(handle, os.O_NOINHERIT | flags & os.O_APPEND)
+
+
+def read_at(file: int, size: int, offset: int, /) -> bytes:
+    with _seeking:
+        os.lseek(file, offset, os.SEEK_SET)
+        return os.read(file, size)
+
+
+def write_at(file: int, content: bytes, offset: int, /) -> int:
+    with _seeking:
+        os.lseek(file, offset, os.SEEK_SET)
+        return os.write(file, content)
+
+
+def flush(file: int) -> None:
+    os.fsync(file)
+
+
+def flush_path(path: Path) -> None:
+    # Not every disk flushes a folder, and a file that is read-only has nothing new.
+    is_needed = not path.is_dir() and os.access(path, os.W_OK)
+    with suppress(*(() if is_needed else (OSError,))):
+        descriptor = open_file(path, os.O_WRONLY)
+        try:
+            flush(descriptor)
+        finally:
+            os.close(descriptor)
+
+
+def lock(file: int, *, wait: bool = False) -> None:
+    # Nobody can read what is locked, so it is one byte far behind the end.
+    place = (ctypes.c_uint64 * 4)(0, 0, 1 << 62, 0)
+    handle = c_void_p(msvcrt.get_osfhandle(file))
+    is_locked = _kernel.LockFileEx(handle, 2 if wait else 3, 0, 1, 0, place)
+    if not is_locked and ctypes.get_last_error() == _LOCKED:
+        raise BlockingIOError(errno.EAGAIN, os.strerror(errno.EAGAIN))
+    _check(is_locked)
+
+
+def rename_at_once(path: str, to: str, *, is_swap: bool) -> bool:
+    if not is_swap:
+        os.rename(path, to)  # it replaces nothing
+    return not is_swap
+
+
+def make_private_folder(folder: Path) -> None:
+    if not folder.is_dir():
+        folder.parent.mkdir(parents=True, exist_ok=True)
+        with _own_rights() as own:
+            _check(_kernel.CreateDirectoryW(str(folder), byref(own)) or folder.is_dir())
+
+
+def make_private(file: Path) -> None:
+    with _own_rights() as own:
+        parts = _RIGHTS | _NOT_INHERITED
+        _check(_security.SetFileSecurityW(str(file), parts, c_void_p(own.rights)))
+
+
+def is_private(file: int | Path) -> bool:
+    rights, text = c_void_p(), wintypes.LPWSTR()
+    asked = (_OF_FILE, _RIGHTS, None, None, None, None, byref(rights))
+    if isinstance(file, int):
+        fault = _security.GetSecurityInfo(c_void_p(msvcrt.get_osfhandle(file)), *asked)
+    else:
+        fault = _security.GetNamedSecurityInfoW(str(file), *asked)
+    if fault:
+        raise ctypes.WinError(fault)
+    try:
+        write = _security.ConvertSecurityDescriptorToStringSecurityDescriptorW
+        _check(write(rights, 1, _RIGHTS, byref(text), None))
+        return bool(text.value) and not _OTHERS.search(str(text.value))
+    finally:
+        _kernel.LocalFree(text)
+        _kernel.LocalFree(rights)
+
+
+def copy_rights(source: Path, file: int) -> None:
+    pass  # a new file inherits those of its folder
+
+
+def may_change(folder: Path) -> bool:
+    try:
+        os.close(open_file(folder, os.O_RDWR))
+    except OSError:
+        return False
+    return True
