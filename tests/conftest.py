@@ -5,8 +5,10 @@ it does and not by chance. `make thorough` tries other ones, hundreds of times a
 No example has a deadline: the machines that run the tests do other things as well.
 """
 
+import asyncio
 import gc
 import signal
+import sys
 from collections.abc import Generator, Iterable, Iterator
 from pathlib import Path
 from typing import Final
@@ -48,6 +50,8 @@ def pytest_configure() -> None:
     # inherit that, and not hear Ctrl-C; a handler they do not inherit.
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
         signal.signal(signal.SIGINT, lambda *_: None)
+    if sys.platform == "win32":  # the loop of the daemon
+        asyncio.set_event_loop_policy(asyncio.WindowsSelectorEventLoopPolicy())
     # Hypothesis draws constants of the modules that happen to be imported by then, also
     # if it is derandomized. It has no setting against that.
     if settings().derandomize:
@@ -76,6 +80,12 @@ def pytest_collection_modifyitems(
         left_out |= {each for each in items if each.get_closest_marker("older_release")}
     config.hook.pytest_deselected(items=list(left_out))
     items[:] = [each for each in items if each not in left_out]
+
+
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Skip on Windows what needs POSIX by its nature, and say what it needs."""
+    if sys.platform == "win32" and (mark := item.get_closest_marker("posix")):
+        pytest.skip(f"needs {mark.args[0]}")
 
 
 def _is_left_out(test: str, config: pytest.Config) -> bool:
@@ -110,5 +120,6 @@ def pytest_collection() -> Generator[None, object, object]:
 def _own_data_folder(tmp_path_factory: pytest.TempPathFactory) -> Iterator[None]:
     """Neither use nor change the models of the person who runs the tests."""
     with pytest.MonkeyPatch.context() as patch:
-        patch.setenv("XDG_DATA_HOME", str(tmp_path_factory.mktemp("data")))
+        for name in ("XDG_DATA_HOME", "LOCALAPPDATA"):
+            patch.setenv(name, str(tmp_path_factory.mktemp("data")))
         yield

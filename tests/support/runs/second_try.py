@@ -1,6 +1,5 @@
 """A plugin of pytest: it tells scripts/tests whether what failed may be tried again."""
 
-import os
 import tomllib
 from pathlib import Path
 from typing import Final
@@ -8,7 +7,7 @@ from typing import Final
 import pytest
 
 LIST: Final = Path("tests/unsteady.toml")
-MAY_TRY_AGAIN: Final = os.EX_TEMPFAIL
+MAY_TRY_AGAIN: Final = 75
 """The exit status of a run in which only listed tests failed."""
 
 

@@ -1,31 +1,20 @@
 """Want of file descriptors raises nothing in the background tasks of the daemon."""
 
 import asyncio
-import resource
-from collections.abc import Iterator
-from contextlib import contextmanager
 
 import pytest
 
+from tests.support.runs.limits import limited
 from transport.discovery.local_addresses import local_addresses
 from transport.links.rtc_parts import Ice
 
-
-@contextmanager
-def no_free_descriptor() -> Iterator[None]:
-    """Let this process open nothing."""
-    limits = resource.getrlimit(resource.RLIMIT_NOFILE)
-    resource.setrlimit(resource.RLIMIT_NOFILE, (1, limits[1]))
-    try:
-        yield
-    finally:
-        resource.setrlimit(resource.RLIMIT_NOFILE, limits)
+pytestmark = pytest.mark.posix("a limit of open files")
 
 
 def test_the_addresses_of_this_machine_are_those_of_last_time() -> None:
     """So the daemon does not take the want for a change of the network."""
     before = local_addresses()
-    with no_free_descriptor():
+    with limited("RLIMIT_NOFILE", 1):
         assert local_addresses() == before
 
 
@@ -34,7 +23,7 @@ def test_an_attempt_to_connect_finds_no_address_and_fails() -> None:
 
     async def scenario() -> None:
         ice = Ice(ice_controlling=True)
-        with no_free_descriptor():
+        with limited("RLIMIT_NOFILE", 1):
             await ice.gather_candidates()
         assert ice.local_candidates == []
         with pytest.raises(ConnectionError):

@@ -2,10 +2,8 @@
 
 import hashlib
 import hmac
-import resource
 import stat
 from collections.abc import Iterator
-from contextlib import contextmanager
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -47,6 +45,7 @@ from tests.support.replicas.replicas import (
     opened,
     scratch_folder,
 )
+from tests.support.runs.limits import files_up_to
 
 HEIR = 5
 """Number of the device that is made from a backup."""
@@ -416,16 +415,6 @@ def test_a_damaged_store_gives_no_backup(folder: Path) -> None:
     assert not (folder / "backup").exists()
 
 
-@contextmanager
-def largest_file(size: int) -> Iterator[None]:
-    limits = resource.getrlimit(resource.RLIMIT_FSIZE)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (size, limits[1]))
-    try:
-        yield
-    finally:
-        resource.setrlimit(resource.RLIMIT_FSIZE, limits)
-
-
 def test_a_backup_that_does_not_fit_leaves_nothing(folder: Path) -> None:
     """Neither while pages are copied nor when the trailer is added; writing goes on."""
     device = Device(folder / "home")
@@ -434,7 +423,7 @@ def test_a_backup_that_does_not_fit_leaves_nothing(folder: Path) -> None:
         replica.back_up(folder / "whole", 0)
         size = (folder / "whole").stat().st_size
         for limit in (size // 2, size - 1):
-            with largest_file(limit), pytest.raises(StoreError):
+            with files_up_to(limit), pytest.raises(StoreError):
                 replica.back_up(folder / "backup", 0)
             assert not (folder / "backup").exists()
         replica.apply([PutNode("b", "B")], device.now_ms)

@@ -1,6 +1,5 @@
 """A store without room: what could not be written did not happen, then goes on."""
 
-import resource
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from functools import cache
@@ -30,6 +29,7 @@ from tests.support.replicas.replicas import (
     opened,
     scratch_folder,
 )
+from tests.support.runs.limits import files_up_to
 
 MAX_PAGES = 2**31 - 2
 EARLIER: list[AnyCommand] = [
@@ -45,17 +45,6 @@ LATER: list[AnyCommand] = [
     PutBody("old 1", "another body " * 100),
     Pulse("old 1", 2),
 ]
-
-
-@contextmanager
-def files_up_to(byte_count: int) -> Iterator[None]:
-    """Let no file of this process grow beyond so many bytes."""
-    soft, hard = resource.getrlimit(resource.RLIMIT_FSIZE)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (byte_count, hard))
-    try:
-        yield
-    finally:
-        resource.setrlimit(resource.RLIMIT_FSIZE, (soft, hard))
 
 
 @contextmanager

@@ -2,7 +2,6 @@
 
 import json
 import os
-import pty
 import signal
 import subprocess
 import sys
@@ -129,7 +128,7 @@ def test_ctrl_c_ends_with_130_and_no_traceback(
 
 def on_terminal(*arguments: str) -> str:
     """Run a command on a terminal of 60 columns; return what it showed."""
-    ours, theirs = pty.openpty()
+    ours, theirs = os.openpty()
     with subprocess.Popen(
         [*FRACTALITY, *arguments],
         stdin=theirs,
@@ -194,7 +193,7 @@ def test_consent_is_typed_after_the_question(
     place = f"/v1/circles/{names['id']}"
     daemon.answers["GET", f"{place}/preview/bees"] = ok(preview)
     daemon.hold = threading.Event()
-    ours, theirs = pty.openpty()
+    ours, theirs = os.openpty()
     with subprocess.Popen(
         [*FRACTALITY, "--home", str(command_line.home), "publish", "bees"],
         stdin=theirs,

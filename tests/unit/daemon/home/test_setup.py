@@ -1,9 +1,6 @@
 """How a home comes to be, and what becomes of tries that fail."""
 
-import resource
 import stat
-from collections.abc import Iterator
-from contextlib import contextmanager
 from itertools import pairwise
 from pathlib import Path
 
@@ -35,17 +32,7 @@ from daemon.home.setup import (
     store_secrets,
 )
 from tests.support.replicas.homes import NOW_MS, files, fill, new_home, open_home
-
-
-@contextmanager
-def largest_file(size: int) -> Iterator[None]:
-    """Let nobody write a file beyond `size` bytes, as on a full disk."""
-    limits = resource.getrlimit(resource.RLIMIT_FSIZE)
-    resource.setrlimit(resource.RLIMIT_FSIZE, (size, limits[1]))
-    try:
-        yield
-    finally:
-        resource.setrlimit(resource.RLIMIT_FSIZE, limits)
+from tests.support.runs.limits import files_up_to
 
 
 def key_of(home: Path) -> bytes:
@@ -272,7 +259,7 @@ def test_a_restore_that_does_not_fit_can_be_tried_again(
     """However far it came, there is no device before there is all of it."""
     size = (tmp_path / "backup").stat().st_size
     for limit in (2000, size // 4, size // 2, size - 8192):
-        with largest_file(limit), pytest.raises((StoreError, OSError)):
+        with files_up_to(limit), pytest.raises((StoreError, OSError)):
             restored(home, former.words)
         assert not (home / "store.db").exists()
         assert not (home / "unfinished").exists()

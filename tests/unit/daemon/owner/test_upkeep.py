@@ -9,7 +9,7 @@ from crdt.graph.commands import PutNode
 from crdt.store.journal import IDLE_BYTES
 from daemon.owner.upkeep import Upkeep
 from tests.support.replicas.replicas import Device, scratch_folder
-from tests.unit.crdt.replica.test_full_disk import files_up_to
+from tests.support.runs.limits import files_up_to
 
 LOG_BYTES: Final = 3_000_000
 """Less than what is folded in a short pause."""

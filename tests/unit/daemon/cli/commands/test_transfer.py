@@ -1,6 +1,5 @@
 """Import, export and backup."""
 
-import fcntl
 import hashlib
 import io
 import json
@@ -11,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from daemon.cli.folder import find_notes
+from fractality_client import platform
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.fake_daemon import Answer, FakeDaemon, ndjson, problem
 
@@ -369,7 +369,7 @@ def test_what_a_killed_command_left_is_removed(
         path.touch()
 
     with written.open("rb") as other:
-        fcntl.flock(other, fcntl.LOCK_EX)
+        platform.lock(other.fileno())
         result = command_line.run(command, str(folder / "graph.jsonl"))
 
     assert result.exit_code == 0
