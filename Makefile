@@ -21,6 +21,8 @@ RELEASES := 52c76a9 501b8976 179f0aa1
 PACKAGES := consensus crdt daemon fractality fractality_client relay transport
 SYSTEMS := linux win32 darwin
 UNITS := $(wildcard systemd/*/*.service)
+FOR_SYSTEMD := systemd libpam-systemd dbus-user-session gnome-keyring libsecret-tools \
+	e2fsprogs iproute2 procps python3
 
 export PATH := $(CURDIR)/$(VENV)/nodejs/bin:$(PATH)
 
@@ -124,6 +126,12 @@ networks: $(DEVELOPING) postgresql routers ## Let devices meet across homes and 
 	@command -v nginx /usr/sbin/nginx > /dev/null || scripts/debian nginx
 	@command -v tinyproxy > /dev/null || scripts/debian tinyproxy-bin
 	CI=true scripts/tests $(PYTHON_HERE) tests/networks --dist load $(PYTEST)
+
+# The account of a service cannot read a Python in somebody's home, so Debian's runs it.
+.PHONY: systemd
+systemd: $(DEVELOPING) $(ENGLISH) postgresql ## Run the units under a real systemd, in namespaces; needs root.
+	@dpkg --status $(FOR_SYSTEMD) > /dev/null 2>&1 || scripts/debian $(FOR_SYSTEMD)
+	scripts/tests $(PYTHON_HERE) tests/systemd --dist load $(PYTEST)
 
 # The package `miniupnpd` would start a service; `miniupnpd-nftables` has only the program.
 .PHONY: routers

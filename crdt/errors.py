@@ -12,6 +12,7 @@ FractalityError
 │   └── ForgedError          the bytes decode but are not what they claim to be
 └── StoreError               the store cannot serve: a person has to act
     ├── KeyUnavailableError  the store's key is missing or cannot be read
+    │   ├── KeyringClosedError  the keyring has it, and is locked or not there
     │   └── NotAskableError  a passphrase gives it, and there is no way to ask for it
     ├── WrongKeyError        the key does not open the store
     ├── DamagedError         the store's files were changed or cut short
@@ -62,6 +63,10 @@ class UnfoundedError(MalformedError):
 
 class ForgedError(PeerError):
     """The bytes decode, but a signature, hash or owner is wrong."""
+
+
+class KeyringClosedError(KeyUnavailableError):
+    """The keyring is locked, or this session has none; that can change."""
 
 
 class NotAskableError(KeyUnavailableError):

@@ -20,7 +20,7 @@ import msgspec
 from crdt.errors import FractalityError
 from crdt.ids import format_id
 from crdt.store.database import store_errors
-from crdt.store.key_sources import StoreKey
+from crdt.store.key_sources import StoreKey, has_store_key, key_source_choices
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
 from daemon.api.page import missing_page
 from daemon.api.routes import ROUTES
@@ -37,11 +37,15 @@ from daemon.meaning.model_offer import offer_model
 from daemon.metrics import forget_stalls, run_measured
 from daemon.operations.backups import ScheduledBackups
 from daemon.operations.watchdog import loop_watched
+from daemon.services.keyring_wait import wait_for_key
 from daemon.services.notify import (
     ALIVE,
-    READY,
     STOPPING,
+    has_keeper,
+    is_service,
     notify,
+    patience,
+    ready,
     status,
     watchdog_interval,
 )
@@ -64,17 +68,26 @@ _COLLECT_AFTER: Final = (1_000, 200, 100)
 """Thresholds of the garbage collector. It looks at new objects often, since ten times
 as many take up to 5 ms. It looks at all rarely: after an import, that blocks the event
 loop for 30 ms."""
-_PATIENCE: Final = f"EXTEND_TIMEOUT_USEC={6 * 3600 * 1_000_000}"
 
 
 def run(home: Path, flags: Mapping[str, object]) -> int:
     """Serve `home` until SIGTERM or SIGINT; return the exit status.
 
-    A home without a device gets one first, unless the output goes to systemd's journal.
+    A home without a device gets one first, unless it runs as a service.
     Raises a `FractalityError` that says what to do if the daemon cannot start.
     """
     platform.allow_many_files()
-    read_config = partial(load_config, home, os.environ, flags)
+    try:
+        return _run_home(home, partial(load_config, home, os.environ, flags))
+    except (FractalityError, BaseExceptionGroup) as error:
+        cause = _only(error)
+        if not isinstance(cause, FractalityError):
+            raise
+        notify(os.environ, status(str(cause)))
+        raise cause from None
+
+
+def _run_home(home: Path, read_config: Callable[[], Config]) -> int:
     config = read_config()
     logging.basicConfig(
         level=config.log_level.upper(), format="%(levelname)s %(name)s: %(message)s"
@@ -88,32 +101,36 @@ def run(home: Path, flags: Mapping[str, object]) -> int:
         if first is not None and first.ending is FirstRunEnd.STOPPED:
             return STOPPED
         config = read_config()  # the first start may have chosen a model
-    try:
-        # Errors of SQLite at the start and the end get a readable text, too.
-        with locked(home), store_errors():
+    # Errors of SQLite at the start and the end get a readable text, too.
+    with locked(home), store_errors():
+        install_joined_device(home)
+        key = None if first is None else first.key
+        key = key or _open_key(home, ask_passphrase)
+        upgrade_home(home, key.key, _announce_upgrade)
+        begin: _Start | None = _Start(config, read_config)
+        if first is not None:
+            begin = _Start(config, read_config, first.browsers, first.listening)
+        while begin is not None:
+            begin = run_measured(_serve(home, key, begin))
             install_joined_device(home)
-            key = None if first is None else first.key
-            key = key or open_key(home, ask_passphrase)
-            upgrade_home(home, key.key, _announce_upgrade)
-            begin: _Start | None = _Start(config, read_config)
-            if first is not None:
-                begin = _Start(config, read_config, first.browsers, first.listening)
-            while begin is not None:
-                begin = run_measured(_serve(home, key, begin))
-                install_joined_device(home)
-    except (FractalityError, BaseExceptionGroup) as error:
-        cause = _only(error)
-        if not isinstance(cause, FractalityError):
-            raise
-        notify(os.environ, status(str(cause)))
-        raise cause from None
     return STOPPED
+
+
+def _open_key(home: Path, ask_passphrase: Callable[[], str] | None) -> StoreKey:
+    """Return the key. A service waits for a keyring: nobody would start it again."""
+    if (
+        is_service(os.environ, sys.stdout.fileno())
+        and has_store_key(home)
+        and key_source_choices(home, os.environ) == ("keyring",)
+    ):
+        return wait_for_key(partial(open_key, home, None))
+    return open_key(home, ask_passphrase)
 
 
 def _announce_upgrade(text: str, has_steps: bool) -> None:  # noqa: FBT001  # a callback
     """Tell the person, and systemd: it would end a long upgrade again and again."""
     announce_in_terminal(text, has_steps)
-    notify(os.environ, status("Upgrading the store"), _PATIENCE)
+    notify(os.environ, status("Upgrading the store"), patience(6 * 3600))
 
 
 def _only(error: BaseException) -> BaseException:
@@ -189,12 +206,12 @@ async def _run(service: Service, config: Config, url: str, stop: asyncio.Event) 
     elif sys.stdout.isatty():  # only a person can read it
         code = service.access.browsers.issue_code(service.wall_ms(), FIRST_CODE_MS).code
         _print(f"Open it in your browser: {url}/#open={code}")
-    notify(os.environ, READY)
+    notify(os.environ, status(""), *ready())
     forget_stalls()
     async with AsyncExitStack() as parts:
         await run_with(
             parts,
-            _keep_watchdog(),
+            _keep_watchdog(stop),
             _stop_after(service.owner.wait_ended, stop),  # its thread ends by a fault
             _stop_after(service.peering.joiner.has_joined.wait, stop),
             service.peering.pairing.keep_time(),
@@ -205,11 +222,12 @@ async def _run(service: Service, config: Config, url: str, stop: asyncio.Event) 
         notify(os.environ, STOPPING)
 
 
-async def _keep_watchdog() -> None:
-    """Tell systemd regularly that the event loop works."""
+async def _keep_watchdog(stop: asyncio.Event) -> None:
+    """Say regularly that the event loop works; stop if the keeper was killed."""
     interval = watchdog_interval(os.environ, os.getpid())
     while interval is not None:
-        notify(os.environ, ALIVE)
+        if not notify(os.environ, ALIVE) and has_keeper(os.environ):
+            stop.set()
         await asyncio.sleep(interval)
 
 

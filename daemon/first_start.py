@@ -42,7 +42,7 @@ from daemon.home.words import words_shown
 from daemon.metrics import Metrics, run_measured
 from daemon.operations.browser import open_address
 from daemon.pairing.nearby import nearby_deps
-from daemon.services.notify import writes_to_journal
+from daemon.services.notify import is_service
 from daemon.terminal import lines_heard
 from fractality_client import platform
 
@@ -81,7 +81,7 @@ def make_device(
     home: Path, config: Config, ask_passphrase: AskPassphrase | None
 ) -> FirstStart | None:
     """Give an empty home its device; None if nobody was asked in a browser."""
-    if writes_to_journal(os.environ, sys.stdout.fileno()):
+    if is_service(os.environ, sys.stdout.fileno()):
         message = (
             f"There is no device in {home} yet. Make one with 'fractality init':"
             " its 24 words are for your eyes, not for the system's log."

@@ -22,6 +22,7 @@ from crdt.errors import (
     ConflictError,
     ForgedError,
     InvalidError,
+    KeyringClosedError,
     KeyUnavailableError,
     NotAskableError,
 )
@@ -47,6 +48,8 @@ KeySource: TypeAlias = Literal[
     "systemd-credential", "keyring", "passphrase", "key-file"
 ]
 AskPassphrase: TypeAlias = Callable[[], str]
+ReadCredential: TypeAlias = Callable[[], bytes | None]
+"""Returns the credential to a process that systemd has not started, if it may."""
 
 
 class StoreKey(Confidential, frozen=True):
@@ -102,6 +105,7 @@ def find_store_key(
     ask_passphrase: AskPassphrase | None,
     *,
     open_keyring: OpenKeyring = open_os_keyring,
+    read_credential: ReadCredential = lambda: None,
 ) -> StoreKey:
     """Return the key of a home from the source that was chosen when it was made.
 
@@ -110,7 +114,9 @@ def find_store_key(
     record = _read_record(home)
     match record:
         case _Credential():
-            return StoreKey(_credential(environment), "systemd-credential")
+            return StoreKey(
+                _credential(environment, read_credential), "systemd-credential"
+            )
         case _Keyring(entry=entry):
             return StoreKey(_keyring_key(open_keyring, entry), "keyring")
         case _Passphrase():
@@ -146,6 +152,7 @@ def create_store_key(
     *,
     preference: KeySource | None = None,
     open_keyring: OpenKeyring = open_os_keyring,
+    read_credential: ReadCredential = lambda: None,
     cost: Argon2idCost = RECOMMENDED_COST,
 ) -> StoreKey:
     """Choose or make the key of a new home, and record where it is kept.
@@ -162,7 +169,7 @@ def create_store_key(
     record: _AnyRecord
     match source:
         case "systemd-credential":
-            key, record = _credential(environment), _Credential()
+            key, record = _credential(environment, read_credential), _Credential()
         case "keyring":
             key, record = _new_keyring_key(open_keyring, randomness)
         case "passphrase":
@@ -252,16 +259,16 @@ def _credential_path(environment: Mapping[str, str]) -> Path | None:
     return path if folder and os.access(path, os.R_OK) else None
 
 
-def _credential(environment: Mapping[str, str]) -> bytes:
+def _credential(environment: Mapping[str, str], read: ReadCredential) -> bytes:
     path = _credential_path(environment)
-    if path is None:
+    # The mode is not checked: systemd sets access lists, which look like open modes.
+    content = read() if path is None else read_small(path, is_secret=False)
+    if content is None:
         msg = (
             f"systemd passed no credential {CREDENTIAL_NAME}, which holds the key of "
             "this home: start the program as its systemd service."
         )
         raise KeyUnavailableError(msg)
-    # The mode is not checked: systemd sets access lists, which look like open modes.
-    content = read_small(path, is_secret=False)
     return _parse_key(content, f"the systemd credential {CREDENTIAL_NAME}")
 
 
@@ -283,7 +290,7 @@ def _keyring_key(open_keyring: OpenKeyring, entry: str) -> bytes:
             "The key of this home is in the keyring of the system, but this session "
             "has no keyring: log in to the desktop session that has it."
         )
-        raise KeyUnavailableError(msg)
+        raise KeyringClosedError(msg)
     secret = keyring.read(entry)
     if secret is None:
         msg = (

@@ -5,14 +5,16 @@ ends that are known to encrypt, never to those that write plain files or keep no
 """
 
 from collections.abc import Callable, Iterable
+from contextlib import closing
 from typing import Final, Protocol, TypeAlias, TypeVar
 
-from crdt.errors import KeyUnavailableError
+from crdt.errors import KeyringClosedError, KeyUnavailableError
 
 _SERVICE: Final = "fractality"
+_DESKTOP: Final = "keyring.backends.SecretService"
 _ENCRYPTING_MODULES: Final = frozenset(
     {
-        "keyring.backends.SecretService",
+        _DESKTOP,
         "keyring.backends.Windows",
         "keyring.backends.kwallet",
         "keyring.backends.libsecret",
@@ -76,6 +78,26 @@ def open_os_keyring() -> OsKeyring | None:
     return None if chosen is None else OsKeyring(chosen)
 
 
+def is_keyring_closed() -> bool:
+    """Whether there is no keyring, or it is known to be locked; nobody is asked."""
+    import keyring
+
+    try:
+        if open_os_keyring() is None:
+            # The library remembers what it found, but a keyring may come later.
+            keyring.backend.get_all_keyring.reset()
+            keyring.core.init_backend()
+            return True
+        if type(encrypting_backend(keyring.get_keyring())).__module__ != _DESKTOP:
+            return False
+        import secretstorage
+
+        with closing(secretstorage.dbus_init()) as bus:
+            return secretstorage.Collection(bus).is_locked()
+    except Exception:  # noqa: BLE001  each back end raises what its own library raises
+        return True
+
+
 def encrypting_backend(backend: Backend) -> Backend | None:
     """Return the back end, or the first one of a chain, that is known to encrypt."""
     chain: Iterable[Backend] = getattr(backend, "backends", (backend,))
@@ -94,4 +116,4 @@ def _guarded(call: Callable[[], _Result]) -> _Result:
             f"The keyring of the system refused ({type(error).__name__}): "
             "unlock it, or log in to a session that has one, and try again."
         )
-        raise KeyUnavailableError(msg) from None
+        raise KeyringClosedError(msg) from None

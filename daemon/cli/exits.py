@@ -34,6 +34,7 @@ from crdt.errors import (
     WrongKeyError,
 )
 from daemon.client import DaemonAbsentError, Document, ProblemError, TokenError
+from daemon.home.machine_home import SYSTEM_HOME
 
 
 class Exit(IntEnum):
@@ -85,6 +86,8 @@ def sentence(error: FractalityError, default_home: Path) -> str:
 
 def start_command(home: Path, default_home: Path) -> str:
     """Return the command that starts the daemon of `home`."""
+    if home == SYSTEM_HOME:
+        return "fractality service install --system"
     return f"fractality{home_option(home, default_home)} run"
 
 

@@ -18,6 +18,7 @@ from daemon.cli.exits import Exit, exit_status, problem, sentence
 from daemon.cli.output import print_json
 from daemon.cli.session import Session, default_home
 from daemon.cli.text import safe_line
+from daemon.home.machine_home import give_back
 
 SECTIONS: Final = {
     "Thoughts": {
@@ -207,6 +208,7 @@ def cli(ctx: click.Context, *, home: Path | None, as_json: bool) -> None:
         home=(home or default_home()).absolute(),
         as_json=as_json,
     )
+    ctx.call_on_close(lambda: give_back(ctx.obj.home))
 
 
 def _fail(ctx: click.Context, error: FractalityError) -> NoReturn:

@@ -7,6 +7,7 @@ import msgspec
 
 from daemon.client import Client, connect
 from daemon.client import default_home as default_home
+from daemon.home.machine_home import give_back
 
 
 class Session(msgspec.Struct, frozen=True):
@@ -18,6 +19,7 @@ class Session(msgspec.Struct, frozen=True):
 
     def client(self) -> Client:
         """Return a client of the home's daemon, or raise `DaemonAbsentError`."""
+        give_back(self.home)  # the daemon may have to read what this command wrote
         return connect(self.home)
 
 

@@ -11,6 +11,8 @@ run.json               port and process of the running daemon
 open.html              leads a browser to the page, with a code that works once
 programs               the tokens of programs, one file for each, mode 0600
 .gitignore             keeps the home out of any git repository around it
+service.log, service.json
+                       log and state of a service without systemd
 lock                   held while a process uses the home
 backup, backup.unfinished
                        the backup that is being made

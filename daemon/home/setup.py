@@ -6,6 +6,7 @@ import socket
 import time
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Self
 
@@ -62,6 +63,7 @@ from daemon.home.home import (
     make_private,
     unfinished_folder,
 )
+from daemon.home.machine_home import provide_credential, read_credential
 from fractality_client import platform
 
 if TYPE_CHECKING:
@@ -205,7 +207,8 @@ def open_key(
             " Nothing was changed: put that file back, or restore a backup."
         )
         raise KeyUnavailableError(message)
-    return find_store_key(home, environment, ask_passphrase)
+    credential = partial(read_credential, home)
+    return find_store_key(home, environment, ask_passphrase, read_credential=credential)
 
 
 def change_passphrase(
@@ -283,13 +286,16 @@ def new_home_key(
 ) -> StoreKey:
     """Return the key for a home without a store: a new one, or one of a failed try."""
     if has_store_key(home):
-        return find_store_key(home, environment, ask_passphrase)
+        return open_key(home, ask_passphrase, environment=environment)
+    if source is None and provide_credential(home, secrets.token_bytes(KEY_BYTES)):
+        source = "systemd-credential"
     return create_store_key(
         home,
         environment,
         ask_passphrase if source == "passphrase" else None,
         secrets.token_bytes,
         preference=source,
+        read_credential=partial(read_credential, home),
     )
 
 

@@ -31,6 +31,7 @@ from daemon.home.home import (
     read_token,
 )
 from daemon.home.home_exchange import install_joined_device
+from daemon.home.machine_home import SYSTEM_HOME
 from daemon.home.setup import load_secrets, open_key
 from daemon.home.upgrade import upgrade_home
 from daemon.installation import install_command
@@ -38,7 +39,7 @@ from daemon.operations.backups import backup_age
 from daemon.operations.finding import CheckFailedError, Finding, check
 from daemon.operations.store_examination import examine_store
 from daemon.services import service
-from daemon.services.systemctl import Machine, Scope, ServiceError, this_machine
+from daemon.services.manager import ServiceError, ServiceManager
 from fractality_client import platform
 
 if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
@@ -58,10 +59,10 @@ def examine(
     home: Path,
     *,
     environment: Mapping[str, str] = os.environ,
-    machine: Machine | None = None,
+    manager: ServiceManager | None = None,
 ) -> list[Finding]:
     """Return the result of each check, with a fix if it failed."""
-    return list(_examine(home, environment, machine))
+    return list(_examine(home, environment, manager))
 
 
 def rebuild(home: Path, *, environment: Mapping[str, str] = os.environ) -> "Totals":
@@ -84,7 +85,7 @@ def rebuild(home: Path, *, environment: Mapping[str, str] = os.environ) -> "Tota
 
 
 def _examine(
-    home: Path, environment: Mapping[str, str], machine: Machine | None
+    home: Path, environment: Mapping[str, str], manager: ServiceManager | None
 ) -> Iterator[Finding]:
     yield check("program", _program, f"Install it again: {install_command()}")
     if not home.is_dir():
@@ -113,8 +114,10 @@ def _examine(
             lambda: backup_age(home),
             "Make one: fractality backup FILE; or set 'backup_folder' for one each day",
         )
-    machine = machine or this_machine(_scope_of(home), environment)
-    yield check("service", lambda: _service(home, machine), f"See: {machine.journal}")
+    manager = manager or service.this_manager(
+        "system" if home == SYSTEM_HOME else "user", home, environment
+    )
+    yield check("service", lambda: _service(manager), f"See: {manager.log}")
     yield from examine_store(home, environment, _passphrase_prompt())
     detail = "known once the settings are valid"
     if settings.ok:
@@ -212,13 +215,9 @@ def _daemon(home: Path) -> str:
     return f"runs and answers at port {client.port}"
 
 
-def _scope_of(home: Path) -> Scope:
-    return "system" if home == service.SYSTEM_HOME else "user"
-
-
-def _service(home: Path, machine: Machine) -> str:
+def _service(manager: ServiceManager) -> str:
     try:
-        told = service.status(machine.scope, home, machine)
+        told = service.status(manager)
     except (NotFoundError, ConflictError):
         return "none for this home; make one with: fractality service install"
     except ServiceError as error:

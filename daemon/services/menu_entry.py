@@ -1,4 +1,4 @@
-"""Adds the page to the applications menu of the desktop.
+"""The entry for the page in the applications menu of a Linux desktop.
 
 Specification: freedesktop.org, Desktop Entry Specification 1.5, "The Exec key".
 """
@@ -19,17 +19,10 @@ Categories=Office;
 _TO_QUOTE: Final = re.compile(r'(["`$\\])')
 
 
-def write_menu_entry(folder: Path, program: Path, home: Path) -> None:
-    """Write the entry that opens the page of `home` in the browser."""
-    folder.mkdir(parents=True, exist_ok=True)
+def menu_entry(program: Path, home: Path) -> str:
+    """Return the entry that opens the page of `home` in the browser."""
     command = [str(program), "--home", str(home), "open"]
-    text = _ENTRY.format(command=" ".join(map(_quoted, command)))
-    (folder / MENU_ENTRY).write_text(text)
-
-
-def remove_menu_entry(folder: Path) -> None:
-    """Remove the entry, if there is one."""
-    (folder / MENU_ENTRY).unlink(missing_ok=True)
+    return _ENTRY.format(command=" ".join(map(_quoted, command)))
 
 
 def _quoted(argument: str) -> str:

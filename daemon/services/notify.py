@@ -1,8 +1,8 @@
-"""Tells systemd the state of this process.
+"""Tells systemd, or else the `keeper`, the state of this process.
 
 Specification: sd_notify(3), sd_watchdog_enabled(3).
 
-Rule: this never waits and never raises. Outside systemd it does nothing.
+Rule: this never waits and never raises. Outside a service it does nothing.
 """
 
 import os
@@ -13,6 +13,20 @@ from typing import Final
 READY: Final = "READY=1"
 STOPPING: Final = "STOPPING=1"
 ALIVE: Final = "WATCHDOG=1"
+KEEPER_VARIABLE: Final = "FRACTALITY_NOTIFY_KEEPER"
+KEEPER_MARK: Final = "\x1e"
+"""Stands before a state in the output, which the keeper reads."""
+_KEEPER_SECONDS: Final = 5.0
+
+
+def ready() -> tuple[str, str]:
+    """Return the states of a process that has started, and can be asked to stop."""
+    return f"MAINPID={os.getpid()}", READY
+
+
+def has_keeper(environment: Mapping[str, str]) -> bool:
+    """Whether the keeper has started this process."""
+    return KEEPER_VARIABLE in environment
 
 
 def status(text: str) -> str:
@@ -20,8 +34,19 @@ def status(text: str) -> str:
     return "STATUS=" + " ".join(text.split())
 
 
+def patience(seconds: int) -> str:
+    """Return the state that asks systemd to wait so long for the next sign of life."""
+    return f"EXTEND_TIMEOUT_USEC={seconds * 1_000_000}"
+
+
 def notify(environment: Mapping[str, str], *states: str) -> bool:
     """Tell systemd of `states`; return whether it was told."""
+    if has_keeper(environment):
+        lines = "".join(f"{KEEPER_MARK}{each}\n" for each in states)
+        try:
+            return os.write(1, lines.encode(errors="replace")) > 0
+        except OSError:
+            return False
     address = environment.get("NOTIFY_SOCKET", "")
     if not address.startswith(("/", "@")):
         return False
@@ -44,12 +69,19 @@ def watchdog_interval(environment: Mapping[str, str], process_id: int) -> float 
 
     It is half of systemd's limit, so that one delay of the event loop does no harm.
     """
+    if has_keeper(environment):
+        return _KEEPER_SECONDS
     microseconds = environment.get("WATCHDOG_USEC", "")
     if environment.get("WATCHDOG_PID", str(process_id)) != str(process_id):
         return None  # meant for the process that started this one
     if not (microseconds.isascii() and microseconds.isdecimal()):
         return None
     return int(microseconds) / 2_000_000 or None
+
+
+def is_service(environment: Mapping[str, str], descriptor: int) -> bool:
+    """Whether a service manager runs this process, whose output is `descriptor`."""
+    return has_keeper(environment) or writes_to_journal(environment, descriptor)
 
 
 def writes_to_journal(environment: Mapping[str, str], descriptor: int) -> bool:

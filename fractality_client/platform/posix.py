@@ -64,6 +64,20 @@ def copy_rights(source: Path, file: int) -> None:
     os.fchmod(file, os.lstat(source).st_mode & 0o777)
 
 
+def give_to_owner(top: Path) -> None:
+    """Give all that is root's in a folder to the owner of the folder."""
+    owner = top.stat()
+    ids = owner.st_uid, owner.st_gid
+    # By descriptors, and never through a link: the owner can change these folders.
+    for _, folders, files, folder in os.fwalk(top):
+        for name in (*folders, *files):
+            with suppress(FileNotFoundError):
+                found = os.stat(name, dir_fd=folder, follow_symlinks=False)
+                is_here_alone = stat.S_ISDIR(found.st_mode) or found.st_nlink == 1
+                if found.st_uid == 0 and is_here_alone:
+                    os.chown(name, *ids, dir_fd=folder, follow_symlinks=False)
+
+
 def may_change(folder: Path) -> bool:
     """Whether this process may list a folder and write into it."""
     return os.access(folder, os.R_OK | os.W_OK | os.X_OK, effective_ids=True)

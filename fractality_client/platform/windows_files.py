@@ -167,6 +167,10 @@ def copy_rights(source: Path, file: int) -> None:
     pass  # a new file inherits those of its folder
 
 
+def give_to_owner(top: Path) -> None:
+    pass  # a new file inherits the rights of its folder
+
+
 def may_change(folder: Path) -> bool:
     try:
         os.close(open_file(folder, os.O_RDWR))

@@ -85,12 +85,12 @@ def test_few_tests_are_unsteady_and_each_says_why() -> None:
 
 
 def test_every_folder_of_tests_is_run(pytestconfig: pytest.Config) -> None:
-    """`make test` leaves out only what `make reference` runs."""
+    """`make test` leaves out only what has a target of its own."""
     tests = REPOSITORY / "tests"
     folders = {each.relative_to(tests).parts[0] for each in tests.rglob("test_*.py")}
     run = {Path(each).name for each in pytestconfig.getini("testpaths")}
 
-    assert folders - run == {"reference"}
+    assert folders - run == {"reference", "systemd"}
 
 
 def test_slow_tests_exist() -> None:

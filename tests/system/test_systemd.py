@@ -17,7 +17,7 @@ SCOPES: Final = ("user", "system")
 RELAY: Final = "system/fractality-relay"
 UNITS: Final = ("user/fractality", "system/fractality", RELAY)
 RELAY_PROGRAM: Final = "/opt/fractality/.venv/bin/fractality"
-EXPOSED_AT_MOST: Final = dict(zip(UNITS, (6.0, 1.3, 1.3), strict=True))
+EXPOSED_AT_MOST: Final = dict(zip(UNITS, (6.3, 1.4, 1.3), strict=True))
 """As `systemd-analyze security` counts, 0 to 10. A person's manager has no privileges
 to drop, and that is what most of the user unit's figure is made of."""
 

@@ -4,7 +4,6 @@ Each imports its heavy libraries when it is called, so that other commands need 
 for them.
 """
 
-import contextlib
 from collections.abc import Callable
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
@@ -25,11 +24,12 @@ from daemon.cli.session import Session, default_home, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
 from daemon.client import connect
+from daemon.home.machine_home import SYSTEM_HOME, give_back
 
 if TYPE_CHECKING:
     from crdt.store.key_sources import KeySource
     from daemon.home.setup import InitResult
-    from daemon.services.systemctl import Scope
+    from daemon.services.manager import Scope
 
 
 _Command = TypeVar("_Command", bound=Callable[..., Any])
@@ -146,7 +146,7 @@ def passphrase(session: Session) -> None:
     """Lock this home by a new passphrase, also if it had none.
 
     Stop the daemon first. It then asks for the passphrase at each start, so start it in
-    a terminal, not by systemd. Backups still open with your 24 words.
+    a terminal, not as a service. Backups still open with your 24 words.
     """
     from daemon.home.setup import change_passphrase
 
@@ -347,36 +347,44 @@ def _shared_folders(home: Path) -> list[Path]:
         return []
 
 
-def _models_folder() -> Path:
-    """Return where the page downloads models to; systemd needs it to exist."""
-    from consensus.embedding.model_folder import MODELS
-
-    with contextlib.suppress(OSError):  # then a download says what is wrong
-        MODELS.mkdir(parents=True, exist_ok=True)
-    return MODELS
-
-
-@click.command(short_help="Start the daemon automatically, by systemd.")
-@click.argument("verb", type=click.Choice(["install", "remove", "status"]))
+@click.command(short_help="Start the daemon automatically, in the background.")
+@click.argument("verb", type=click.Choice(["install", "remove", "run", "status"]))
 @click.option(
     "--system",
     is_flag=True,
-    help="Start it with the machine, not when you log in. Needs root.",
+    help="Start it with the machine, not when you log in. Needs Linux and root.",
 )
 @pass_session
 def service(
-    session: Session, *, verb: Literal["install", "remove", "status"], system: bool
+    session: Session,
+    *,
+    verb: Literal["install", "remove", "run", "status"],
+    system: bool,
 ) -> None:
-    """Install or remove the systemd service that runs the daemon, or show its state."""
-    from daemon.services.service import SYSTEM_HOME, install, remove, status
+    """Install or remove the service that runs the daemon, or show its state and log.
+
+    On Linux it is a unit of systemd, on macOS an agent of launchd, and on Windows a
+    program that starts when you log in. The last two use 'run': it runs the daemon,
+    starts it again after a failure, and keeps its log in the home.
+    """
+    if verb == "run":
+        from daemon.services.keeper import keep
+
+        keep(session.home)
+        return
+    from daemon.services.service import install, remove, status, this_manager
 
     home = SYSTEM_HOME if system and session.home == default_home() else session.home
     scope: Scope = "system" if system else "user"
+    manager = this_manager(scope, home)
     if verb == "install":
-        models = [] if system else [_models_folder()]
-        text = install(scope, home, folders=[*_shared_folders(home), *models])
+        give_back(home)
+        folders = _shared_folders(home) if system else []
+        text = install(manager, folders)
+        if system and (known := _shared_folders(home)) != folders:
+            text = install(manager, known)  # only a daemon that runs can name them
     else:
-        text = {"remove": remove, "status": status}[verb](scope, home)
+        text = {"remove": remove, "status": status}[verb](manager)
     if session.as_json:
         print_json({"scope": scope, "told": text})
         return

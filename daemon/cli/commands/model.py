@@ -131,7 +131,7 @@ def _embeddings(session: Session) -> dict[str, Any]:
 def _download(wanted: "PublishedModel", home: Path) -> None:
     from consensus.embedding.model_download import download_model
     from consensus.embedding.model_folder import BESIDE_PROGRAM
-    from daemon.services.service import SYSTEM_HOME
+    from daemon.home.machine_home import SYSTEM_HOME
 
     # The machine's service cannot read the data folder of root.
     place = BESIDE_PROGRAM if home == SYSTEM_HOME else None

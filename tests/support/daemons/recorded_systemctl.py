@@ -4,6 +4,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
+from daemon.services.systemd import Systemd
+
 _SCRIPT: Final = """\
 #!/bin/sh
 cd "$(dirname "$0")" || exit 1
@@ -30,6 +32,20 @@ class RecordedSystemctl:
             path.write_text(_SCRIPT)
             path.chmod(0o755)
         return path
+
+    def manager(self, home: Path) -> Systemd:
+        """Return a person's systemd that has this command, and files beside it."""
+        (self.folder / "fractality").touch()
+        return Systemd(
+            scope="user",
+            home=home,
+            systemctl=self.command,
+            unit=self.folder / "units" / "fractality.service",
+            template=Path(__file__).parents[3] / "systemd/user/fractality.service",
+            program=self.folder / "fractality",
+            is_root=False,
+            menu_folder=self.folder / "menu",
+        )
 
     @property
     def asked(self) -> list[str]:

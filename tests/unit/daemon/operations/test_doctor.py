@@ -21,7 +21,7 @@ from daemon.home.setup import initialise, open_key
 from daemon.operations.backups import note_backup
 from daemon.operations.doctor import LEAST_FREE_BYTES, examine, free_space
 from daemon.operations.finding import CheckFailedError, Finding
-from daemon.services.systemctl import Machine
+from daemon.services.systemd import Systemd
 from daemon.services.unit_file import fill as fill_unit
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.fake_daemon import fake_daemon, ok, problem
@@ -38,13 +38,10 @@ def home(tmp_path: Path) -> Path:
     return tmp_path / "home"
 
 
-def machine(home: Path, systemctl: Path | None = None) -> Machine:
-    return Machine("user", systemctl, home.parent / "units", home, home, 1000)
-
-
 def found(home: Path, **environment: str) -> dict[str, Finding]:
     """Examine a home on a machine without systemd; return findings by title."""
-    findings = examine(home, environment=environment, machine=machine(home))
+    bare = Systemd("user", home, None, home.parent / "unit", home, home, False, home)  # noqa: FBT003
+    findings = examine(home, environment=environment, manager=bare)
     assert all(each.ok == (each.fix is None) for each in findings)
     assert len({each.title for each in findings}) == len(findings)
     return {each.title: each for each in findings}
@@ -314,12 +311,12 @@ def test_the_state_of_the_service_is_told(
     """One that failed needs a look at its log."""
     systemctl = RecordedSystemctl(tmp_path)
     systemctl.show(f"ActiveState={state}\nSubState=sub\n")
-    on = machine(home, systemctl.command)
-    on.unit_folder.mkdir()
+    on = systemctl.manager(home)
+    on.unit.parent.mkdir()
     line = '\nEnvironment="FRACTALITY_HOME=@HOME@"\n'
     on.unit.write_text(fill_unit(line, {"HOME": home}))
 
-    findings = examine(home, environment={}, machine=on)
+    findings = examine(home, environment={}, manager=on)
 
     (service,) = (each for each in findings if each.title == "service")
     assert (service.ok, service.detail) == (is_ok, f"{state} (sub)")

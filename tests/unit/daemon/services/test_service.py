@@ -1,319 +1,189 @@
-"""A service is installed whole or not at all, and only over its own."""
+"""Each manager installs a service whole or not at all, and only over its own.
 
+The systems' own tools are stand-ins. Those of launchd and Windows start the real keeper
+and daemon; tests/systemd and tests/windows have the real tools.
+"""
+
+import json
+import plistlib
+import shlex
+import subprocess
+import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError
+from daemon.client import DaemonAbsentError, connect
 from daemon.services import service
-from daemon.services.menu_entry import MENU_ENTRY
-from daemon.services.systemctl import Machine, ServiceError, this_machine
+from daemon.services.keeper import stop_keeper
+from daemon.services.launchd import Launchd
+from daemon.services.login_start import LoginStart
+from daemon.services.manager import ServiceError
+from daemon.services.systemd import Systemd
+from tests.support.daemons.daemons import PROGRAM
+from tests.support.daemons.recorded_launchctl import recorded_launchctl
 from tests.support.daemons.recorded_systemctl import RecordedSystemctl
+from tests.support.replicas.homes import new_home
 
-REPOSITORY = Path(__file__).parents[4]
-INSTALLED = [
-    "--user --no-pager daemon-reload",
-    "--user --no-pager enable fractality.service",
-    "--user --no-pager reset-failed fractality.service",
-    "--user --no-pager restart fractality.service",
-]
+SETTINGS = "port = 0\npeer_port = 0\ndiscovery = false\nembeddings = false\n"
+WITH_KEEPER = pytest.mark.parametrize("system", ["macos", "windows"])
+
+
+class RecordedShell:
+    """The registry and the shortcuts of Windows; it starts programs for real."""
+
+    def __init__(self) -> None:
+        self.values, self.started = {}, []
+
+    def read_value(self, key, name):
+        return self.values.get((key.split("\\")[-2], name))
+
+    def write_value(self, key, name, text):
+        self.values[key.split("\\")[-2], name] = text
+
+    def write_shortcut(self, file, program, arguments):
+        file.write_text(f"{program} {arguments}")
+
+    def launch(self, command, environment):
+        words = [each.strip('"') for each in shlex.split(command, posix=False)]
+        self.started.append(subprocess.Popen(words, env=environment))
+
+
+@pytest.fixture(params=["linux", "macos", "windows"])
+def system(request: pytest.FixtureRequest) -> str:
+    return request.param
 
 
 @pytest.fixture
-def systemctl(tmp_path: Path) -> RecordedSystemctl:
-    """A systemctl that does as it is told."""
-    folder = tmp_path / "bin"
-    folder.mkdir()
-    return RecordedSystemctl(folder)
+def manager(system: str, tmp_path: Path) -> Iterator:
+    home, shell = tmp_path / "Jürgen's <home> & 100%", RecordedShell()
+    new_home(home)
+    (home / "config.toml").write_text(SETTINGS)
+    systemctl = RecordedSystemctl(tmp_path)
+    systemctl.show("ActiveState=active\nSubState=running\nUnitFileState=enabled")
+    yield {
+        "linux": systemctl.manager(home),
+        "macos": Launchd(
+            home, tmp_path / "menu", PROGRAM, recorded_launchctl(tmp_path)
+        ),
+        "windows": LoginStart(home, Path(sys.executable), tmp_path / "menu", shell),
+    }[system]
+    stop_keeper(home)
+    for process in shell.started:
+        process.wait()
 
 
-@pytest.fixture
-def machine(tmp_path: Path, systemctl: RecordedSystemctl) -> Machine:
-    """A person's session on a machine with systemd."""
-    program = tmp_path / "venv" / "fractality"
-    program.parent.mkdir()
-    program.touch()
-    return Machine(
-        scope="user",
-        systemctl=systemctl.command,
-        unit_folder=tmp_path / "configuration" / "systemd" / "user",
-        template=REPOSITORY / "systemd" / "user" / "fractality.service",
-        program=program,
-        user_id=1000,
-        menu_folder=tmp_path / "data" / "applications",
+def menu(manager) -> list[Path]:
+    return [path for path in manager.home.parent.glob("menu/**/*") if path.is_file()]
+
+
+def test_a_service_is_installed_shown_and_removed(manager) -> None:
+    """It has a log and a menu entry; removing leaves only the home."""
+    assert manager.place in service.install(manager)
+
+    assert service.status(manager).split("\n") == [
+        "active (running)",
+        "restarts: 0",
+        "starts by itself: yes",
+        f"unit: {manager.place}",
+        f"home: {manager.home}",
+        f"log: {manager.log}",
+    ]
+    assert any(
+        "Jürgen" in text and "open" in text
+        for text in map(Path.read_text, menu(manager))
     )
-
-
-@pytest.fixture
-def home(tmp_path: Path) -> Path:
-    """The home of a device, not yet made."""
-    return tmp_path / "my home"
-
-
-def test_installing_writes_the_unit_and_starts_it(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path
-) -> None:
-    """The unit names this program and this home, and systemd is told in order."""
-    told = service.install("user", home, machine)
-
-    unit = machine.unit.read_text()
-    assert f'ExecStart=:"{machine.program}" run\n' in unit
-    assert f'Environment="FRACTALITY_HOME={home}"\n' in unit
-    assert systemctl.asked == INSTALLED
-    assert home.stat().st_mode & 0o777 == 0o700
-    assert str(machine.unit) in told
-
-
-def test_installing_again_restarts(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path
-) -> None:
-    """A second install of the same home renews the unit and restarts the service."""
-    service.install("user", home, machine)
-    moved = replace(machine, program=machine.program.rename(home / "moved"))
-
-    service.install("user", home, moved)
-
-    assert str(moved.program) in machine.unit.read_text()
-    assert systemctl.asked == INSTALLED * 2
-
-
-@pytest.mark.parametrize("verb", ["daemon-reload", "enable", "restart"])
-def test_a_service_that_does_not_start_is_not_installed(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path, verb: str
-) -> None:
-    """Whatever step fails, no unit stays, and the cause is told."""
-    systemctl.refuse(verb, "Job failed.")
-
-    with pytest.raises(ServiceError, match=r"Job failed\. Nothing was installed"):
-        service.install("user", home, machine)
-
-    assert list(machine.unit_folder.iterdir()) == []
-    assert "--user --no-pager disable --now fractality.service" in systemctl.asked
-
-
-def test_what_the_daemon_said_is_told(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path
-) -> None:
-    """The daemon's own last words are the cause, before systemd's."""
-    systemctl.refuse("restart", "Job failed.")
-    systemctl.show("The key does not open the store.")
-
-    with pytest.raises(ServiceError, match="start: The key does not open the store"):
-        service.install("user", home, machine)
-
-
-def test_a_failed_renewal_leaves_the_service_as_it_was(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path
-) -> None:
-    """When a renewed unit does not start, the former one is there again."""
-    service.install("user", home, machine)
-    before = machine.unit.read_text()
-    moved = replace(machine, program=machine.program.rename(home / "moved"))
-    systemctl.refuse("restart", "No.")
-
-    with pytest.raises(ServiceError, match="It is as it was"):
-        service.install("user", home, moved)
-
-    assert machine.unit.read_text() == before
-    assert systemctl.asked == INSTALLED * 3
-
-
-def test_a_unit_that_cannot_be_written_leaves_nothing(
-    machine: Machine, home: Path
-) -> None:
-    """Where the unit's place is taken by a folder, no draft stays."""
-    machine.unit.with_suffix(".new").mkdir(parents=True)
-
-    with pytest.raises(IsADirectoryError):
-        service.install("user", home, machine)
-
-    assert not machine.unit.exists()
-
-
-def test_another_homes_service_is_not_touched(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path, tmp_path: Path
-) -> None:
-    """Installing, removing and looking refuse a unit that runs another home."""
-    service.install("user", home, machine)
-    before = machine.unit.read_text()
-
+    other = replace(manager, home=manager.home.with_name("Jürgen's"))
     for deed in (service.install, service.remove, service.status):
         with pytest.raises(ConflictError, match="another home's"):
-            deed("user", tmp_path / "my home 2", machine)
+            deed(other)
 
-    assert machine.unit.read_text() == before
-    assert systemctl.asked == INSTALLED
+    service.remove(manager)
 
-
-def test_removing_takes_the_unit_and_leaves_the_home(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path
-) -> None:
-    """A removed service is stopped and gone; the home stays."""
-    service.install("user", home, machine)
-    (home / "graph").touch()
-    assert machine.menu_folder is not None
-    assert str(home) in (machine.menu_folder / MENU_ENTRY).read_text()
-
-    service.remove("user", home, machine)
-
-    assert not machine.unit.exists()
-    assert list(machine.menu_folder.iterdir()) == []
-    assert (home / "graph").exists()
-    assert systemctl.asked[len(INSTALLED) :] == [
-        "--user --no-pager disable --now fractality.service",
-        "--user --no-pager daemon-reload",
-    ]
-
-
-def test_a_service_that_does_not_stop_is_not_removed(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path
-) -> None:
-    """When systemd refuses to stop it, its unit stays."""
-    service.install("user", home, machine)
-    systemctl.refuse("disable", "Busy.")
-
-    with pytest.raises(ServiceError, match="Busy"):
-        service.remove("user", home, machine)
-
-    assert machine.unit.exists()
-
-
-def test_without_a_service_there_is_nothing_to_remove_or_look_at(
-    machine: Machine, home: Path
-) -> None:
-    """Removing and looking say that there is none."""
+    assert (manager.read(), menu(manager)) == (None, [])
+    assert (manager.home / "store.db").exists()
+    assert not (manager.home / "run.json").exists()  # only a stop in order removes it
     for deed in (service.remove, service.status):
         with pytest.raises(NotFoundError, match="There is no service"):
-            deed("user", home, machine)
+            deed(manager)
 
 
-def test_status_tells_how_it_is(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path
-) -> None:
-    """State, restarts, start with the session, and where to look further."""
-    service.install("user", home, machine)
-    systemctl.show(
-        "NRestarts=2\nUnitFileState=enabled\nActiveState=active\n"
-        "SubState=running\nStatusText=a=b\n"
-    )
+def test_a_service_that_does_not_start_is_not_installed(manager) -> None:
+    """The daemon's own last words are the cause."""
+    (manager.home / "store.key").unlink()
+    if isinstance(manager, Systemd):
+        systemctl = RecordedSystemctl(manager.home.parent)
+        systemctl.refuse("restart", "Job failed.")
+        systemctl.show("StatusText=store.key cannot be read.")
 
-    assert service.status("user", home, machine).split("\n") == [
-        "active (running): a=b",
-        "restarts: 2",
-        "starts by itself: yes",
-        f"unit: {machine.unit}",
-        f"home: {home}",
-        "log: journalctl --user --unit fractality",
-    ]
+    with pytest.raises(ServiceError, match=r"key cannot be read.* Nothing was install"):
+        service.install(manager)
+
+    assert (manager.read(), menu(manager)) == (None, [])
 
 
-def test_without_systemd_nothing_is_written(machine: Machine, home: Path) -> None:
-    """On a machine without systemctl one sentence says what to do instead."""
-    bare = replace(machine, systemctl=None)
+def test_a_home_without_a_device_gets_no_service(manager) -> None:
+    """Its words would end in the log."""
+    with pytest.raises(ServiceError, match=r"Make one: fractality --home .* init"):
+        service.install(replace(manager, home=manager.home.with_name("empty")))
 
-    with pytest.raises(ServiceError, match="has no systemd"):
-        service.install("user", home, bare)
-
-    assert not machine.unit_folder.exists()
-    assert not home.exists()
+    assert manager.read() is None
 
 
-def test_outside_of_a_session_nothing_is_written(
-    machine: Machine, systemctl: RecordedSystemctl, home: Path
-) -> None:
-    """Where the person's systemd cannot be reached, the cause and a way are told."""
-    systemctl.refuse("show", "Failed to connect to bus: No medium found")
+@WITH_KEEPER
+def test_installing_again_restarts_and_turns_it_on(manager, tmp_path: Path) -> None:
+    """Also if the person has turned it off in the settings of the system."""
+    service.install(manager)
+    before = json.loads((manager.home / "run.json").read_text())["pid"]
+    (tmp_path / "disabled").touch()
+    if isinstance(manager, LoginStart):
+        manager.shell.values["StartupApproved", "Fractality"] = b"\3\0\0\0"
+    assert "starts by itself: no" in service.status(manager)
 
-    with pytest.raises(ServiceError, match=r"No medium found\. Log in as yourself"):
-        service.install("user", home, machine)
+    service.install(manager)
 
-    assert not machine.unit_folder.exists()
-    assert not home.exists()
-
-
-def test_a_program_without_its_units_is_not_installed(
-    machine: Machine, home: Path, tmp_path: Path
-) -> None:
-    """Before anything is done, the program and the unit's template are looked for."""
-    for lacking in (
-        replace(machine, program=tmp_path / "absent"),
-        replace(machine, template=tmp_path / "absent"),
-    ):
-        with pytest.raises(ServiceError, match="install it again"):
-            service.install("user", home, lacking)
+    assert "starts by itself: yes" in service.status(manager)
+    assert json.loads((manager.home / "run.json").read_text())["pid"] != before
+    connect(manager.home).get("/v1/status")
+    assert Path(manager.log).read_text().count(" serves ") == 2
+    manager.stop()
+    assert service.status(manager).startswith("inactive (dead)\n")
+    with pytest.raises(DaemonAbsentError):
+        connect(manager.home)
 
 
-@pytest.mark.parametrize("character", ["'", '"', "\\"])
-def test_a_program_that_systemd_cannot_start_is_not_installed(
-    machine: Machine, home: Path, character: str
-) -> None:
-    """Systemd refuses quotes and backslashes in a program's path: so do we, before."""
-    odd = machine.program.rename(machine.program.with_name(f"a{character}b"))
+@pytest.mark.parametrize("system", ["macos"])
+def test_the_application_of_a_mac_opens_the_home(manager, tmp_path: Path) -> None:
+    """Its script gives the path as one argument. Without a session nothing is done."""
+    replace(manager, program=Path("/bin/echo")).set_menu_entry(is_there=True)
+    contents = tmp_path / "menu/Applications/Fractality.app/Contents"
+    name = plistlib.loads((contents / "Info.plist").read_bytes())["CFBundleExecutable"]
+    (tmp_path / "no-session").touch()
 
-    with pytest.raises(ServiceError, match="systemd cannot start"):
-        service.install("user", home, replace(machine, program=odd))
+    said = subprocess.check_output([contents / "MacOS" / name], text=True)
 
-    assert not machine.unit_folder.exists()
-
-
-def test_the_machines_service_is_roots(machine: Machine) -> None:
-    """Only root installs and removes the service of the machine."""
-    system = replace(machine, scope="system")
-
-    for deed in (service.install, service.remove):
-        with pytest.raises(ServiceError, match="use sudo"):
-            deed("system", service.SYSTEM_HOME, system)
+    assert said == f"--home {manager.home} open\n"
+    with pytest.raises(ServiceError, match="without sudo"):
+        service.install(manager)
 
 
-def test_the_machines_service_has_its_own_home(machine: Machine, home: Path) -> None:
-    """A home of a person is not given to the account of the machine's service."""
-    system = replace(machine, scope="system", user_id=0)
-
-    with pytest.raises(InvalidError, match="/var/lib/fractality"):
-        service.install("system", home, system)
-
-
-def test_the_machines_service_must_be_able_to_read_the_program(
-    machine: Machine, tmp_path: Path
-) -> None:
-    """A program behind a closed folder is refused before anything is written."""
-    (tmp_path / "venv").chmod(0o700)
-    system = replace(machine, scope="system", user_id=0)
-
-    with pytest.raises(ServiceError, match="/opt/fractality"):
-        service.install("system", service.SYSTEM_HOME, system)
-
-    assert not machine.unit_folder.exists()
+@pytest.mark.parametrize("system", ["windows"])
+def test_a_command_that_windows_would_pass_over_is_refused(manager) -> None:
+    """The registry takes it, but no login starts it."""
+    with pytest.raises(ServiceError, match="260 characters"):
+        service.install(replace(manager, home=manager.home / ("x" * 200)))
 
 
-def test_this_machine_is_found(tmp_path: Path) -> None:
-    """A person's unit goes to their configuration, the machine's to /etc."""
-    environment = {"PATH": "/nowhere", "XDG_CONFIG_HOME": str(tmp_path)}
+@pytest.mark.parametrize(
+    ("name", "kind"), [("linux", Systemd), ("macos", Launchd), ("windows", LoginStart)]
+)
+def test_each_system_has_its_manager(name, kind, tmp_path: Path, monkeypatch) -> None:
+    """Only Linux has a service of the machine."""
+    monkeypatch.setattr(service.platform, "NAME", name)
 
-    user = this_machine("user", environment)
-
-    assert user.unit == tmp_path / "systemd" / "user" / "fractality.service"
-    assert user.systemctl is None
-    assert this_machine("system", environment).unit_folder == Path(
-        "/etc/systemd/system"
-    )
-
-
-def test_the_service_may_write_into_the_folder_for_backups(
-    machine: Machine, home: Path, tmp_path: Path
-) -> None:
-    """So it may into shared folders; all other folders stay closed."""
-    home.mkdir(parents=True, exist_ok=True)
-    (home / "config.toml").write_text(f'backup_folder = "{tmp_path / "disk"}"\n')
-
-    service.install("user", home, machine, folders=[tmp_path / "100% shared"])
-
-    lines = machine.unit.read_text().splitlines()
-    writable = [line for line in lines if line.startswith("ReadWritePaths=")]
-    assert writable == [
-        f'ReadWritePaths="{home}"',
-        f'ReadWritePaths="-{tmp_path / "100%% shared"}"',
-        f'ReadWritePaths="-{tmp_path / "disk"}"',
-    ]
-    assert lines.index(writable[-1]) < lines.index("[Install]")
+    assert isinstance(service.this_manager("user", tmp_path), kind)
+    with pytest.raises(InvalidError, match="/var/lib" if kind is Systemd else "Linux"):
+        service.this_manager("system", tmp_path)

@@ -1,0 +1,114 @@
+"""The service on Windows: the person's login starts the `keeper`, without a window.
+
+A service of Windows would need an administrator, and would not have the person's
+credential store. Specification: Microsoft, "Run and RunOnce Registry Keys".
+"""
+
+import os
+import subprocess
+import sys
+from collections.abc import Iterable, Mapping
+from pathlib import Path
+from typing import Final, Protocol, Self
+
+import msgspec
+
+from daemon.services.keeper import LOG_NAME, kept_state, start_keeper, stop_keeper
+from daemon.services.manager import ServiceError, ServiceState, check_program
+
+_NAME: Final = "Fractality"
+_RUN: Final = r"Software\Microsoft\Windows\CurrentVersion\Run"
+_APPROVED: Final = (
+    r"Software\Microsoft\Windows\CurrentVersion\Explorer\StartupApproved\Run"
+)
+"""Here Windows' settings turn an entry off, by an odd first byte."""
+_MAX_CHARACTERS: Final = 260
+
+
+class WindowsShell(Protocol):
+    """What `platform.windows_shell` offers."""
+
+    def read_value(self, key: str, name: str) -> object: ...
+    def write_value(self, key: str, name: str, text: str | None) -> None: ...
+    def write_shortcut(self, file: Path, program: Path, arguments: str) -> None: ...
+    def launch(self, command: str, environment: Mapping[str, str]) -> None: ...
+
+
+class LoginStart(msgspec.Struct, frozen=True):
+    """A `ServiceManager`: the paths that a start at login depends on."""
+
+    home: Path
+    python: Path
+    """The one that opens no console."""
+    menu_folder: Path
+    shell: WindowsShell
+    place: str = rf"HKEY_CURRENT_USER\{_RUN}\{_NAME}"
+    advice: str = "It runs while you are logged in."
+
+    @classmethod
+    def of(cls, home: Path, environment: Mapping[str, str]) -> Self:
+        """Return those of this machine."""
+        from fractality_client.platform import windows_shell
+
+        roaming = environment.get("APPDATA") or Path.home() / "AppData" / "Roaming"
+        menu = Path(roaming, "Microsoft", "Windows", "Start Menu", "Programs")
+        python = Path(sys.executable).with_name("pythonw.exe")
+        return cls(home, python, menu, windows_shell)
+
+    @property
+    def log(self) -> str:
+        return str(self.home / LOG_NAME)
+
+    def check(self, *, is_change: bool) -> None:
+        pass
+
+    def define(self, folders: Iterable[Path]) -> str:
+        check_program(self.python, self.home)
+        command = f'"{self.python}" {self._arguments("service", "run")}'
+        if len(command) > _MAX_CHARACTERS:
+            raise ServiceError(
+                f"Windows starts no command of more than {_MAX_CHARACTERS} characters"
+                f" at login. Choose shorter paths: {command}"
+            )
+        return command
+
+    def is_ours(self, definition: str) -> bool:
+        ours = " " + self._arguments("service", "run")
+        return definition.lower().endswith(ours.lower())
+
+    def read(self) -> str | None:
+        found = self.shell.read_value(_RUN, _NAME)
+        return None if found is None else str(found)
+
+    def write(self, definition: str | None) -> None:
+        self.shell.write_value(_RUN, _NAME, definition)
+        self.shell.write_value(_APPROVED, _NAME, None)
+
+    def start(self) -> None:
+        self.stop()
+        # At the next login it will not have the settings of this terminal either.
+        variables = {
+            name: value
+            for name, value in os.environ.items()
+            if not name.startswith("FRACTALITY_")
+        }
+        start_keeper(self.home, lambda: self.shell.launch(self.read() or "", variables))
+
+    def stop(self) -> None:
+        stop_keeper(self.home)
+
+    def state(self) -> ServiceState:
+        switch = self.shell.read_value(_APPROVED, _NAME)
+        is_off = isinstance(switch, bytes) and int.from_bytes(switch[:1]) % 2 == 1
+        return kept_state(self.home, starts_itself=not is_off)
+
+    def set_menu_entry(self, *, is_there: bool) -> None:
+        file = self.menu_folder / f"{_NAME}.lnk"
+        file.unlink(missing_ok=True)
+        if is_there:
+            self.menu_folder.mkdir(parents=True, exist_ok=True)
+            self.shell.write_shortcut(file, self.python, self._arguments("open"))
+
+    def _arguments(self, *words: str) -> str:
+        program = ["-P", "-m", "fractality", "--home", str(self.home)]
+        return subprocess.list2cmdline([*program, *words])
