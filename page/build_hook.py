@@ -5,6 +5,7 @@ succeeds. An editable installation is left alone: there `make page` builds the p
 """
 
 import os
+import shutil
 import subprocess
 from pathlib import Path
 from typing import Any
@@ -29,9 +30,10 @@ class PageHook(BuildHookInterface):
             or os.environ.get(WITHOUT)
         ):
             return
+        npm = shutil.which("npm") or "npm"  # on Windows it is npm.cmd
         try:
             for step in ("ci --include=dev --no-audit --no-fund", "run build"):
-                subprocess.run(["npm", *step.split()], cwd=root / "page", check=True)
+                subprocess.run([npm, *step.split()], cwd=root / "page", check=True)
         except (OSError, subprocess.CalledProcessError) as error:
             is_missing = isinstance(error, OSError)
             if is_missing and is_built:  # by `make page`, with a Node.js of its own
@@ -40,5 +42,8 @@ class PageHook(BuildHookInterface):
             raise SystemExit(
                 f"The page of Fractality cannot be built: npm {cause}.\n"
                 "Install Node.js 18 or newer with npm, or install from a wheel.\n"
+                "  Debian:  sudo apt install npm\n"
+                "  macOS:   brew install node\n"
+                "  Windows: winget install OpenJS.NodeJS.LTS\n"
                 f"To do without the page, set {WITHOUT}=1; everything else then works."
             ) from None
