@@ -20,6 +20,7 @@ import msgspec
 from crdt.errors import RefusedError
 from daemon.cli.text import safe_line
 from daemon.sources import foreign_files
+from fractality_client import platform
 
 if TYPE_CHECKING:
     from daemon.interchange.records import RecordFailure
@@ -199,7 +200,9 @@ def find_notes(folder: Path) -> Notes:
             except FileNotFoundError:
                 continue  # it was just removed
             meant = foreign_files.stands_for(name)
-            is_foreign = not is_export and foreign_files.is_foreign(f"{inner}/{name}")
+            is_foreign = not is_export and foreign_files.is_foreign(
+                (inner / name).as_posix()
+            )
             if meant is not None and not os.path.lexists(f"{place}/{meant}"):
                 others.append((inner / meant, 0))  # as an unreadable one
             elif name.startswith(".") or is_foreign or not stat.S_ISREG(state.st_mode):
@@ -293,4 +296,5 @@ def _meets_link(folder: Path, name: str) -> bool:
 
 def _stays_inside(name: str) -> bool:
     path = PurePosixPath(name)
-    return not path.is_absolute() and ".." not in path.parts
+    is_plain = platform.allows_path(path.as_posix())
+    return is_plain and not path.is_absolute() and ".." not in path.parts

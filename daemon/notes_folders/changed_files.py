@@ -54,7 +54,11 @@ class ChangedFiles(SettlingFiles):
         is_leaving = is_coming = False
         for path, seen in list(self.seen.items()):
             mark, is_settled = self.look(path, now_ms)
-            if seen is None and mark is not None and mark == self._agreed_mark(path):
+            if (
+                seen is None
+                and mark is not None
+                and mark.proves(self._agreed_mark(path))
+            ):
                 # The system also reports what this program has written.
                 del self.seen[path]
                 continue
@@ -89,7 +93,7 @@ class ChangedFiles(SettlingFiles):
         It need not be read if it is as it was `before`. One that no node can hold whole
         is left out: else what is missing there would be removed from the file.
         """
-        if before is not None and self._disk.mark(path) == before.mark:
+        if before is not None and before.mark.proves(self._disk.mark(path)):
             return before
         try:
             found = self._disk.read(path, MAX_NOTE_BYTES)

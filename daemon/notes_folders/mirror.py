@@ -42,6 +42,8 @@ from daemon.notes_folders.note_paths import (
     is_kept_note,
 )
 from daemon.notes_folders.notes_disk import (
+    HELD,
+    HELD_MS,
     NotesDisk,
 )
 from daemon.notes_folders.planning import (
@@ -141,6 +143,7 @@ class Mirror:
             self._disk.check()
             if not self._is_begun:
                 self._begin()
+            self._try_held_files()
             for _ in range(_ROUNDS):
                 if is_ended() or not self._round():
                     break
@@ -161,7 +164,7 @@ class Mirror:
         found = self._scan()
         for path, mark in found.items():
             key = self._agreed.paths.get(path)
-            if key is None or self._agreed.notes[key].file != mark:
+            if key is None or not mark.proves(self._agreed.notes[key].file):
                 self._files.add([path])
         self.files_changed(path for path in self._agreed.paths if path not in found)
 
@@ -195,7 +198,9 @@ class Mirror:
             for path, key in self._agreed.paths.items()
         }
         paths = [
-            path for path in {**found, **marks} if found.get(path) != marks.get(path)
+            path
+            for path, mark in (marks | found).items()
+            if not (path in found and mark.proves(marks.get(path)))
         ]
         self._files.seen.clear()
         self._must_look = False
@@ -357,7 +362,15 @@ class Mirror:
         if self.gone is not None:
             return None
         next_ms = self._files.next_ms()
-        return 1 if next_ms is None and self._agreed.touched else next_ms
+        if next_ms is None and self._agreed.touched:
+            return 1
+        return next_ms or (HELD_MS if HELD in self.left_out.values() else None)
+
+    def _try_held_files(self) -> None:
+        """Try again what another program held: nobody tells when it lets go."""
+        blocked = self._writes.blocked.items()
+        self._agreed.touched.update(key for key, (_, why) in blocked if why == HELD)
+        self.files_changed([at for at, why in self._untaken.items() if why == HELD])
 
     def _carry_out(self, actions: Sequence[NoteAction]) -> None:
         for each in actions:

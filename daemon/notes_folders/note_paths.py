@@ -7,14 +7,22 @@ the folder, or to a hidden file.
 import hashlib
 import re
 import unicodedata
+from posixpath import splitext
 from typing import Final
 
 from crdt.ids import NodeKey
 from daemon.interchange.markdown.notes import SUFFIX, is_note
 from daemon.sources.foreign_files import is_foreign
+from fractality_client import platform
 
 _FORBIDDEN: Final = re.compile(r'[<>:"\\|?*\x00-\x1f]|[. ]+(?=/|\.md$)')
 """What Windows does not allow in a name, and so many disks that it has formatted."""
+_MISREAD: Final = re.compile(
+    r"^(con|prn|aux|nul|con(in|out)\$|(com|lpt)[\d¹²³]) *(?=\.|$)|[. ]$|~\d$",
+    re.IGNORECASE,
+)
+"""What Windows takes for a device, drops, or takes for the short name of a folder."""
+_ENDING: Final = re.compile(r"\.\w{1,20}")
 _PORTABLE_CHARACTERS: Final = 40
 _MAX_PART_BYTES: Final = 255
 _MAX_PATH_BYTES: Final = 3_000
@@ -68,9 +76,19 @@ def folded(path: str) -> str:
 
 def portable_path(path: str) -> str:
     """Return a path like this one that every disk allows."""
-    parts = _FORBIDDEN.sub("_", path[: -len(SUFFIX)]).split("/")
-    mark = hashlib.sha256(path.encode()).hexdigest()[:6]
-    return "/".join(part[:_PORTABLE_CHARACTERS] for part in parts) + f"~{mark}{SUFFIX}"
+    stem, ending = (path[: -len(SUFFIX)], SUFFIX) if is_note(path) else splitext(path)
+    if not _ENDING.fullmatch(ending):
+        stem, ending = path, ""
+    parts = [
+        part[:_PORTABLE_CHARACTERS] for part in _FORBIDDEN.sub("_", stem).split("/")
+    ]
+    parts[-1] += f"~{hashlib.sha256(path.encode()).hexdigest()[:6]}{ending}"
+    return "/".join(_MISREAD.sub(r"_\g<0>_", part) for part in parts)
+
+
+def local_path(item: str) -> str:
+    """Return an item as it is, or a path like it if this system does not allow it."""
+    return item if platform.allows_path(item) else portable_path(item)
 
 
 def marked_path(path: str, key: NodeKey) -> str:

@@ -6,7 +6,8 @@ Rules of this file:
 2. Before a file is replaced, moved or removed, it is compared with what was read. If it
    was changed since, it stays, and `NoteChangedError` says so. What took its place is
    compared once more: another program may have saved it in between.
-3. Nothing is read or written through a symbolic link.
+3. Nothing is read or written through a symbolic link, or by a name that the system
+   misreads, as Windows does with a backslash, `a:b` and `NUL`.
 4. What is wrong with one file or subfolder is no fault of the folder.
 """
 
@@ -14,6 +15,7 @@ import errno
 import os
 import secrets
 import stat
+import time
 import unicodedata
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
@@ -23,6 +25,7 @@ from typing import BinaryIO, Final
 from crdt.errors import FractalityError
 from crdt.ids import has_control_characters
 from crdt.store.sources.notes_folders import (
+    YOUNG,
     FileMark,
     NotesFolder,
     PlannedWrite,
@@ -37,6 +40,11 @@ from fractality_client import platform
 
 MAX_NOTES: Final = 200_000
 _CHUNK_BYTES: Final = 1024 * 1024
+HELD: Final = "another program holds it"
+HELD_MS: Final = 1_000
+"""After this time such a file is tried again."""
+_TICK_NS: Final = 2_100_000_000
+"""Disks with FAT note times only to two seconds."""
 _CHANGED: Final = "A note was changed since it was read. It is read again."
 _REFUSED_NAMES: Final = (errno.EINVAL, errno.EILSEQ, errno.ENAMETOOLONG)
 _REFUSED: Final = "The disk does not allow the name of a note."
@@ -48,8 +56,8 @@ _BLOCKS: Final = {
     errno.EROFS: "this device may not write there",
     errno.EFBIG: "it is too large for the disk",
     errno.EIO: "the disk reports an error for it",
-    errno.EBUSY: "another program holds it",
-    errno.ETXTBSY: "another program holds it",
+    errno.EBUSY: HELD,
+    errno.ETXTBSY: HELD,
 }
 _FAULTS: Final = {
     errno.ENODEV: FolderFault.ABSENT,
@@ -133,7 +141,9 @@ class NotesDisk:
                     if len(found) == MAX_NOTES:
                         raise FolderFaultError(FolderFault.CROWDED)
                     try:
-                        found[path] = _mark(entry.stat(follow_symlinks=False))
+                        found[path] = _mark(
+                            os.lstat(entry)
+                        )  # on Windows, `entry` lacks the inode
                     except FileNotFoundError:
                         continue
                     except OSError:
@@ -144,7 +154,7 @@ class NotesDisk:
 
     def mark(self, path: str) -> FileMark | None:
         """Return the mark of the note at a path, None if there is none to be seen."""
-        if self._meets_link(path):
+        if not platform.allows_path(path) or self._meets_link(path):
             return None
         try:
             found = os.lstat(f"{self._root}/{path}")
@@ -159,6 +169,8 @@ class NotesDisk:
 
         A link is no reason for one that `is_new`: that gets another name.
         """
+        if not platform.allows_path(path):
+            return
         whole = f"{self._root}/{path}"
         if not is_new and (self._meets_link(path) or os.path.islink(whole)):
             raise BlockedFileError(_LINKED)
@@ -173,7 +185,7 @@ class NotesDisk:
 
     def spelt(self, path: str) -> str:
         """Return a path in the Unicode form that its folders and its file have here."""
-        if path.isascii() or self.has(path):
+        if path.isascii() or self.has(path) or not platform.allows_path(path):
             return path
         *folders, name = path.split("/")
         found = ""
@@ -248,6 +260,8 @@ class NotesDisk:
         """Write a temporary file like `prepare`, never whole in memory."""
         temporary, folder = self.aside(path), PurePosixPath(path).parent
         self._check_way(path)
+        if platform.is_held(self._root / path):  # before all is written in vain
+            raise BlockedFileError(HELD)
         with self._faults():
             self._make_folder(folder)
             try:
@@ -322,7 +336,7 @@ class NotesDisk:
 
     def has(self, path: str) -> bool:
         """Whether there is anything at a path."""
-        return os.path.lexists(f"{self._root}/{path}")
+        return platform.allows_path(path) and os.path.lexists(f"{self._root}/{path}")
 
     def move(self, path: str, to: str, expected: bytes | FileMark) -> None:
         """Give a file another name that is free."""
@@ -368,7 +382,8 @@ class NotesDisk:
         try:
             return open(platform.open_file(f"{self._root}/{path}", flags), "rb")
         except PermissionError as error:
-            raise BlockedFileError(_UNREADABLE) from error
+            reason = HELD if platform.means_held(error) else _UNREADABLE
+            raise BlockedFileError(reason) from error
 
     def _make_folder(self, folder: PurePosixPath) -> None:
         try:
@@ -383,7 +398,8 @@ class NotesDisk:
             try:
                 yield
             except OSError as error:
-                reason = _BLOCKS.get(error.errno or 0)
+                is_held = platform.means_held(error)
+                reason = HELD if is_held else _BLOCKS.get(error.errno or 0)
                 if reason and platform.may_change(self._root):
                     raise BlockedFileError(reason) from error
                 raise
@@ -435,6 +451,8 @@ class NotesDisk:
 
         There may be a folder or a link, or a file in place of the folder around it.
         """
+        if not platform.allows_path(path):
+            raise NameRefusedError(_REFUSED)
         folders = list(PurePosixPath(path).parents)[:-1]
         kinds = {path: stat.S_ISREG, **{str(each): stat.S_ISDIR for each in folders}}
         for each, is_right in kinds.items():
@@ -500,7 +518,10 @@ def _are_one(path: str, other: str) -> bool:
 
 
 def _mark(found: os.stat_result) -> FileMark:
-    return FileMark(found.st_size, found.st_mtime_ns, found.st_ino, found.st_ctime_ns)
+    changed_ns = found.st_mtime_ns
+    is_young = not changed_ns % 10**9 and abs(time.time_ns() - changed_ns) < _TICK_NS
+    touched_ns = YOUNG if is_young else found.st_ctime_ns
+    return FileMark(found.st_size, changed_ns, found.st_ino % 2**64, touched_ns)
 
 
 @contextmanager

@@ -116,17 +116,17 @@ class Watcher:
     def _watch(self) -> bool:
         """Watch until a change may be missed; return False if the system refuses."""
         try:
-            # Not recursive: the library would give up at a folder that it may not read,
-            # follow links, and spend watches on `.git`.
+            # On Linux not recursive: the library would give up at a folder that it may
+            # not read, follow links, and spend watches on `.git`.
             for changes in watch(
-                *self._folders,
+                *([self._root] if platform.WATCHES_TREES else self._folders),
                 watch_filter=None,
                 debounce=_TOGETHER_MS,
                 step=_STEP_MS,
                 stop_event=self,
                 rust_timeout=_LOOK_MS,
                 raise_interrupt=False,
-                recursive=False,
+                recursive=platform.WATCHES_TREES,
                 ignore_permission_denied=False,
             ):
                 files = self._files(changes)
@@ -150,10 +150,12 @@ class Watcher:
         if len(changes) >= _MANY:
             return None
         files = set[str]()
-        for _, text in changes:
+        for change, text in changes:
             if text in self._folders:
+                if platform.WATCHES_TREES and change is Change.modified:
+                    continue  # a file in it, which is told, too
                 return None
-            path = os.path.relpath(text, self._root)
+            path = os.path.relpath(text, self._root).replace(os.sep, "/")
             path = stands_for(path) or path
             if "/." not in f"/{path}":
                 if os.path.isdir(text):

@@ -18,6 +18,9 @@ if TYPE_CHECKING:
 assert sys.platform == "linux"  # noqa: S101  # for the type checker
 
 NAME: Final[str] = "linux"
+WATCHES_TREES: Final[bool] = False
+"""Whether one watch covers all subfolders. On Windows, a watch of a subfolder would
+keep people from renaming the folders around it."""
 _HERE: Final = -100
 """`AT_FDCWD`: paths begin in the working directory."""
 _PR_SET_DUMPABLE: Final = 4

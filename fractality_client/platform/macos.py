@@ -20,6 +20,7 @@ if TYPE_CHECKING:
 assert sys.platform != "win32"  # noqa: S101  # for the type checker
 
 NAME: Final[str] = "macos"
+WATCHES_TREES: Final[bool] = True
 _FULL_FSYNC: Final = 51
 """`F_FULLFSYNC` of fcntl(2)."""
 _OPEN_FILES: Final = 10_240

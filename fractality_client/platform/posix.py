@@ -83,6 +83,21 @@ def may_change(folder: Path) -> bool:
     return os.access(folder, os.R_OK | os.W_OK | os.X_OK, effective_ids=True)
 
 
+def allows_path(path: str) -> bool:
+    """Whether the system takes each part of a path with `/` for a plain name."""
+    return True
+
+
+def is_held(file: Path) -> bool:
+    """Whether another program has a file open, so that it cannot be replaced."""
+    return False
+
+
+def means_held(error: OSError) -> bool:
+    """Whether an error says that."""
+    return False
+
+
 def is_alive(process: int) -> bool:
     """Whether a process lives, and is this user's."""
     try:

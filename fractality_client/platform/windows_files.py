@@ -27,6 +27,13 @@ _CREATE_NEW, _CREATE_ALWAYS, _OPEN_EXISTING, _OPEN_ALWAYS = 1, 2, 3, 4
 _RIGHTS, _NOT_INHERITED, _OF_FILE, _LOCKED = 4, 0x80000000, 1, 33
 _OTHERS: Final = re.compile(r"NO_ACCESS_CONTROL|\(A;[^)]*;(WD|AU|BU|BG|IU|AN|DU)\)")
 """In SDDL: no list of rights at all, or a right for a group such as Everyone."""
+_NO_NAME: Final = re.compile(
+    r'[<>:"\\|?*\x00-\x1f]|[. ](/|$)|(^|/)[^/.]{1,6}~\d/'
+    r"|(^|/)(con|prn|aux|nul|con(in|out)\$|(com|lpt)[\d¹²³]) *([./]|$)",
+    re.IGNORECASE,
+)
+"""Forbidden signs, an end that is dropped, the short name of a folder, a device."""
+_DELETE, _DENIED, _SHARED = 0x10000, 5, 32
 _seeking: Final = threading.Lock()
 
 
@@ -161,6 +168,27 @@ def is_private(file: int | Path) -> bool:
     finally:
         _kernel.LocalFree(text)
         _kernel.LocalFree(rights)
+
+
+def allows_path(path: str) -> bool:
+    return _NO_NAME.search(path) is None
+
+
+def is_held(file: Path) -> bool:
+    handle = _kernel.CreateFileW(
+        str(file), _DELETE, _SHARE_ALL, None, _OPEN_EXISTING, 0, None
+    )
+    if handle == -1:
+        return ctypes.get_last_error() == _SHARED
+    _kernel.CloseHandle(c_void_p(handle))
+    return False
+
+
+def means_held(error: OSError) -> bool:
+    # A file that is only read cannot be replaced either: that is "denied".
+    is_replacing = error.winerror == _DENIED and error.filename2 is not None
+    is_open = is_replacing and os.access(error.filename2, os.W_OK)
+    return is_open or error.winerror in {_SHARED, _LOCKED}
 
 
 def copy_rights(source: Path, file: int) -> None:

@@ -36,6 +36,9 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     """Whether its files were never looked at, so that they may be an old copy."""
 
 
+YOUNG: Final = -1
+
+
 class FileMark(msgspec.Struct, frozen=True, array_like=True):
     """By these a file shows that it was changed, without being read."""
 
@@ -44,7 +47,12 @@ class FileMark(msgspec.Struct, frozen=True, array_like=True):
     """When it was changed last, by the clock of its disk."""
     inode: int
     touched_ns: int = 0
-    """When anything was done to it last. No program can set this back."""
+    """When anything was done to it last. No program can set this back. `YOUNG` if
+    the file may change again, and keep its time."""
+
+    def proves(self, other: "FileMark | None") -> bool:
+        """Whether a file with the other mark has the bytes that it had with this."""
+        return self == other and self.touched_ns != YOUNG
 
     def is_renamed(self, other: "FileMark | None") -> bool:
         """Whether another mark is this one, but for what a new name changes."""

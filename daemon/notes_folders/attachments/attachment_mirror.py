@@ -27,8 +27,14 @@ from daemon.notes_folders.attachments.attachment_planning import (
     other_path,
     todo,
 )
-from daemon.notes_folders.note_paths import folded, is_kept_attachment, item_at
+from daemon.notes_folders.note_paths import (
+    folded,
+    is_kept_attachment,
+    item_at,
+    local_path,
+)
 from daemon.notes_folders.notes_disk import (
+    HELD,
     BlockedFileError,
     NameRefusedError,
     NoteChangedError,
@@ -42,6 +48,7 @@ SETTLED_MS: Final = 300
 _RETRY_MS: Final = 3_000
 _ELSEWHERE: Final = "no device that is connected now has this file; it follows later"
 _REFUSED: Final = "the disk does not allow its name"
+_PASSING: Final = frozenset({_ELSEWHERE, HELD})
 _NO_FILE: Final = "its thought describes no file any more"
 _TAKEN: Final = "another file has its name here; rename one of them"
 
@@ -77,6 +84,7 @@ class AttachmentMirror:
         self._paths: dict[str, NodeKey] = {}
         self._nodes: dict[NodeKey, NodeFile] = {}
         self._items: dict[str, NodeKey] = {}
+        """By the paths that their items have on this system."""
         self._touched: set[NodeKey] = set()
         self._files = SettlingFiles(disk, self._agreed_mark, awake_ms, SETTLED_MS)
         self._unsaved: dict[NodeKey, AgreedFile | None] = {}
@@ -114,7 +122,9 @@ class AttachmentMirror:
         marks = {each.path: each.mark for each in self._agreed.values()}
         found = self._disk.scan(is_kept_attachment)
         self.files_changed(
-            path for path in {**found, **marks} if found.get(path) != marks.get(path)
+            path
+            for path, mark in (marks | found).items()
+            if not (path in found and mark.proves(marks.get(path)))
         )
         # What was in the way of these names may be gone.
         self.files_changed(self.left_out)
@@ -135,7 +145,7 @@ class AttachmentMirror:
             self._follow_nodes()
             self._removals = []
             for path, reason in self.left_out.items():
-                if reason == _ELSEWHERE:
+                if reason in _PASSING:
                     self._files.add([path])
             for path in self._settled():
                 if is_ended():
@@ -189,21 +199,22 @@ class AttachmentMirror:
             self._forget(self._agreed[key])
         for key in touched:
             before, now = self._nodes.pop(key, None), found.get(key)
-            if before is not None and self._items.get(before.item) == key:
-                del self._items[before.item]
+            if before is not None and self._items.get(local_path(before.item)) == key:
+                del self._items[local_path(before.item)]
             if before is not None and self.left_out:
                 self.files_changed(
-                    self.left_out.keys() & {self._disk.spelt(before.item)}
+                    self.left_out.keys() & {self._disk.spelt(local_path(before.item))}
                 )
             if now is not None:
                 self._nodes[key] = now
                 # Two devices may have given an item to two nodes while apart.
-                self._items[now.item] = min(key, self._items.get(now.item, key))
+                name = local_path(now.item)
+                self._items[name] = min(key, self._items.get(name, key))
             agreed = self._agreed.get(key)
             if agreed is not None and (now is None or _differ(agreed, now)):
                 self._files.add([agreed.path])
             elif agreed is None and now is not None:
-                self._files.add([self._disk.spelt(now.item)])
+                self._files.add([self._disk.spelt(local_path(now.item))])
 
     def _settled(self) -> list[str]:
         """Return the files that nobody writes any more."""
@@ -229,7 +240,9 @@ class AttachmentMirror:
         if self._touched:
             return 1
         next_ms = self._files.next_ms()
-        return next_ms or (_RETRY_MS if _ELSEWHERE in self.left_out.values() else None)
+        return next_ms or (
+            None if _PASSING.isdisjoint(self.left_out.values()) else _RETRY_MS
+        )
 
     def _compare(self, path: str) -> None:
         """Do what follows from the three states of a file."""
@@ -255,7 +268,7 @@ class AttachmentMirror:
                 self._do(path, mark, agreed, node)
             elif mark is not None:
                 self._do(*self._follow_item(agreed, node, mark), agreed, node)
-            elif (to := self._disk.spelt(node.item)) in self._paths or (
+            elif (to := self._disk.spelt(local_path(node.item))) in self._paths or (
                 self._disk.mark(to) is None
             ):
                 self._do(path, None, agreed, node)
@@ -298,7 +311,7 @@ class AttachmentMirror:
         self._files.seen[path] = None
 
     def _hash(self, path: str, mark: FileMark, agreed: AgreedFile | None) -> str:
-        if agreed is not None and agreed.mark == mark:
+        if agreed is not None and agreed.mark.proves(mark):
             return agreed.hash
         hashed = hashlib.sha256()
         for chunk in self._disk.chunks(path, mark):
@@ -393,10 +406,10 @@ class AttachmentMirror:
         self, agreed: AgreedFile, node: NodeFile, mark: FileMark
     ) -> tuple[str, FileMark]:
         """Give a file the name that its node has now; return where it is."""
-        path = agreed.path
-        if item_at(path) == node.item or self._items.get(node.item) != node.key:
+        path, name = agreed.path, local_path(node.item)
+        if item_at(path) == name or self._items.get(name) != node.key:
             return path, mark
-        to = self._disk.spelt(node.item)
+        to = self._disk.spelt(name)
         if self._disk.has(to) and folded(to) != folded(path):
             self.left_out[path] = _TAKEN
             return path, mark
