@@ -112,6 +112,7 @@ layers: $(DEVELOPING) ## Check who imports whom.
 unit: $(DEVELOPING) $(ENGLISH) $(MULTILINGUAL) $(YJS) $(SITE) postgresql chromium releases routers ## Run the tests; PYTEST="-k name" chooses among them.
 	@command -v systemd-analyze > /dev/null || scripts/debian systemd
 	@command -v nginx /usr/sbin/nginx > /dev/null || scripts/debian nginx
+	@command -v mount.exfat-fuse /usr/sbin/mount.exfat-fuse > /dev/null || scripts/debian exfat-fuse exfatprogs
 	@command -v zsh > /dev/null || scripts/debian zsh
 	@command -v fish > /dev/null || scripts/debian fish
 	cd page && npm test --silent

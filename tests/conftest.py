@@ -7,6 +7,7 @@ No example has a deadline: the machines that run the tests do other things as we
 
 import asyncio
 import gc
+import os
 import signal
 import sys
 from collections.abc import Generator, Iterable, Iterator
@@ -83,8 +84,9 @@ def pytest_collection_modifyitems(
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    """Skip on Windows what needs POSIX by its nature, and say what it needs."""
-    if sys.platform == "win32" and (mark := item.get_closest_marker("posix")):
+    """Skip on Windows and on FAT what needs POSIX by its nature, and say what."""
+    is_foreign = sys.platform == "win32" or "TESTS_ON_STICK" in os.environ
+    if is_foreign and (mark := item.get_closest_marker("posix")):
         pytest.skip(f"needs {mark.args[0]}")
 
 

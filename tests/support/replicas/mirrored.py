@@ -165,7 +165,7 @@ class Mirrored:
     def read(self) -> dict[str, str]:
         """Return the text of each file, hidden ones, too."""
         return {
-            str(path.relative_to(self.folder)): path.read_bytes().decode()
+            path.relative_to(self.folder).as_posix(): path.read_bytes().decode()
             for path in sorted(self.folder.rglob("*"))
             if path.is_file()
         }

@@ -1,6 +1,7 @@
 """Replicas whose identity, keys, clock and dice are the same in every run."""
 
 import hashlib
+import os
 import tempfile
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
@@ -42,13 +43,15 @@ SPACE_KEYS: Final[SpaceKeys] = new_space_keys(b"\x07" * 32)
 START_MS: Final = 1_800_000_000_000
 LATER_MS: Final = (START_MS + 100 * HOUR_MS, START_MS + 1000 * HOUR_MS)
 """Two times at which the clocks of all devices have passed what they wrote."""
+ON_STICK: Final = "TESTS_ON_STICK"
+"""This variable names a folder on a disk with FAT, in which tests then work."""
 _IN_MEMORY: Final = Path("/dev/shm")
 
 
 @contextmanager
 def scratch_folder() -> Iterator[Path]:
     """Make a folder that goes afterwards, where flushing to disk costs nothing."""
-    where = _IN_MEMORY if _IN_MEMORY.is_dir() else None
+    where = os.environ.get(ON_STICK) or (_IN_MEMORY if _IN_MEMORY.is_dir() else None)
     with tempfile.TemporaryDirectory(dir=where) as folder:
         yield Path(folder)
 

@@ -401,6 +401,7 @@ def test_a_file_is_read_when_it_is_complete(two: tuple[Mirrored, Mirrored]) -> N
     assert laptop.texts() == {"tea": "one\ntwo\n"}
 
 
+@pytest.mark.posix("symbolic links")
 def test_links_and_hidden_files_are_left_alone(two: tuple[Mirrored, Mirrored]) -> None:
     """Nothing is read or written through a symbolic link, whoever names it."""
     laptop, phone = two
@@ -418,6 +419,7 @@ def test_links_and_hidden_files_are_left_alone(two: tuple[Mirrored, Mirrored]) -
 
 
 @pytest.mark.parametrize("block", [Path.mkdir, lambda path: path.symlink_to("x")])
+@pytest.mark.posix("symbolic links")
 def test_a_note_gets_another_name_if_something_else_has_its_own(
     two: tuple[Mirrored, Mirrored], block: Callable[[Path], None]
 ) -> None:
@@ -496,6 +498,7 @@ def test_thoughts_get_notes_if_wanted(two: tuple[Mirrored, Mirrored]) -> None:
     assert "Green.\n" in phone.read()["tea.md"]
 
 
+@pytest.mark.posix("a disk that allows all names")
 def test_a_name_that_a_disk_refuses_gets_another_one(
     two: tuple[Mirrored, Mirrored],
 ) -> None:

@@ -54,6 +54,7 @@ def on(folder: Path) -> NotesDisk:
     return NotesDisk(NotesFolder(str(folder), "notes", "-"))
 
 
+@pytest.mark.posix("modes")
 def test_a_note_keeps_its_rights(folder: Path) -> None:
     """Who could not read it before cannot read it when the graph has changed it."""
     note, disk = folder / _PATH, on(folder)
@@ -77,6 +78,7 @@ def test_a_folder_that_is_used_anew_meets_no_file_of_before(folder: Path) -> Non
     assert (folder / "milk.md").read_bytes() == b"new"
 
 
+@pytest.mark.posix("a disk that tells cases apart")
 def test_a_new_name_replaces_no_note_that_differs_only_in_case(folder: Path) -> None:
     """Where a disk takes both names for one, there is no other note."""
     disk = on(folder)
@@ -91,6 +93,7 @@ def test_a_new_name_replaces_no_note_that_differs_only_in_case(folder: Path) -> 
     assert (folder / _PATH).read_bytes() == b"one"
 
 
+@pytest.mark.posix("modes")
 def test_what_may_not_be_read_stops_no_other_note(folder: Path) -> None:
     """Such as `lost+found` at the top of a disk, or a file of another user."""
     folder.chmod(0o777)
@@ -139,6 +142,7 @@ def test_a_file_that_left_before_the_start_waits_for_its_new_name(
         (None, b"newer", b"just saved", True, {b"newer", b"just saved"}),
     ],
 )
+@pytest.mark.posix("a disk that swaps names")
 def test_a_kill_loses_nothing(
     folder: Path,
     new: bytes | None,

@@ -84,6 +84,7 @@ def in_cloud(form: str) -> Callable[[Path], Callable[[], object]]:
     ],
     ids=["read-only", "unreadable", "link", "icloud", "nextcloud"],
 )
+@pytest.mark.posix("modes and symbolic links")
 def test_a_troubled_folder_costs_only_itself(
     two: list[WithPictures], trouble: Callable[[Path], Callable[[], object]], seed: int
 ) -> None:
@@ -124,6 +125,7 @@ def test_a_troubled_folder_costs_only_itself(
     assert left_out(laptop) == set()
 
 
+@pytest.mark.posix("a disk that allows all names")
 def test_a_name_that_is_no_text_is_named(two: list[WithPictures]) -> None:
     """In a form that can be sent; the other files go on."""
     laptop, phone = two
@@ -136,6 +138,7 @@ def test_a_name_that_is_no_text_is_named(two: list[WithPictures]) -> None:
 
 
 @pytest.mark.parametrize("number", [errno.ENOENT, errno.EINVAL])
+@pytest.mark.posix("a disk that allows all names")
 def test_a_name_that_is_refused_at_last_gets_another_one(
     two: list[WithPictures], monkeypatch: pytest.MonkeyPatch, number: int
 ) -> None:

@@ -119,6 +119,7 @@ def test_many_pictures_that_are_gone_are_no_deletion(
         assert laptop.read() == phone.read() == left
 
 
+@pytest.mark.posix("symbolic links")
 def test_a_picture_appears_only_whole(
     two: tuple[WithPictures, WithPictures], tmp_path: Path
 ) -> None:
