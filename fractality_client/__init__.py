@@ -6,7 +6,7 @@
     for hit in graph.search("roof"):
         print(hit.node.label)
 
-It needs only msgspec, and can be installed without the rest of Fractality.
+It needs few packages, and can be installed without the rest of Fractality.
 Documentation: docs/programs.md. Read first: `graph_client`.
 """
 

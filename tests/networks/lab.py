@@ -219,7 +219,6 @@ def join_circle(founder: Device, friend: Device) -> None:
     route = f"/v1/circles/{founded.document['id']}"
     ticket = founder.api.request("POST", f"{route}/invites", {}).document["ticket"]
     friend.command("circle", "join", ticket, "--as", "b")
-    founder.command("sync")  # else it looks for requests at a relay once a minute
 
     def is_linked(each: Device) -> bool:
         circle = each.api.request("GET", route).document

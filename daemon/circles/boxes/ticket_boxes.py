@@ -25,6 +25,9 @@ logger = logging.getLogger(__name__)
 
 LOOK_SECONDS: Final = 60.0
 """How often the inviter looks for requests."""
+SOON_SECONDS: Final = 3.0
+EXPECTED_SECONDS: Final = 600.0
+"""For so long after a ticket was made, it looks soon again: somebody may be waiting."""
 MAX_ANSWERED: Final = 16
 """Requests that are answered at one visit."""
 _NUMBER_BYTES: Final = 2
@@ -73,6 +76,12 @@ class TicketBoxes:
             BoxView
         )
         self._visits = Visits("a look for requests")
+        self._expected_until = 0.0
+
+    def expect(self) -> None:
+        """Note that a ticket was made."""
+        self._expected_until = asyncio.get_running_loop().time() + EXPECTED_SECONDS
+        self._visits.wake()
 
     def check_now(self) -> None:
         """Look for requests at once."""
@@ -83,11 +92,14 @@ class TicketBoxes:
         await self._visits.keep(self._look_everywhere)
 
     async def _look_everywhere(self) -> float:
-        for ticket, relay in product(await self._desk.open_tickets(), self._relays()):
+        boxes = list(product(await self._desk.open_tickets(), self._relays()))
+        for ticket, relay in boxes:
             try:
                 await self._look(relay, ticket)
             except FractalityError as error:
                 logger.info("no requests by a relay: %s", type(error).__name__)
+        if boxes and asyncio.get_running_loop().time() < self._expected_until:
+            return min(SOON_SECONDS * len(boxes), LOOK_SECONDS)
         return LOOK_SECONDS
 
     async def _look(self, relay: CircleRelay, ticket: bytes) -> None:

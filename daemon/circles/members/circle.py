@@ -164,7 +164,9 @@ class Circle:
 
         Raises `ConflictError`.
         """
-        return await self.inviting.invite(uses, valid_seconds)
+        made = await self.inviting.invite(uses, valid_seconds)
+        self.ticket_boxes.expect()
+        return made
 
     async def remove(self, member: AuthorKey) -> None:
         """Remove a member for good; the others get a new key.
