@@ -264,7 +264,8 @@ def load_secrets(connection: Connection) -> Secrets:
 
 def new_device(entropy: bytes, name: str | None) -> Identity:
     """Return a new device of the person with this entropy, named like the machine."""
-    login = os.environ.get("USER") or os.environ.get("LOGNAME") or "me"
+    logins = map(os.environ.get, ("USER", "LOGNAME", "USERNAME"))
+    login = next(filter(None, logins), "me")
     return new_identity(
         entropy,
         secrets.token_bytes(DEVICE_RANDOMNESS_BYTES),

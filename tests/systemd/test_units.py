@@ -32,7 +32,7 @@ class Service:
         self.home = "~/.local/state/fractality" if is_own else "/var/lib/fractality"
         self.systemctl = f"systemctl --{scope}"
         self.flag = "" if is_own else "--system"
-        self("init --yes")
+        self.words = self.shell.json(f"{self.program} init")["words"]
 
     def __call__(self, words: str) -> str:
         return self.shell(f"{self.program} {words}")
@@ -136,6 +136,13 @@ def test_roots_commands_leave_the_home_to_the_service(root: Shell) -> None:
     assert root(ROOTS_FILES) == ""
     root("systemctl start fractality")
     assert "The old mill" in service("list")
+    assert "service: active (running)" in service("doctor")
+
+    root("fractality service remove --system; rm -r /var/lib/{,private/}fractality")
+    root(f"rm {CREDENTIAL}; echo {service.words} | {MACHINE} restore /root/backup")
+    service.install()
+    assert "systemd-credential" in service("status --json")
+    assert "The old mill" in service("list")
 
 
 def test_what_a_release_left_behind_is_mended(root: Shell) -> None:
@@ -208,13 +215,24 @@ def test_a_stick_is_let_go_and_the_next_is_written(
     root.until("! losetup --associated /tmp/first | grep .")
     plug_in(root, "second", place)
     service.shell.until(f"{service.program} sync --check")
-    files = f"find {place}/drop -type f -exec sha256sum {{}} +"
-    before = root(files)
-    assert before != ""
 
-    service.shell(f"{service.program} add two; {service.systemctl} stop fractality")
+    service.shell(f"{service.program} add last; {service.systemctl} stop fractality")
     assert service.show("Result") == "success"
-    assert root(files) != before
+    other = "fractality --home /tmp/other"
+    root(f"echo {service.words} | {other} recover {place}/drop")
+    root(f"systemd-run {other} run --no-discovery")
+    assert "one" in root.until(f"{other} list", "last")
+
+
+def test_a_notes_folder_is_kept_in_step(root: Shell, service: Service) -> None:
+    """The service reads and writes it."""
+    root("mkdir -m 777 /srv/notes; echo Hot. > /srv/notes/Tea.md")
+    service.install()
+    service("folder add /srv/notes")
+    service.install()
+
+    service.shell.until(f"{service.program} search Hot", "Tea")
+    assert service.may_write("/srv/notes")
 
 
 def test_backups_and_embeddings_work(root: Shell, service: Service) -> None:
