@@ -72,6 +72,7 @@ class Shell:
 @contextmanager
 def booted(scratch: Path, report: Callable[[str], None] = print) -> Iterator[Shell]:
     """Yield root's shell; at the end the journal is reported, and nothing is left."""
+    assert Path(PYTHON).exists(), ".venv needs the version of the system's Python"
     boot = [str(Path(__file__).with_name("boot")), str(scratch), PYTHON, sys.prefix]
     unshare = ["unshare", *NAMESPACES, "--fork", "--kill-child", *boot]
     with _control_group() as group:

@@ -15,6 +15,8 @@ from daemon.services.manager import wait_until
 from tests.support.daemons.daemons import PROGRAM, environment
 from tests.support.replicas.homes import new_home
 
+pytestmark = pytest.mark.posix("scripts and SIGKILL; see tests/windows")
+
 
 def state(home: Path) -> tuple[str, int]:
     found = kept_state(home, starts_itself=True)

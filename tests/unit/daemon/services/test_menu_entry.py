@@ -7,6 +7,8 @@ import pytest
 
 from daemon.services.menu_entry import menu_entry
 
+pytestmark = pytest.mark.posix("paths and sockets of Linux")
+
 
 @pytest.mark.parametrize("name", ["home", "my home", 'a"b', "50%", "$HOME`id`", "a\\b"])
 def test_the_entry_opens_the_home(name: str) -> None:

@@ -8,6 +8,8 @@ import pytest
 
 from daemon.services import notify
 
+pytestmark = pytest.mark.posix("paths and sockets of Linux")
+
 
 @pytest.fixture(params=["a file", "an abstract name"])
 def listening(

@@ -28,6 +28,7 @@ from tests.support.daemons.recorded_launchctl import recorded_launchctl
 from tests.support.daemons.recorded_systemctl import RecordedSystemctl
 from tests.support.replicas.homes import new_home
 
+pytestmark = pytest.mark.posix("the stand-ins are scripts")
 SETTINGS = "port = 0\npeer_port = 0\ndiscovery = false\nembeddings = false\n"
 WITH_KEEPER = pytest.mark.parametrize("system", ["macos", "windows"])
 

@@ -12,6 +12,7 @@ from daemon.services.manager import ServiceError
 from daemon.services.systemd import Systemd
 from tests.support.daemons.recorded_systemctl import RecordedSystemctl
 
+pytestmark = pytest.mark.posix("the stand-in is a script")
 INSTALLED = [
     "--user --no-pager daemon-reload",
     "--user --no-pager reset-failed fractality.service",

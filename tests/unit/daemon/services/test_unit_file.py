@@ -7,6 +7,8 @@ import pytest
 from crdt.errors import InvalidError
 from daemon.services.unit_file import fill
 
+pytestmark = pytest.mark.posix("paths and sockets of Linux")
+
 
 def test_paths_are_escaped_as_systemd_reads_them() -> None:
     """Quotes, backslashes and percent signs keep their meaning; dollars are left."""
