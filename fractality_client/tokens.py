@@ -37,7 +37,7 @@ def read_program_token(home: Path, name: str) -> str:
     except OSError as error:
         raise KeyUnavailableError(f"{path} cannot be read: {error.strerror}.") from None
     if not is_private:
-        remedy = platform.MAKE_PRIVATE.format(path)
+        remedy = platform.COMMANDS["close file"].format(platform.quote(str(path)))
         message = f"{path} can be read by others, so it is not used: run  {remedy}"
         raise KeyUnavailableError(message)
     if _TOKEN.fullmatch(token) is None:

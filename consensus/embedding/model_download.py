@@ -53,7 +53,7 @@ def download_model(
         if not hub.startswith(("https://", "http://")):
             raise DownloadError(f"{HUB_VARIABLE} must begin with https:// or http://.")
         folder.parent.mkdir(parents=True, exist_ok=True)
-        with folder.with_name(f"{model.name}.lock").open("w") as lock:
+        with folder.with_name(f"{model.name}.lock").open("wb") as lock:
             platform.lock(lock.fileno(), wait=True)  # a command and the daemon may ask
             if not _is_complete(folder, model):
                 _complete(folder, model, hub, progress)
@@ -91,7 +91,7 @@ def _complete(
     for name, file in model.files.items():
         url = f"{hub}/{model.repository}/resolve/{model.revision}/{name}"
         _download(url, unfinished / name, file, progress)
-    unfinished.rename(folder)
+    platform.patiently(lambda: unfinished.rename(folder))
 
 
 def _remove_damaged(folder: Path, model: PublishedModel) -> None:

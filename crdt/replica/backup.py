@@ -129,7 +129,7 @@ def _new_file(target: Path) -> Iterator[Path]:
     try:
         os.close(platform.open_file(unfinished, os.O_WRONLY | os.O_CREAT | os.O_EXCL))
         yield unfinished
-        unfinished.rename(target)
+        platform.patiently(lambda: unfinished.rename(target))
     except BaseException:
         _remove(unfinished)
         raise

@@ -30,7 +30,7 @@ def read_small(path: Path, *, is_secret: bool) -> bytes:
         msg = f"{path} cannot be read: {error.strerror}."
         raise KeyUnavailableError(msg) from None
     if is_open:
-        remedy = platform.MAKE_PRIVATE.format(path)
+        remedy = platform.COMMANDS["close file"].format(platform.quote(str(path)))
         msg = f"{path} can be read by others, so it is not used: run  {remedy}"
         raise KeyUnavailableError(msg)
     if len(content) > _MAX_BYTES:
@@ -54,7 +54,7 @@ def write_private(path: Path, content: bytes, *, is_flushed: bool = True) -> Non
             if is_flushed:
                 file.flush()
                 platform.flush(file.fileno())
-        unfinished.replace(path)
+        platform.patiently(lambda: unfinished.replace(path))
         if is_flushed:
             platform.flush_path(path.parent)
     except OSError as error:

@@ -108,7 +108,9 @@ def _open_editor(file: Path) -> None:
 
 
 def _read(file: Path) -> str:
-    return file.read_text(encoding="utf-8", errors="replace")
+    return file.read_text(
+        encoding="utf-8-sig", errors="replace"
+    )  # as Notepad may write
 
 
 def _shown(metadata: Document) -> Document:

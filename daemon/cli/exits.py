@@ -1,8 +1,6 @@
 """Turns errors into exit statuses and into messages for people.
 
-=======  ====================  =====================================================
 status   problem of the API    error of this machine
-=======  ====================  =====================================================
 0        any 2xx
 1        413 429 5xx, others   any other `FractalityError`; a file cannot be read
 2        400 422               `InvalidError`; the arguments are not a valid command
@@ -11,7 +9,6 @@ status   problem of the API    error of this machine
                                `TokenError`
 5        404                   `NotFoundError`
 130                            Ctrl-C
-=======  ====================  =====================================================
 
 400 and 422 mean wrong usage, whether this program or the daemon notices it.
 
@@ -20,7 +17,6 @@ stdout instead: the daemon's own if there is one. A usage error found while the
 arguments are parsed is always printed as text.
 """
 
-import shlex
 from enum import IntEnum
 from pathlib import Path
 from typing import Final
@@ -35,6 +31,7 @@ from crdt.errors import (
 )
 from daemon.client import DaemonAbsentError, Document, ProblemError, TokenError
 from daemon.home.machine_home import SYSTEM_HOME
+from fractality_client import platform
 
 
 class Exit(IntEnum):
@@ -97,7 +94,7 @@ def home_option(home: Path, default_home: Path) -> str:
         return ""
     here = Path.cwd()
     shown = home.relative_to(here) if home.is_relative_to(here) else home
-    return f" --home {shlex.quote(str(shown))}"
+    return f" --home {platform.quote(str(shown))}"
 
 
 def problem(error: FractalityError, default_home: Path) -> Document:

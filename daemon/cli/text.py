@@ -7,10 +7,11 @@ Rule: nothing here reads a clock; the present time is an argument.
 """
 
 import re
-import shlex
 import unicodedata
 from datetime import datetime, timedelta
 from typing import Final
+
+from fractality_client import platform
 
 _UNSAFE: Final = re.compile(
     "["
@@ -29,7 +30,7 @@ def safe_line(text: object) -> str:
 
 def shell_word(text: str) -> str:
     """Return `text` as one word of a command that people can paste into a shell."""
-    return safe_line(shlex.quote(text))
+    return safe_line(platform.quote(text))
 
 
 def safe_block(text: str) -> str:

@@ -122,7 +122,7 @@ class Town:
             env=self._environment(plan),
             stdin=subprocess.DEVNULL,
             capture_output=True,
-            text=True,
+            encoding="utf-8",
             check=False,
             timeout=_STEP_SECONDS,
         )
@@ -147,7 +147,7 @@ class Town:
 
         def serving() -> Client | None:
             if process.poll() is not None:
-                end = log.read_text(errors="replace")[-_LOG_END:]
+                end = log.read_text("utf-8", errors="replace")[-_LOG_END:]
                 message = f"The daemon of {home} stopped while it was starting: {end}"
                 raise StuckError(message)
             try:

@@ -7,7 +7,6 @@ Rules of this file:
 3. If there are several troubles, the one to deal with first is shown.
 """
 
-import shlex
 from collections.abc import Iterable, Mapping
 from enum import StrEnum
 from typing import Final, Literal, TypeAlias, assert_never
@@ -16,6 +15,7 @@ import msgspec
 
 from crdt.ids import DeviceId
 from daemon.devices.obstacles import Apart, explain_apart
+from fractality_client import platform
 from transport.dialing.reasons import Reason, explained
 from transport.space_sync.actions import EndCause, StallCause
 
@@ -319,7 +319,7 @@ def _of_relay(
                 f"it has not said yet that it knows the relay {relay}",
                 (
                     "It learns of it at the next link. If it is away, run there:"
-                    f" fractality relay add {shlex.quote(relay)}"
+                    f" fractality relay add {platform.quote(relay)}"
                 ),
             )
 

@@ -190,4 +190,4 @@ def run_record_kept(home: Path, record: RunRecord) -> Iterator[None]:
     try:
         yield
     finally:
-        path.unlink(missing_ok=True)
+        platform.patiently(lambda: path.unlink(missing_ok=True))

@@ -91,7 +91,7 @@ def write_device(folder: Path, key: bytes, made: NewDevice, now_ms: int) -> None
                 _write_former(connection, made.former)
         store_secrets(connection, made.held)
     if made.former is not None:
-        (folder / FORMER_NAME).write_text(format_id(made.former.device))
+        (folder / FORMER_NAME).write_text(format_id(made.former.device), "ascii")
     for path in folder.iterdir():
         platform.flush_path(path)
     platform.flush_path(folder)
@@ -106,7 +106,7 @@ def _write_former(connection: Connection, former: FormerStore) -> None:
 
 def mark_joined(home: Path) -> None:
     """Make the complete device in the folder `unfinished` this home's device."""
-    (home / UNFINISHED_NAME).replace(home / JOINED_NAME)
+    platform.patiently(lambda: (home / UNFINISHED_NAME).replace(home / JOINED_NAME))
     platform.flush_path(home)
 
 
@@ -128,7 +128,7 @@ def install_joined_device(home: Path) -> None:
     folder = home / JOINED_NAME
     for name in (FORMER_NAME, BEFORE_UPGRADE_NAME):
         if (folder / name).exists():
-            _set_aside(home, home / name / (folder / name).read_text())
+            _set_aside(home, home / name / (folder / name).read_text("ascii"))
             (folder / name).unlink()
             platform.flush_path(folder)
     if (folder / DATABASE_NAME).exists():

@@ -82,7 +82,7 @@ def copy_whole(file: IO[bytes], path: Path, is_over: threading.Event) -> None:
             copy.writelines(_chunks(file, is_over))
             copy.flush()
             platform.flush(copy.fileno())
-        unfinished.replace(path)
+        platform.patiently(lambda: unfinished.replace(path))
     except BaseException:
         unfinished.unlink(missing_ok=True)
         raise
@@ -109,7 +109,10 @@ def copy_attachments(
     folder.mkdir(mode=0o700, exist_ok=True)
     whole = {path.name for path in source.iterdir() if not path.suffix}
     for name in whole - {path.name for path in folder.iterdir()}:
-        with suppress(FileNotFoundError), (source / name).open("rb") as file:
+        with (
+            suppress(FileNotFoundError),
+            open(source / name, "rb", opener=platform.open_file) as file,
+        ):
             size = os.fstat(file.fileno()).st_size
             if shutil.disk_usage(folder).free < size + reserved:
                 raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))

@@ -5,7 +5,6 @@ Rule: `examine` changes nothing, shows no secret and works while a daemon runs.
 """
 
 import os
-import shlex
 import shutil
 import sys
 from collections.abc import Iterator, Mapping
@@ -92,9 +91,7 @@ def _examine(
         fix = "Make one: fractality init; or restore one: fractality restore FILE"
         yield Finding(ok=False, title="home", detail=f"{home} is not there", fix=fix)
         return
-    name = shlex.quote(str(home))
-    yield check("home", lambda: _home(home), f"Close it: chmod 700 {name}")
-    yield check("files", lambda: _files(home), f"Close them: chmod -R go= {name}")
+    yield from _rights(home)
     settings = check("settings", lambda: _settings(home, environment), "Correct them.")
     yield settings
     yield check("token", lambda: _token(home), "Start the daemon again: it makes one.")
@@ -132,6 +129,14 @@ def _program() -> str:
     )
     python = python_version()
     return f"fractality {version('fractality')}, Python {python}, {libraries}"
+
+
+def _rights(home: Path) -> Iterator[Finding]:
+    name = platform.quote(str(home))
+    close = platform.COMMANDS["close folder"].format(name)
+    yield check("home", lambda: _home(home), f"Close it: {close}")
+    close = platform.COMMANDS["close content"].format(name)
+    yield check("files", lambda: _files(home), f"Close them: {close}")
 
 
 def _home(home: Path) -> str:

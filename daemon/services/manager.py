@@ -84,7 +84,7 @@ def call(tool: Path, *arguments: str) -> str:
             [tool, *arguments],
             stdin=subprocess.DEVNULL,
             capture_output=True,
-            text=True,
+            encoding="locale",
             errors="replace",
             timeout=MAX_SECONDS,
             check=False,

@@ -106,7 +106,7 @@ class Systemd(msgspec.Struct, frozen=True):
     def define(self, folders: Iterable[Path]) -> str:
         self._check_program()
         paths = {"EXECUTABLE": self.program, "HOME": self.home}
-        text = fill(self.template.read_text(), paths)
+        text = fill(self.template.read_text("utf-8"), paths)
         backups = load_config(self.home, {}, {}).backup_folder
         if self.scope == "user":
             return text

@@ -97,7 +97,7 @@ class FolderFiles:
                     file.write(content)
                     file.flush()
                     platform.flush(file.fileno())
-                temporary.replace(self._path / name)
+                platform.patiently(lambda: temporary.replace(self._path / name))
             except BaseException:
                 with suppress(OSError):
                     temporary.unlink()

@@ -191,7 +191,7 @@ def hardware_address(interface: str, neighbour: str) -> str | None:
 
 def _table(name: str) -> list[list[str]]:
     try:  # under systemd, /proc/net may be hidden
-        lines = Path("/proc/self/net", name).read_text(errors="replace").splitlines()
+        lines = Path("/proc/self/net", name).read_text("utf-8", "replace").splitlines()
     except OSError:
         return []
     return [line.split() for line in lines[1:]]

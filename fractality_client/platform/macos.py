@@ -137,5 +137,5 @@ def _output(*command: str) -> str:
     import subprocess
 
     with suppress(OSError, subprocess.SubprocessError):
-        return subprocess.check_output(command, text=True, timeout=5)  # noqa: S603  # the system's own
+        return subprocess.check_output(command, encoding="utf-8", timeout=5)  # noqa: S603  # the system's own
     return ""

@@ -21,8 +21,15 @@ END_SIGNALS: Final = (signal.SIGTERM, signal.SIGHUP)
 """By them the system ends a command, as Ctrl-C does."""
 NO_FOLLOW: Final = os.O_NOFOLLOW | os.O_NONBLOCK
 """Flags of `open_file` that neither follow a symbolic link nor wait at a pipe."""
-MAKE_PRIVATE: Final = "chmod 600 {}"
-"""The command by which a person closes a file to others."""
+RUNS_RELAY: Final[bool] = True
+COMMANDS: Final[Mapping[str, str]] = {
+    "close file": "chmod 600 {}",
+    "close folder": "chmod 700 {}",
+    "close content": "chmod -R go= {}",
+    "remove folder": "rm -r {}",
+    "end processes": "kill {}",
+}
+"""What a person is told to type; the word in it comes from `quote`."""
 _LINE_BYTES: Final = 4096
 _START_SECONDS: Final = 2.0
 """A command that runs for so long has started the browser and waits for its end."""
@@ -35,6 +42,11 @@ user_id: Final = os.geteuid
 def open_file(path: str | Path, flags: int, mode: int = 0o600) -> int:
     """Do as `os.open`, for bytes. The file can be renamed and deleted while open."""
     return os.open(path, flags, mode)
+
+
+def patiently(change: Callable[[], object]) -> None:
+    """Rename or delete a file; wait a moment if it is not possible while one reads."""
+    change()
 
 
 def lock(file: int, *, wait: bool = False) -> None:
@@ -153,6 +165,13 @@ def limit_unsent(connection: "socket.socket", size: int) -> None:
 
 def prepare_command() -> None:
     """Make the standard streams fit for any text."""
+
+
+def quote(text: str) -> str:
+    """Return a text as one word of a command that a person can paste into a shell."""
+    import shlex
+
+    return shlex.quote(text)
 
 
 def terminal_name() -> str:

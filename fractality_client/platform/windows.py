@@ -3,6 +3,7 @@
 import ctypes
 import io
 import os
+import re
 import signal
 import sys
 import threading
@@ -11,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
 from ctypes import byref, c_void_p
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final
+from typing import IO, TYPE_CHECKING, Any, Final
 
 if TYPE_CHECKING:
     import socket
@@ -33,6 +34,14 @@ WATCHES_TREES: Final[bool] = True
 DETACHED: Final[Mapping[str, Any]] = {"creationflags": 0x08000200}
 """`CREATE_NO_WINDOW` and `CREATE_NEW_PROCESS_GROUP`."""
 END_SIGNALS: Final = (signal.SIGTERM, signal.SIGBREAK)
+RUNS_RELAY: Final[bool] = False
+COMMANDS: Final[Mapping[str, str]] = {
+    "close file": f'icacls {{}} /inheritance:r /grant:r "*{_ME}:F"',
+    "close folder": f'icacls {{}} /inheritance:r /grant:r "*{_ME}:(OI)(CI)F"',
+    "close content": f'icacls {{}} /inheritance:r /grant:r "*{_ME}:F" /t',
+    "remove folder": "Remove-Item -Recurse -LiteralPath {}",
+    "end processes": 'Stop-Process (-split "{}")',
+}
 _STOP_EVENT: Final = "Local\\fractality-stop-{}"
 _QUERY_AND_WAIT, _MAY_SET, _STILL_WAITING, _FOR_EVER = 0x00101000, 2, 258, -1
 _BELOW_NORMAL: Final = 0x4000
@@ -151,10 +160,22 @@ def mount_watch() -> AbstractContextManager[Callable[[], bool]]:
 
 
 def prepare_command() -> None:
-    # In a pipe or a file they would use the code page, which lacks most letters.
     for stream in (sys.stdin, sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
+            # In a pipe or a file they would use a code page, which lacks most letters.
             stream.reconfigure(encoding="utf-8", errors=stream.errors)
+            if stream is not sys.stdin:  # else the CR LF of a text would get two CR
+                stream.reconfigure(newline="")
+            if not _is_console(stream):  # Python takes NUL for a terminal
+                vars(stream)["isatty"] = lambda: False
+
+
+def quote(text: str) -> str:
+    # For PowerShell. Unlike single quotes, these keep cmd from running a part, too.
+    if re.fullmatch(r"[\w./:\\-]+", text):
+        return text
+    escaped = re.sub("[`$\u201c-\u201e]", r"`\g<0>", text).replace('"', '""')
+    return f'"{escaped}"'
 
 
 def terminal_name() -> str:
@@ -162,10 +183,13 @@ def terminal_name() -> str:
 
 
 def is_foreground() -> bool:
-    mode = ctypes.c_uint()  # `isatty` is also true of NUL
+    return _is_console(sys.stdin)
+
+
+def _is_console(stream: IO[str]) -> bool:
     with suppress(OSError, ValueError):
-        terminal = c_void_p(msvcrt.get_osfhandle(sys.stdin.fileno()))
-        return bool(_kernel.GetConsoleMode(terminal, byref(mode)))
+        terminal = c_void_p(msvcrt.get_osfhandle(stream.fileno()))
+        return bool(_kernel.GetConsoleMode(terminal, byref(ctypes.c_uint())))
     return False
 
 

@@ -6,7 +6,8 @@ import os
 import re
 import sys
 import threading
-from collections.abc import Iterator
+import time
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
 from typing import Any, Final
@@ -17,7 +18,6 @@ import msvcrt  # noqa: E402
 from ctypes import byref, c_void_p, wintypes  # noqa: E402
 
 NO_FOLLOW: Final = 1 << 30
-MAKE_PRIVATE: Final = 'icacls "{}" /inheritance:r /grant:r "%USERNAME%":F'
 
 _kernel: Final = ctypes.WinDLL("kernel32", use_last_error=True)
 _security: Final = ctypes.WinDLL("advapi32", use_last_error=True)
@@ -34,6 +34,7 @@ _NO_NAME: Final = re.compile(
 )
 """Forbidden signs, an end that is dropped, the short name of a folder, a device."""
 _DELETE, _DENIED, _SHARED = 0x10000, 5, 32
+_PAUSES_SECONDS: Final = (0.01, 0.02, 0.05, 0.1, 0.3, 0.5, 1.0)
 _seeking: Final = threading.Lock()
 
 
@@ -121,6 +122,15 @@ def flush_path(path: Path) -> None:
             flush(descriptor)
         finally:
             os.close(descriptor)
+
+
+def patiently(change: Callable[[], object]) -> None:
+    for pause in _PAUSES_SECONDS:  # a command, a virus scanner or Dropbox may read it
+        with suppress(PermissionError):
+            change()
+            return
+        time.sleep(pause)
+    change()
 
 
 def lock(file: int, *, wait: bool = False) -> None:

@@ -10,7 +10,6 @@ the relay that started it was killed.
 """
 
 import asyncio
-import fcntl
 import logging
 import os
 import re
@@ -266,7 +265,7 @@ def _locked(path: Path) -> int | None:
     """Return an open file with an exclusive lock, None if another process has it."""
     descriptor = os.open(path, os.O_RDWR | os.O_CREAT, 0o600)
     try:
-        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        platform.lock(descriptor)
     except BlockingIOError:
         os.close(descriptor)
         return None

@@ -5,7 +5,6 @@ account.
 """
 
 import os
-import pwd
 import re
 import shutil
 import subprocess
@@ -50,6 +49,8 @@ def server_account() -> ServerAccount:
 
     Raises `StoreError` if there is none.
     """
+    import pwd  # tests of devices import the mailbox, also on Windows
+
     if os.geteuid() != 0:
         return ServerAccount(os.geteuid(), os.getegid(), is_other=False)
     for name in _ACCOUNTS:

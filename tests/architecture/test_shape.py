@@ -124,6 +124,28 @@ def test_a_test_states_its_law() -> None:
     assert faults(["tests"], lawless) == {}
 
 
+def test_no_text_is_read_or_written_in_the_encoding_of_the_machine() -> None:
+    """On Windows that is a code page, which lacks most letters."""
+
+    def lacks_encoding(call: ast.Call) -> bool:
+        name = ast.unparse(call.func).rpartition(".")[2]
+        named = {each.arg for each in call.keywords}
+        mode = {each.value for each in call.args if isinstance(each, ast.Constant)}
+        is_text = (
+            (name, len(call.args)) in {("read_text", 0), ("write_text", 1)}
+            or (name in {"open", "fdopen"} and mode & {"r", "w", "a", "x", "r+", "w+"})
+            or (ast.unparse(call.func) == "open" and len(call.args) == 1)
+            or (ast.unparse(call.func).startswith("subprocess.") and "text" in named)
+        )
+        return bool(is_text) and "encoding" not in named
+
+    def careless(module: ast.Module) -> list[str]:
+        calls = (each for each in ast.walk(module) if isinstance(each, ast.Call))
+        return [ast.unparse(each) for each in calls if lacks_encoding(each)]
+
+    assert faults(set(PACKAGES) - {"relay"}, careless) == {}
+
+
 def test_a_struct_with_a_secret_does_not_show_it() -> None:
     """It is `Confidential`, so neither `repr` nor `rich` prints its fields."""
 

@@ -1,6 +1,5 @@
 """The command `demo`: runs the demonstration and shows it on the terminal."""
 
-import shlex
 import signal
 import sys
 from collections.abc import Iterator
@@ -83,11 +82,12 @@ def _ended_like_interrupted() -> Iterator[None]:
 def _print_kept(town: "Town") -> None:
     click.echo("\nThe daemons are still running:")
     for device in town.devices:
-        home = shlex.quote(str(device.home))
+        home = platform.quote(str(device.home))
         url = f"http://127.0.0.1:{device.client.port}"
         click.echo(f"  {safe_line(device.title):16} {url}  --home {home}")
-    home = shlex.quote(str(town.devices[0].home))
+    home = platform.quote(str(town.devices[0].home))
     processes = " ".join(str(device.process.pid) for device in town.devices)
     click.echo(f"\nLook around:  fractality --home {home} consensus")
-    click.echo(f"Stop them:    kill {processes}")
-    click.echo(f"Remove them:  rm -r {shlex.quote(str(town.folder))}")
+    click.echo(f"Stop them:    {platform.COMMANDS['end processes'].format(processes)}")
+    folder = platform.quote(str(town.folder))
+    click.echo(f"Remove them:  {platform.COMMANDS['remove folder'].format(folder)}")

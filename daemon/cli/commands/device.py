@@ -262,10 +262,9 @@ def recover(
 
     The command asks for your 24 words and reads them from standard input.
     """
-    import asyncio
-
     from crdt.ids import SpaceId, parse_id
     from daemon.home.setup import refuse_existing
+    from daemon.metrics import run_measured
     from daemon.recovery.places import source_at
     from daemon.recovery.recovering_home import recover_home
 
@@ -280,7 +279,7 @@ def recover(
         key_source=key_source,
         ask_passphrase=ask_new_passphrase,
     )
-    made = asyncio.run(recovering)
+    made = run_measured(recovering)
     if session.as_json:
         print_json(_made(made))
         return

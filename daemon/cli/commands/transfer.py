@@ -328,7 +328,7 @@ def _new_file(target: Path) -> Iterator[IO[bytes]]:
             yield file
             file.flush()
             platform.flush(file.fileno())
-            os.replace(name, target)
+            platform.patiently(lambda: os.replace(name, target))
             with contextlib.suppress(OSError):  # some network disks cannot do it
                 platform.flush_path(target.parent)
     except BaseException:

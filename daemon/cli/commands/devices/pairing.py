@@ -139,8 +139,7 @@ def _join_without_daemon(
 ) -> "JoinResult":
     """Join with a home for which no daemon is running."""
     # These imports are slow, and other commands should not wait for them.
-    import asyncio
-
+    from daemon.metrics import run_measured
     from daemon.pairing.afar import parse_place
     from daemon.pairing.joining_home import join_home
     from daemon.pairing.nearby import nearby_deps
@@ -156,7 +155,7 @@ def _join_without_daemon(
         deps=nearby_deps(),
         is_again=is_again,
     )
-    return asyncio.run(joining)
+    return run_measured(joining)
 
 
 def _print_invitation(opened: Document) -> None:

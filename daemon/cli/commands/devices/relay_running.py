@@ -24,6 +24,9 @@ ROOTS_FOLDER: Final = Path("/var/lib/fractality-relay")
 _EVERYWHERE: Final = "0.0.0.0"  # noqa: S104  # a relay is there for other machines
 _THIS_MACHINE: Final = "127.0.0.1"
 _MEBIBYTE: Final = 1024 * 1024
+_NEEDS_LINUX: Final = (
+    "A relay needs Linux: run it there, and add it here by 'fractality relay add'."
+)
 _NO_STANDBY: Final = (
     "The relay's own database has no standby: --read-dsn needs --dsn. Nothing was"
     " changed."
@@ -178,7 +181,9 @@ def run(
 
 @contextmanager
 def _needing_packages() -> Iterator[None]:
-    """Raise `StoreError` if an import lacks a package of the extra `relay`."""
+    """Raise `StoreError` on Windows, or if a package of the extra `relay` lacks."""
+    if not platform.RUNS_RELAY:
+        raise StoreError(_NEEDS_LINUX)
     try:
         yield
     except ModuleNotFoundError as error:

@@ -1,6 +1,5 @@
 """Commands for what keeps changes for devices that are not on at the same time."""
 
-import shlex
 import sys
 from typing import Final
 
@@ -22,6 +21,7 @@ from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
 from daemon.client import Document
 from daemon.store_and_forward.paths import as_folder
+from fractality_client import platform
 
 _COLUMNS: Final = (
     Column("address", wide=True),
@@ -79,7 +79,7 @@ def add(session: Session, *, place: str) -> None:
         click.echo(
             f"Not linked now, and so not told yet: {safe_line(', '.join(names))}. A"
             " device learns of the relay at its next link. If it is away, run there:\n"
-            f"  fractality relay add {shlex.quote(safe_line(answer['name']))}"
+            f"  fractality relay add {platform.quote(safe_line(answer['name']))}"
         )
 
 
