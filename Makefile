@@ -134,6 +134,11 @@ systemd: $(DEVELOPING) $(ENGLISH) postgresql ## Run the units under a real syste
 	@dpkg --status $(FOR_SYSTEMD) > /dev/null 2>&1 || scripts/debian $(FOR_SYSTEMD)
 	scripts/tests $(PYTHON_HERE) tests/systemd --dist load $(PYTEST)
 
+.PHONY: windows
+windows: $(DEVELOPING) $(ENGLISH) $(MULTILINGUAL) $(SITE) postgresql ## Test the program for Windows under Wine; PART=unit or system.
+	scripts/wine --install $(PYTHON_HERE)
+	scripts/windows $(PYTHON_HERE) $(or $(PART),all) $(PYTEST)
+
 # The package `miniupnpd` would start a service; `miniupnpd-nftables` has only the program.
 .PHONY: routers
 routers:

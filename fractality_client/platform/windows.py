@@ -163,7 +163,8 @@ def prepare_command() -> None:
     for stream in (sys.stdin, sys.stdout, sys.stderr):
         if isinstance(stream, io.TextIOWrapper):
             # In a pipe or a file they would use a code page, which lacks most letters.
-            stream.reconfigure(encoding="utf-8", errors=stream.errors)
+            if "PYTHONIOENCODING" not in os.environ:
+                stream.reconfigure(encoding="utf-8", errors=stream.errors)
             if stream is not sys.stdin:  # else the CR LF of a text would get two CR
                 stream.reconfigure(newline="")
             if not _is_console(stream):  # Python takes NUL for a terminal

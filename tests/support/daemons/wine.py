@@ -57,16 +57,18 @@ class WindowsDaemon(Daemon):
     """A daemon and the commands of its home, all by `fractality.exe`."""
 
     def ran(
-        self, *arguments: str | Path, input: str = ""
+        self, *arguments: str | Path, input: str = "", **more: str
     ) -> "subprocess.CompletedProcess[bytes]":
         """Run a command, which may fail."""
         words = [on_windows(x) if isinstance(x, Path) else x for x in arguments]
         home = ("--home", on_windows(self.home))
-        return run_wine(*home, *words, input=input, **_COMMAND, **self._settings)
+        return run_wine(
+            *home, *words, input=input, **_COMMAND, **self._settings, **more
+        )
 
-    def say(self, *arguments: str | Path, input: str = "") -> str:
+    def say(self, *arguments: str | Path, input: str = "", **more: str) -> str:
         """Run a command that must succeed, and return what it prints."""
-        ran = self.ran(*arguments, input=input)
+        ran = self.ran(*arguments, input=input, **more)
         assert ran.returncode == 0, (ran.stdout + ran.stderr).decode()
         return ran.stdout.decode()
 
@@ -76,7 +78,10 @@ class WindowsDaemon(Daemon):
 
     def with_meaning(self) -> Self:
         """Let it use the real model."""
-        more = {"FRACTALITY_EMBEDDINGS": "true", "FRACTALITY_MODEL": on_windows(ENGLISH)}
+        more = {
+            "FRACTALITY_EMBEDDINGS": "true",
+            "FRACTALITY_MODEL": on_windows(ENGLISH),
+        }
         self.variables = {**self.variables, **more}
         return self
 
@@ -87,16 +92,16 @@ class WindowsDaemon(Daemon):
 
     def spawn(self, *flags: str) -> "subprocess.Popen[str]":
         """Start `fractality run`. Python needs a pipe, so `cat` writes the log."""
-        home = ("--home", on_windows(self.home))
+        command = [WINE, "--home", on_windows(self.home), "run", "--port", "0", *flags]
         logging = 'exec "$@" 2> >(exec cat >> "$0")'
         self._log_path.touch()
         return subprocess.Popen(
-            ["bash", "-c", logging, self._log_path, WINE, *home, "run", "--port", "0", *flags],
+            ["bash", "-c", logging, self._log_path, *command],
             env=wine_environment(**_COMMAND, **self._settings),
             stdin=subprocess.DEVNULL,
             stdout=subprocess.PIPE,
             encoding="utf-8",
-        )  # fmt: skip
+        )
 
     def stop(self) -> int:
         """Ask the daemon to end, as `service remove` does; return its exit status."""

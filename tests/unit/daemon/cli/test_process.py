@@ -53,6 +53,7 @@ def test_a_command_starts_light(
     assert found & HEAVY == set()
 
 
+@pytest.mark.posix("core files")
 def test_no_core_file_is_written() -> None:
     """Keys are in the memory, so neither a limit nor a program may let a core out."""
     ended = """
@@ -107,6 +108,7 @@ def test_a_reader_that_leaves_ends_the_command_in_silence(
     assert process.returncode == 1
 
 
+@pytest.mark.posix("signals")
 def test_ctrl_c_ends_with_130_and_no_traceback(
     daemon: FakeDaemon, command_line: CommandLine
 ) -> None:
@@ -152,6 +154,7 @@ def read(terminal: int) -> bytes:
         return b""
 
 
+@pytest.mark.posix("a pseudo-terminal")
 def test_a_table_fits_its_terminal(
     daemon: FakeDaemon, command_line: CommandLine
 ) -> None:
@@ -169,6 +172,7 @@ def test_a_table_fits_its_terminal(
     assert all(len(line) <= 60 for line in shown.splitlines()[1:])
 
 
+@pytest.mark.posix("a pseudo-terminal")
 def test_an_import_shows_its_progress_on_a_terminal(
     daemon: FakeDaemon, command_line: CommandLine, tmp_path: Path
 ) -> None:
@@ -182,6 +186,7 @@ def test_an_import_shows_its_progress_on_a_terminal(
     assert shown.rstrip().endswith("Imported 100,000 items.")
 
 
+@pytest.mark.posix("a pseudo-terminal")
 def test_consent_is_typed_after_the_question(
     daemon: FakeDaemon, command_line: CommandLine
 ) -> None:
@@ -217,6 +222,7 @@ def test_consent_is_typed_after_the_question(
     assert all(request.method == "GET" for request in daemon.requests)
 
 
+@pytest.mark.posix("arguments and names that are bytes")
 def test_an_argument_that_is_no_text_is_told(
     daemon: FakeDaemon, command_line: CommandLine
 ) -> None:
