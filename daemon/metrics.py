@@ -101,6 +101,7 @@ class MeasuredLoop(asyncio.SelectorEventLoop):
         """Begin without a stall; `clock` returns seconds."""
         self._stalls = _StallSelector(clock)
         super().__init__(self._stalls)
+        self._clock_resolution = 1e-9  # else timers come up to 16 ms early on Windows
 
     @property
     def longest_stall_seconds(self) -> float:

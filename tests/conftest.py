@@ -19,6 +19,7 @@ from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 from hypothesis.internal.constants_ast import Constants
 
+from daemon.metrics import MeasuredLoop
 from tests.support.runs.slow_tests import is_slow
 
 pytest_plugins = ["tests.support.runs.second_try"]
@@ -51,8 +52,8 @@ def pytest_configure() -> None:
     # inherit that, and not hear Ctrl-C; a handler they do not inherit.
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
         signal.signal(signal.SIGINT, lambda *_: None)
-    if sys.platform == "win32":  # the loop of the daemon
-        asyncio.set_event_loop_policy(asyncio.WindowsSelectorEventLoopPolicy())
+    if sys.platform == "win32":  # there the daemon's loop is not the usual one
+        asyncio.get_event_loop_policy().new_event_loop = MeasuredLoop
     # Hypothesis draws constants of the modules that happen to be imported by then, also
     # if it is derandomized. It has no setting against that.
     if settings().derandomize:

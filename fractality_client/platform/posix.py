@@ -21,6 +21,8 @@ END_SIGNALS: Final = (signal.SIGTERM, signal.SIGHUP)
 """By them the system ends a command, as Ctrl-C does."""
 NO_FOLLOW: Final = os.O_NOFOLLOW | os.O_NONBLOCK
 """Flags of `open_file` that neither follow a symbolic link nor wait at a pipe."""
+PORT_TAKEN: Final = frozenset({errno.EADDRINUSE})
+"""The errors of `bind` after `claim_port`, if another program has the port."""
 RUNS_RELAY: Final[bool] = True
 COMMANDS: Final[Mapping[str, str]] = {
     "close file": "chmod 600 {}",

@@ -1,6 +1,7 @@
 """Windows. `posix` and `linux` say what each name does."""
 
 import ctypes
+import errno
 import io
 import os
 import re
@@ -34,6 +35,7 @@ WATCHES_TREES: Final[bool] = True
 DETACHED: Final[Mapping[str, Any]] = {"creationflags": 0x08000200}
 """`CREATE_NO_WINDOW` and `CREATE_NEW_PROCESS_GROUP`."""
 END_SIGNALS: Final = (signal.SIGTERM, signal.SIGBREAK)
+PORT_TAKEN: Final = frozenset({errno.EADDRINUSE, errno.EACCES, errno.WSAEACCES})
 RUNS_RELAY: Final[bool] = False
 COMMANDS: Final[Mapping[str, str]] = {
     "close file": f'icacls {{}} /inheritance:r /grant:r "*{_ME}:F"',

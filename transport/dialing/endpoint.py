@@ -8,7 +8,6 @@ errors with pages.)
 """
 
 import asyncio
-import errno
 import socket
 import time
 from collections.abc import Awaitable, Callable, Mapping, Sequence
@@ -305,7 +304,7 @@ def bind_port(port: int) -> list[socket.socket]:
             listening.listen()
         except OSError as error:
             listening.close()
-            if error.errno == errno.EADDRINUSE:
+            if error.errno in platform.PORT_TAKEN:
                 for other in sockets:
                     other.close()
                 raise PortInUseError(_port_in_use(port)) from error

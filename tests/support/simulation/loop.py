@@ -54,6 +54,7 @@ class SimLoop(asyncio.SelectorEventLoop):
         self._clock = _Clock()
         self._has_failed = False
         super().__init__(self._clock)
+        self._clock_resolution = 1e-9  # not that of the system's clock
 
     def time(self) -> float:
         """Return the simulated seconds since the loop was made."""

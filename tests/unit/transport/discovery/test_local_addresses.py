@@ -9,6 +9,8 @@ import sys
 import time
 from pathlib import Path
 
+import pytest
+
 from tests.support.links.own_network import own_network
 from transport.discovery.local_addresses import AddressWatch, local_addresses
 
@@ -20,6 +22,7 @@ CHANGES = (
 )
 
 
+@pytest.mark.posix("network namespaces")
 def test_each_change_is_noticed_once() -> None:
     """That the loopback address appears is no change of it."""
     done = subprocess.run(

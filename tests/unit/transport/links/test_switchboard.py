@@ -161,6 +161,7 @@ async def test_an_offer_that_comes_too_late_is_ignored() -> None:
     assert await there.answer(offer) is None
 
 
+@pytest.mark.posix("/proc")
 async def test_what_is_not_answered_opens_nothing() -> None:
     """Strangers, removed devices, replays, late and broken offers get silence only."""
     causes: list[PeerError] = []
@@ -273,6 +274,7 @@ async def send_cut(here: Switchboard, there: Switchboard, waits: int) -> bool:
 
 
 @pytest.mark.parametrize("attempt", [dial_cut, answer_cut, send_cut])
+@pytest.mark.posix("/proc")
 async def test_a_cancel_at_any_point_leaves_nothing(
     attempt: Callable[[Switchboard, Switchboard, int], Awaitable[bool]],
 ) -> None:
@@ -294,6 +296,7 @@ async def test_a_cancel_at_any_point_leaves_nothing(
     assert waits > 1
 
 
+@pytest.mark.posix("/proc")
 async def test_leaving_ends_all_links(monkeypatch: pytest.MonkeyPatch) -> None:
     """Links, half-made links and waiting ones all end with their switchboard."""
     monkeypatch.setattr(switchboard, "CONNECT_SECONDS", 600)
