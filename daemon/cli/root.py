@@ -19,6 +19,7 @@ from daemon.cli.output import print_json
 from daemon.cli.session import Session, default_home
 from daemon.cli.text import safe_line
 from daemon.home.machine_home import give_back
+from fractality_client import platform
 
 SECTIONS: Final = {
     "Thoughts": {
@@ -177,8 +178,8 @@ class Commands(click.Group):
             _say("An argument is not text in UTF-8. Nothing was sent.")
             ctx.exit(Exit.WRONG_USAGE)
         except OSError as error:
-            if error.errno == errno.EPIPE:
-                raise  # nobody reads our output any more: click ends without a message
+            if platform.means_unread(error):  # then click ends without a message
+                raise OSError(errno.EPIPE, error.strerror) from error
             if error.errno in {errno.ENOSPC, errno.EDQUOT}:
                 _say(_NO_ROOM)
             else:

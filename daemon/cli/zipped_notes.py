@@ -3,6 +3,7 @@
 import calendar
 import contextlib
 import io
+import os
 import weakref
 import zipfile
 import zlib
@@ -139,11 +140,12 @@ def _name(member: zipfile.ZipInfo) -> str:
 
 def _odd_name(member: zipfile.ZipInfo) -> bytes:
     """Return the bytes of a path if it is in a code page of Windows."""
-    name = member.filename
-    is_known = member.flag_bits & _UTF8_NAME or name != member.orig_filename
+    name = member.filename  # on Windows, each byte of a backslash became a slash
+    is_other = name != member.orig_filename.replace(os.sep, "/")
+    is_known = member.flag_bits & _UTF8_NAME or is_other
     if is_known or name.isascii() or _name(member) != name:
         return b""
-    return name.encode("cp437")
+    return member.orig_filename.encode("cp437")
 
 
 def _named_in_notes(archive: zipfile.ZipFile, names: list[bytes]) -> str:

@@ -15,5 +15,6 @@ def as_folder(place: str) -> Path | None:
     if "://" in place:
         return None
     path = Path(place).expanduser()
-    is_path = place.startswith(("~", ".")) or os.sep in place or path.is_dir()
+    has_slash = "/" in place or os.sep in place
+    is_path = place.startswith(("~", ".")) or has_slash or path.is_dir()
     return path.absolute() if is_path else None

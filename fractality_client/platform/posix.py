@@ -176,6 +176,11 @@ def quote(text: str) -> str:
     return shlex.quote(text)
 
 
+def means_unread(error: OSError) -> bool:
+    """Whether an error says that nobody reads the standard output any more."""
+    return error.errno == errno.EPIPE
+
+
 def terminal_name() -> str:
     """Return a name that the commands in one terminal share."""
     return str(os.getsid(0))

@@ -6,6 +6,7 @@ import io
 import os
 import re
 import signal
+import stat
 import sys
 import threading
 import time
@@ -179,6 +180,12 @@ def quote(text: str) -> str:
         return text
     escaped = re.sub("[`$\u201c-\u201e]", r"`\g<0>", text).replace('"', '""')
     return f'"{escaped}"'
+
+
+def means_unread(error: OSError) -> bool:
+    is_plain = error.filename is None and error.winerror is None
+    is_piped = stat.S_ISFIFO(os.fstat(1).st_mode) if is_plain else False
+    return error.errno == errno.EPIPE or (error.errno == errno.EINVAL and is_piped)
 
 
 def terminal_name() -> str:

@@ -216,7 +216,7 @@ def export(session: Session, path: str, *, force: bool) -> None:
     """
     target = Path(path)
     client = session.client()
-    if path.endswith(os.sep) or target.is_dir():
+    if path.endswith(("/", os.sep)) or target.is_dir():
         _export_folder(session, client, target, force=force)
         return
     query = {"format": _format_of(target)}

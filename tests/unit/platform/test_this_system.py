@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 from fractality_client import platform
+from tests.support.runs.rights import let_all_read
 
 NEW = os.O_RDWR | os.O_CREAT | os.O_EXCL
 STOPPING = """
@@ -86,18 +87,6 @@ def test_private_files_are_told_from_others(tmp_path: Path) -> None:
     assert not platform.is_private(tmp_path / "secret")
     platform.make_private(tmp_path / "secret")
     assert platform.is_private(tmp_path / "secret")
-
-
-def let_all_read(path: Path) -> None:
-    if sys.platform != "win32":
-        path.chmod(0o644)
-        return
-    import ctypes
-
-    security, rights = ctypes.windll.advapi32, ctypes.c_void_p()
-    read = security.ConvertStringSecurityDescriptorToSecurityDescriptorW
-    assert read("D:P(A;;FA;;;WD)", 1, ctypes.byref(rights), None)
-    assert security.SetFileSecurityW(str(path), 4, rights)
 
 
 def test_a_process_survives_the_question_and_stops_when_asked() -> None:

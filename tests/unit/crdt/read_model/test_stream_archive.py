@@ -32,6 +32,7 @@ from crdt.read_model.streams import (
 )
 from crdt.replica.backup import open_backup
 from crdt.replica.restore import create_store_from_backup
+from fractality_client import platform
 from tests.support.replicas.replicas import (
     START_MS,
     STORE_KEY,
@@ -205,7 +206,7 @@ def test_a_damaged_or_missing_file_is_an_error(home: Path) -> None:
         archive(device)
         path = archive_path(home, 1)
         content = path.read_bytes()
-        assert path.stat().st_mode & 0o077 == 0
+        assert platform.is_private(path)
         for change in (content[:-1] + b"x", content[: len(content) // 2], b"", None):
             if change is None:
                 path.unlink()

@@ -2,7 +2,6 @@
 
 import hashlib
 import hmac
-import stat
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -33,6 +32,7 @@ from crdt.store.devices import OWN_DEVICE, device_number
 from crdt.store.programs import Program, ProgramUse, add_uses, write_programs
 from crdt.yjs.profile import SHARD
 from crdt.yjs.update import parse
+from fractality_client import platform
 from tests.support.replicas.exchanging import check_equal, give, settle
 from tests.support.replicas.histories import Step, Write, histories, perform
 from tests.support.replicas.replicas import (
@@ -319,7 +319,7 @@ def test_a_backup_tells_nothing_without_the_words(file: Path) -> None:
     content = file.read_bytes()
     assert not any(text in content for text in (b"Secret label", b"b" * 8))
     assert b"SQLite" not in content
-    assert stat.S_IMODE(file.stat().st_mode) == 0o600
+    assert platform.is_private(file)
 
 
 def test_the_record_says_whose_backup_it_is(file: Path) -> None:
@@ -415,6 +415,7 @@ def test_a_damaged_store_gives_no_backup(folder: Path) -> None:
     assert not (folder / "backup").exists()
 
 
+@pytest.mark.posix("a limit of the size of files")
 def test_a_backup_that_does_not_fit_leaves_nothing(folder: Path) -> None:
     """Neither while pages are copied nor when the trailer is added; writing goes on."""
     device = Device(folder / "home")

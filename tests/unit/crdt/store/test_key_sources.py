@@ -1,7 +1,6 @@
 """Where the store key comes from: real files, and a keyring in memory."""
 
 import json
-import stat
 import subprocess
 import sys
 from collections.abc import Callable
@@ -24,6 +23,7 @@ from crdt.store.key_sources import (
     key_source_choices,
 )
 from crdt.store.os_keyring import Backend, OpenKeyring, OsKeyring, encrypting_backend
+from fractality_client import platform
 
 ROOT = Path(__file__).parents[4]
 KEY = bytes(range(32))
@@ -128,11 +128,12 @@ def test_without_anything_else_the_key_is_a_private_file(tmp_path: Path) -> None
     assert find(tmp_path) == created
     assert has_store_key(tmp_path)
     for path in tmp_path.iterdir():
-        assert stat.S_IMODE(path.stat().st_mode) == 0o600
+        assert platform.is_private(path)
     assert {path.name for path in tmp_path.iterdir()} == {"store.key", "store-key.json"}
 
 
 @pytest.mark.parametrize("mode", [0o640, 0o604, 0o660, 0o622])
+@pytest.mark.posix("file modes")
 def test_a_key_file_that_others_can_touch_is_refused(tmp_path: Path, mode: int) -> None:
     """The refusal tells the command that mends it, and the command does."""
     created = create(tmp_path)
@@ -148,7 +149,7 @@ def test_a_key_file_that_others_can_touch_is_refused(tmp_path: Path, mode: int) 
 def test_a_key_file_that_is_already_there_is_kept(tmp_path: Path) -> None:
     """What an interrupted creation or a person left there is not overwritten."""
     (tmp_path / "store.key").write_text(KEY.hex())
-    (tmp_path / "store.key").chmod(0o600)
+    platform.make_private(tmp_path / "store.key")
 
     assert create(tmp_path) == find(tmp_path) == StoreKey(KEY, "key-file")
 
@@ -403,7 +404,9 @@ def test_lost_files_are_named(tmp_path: Path) -> None:
 
 def test_a_home_that_cannot_be_written_is_one_sentence(tmp_path: Path) -> None:
     """A disk that refuses gives a sentence with the path and the reason."""
-    with pytest.raises(KeyUnavailableError, match="cannot be written: No such file"):
+    with pytest.raises(
+        KeyUnavailableError, match="cannot be written: (No such file|Path not)"
+    ):
         create(tmp_path / "nowhere")
 
 

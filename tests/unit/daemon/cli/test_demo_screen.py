@@ -62,7 +62,9 @@ def test_a_screen_holds_all(size: tuple[int, int]) -> None:
     """Figures are whole, labels give way, and no line is longer than the screen."""
     width, height = size
     out = io.StringIO()
-    console = Console(file=out, width=width, height=height, color_system=None)
+    console = Console(
+        file=out, width=width, height=height, color_system=None, legacy_windows=False
+    )
     live = Live(console=console, auto_refresh=False)
     shown = LiveScreen(live)
     play(shown)

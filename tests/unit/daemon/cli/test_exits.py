@@ -11,6 +11,7 @@ from crdt.errors import FractalityError, InvalidError, StoreInUseError
 from daemon.cli import exits
 from daemon.cli.exits import Exit, exit_status, problem, start_command
 from daemon.client import ProblemError
+from fractality_client import platform
 
 TABLE = exits.__doc__ or ""
 
@@ -50,7 +51,8 @@ def test_an_error_of_this_machine_becomes_a_problem_document() -> None:
 def test_the_start_command_can_be_pasted() -> None:
     """The home is named unless it is the default, and quoted where it must be."""
     assert start_command(Path("/a"), Path("/a")) == "fractality run"
-    assert start_command(Path("/b c"), Path("/a")) == "fractality --home '/b c' run"
+    quoted = r'"\b c"' if platform.NAME == "windows" else "'/b c'"
+    assert start_command(Path("/b c"), Path("/a")) == f"fractality --home {quoted} run"
 
 
 def test_a_home_is_named_from_the_present_folder(

@@ -11,12 +11,16 @@ from hypothesis import strategies as st
 
 from crdt.errors import RefusedError
 from daemon.cli.folder import find_notes, unpack
+from fractality_client import platform
 
 NAMES = st.text(
     st.characters(categories=["L", "N"], include_characters=" -ü"), min_size=1
 ).map(lambda stem: f"{stem[:200].encode()[:200].decode(errors='ignore')}.md")
 FOLDERS = st.sampled_from(["", "a/", "a/b/"])
-VAULTS = st.dictionaries(st.builds("{}{}".format, FOLDERS, NAMES), st.binary())
+PATHS = st.builds("{}{}".format, FOLDERS, NAMES).filter(platform.allows_path)
+VAULTS = st.lists(
+    st.tuples(PATHS, st.binary()), unique_by=lambda file: file[0].upper()
+).map(dict)
 
 
 def write(folder: Path, files: dict[str, bytes]) -> None:

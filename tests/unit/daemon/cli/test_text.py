@@ -1,6 +1,7 @@
 """Words and numbers for a person, and foreign text made safe."""
 
 import json
+import re
 import shlex
 import unicodedata
 from datetime import UTC, datetime
@@ -22,6 +23,7 @@ from daemon.cli.text import (
     size,
     width,
 )
+from fractality_client import platform
 from fractality_client.new_keys import key_stem
 
 ANY_TEXT = st.text(st.characters())
@@ -56,7 +58,11 @@ def test_harmless_text_stays_as_it_is(text: str) -> None:
     """Text without anything unsafe is printed exactly, and a shell reads it so."""
     assert safe_line(text) == text
     assert safe_block(text) == text
-    assert shlex.split(shell_word(text)) == [text]
+    if platform.NAME != "windows":
+        assert shlex.split(shell_word(text)) == [text]
+    elif shell_word(text) != text:  # the rules of PowerShell for double quotes
+        inside = re.fullmatch(r'"((?:[^"`$“”„]|""|`.)*)"', shell_word(text))[1]
+        assert re.sub(r'[`"](.)', r"\1", inside) == text
 
 
 def test_an_escape_sequence_is_shown_not_obeyed() -> None:

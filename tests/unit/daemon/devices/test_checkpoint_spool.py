@@ -10,6 +10,7 @@ from crdt.envelopes.checkpoint_part import decode_part
 from crdt.errors import DiskFullError, StoreError
 from crdt.graph.commands import PutNode
 from daemon.devices.checkpoint_spool import CheckpointSpool
+from fractality_client import platform
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 from transport.space_sync.actions import Checkpoint
 from transport.space_sync.frames import PartialCheckpoint
@@ -101,8 +102,10 @@ def test_nothing_is_left_in_the_folder(device: Device) -> None:
     before = set(device.home.iterdir())
     with CheckpointSpool(device.home) as spool:
         ready = spooled(device, spool)
-        assert set(device.home.iterdir()) == before
+        # Windows shows the name, and deletes the file when its process ends.
+        assert platform.NAME == "windows" or set(device.home.iterdir()) == before
 
+    assert set(device.home.iterdir()) == before
     assert spool.resumed(PartialCheckpoint(ready.id, 0)) is None
 
 

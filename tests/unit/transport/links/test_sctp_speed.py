@@ -48,8 +48,10 @@ class Packets:
         copies = 0 if self._dice.random() < self._loss else 1
         copies += self._loss > 0 and self._dice.random() < 0.02
         for _ in range(copies):
-            delay = self._dice.random() * 0.002 if self._loss else 0
-            loop.call_later(delay, self._arrive, packet)
+            if self._loss:
+                loop.call_later(self._dice.random() * 0.002, self._arrive, packet)
+            else:  # timers of one moment keep no order
+                loop.call_soon(self._arrive, packet)
 
     def _arrive(self, packet: bytes) -> None:
         assert self.other is not None

@@ -30,6 +30,7 @@ def test_the_script_says_where_it_belongs(
     assert f"_FRACTALITY_COMPLETE={shell}_complete" in result.stdout
 
 
+@pytest.mark.posix("a POSIX shell")
 def test_bash_reads_the_script(command_line: CommandLine) -> None:
     """The shell finds no fault with its script."""
     script = command_line.run("completion", "bash").stdout

@@ -12,9 +12,11 @@ from crdt.store.database import Database
 from daemon.home.home import has_store
 from daemon.home.setup import load_secrets, open_key
 from daemon.services.unit_file import fill
+from fractality_client import platform
 from tests.support.daemons.command_line import CommandLine, tells_words
 from tests.support.daemons.recorded_systemctl import RecordedSystemctl
 from tests.support.replicas.homes import new_home, open_home
+from tests.support.runs.rights import let_all_read
 
 WORDS = new_phrase(bytes(32))
 
@@ -211,7 +213,7 @@ def test_restore_counts_the_words(
 def test_doctor_tells_what_to_do(command_line: CommandLine) -> None:
     """Each finding is a line, its remedy below it; status 1 if one is bad."""
     new_home(command_line.home)
-    command_line.home.chmod(0o755)
+    let_all_read(command_line.home)
 
     result = command_line.run("doctor")
     told = {each["title"]: each for each in command_line.json("doctor")}
@@ -220,7 +222,8 @@ def test_doctor_tells_what_to_do(command_line: CommandLine) -> None:
     assert f"✗ home: others on this machine can enter {command_line.home}\n" in (
         result.stdout
     )
-    assert f"    Close it: chmod 700 {command_line.home}\n" in result.stdout
+    close = "icacls" if platform.NAME == "windows" else "chmod 700"
+    assert f"    Close it: {close} {command_line.home}" in result.stdout
     assert "✓ files: all are their owner's alone\n" in result.stdout
     assert told["files"] == {
         "ok": True,
@@ -240,6 +243,7 @@ def test_doctor_ends_well_when_all_is_well(command_line: CommandLine) -> None:
     assert f"start it with: fractality --home {command_line.home} run" in result.stdout
 
 
+@pytest.mark.posix("systemd")
 def test_service_is_the_users_unless_told_otherwise(
     command_line: CommandLine, systemctl: RecordedSystemctl
 ) -> None:

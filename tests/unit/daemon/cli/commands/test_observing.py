@@ -209,6 +209,7 @@ def test_a_problem_cannot_command_the_terminal(
         ({}, Path.home() / ".local" / "state"),
     ],
 )
+@pytest.mark.posix("the folders of XDG")
 def test_the_default_home_is_the_state_directory(
     environment: dict[str, str], parent: Path
 ) -> None:

@@ -3,7 +3,6 @@
 import hashlib
 import io
 import json
-import stat
 import tarfile
 from pathlib import Path
 
@@ -64,6 +63,7 @@ def test_a_file_is_sent_as_it_is(
     assert (result.exit_code, result.stdout) == (0, "Imported 20,000 items.\n")
 
 
+@pytest.mark.posix("symbolic links")
 def test_a_known_folder_is_sent_as_a_tar_of_its_files(
     daemon: FakeDaemon, command_line: CommandLine, tmp_path: Path
 ) -> None:
@@ -320,7 +320,7 @@ def test_an_export_is_a_private_file(
     result = command_line.run("export", str(file))
 
     assert json.loads(file.read_text())["key"] == "bees"
-    assert stat.S_IMODE(file.stat().st_mode) == 0o600
+    assert platform.is_private(file)
     assert [entry.name for entry in file.parent.iterdir()] == ["graph.jsonl"]
     assert result.stdout == f"Exported to {file} ({file.stat().st_size} bytes).\n"
 
@@ -407,6 +407,7 @@ def test_a_folder_with_something_in_it_is_left_alone(
     assert (tmp_path / "mine.md").read_text() == "new"
 
 
+@pytest.mark.posix("symbolic links")
 def test_an_export_follows_no_links(
     daemon: FakeDaemon, command_line: CommandLine, tmp_path: Path
 ) -> None:
@@ -484,7 +485,7 @@ def test_a_backup_is_private_and_exact(
         "bytes": 256_000,
     }
     assert file.read_bytes() == content
-    assert stat.S_IMODE(file.stat().st_mode) == 0o600
+    assert platform.is_private(file)
 
 
 def test_a_folder_that_is_missing_is_told(

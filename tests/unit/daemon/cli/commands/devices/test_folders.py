@@ -62,7 +62,9 @@ def test_add_sends_the_path(daemon: FakeDaemon, command_line: CommandLine) -> No
 
     result = command_line.run("relay", "add", "/home/ada/drop")
 
-    assert daemon.requests[-1].document == {"path": "/home/ada/drop"}
+    assert daemon.requests[-1].document == {
+        "path": str(Path("/home/ada/drop").absolute())
+    }
     assert "on your other devices, too" in " ".join(result.stdout.split())
 
 

@@ -62,7 +62,7 @@ def test_a_mass_deletion_is_answered_by_the_command_shown(
     result = command_line.run("deletions")
 
     assert result.stdout == "old phone deleted 40 of 90 nodes.\n"
-    assert "deletions 'old phone' --keep" in result.stderr
+    assert "deletions 'old phone' --keep" in result.stderr.replace('"', "'")
 
 
 def test_a_history_says_what_became_of_a_text(

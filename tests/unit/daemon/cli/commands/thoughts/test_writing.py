@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 
 from tests.support.daemons.command_line import CommandLine
+from tests.support.daemons.editor import editor
 from tests.support.daemons.fake_daemon import (
     STATUS,
     FakeDaemon,
@@ -64,7 +65,7 @@ def test_add_takes_a_long_text(
     """Its first line is the label, and the whole is the body."""
     text = "# Bees\n\nThey need a garden.\n"
     file = tmp_path / "bees.md"
-    file.write_text(text)
+    file.write_bytes(text.encode())
 
     command_line.run("add", "-", "--key", "typed", input=text)
     command_line.run("add", "--file", str(file), "--key", "file")
@@ -222,7 +223,7 @@ def test_several_nodes_are_edited_one_after_the_other(
     """Each is stored before the next one opens."""
     for key in ("bees", "wasps"):
         daemon.put(key, f"Old {key}")
-    monkeypatch.setenv("EDITOR", "sed -i s/Old/New/")
+    monkeypatch.setenv("EDITOR", editor("Old=New"))
 
     command_line.run("edit", "bees", "wasps")
 
@@ -257,12 +258,12 @@ def test_edit_without_options_opens_the_editor(
     daemon.bodies["bees"] = b"Bees\n---\nend\n"
     daemon.put("bees", "Bees", metadata=metadata)
 
-    monkeypatch.setenv("EDITOR", "true")
+    monkeypatch.setenv("EDITOR", editor())
     unchanged = command_line.run("edit", "bees")
     assert unchanged.stdout == "Did not change bees: Bees\n"
     assert {request.method for request in daemon.requests} == {"GET"}
 
-    monkeypatch.setenv("EDITOR", "sed -i -e s/Bees/Wasps/ -e s/3$/4/ -e /^old/d")
+    monkeypatch.setenv("EDITOR", editor("Bees=Wasps", "3$=4", r"^old.*\s="))
     assert command_line.run("edit", "bees").exit_code == 0
     (patch,) = [each.document for each in daemon.requests if each.method == "PATCH"]
     assert patch == {"label": "Wasps", "metadata": {"count": 4, "old": None}}
@@ -279,8 +280,8 @@ def test_what_was_written_outlives_an_error(
     monkeypatch.setenv("XDG_RUNTIME_DIR", str(tmp_path))
     daemon.put("bees", "Bees")
     daemon.answers["PATCH", "/v1/nodes/bees"] = problem(409, "No.")
-    for change, status in (("s/$/Wasps/", 2), ("s/Bees/Wasps/", 4)):
-        monkeypatch.setenv("EDITOR", f"sed -i -e {change}")
+    for change, status in (("$=Wasps", 2), ("Bees=Wasps", 4)):
+        monkeypatch.setenv("EDITOR", editor(change))
 
         result = command_line.run("edit", "bees")
 
@@ -305,7 +306,7 @@ def test_what_was_written_outlives_the_editor(
     assert "Nothing was changed" in absent.stderr
     assert not [*tmp_path.glob("*/node.md")]
 
-    monkeypatch.setenv("EDITOR", "sed -i -e s/Bees/Wasps/ -e '$q7'")
+    monkeypatch.setenv("EDITOR", editor("Bees=Wasps", status=7))
     failed = command_line.run("edit", "bees")
 
     assert failed.exit_code == 1
