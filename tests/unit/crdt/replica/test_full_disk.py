@@ -148,6 +148,7 @@ STEPS: dict[str, Callable[[Replica], object]] = {
 
 
 @pytest.mark.parametrize("name", STEPS)
+@pytest.mark.posix("a limit of the size of files")
 def test_a_write_that_fails_changes_nothing(name: str) -> None:
     """Wherever writing fails, memory and disk stay as they were, and go on later."""
     with scratch_folder() as folder:

@@ -405,7 +405,7 @@ def test_lost_files_are_named(tmp_path: Path) -> None:
 def test_a_home_that_cannot_be_written_is_one_sentence(tmp_path: Path) -> None:
     """A disk that refuses gives a sentence with the path and the reason."""
     with pytest.raises(
-        KeyUnavailableError, match="cannot be written: (No such file|Path not)"
+        KeyUnavailableError, match=r"cannot be written: (No such file|Path not)"
     ):
         create(tmp_path / "nowhere")
 

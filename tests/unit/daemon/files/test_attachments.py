@@ -4,7 +4,7 @@ import asyncio
 import os
 import threading
 from collections.abc import AsyncIterator, Callable, Collection, Sequence
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, closing
 from pathlib import Path
 from typing import Any, Final
 
@@ -66,9 +66,10 @@ class Home:
             clocks.awake_ms,
             self._tell,
         )
+        self.reader = GraphReader(device.database, replica.index)
         deps = AttachmentDeps(
             self.owner,
-            GraphReader(device.database, replica.index),
+            self.reader,
             device.home,
             others=lambda: others,
             clocks=clocks,
@@ -90,8 +91,9 @@ async def running(
         with device.running():
             prepare(device.home)
             home = Home(device)
-            async with asyncio.timeout(60), home.owner, home.attachments:
-                yield home
+            with closing(home.reader):
+                async with asyncio.timeout(60), home.owner, home.attachments:
+                    yield home
 
 
 def describing(file: Metadata) -> Node:
@@ -146,7 +148,7 @@ async def test_nobody_waits_while_the_folder_cannot_be_read(
     monkeypatch.setattr(attachments, "_RETRY_SECONDS", 0.01)
     nothing = FileHash(bytes(32))
     async with running(lambda home: (home / "files").touch()) as home:
-        with pytest.raises(StoreError, match="File exists"):
+        with pytest.raises(StoreError, match=r"File (already )?exists"):
             await home.attachments.find(nothing)
         home.attachments.shelf.store.path(nothing).parent.unlink()
 

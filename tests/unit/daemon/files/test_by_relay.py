@@ -156,6 +156,7 @@ async def homes() -> AsyncIterator[tuple[Home, Home]]:
             device = Device(folder / str(number), number)
             stack.enter_context(device.running())
             home = Home(device, {other})
+            stack.callback(home.reader.close)
             await stack.enter_async_context(home.owner)
             await stack.enter_async_context(home.attachments)
             found.append(home)

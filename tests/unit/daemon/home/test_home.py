@@ -2,7 +2,6 @@
 
 import multiprocessing
 import os
-import stat
 from pathlib import Path
 
 import msgspec
@@ -17,20 +16,18 @@ from daemon.home.home import (
     make_private,
     run_record_kept,
 )
-
-
-def mode(path: Path) -> int:
-    return stat.S_IMODE(path.stat().st_mode)
+from fractality_client import platform
+from tests.support.runs.rights import let_all_read
 
 
 def test_a_home_is_closed_to_others(tmp_path: Path) -> None:
     """Folders on the way are made as usual; one that is there stays as it is."""
     home = tmp_path / "on the way" / "home"
     make_private(home)
-    assert mode(home) == 0o700
-    home.chmod(0o750)
+    assert platform.is_private(home)
+    let_all_read(home)
     make_private(home)
-    assert mode(home) == 0o750
+    assert not platform.is_private(home)
     assert not has_store(home)
 
 
@@ -39,7 +36,7 @@ def test_a_home_is_held_by_one_at_a_time(tmp_path: Path) -> None:
     with locked(tmp_path):
         with pytest.raises(StoreInUseError, match="Another process"), locked(tmp_path):
             pass
-        assert mode(tmp_path / "lock") == 0o600
+        assert platform.is_private(tmp_path / "lock")
     with locked(tmp_path):
         pass
 
@@ -76,7 +73,7 @@ def test_the_token_is_made_once(tmp_path: Path) -> None:
     """It is long, private, and the same at the next start."""
     token = api_token(tmp_path)
     assert len(token) >= 43
-    assert mode(tmp_path / "token") == 0o600
+    assert platform.is_private(tmp_path / "token")
     assert api_token(tmp_path) == token
 
 
@@ -86,12 +83,12 @@ def test_a_token_that_others_could_read_is_replaced(
     """Somebody may have it already. The log says that it is new, and tells neither."""
     before = api_token(tmp_path)
     assert caplog.messages == []
-    (tmp_path / "token").chmod(0o644)
+    let_all_read(tmp_path / "token")
 
     after = api_token(tmp_path)
 
     assert after != before
-    assert mode(tmp_path / "token") == 0o600
+    assert platform.is_private(tmp_path / "token")
     assert api_token(tmp_path) == after
     assert "a new token was made" in caplog.text
     assert not {before, after} & set(caplog.text.split())
@@ -114,7 +111,7 @@ def test_a_daemon_is_announced_while_it_listens(tmp_path: Path) -> None:
         with run_record_kept(tmp_path, record):
             content = (tmp_path / "run.json").read_bytes()
             assert msgspec.json.decode(content, type=RunRecord) == record
-            assert mode(tmp_path / "run.json") == 0o600
+            assert platform.is_private(tmp_path / "run.json")
             raise ZeroDivisionError
 
     with pytest.raises(ZeroDivisionError):

@@ -1,6 +1,5 @@
 """How a home comes to be, and what becomes of tries that fail."""
 
-import stat
 from itertools import pairwise
 from pathlib import Path
 
@@ -31,6 +30,7 @@ from daemon.home.setup import (
     restore,
     store_secrets,
 )
+from fractality_client import platform
 from tests.support.replicas.homes import NOW_MS, files, fill, new_home, open_home
 from tests.support.runs.limits import files_up_to
 
@@ -92,8 +92,7 @@ def test_a_new_home_holds_a_device_of_a_new_person(home: Path) -> None:
         "store.mark",
         "store-key.json",
     }
-    modes = {stat.S_IMODE(path.stat().st_mode) for path in home.iterdir()}
-    assert (stat.S_IMODE(home.stat().st_mode), modes) == (0o700, {0o600})
+    assert all(map(platform.is_private, (home, *home.iterdir())))
 
 
 def test_a_passphrase_is_set_and_changed(home: Path) -> None:
@@ -253,6 +252,7 @@ def test_a_backup_is_not_restored_over_a_device(home: Path, former: InitResult) 
     assert files(home) == before
 
 
+@pytest.mark.posix("a limit of the size of files")
 def test_a_restore_that_does_not_fit_can_be_tried_again(
     home: Path, former: InitResult, tmp_path: Path
 ) -> None:

@@ -41,6 +41,7 @@ def test_few_changes_are_tidied_up_seldom() -> None:
             assert tidy_after(1) is None
 
 
+@pytest.mark.posix("a limit of the size of files")
 def test_a_full_disk_still_has_room_in_the_log() -> None:
     """When the log cannot grow, it is folded into the file, and edits go on."""
     with scratch_folder() as folder:
