@@ -1,7 +1,10 @@
-"""Limits that POSIX sets for this process; tests that use them are marked `posix`."""
+"""What POSIX can do to a process; tests that set limits are marked `posix`."""
 
 from collections.abc import Iterator
 from contextlib import AbstractContextManager, contextmanager
+
+KILL = 9
+"""`SIGKILL`. Windows lacks the name; there it becomes the exit status."""
 
 
 @contextmanager

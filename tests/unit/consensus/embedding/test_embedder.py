@@ -2,7 +2,6 @@
 
 import asyncio
 import os
-import signal
 import time
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
@@ -24,6 +23,7 @@ from tests.support.circles.stand_in_model import (
     vector,
 )
 from tests.support.daemons.daemons import wait_until
+from tests.support.runs.limits import KILL
 
 
 def monotonic_ms() -> int:
@@ -85,7 +85,7 @@ async def test_a_killed_process_is_replaced() -> None:
         assert embedder.pid is not None
         first = embedder.pid
 
-        os.kill(first, signal.SIGKILL)
+        os.kill(first, KILL)
         await asyncio.to_thread(wait_until, lambda: embedder.state is WorkerState.IDLE)
         with suppress(WorkerLostError):  # if its end is not known yet
             await embedder.embed(["bread"])
@@ -102,7 +102,7 @@ async def test_killed_in_the_middle_is_told() -> None:
         waiting = asyncio.create_task(embedder.embed(["bread"]))
         await asyncio.sleep(0)
 
-        os.kill(embedder.pid, signal.SIGKILL)
+        os.kill(embedder.pid, KILL)
 
         with pytest.raises(WorkerLostError):
             await hanging

@@ -1,7 +1,6 @@
 """Old histories move into sealed files, are read from there, and survive accidents."""
 
 import json
-import signal
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -40,10 +39,11 @@ from tests.support.replicas.replicas import (
     identity,
     scratch_folder,
 )
+from tests.support.runs.limits import KILL
 
 LONG_AFTER = START_MS + 400 * DAY_MS
 KILLED = """
-import os, signal, sys
+import os, sys
 from pathlib import Path
 from crdt.read_model import stream_archive
 from tests.support.replicas.replicas import Device
@@ -54,7 +54,7 @@ with device.running() as replica:
         stream_archive.archive_some(
             connection, device.home, int(sys.argv[2]), os.urandom
         )
-        os.kill(os.getpid(), signal.SIGKILL)
+        os.kill(os.getpid(), 9)
     replica.write_store(archive)
 """
 
@@ -188,7 +188,7 @@ def test_a_kill_between_file_and_rows_loses_and_doubles_nothing(home: Path) -> N
     ended = subprocess.run(arguments, check=False)
     orphan = archive_path(home, 1).read_bytes()
 
-    assert ended.returncode == -signal.SIGKILL
+    assert abs(ended.returncode) == KILL
     with device.running():
         assert archive_files(device.database.writer) == []
         assert all_histories(device) == before

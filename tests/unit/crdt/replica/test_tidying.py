@@ -150,6 +150,7 @@ def store_size(device: Device) -> int:
 # Python 3.12 and newer warn that another thread, as that of xdist, could hold a lock.
 # The child needs nothing that such a thread uses.
 @pytest.mark.filterwarnings("ignore:.* use of fork:DeprecationWarning")
+@pytest.mark.posix("fork")
 def test_a_kill_while_tidying_loses_nothing(folder: Path) -> None:
     """Wherever SQLite is in its work, a new start finds everything, and goes on."""
     device = Device(folder / "home", members=(identity(0),))

@@ -3,6 +3,7 @@
 import errno
 import os
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -20,18 +21,23 @@ KEY = b"a key of a test, 32 bytes long.."
 LONG = os.urandom(5 * PIECE_BYTES + 17)
 
 
+OPENED = ExitStack()
+"""Closes the stores of a test before their folder goes."""
+
+
 def opened(home: Path) -> FileStore:
     """Return the store of a home, loaded."""
     home.mkdir(exist_ok=True)
     store = FileStore(home, KEY, os.urandom)
     store.load()
+    OPENED.callback(store.close)
     return store
 
 
 @pytest.fixture
 def home() -> Iterator[Path]:
     """Return an empty folder."""
-    with scratch_folder() as folder:
+    with scratch_folder() as folder, OPENED:
         yield folder
 
 
@@ -127,7 +133,9 @@ def test_a_broken_off_file_leaves_nothing(home: Path) -> None:
         store.add(broken())
     assert list((home / "files").iterdir()) == []
 
-    store.begin().write(LONG)
+    left = store.begin()
+    left.write(LONG)
+    left._file.close()  # noqa: SLF001  # as the system does after a crash
     assert opened(home).load() == []
     assert list((home / "files").iterdir()) == []
 

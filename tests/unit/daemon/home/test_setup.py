@@ -271,7 +271,7 @@ def test_a_restore_that_does_not_fit_can_be_tried_again(
 def test_the_store_takes_its_place_last(home: Path, former: InitResult) -> None:
     """With it the home has a device, so all that guards it must be there before."""
     (home / "store.mark").mkdir(parents=True)
-    with pytest.raises(OSError, match="directory"):
+    with pytest.raises(OSError, match=r"directory|denied"):
         restored(home, former.words)
     assert not (home / "store.db").exists()
 

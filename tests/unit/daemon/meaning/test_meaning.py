@@ -2,7 +2,6 @@
 
 import asyncio
 import os
-import signal
 import time
 from collections.abc import AsyncIterator, Sequence
 from concurrent.futures import ThreadPoolExecutor, wait
@@ -44,6 +43,7 @@ from tests.support.replicas.replicas import (
     identity,
     scratch_folder,
 )
+from tests.support.runs.limits import KILL
 from tests.support.waiting import until, until_answered
 
 
@@ -221,7 +221,7 @@ async def test_a_killed_process_loses_nothing() -> None:
             pid = None
             for _ in range(3):
                 pid = await it.pid(other_than=pid)
-                os.kill(pid, signal.SIGKILL)
+                os.kill(pid, KILL)
             await it.caught_up()
 
             assert await it.near("word77") == ["n77"]

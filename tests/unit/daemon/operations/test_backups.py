@@ -104,6 +104,7 @@ async def test_the_graph_is_backed_up_before_its_attachments() -> None:
         await until(lambda: [*kept.target.glob("*.backup")])
 
 
+@pytest.mark.posix("a named pipe")
 async def test_nobody_waits_for_a_film_that_is_copied() -> None:
     """Meanwhile others can make a backup, and the daemon can stop."""
     async with keeping(lambda files, _: os.mkfifo(files / "film")) as kept:

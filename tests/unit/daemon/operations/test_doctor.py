@@ -23,10 +23,12 @@ from daemon.operations.doctor import LEAST_FREE_BYTES, examine, free_space
 from daemon.operations.finding import CheckFailedError, Finding
 from daemon.services.systemd import Systemd
 from daemon.services.unit_file import fill as fill_unit
+from fractality_client import platform
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.fake_daemon import fake_daemon, ok, problem
 from tests.support.daemons.recorded_systemctl import RecordedSystemctl
 from tests.support.replicas.homes import NOW_MS, files, fill, new_home, open_home
+from tests.support.runs.rights import let_all_read
 
 
 @pytest.fixture
@@ -144,8 +146,8 @@ def test_a_home_in_use_is_examined_too(home: Path) -> None:
 def test_a_daemon_is_asked_whether_it_serves(home: Path) -> None:
     """At the port that it announced; one that refuses is not well."""
     with fake_daemon(home) as daemon, locked(home):
-        (home / "token").chmod(0o600)
-        (home / "run.json").chmod(0o600)
+        platform.make_private(home / "token")
+        platform.make_private(home / "run.json")
         daemon.answers["GET", "/healthz"] = problem(503, "The store is closed.")
         assert amiss(home) == ["daemon"]
         daemon.answers["GET", "/healthz"] = ok({"status": "ok"})
@@ -161,21 +163,21 @@ def test_a_home_that_is_not_there(tmp_path: Path) -> None:
 
 def test_a_home_without_a_device(tmp_path: Path) -> None:
     """The fix says how to get one."""
-    tmp_path.chmod(0o700)
-    assert amiss(tmp_path) == ["device"]
-    assert "init" in str(found(tmp_path)["device"].fix)
+    platform.make_private_folder(home := tmp_path / "home")
+    assert amiss(home) == ["device"]
+    assert "init" in str(found(home)["device"].fix)
 
 
 def open_the_home(home: Path) -> None:
-    home.chmod(0o755)
+    let_all_read(home)
 
 
 def open_a_file(home: Path) -> None:
-    (home / "store.db").chmod(0o644)
+    let_all_read(home / "store.db")
 
 
 def open_the_token(home: Path) -> None:
-    (home / "token").chmod(0o640)
+    let_all_read(home / "token")
 
 
 def write_wrong_settings(home: Path) -> None:
@@ -243,9 +245,17 @@ def come_from_a_newer_program(home: Path) -> None:
 @pytest.mark.parametrize(
     ("spoil", "titles", "fix"),
     [
-        (open_the_home, ["home"], "chmod 700"),
-        (open_a_file, ["files"], "chmod"),
-        (open_the_token, ["files", "token"], "chmod"),
+        (
+            open_the_home,
+            ["home"],
+            "icacls" if platform.NAME == "windows" else "chmod 700",
+        ),
+        (open_a_file, ["files"], "icacls" if platform.NAME == "windows" else "chmod"),
+        (
+            open_the_token,
+            ["files", "token"],
+            "icacls" if platform.NAME == "windows" else "chmod",
+        ),
         (write_wrong_settings, ["settings"], "Correct"),
         (lose_the_key, ["store key"], "Put the key back"),
         (exchange_the_key, ["store key"], "Put the key back"),

@@ -55,6 +55,7 @@ def test_a_folder_that_is_not_there_is_named(tmp_path: Path) -> None:
         assert caught.value.fault is FolderFault.ABSENT
 
 
+@pytest.mark.posix("/proc")
 def test_the_place_of_a_disk_is_found() -> None:
     """Folders on the system's own disk have none."""
     assert mount_of(Path("/proc/self")) == Path("/proc")
