@@ -149,7 +149,9 @@ def _files(home: Path) -> str:
     open_files = sorted(
         path.name
         for path in home.iterdir()
-        if path.name != CONFIG_NAME and path.is_file() and not platform.is_private(path)
+        # SQLite gives its own files the rights of the store; on Windows, of the home.
+        if path.name != CONFIG_NAME and not path.name.endswith((".db-wal", ".db-shm"))
+        if path.is_file() and not platform.is_private(path)
     )
     if open_files:
         raise CheckFailedError(f"others have rights to {', '.join(open_files)}")

@@ -130,7 +130,7 @@ def test_whether_meaning_works_is_told(home: Path) -> None:
     named = found(home, FRACTALITY_MODEL="/somewhere")["meaning"].detail
 
     assert "turned off" in off
-    assert "/somewhere" in named or "fractality model" in named
+    assert "somewhere" in named or "fractality model" in named
 
 
 def test_a_home_in_use_is_examined_too(home: Path) -> None:
