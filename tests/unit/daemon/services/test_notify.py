@@ -26,7 +26,6 @@ def listening(
         yield name, receiver
 
 
-@pytest.mark.posix("systemd")
 def test_states_arrive_in_one_message(listening: tuple[str, socket.socket]) -> None:
     """All states of one call are one datagram, one to a line."""
     name, receiver = listening
@@ -38,7 +37,6 @@ def test_states_arrive_in_one_message(listening: tuple[str, socket.socket]) -> N
     assert receiver.recv(4096) == b"READY=1\nSTATUS=serving all"
 
 
-@pytest.mark.posix("systemd")
 def test_stopping_and_living_are_told(listening: tuple[str, socket.socket]) -> None:
     """Each call is a message of its own."""
     name, receiver = listening
@@ -57,7 +55,6 @@ def test_nobody_is_told_where_nobody_listens(name: str | None) -> None:
     assert not notify.notify(environment, notify.READY)
 
 
-@pytest.mark.posix("systemd")
 def test_telling_never_waits(listening: tuple[str, socket.socket]) -> None:
     """When systemd does not read, what finds no room is not told."""
     name, _ = listening
