@@ -141,9 +141,8 @@ class NotesDisk:
                     if len(found) == MAX_NOTES:
                         raise FolderFaultError(FolderFault.CROWDED)
                     try:
-                        found[path] = _mark(
-                            os.lstat(entry)
-                        )  # on Windows, `entry` lacks the inode
+                        # On Windows, `entry.stat` lacks the inode.
+                        found[path] = _mark(entry.path, os.lstat(entry))
                     except FileNotFoundError:
                         continue
                     except OSError:
@@ -162,7 +161,8 @@ class NotesDisk:
             if _FAULTS.get(error.errno or 0) is FolderFault.ABSENT:
                 raise FolderFaultError(FolderFault.ABSENT) from error
             return None
-        return _mark(found) if stat.S_ISREG(found.st_mode) else None
+        is_file = stat.S_ISREG(found.st_mode)
+        return _mark(f"{self._root}/{path}", found) if is_file else None
 
     def check_reachable(self, path: str, *, is_new: bool = False) -> None:
         """Raise `BlockedFileError` if a file that cannot be seen may still be there.
@@ -517,10 +517,10 @@ def _are_one(path: str, other: str) -> bool:
     return os.path.lexists(other) and os.path.samestat(os.lstat(path), os.lstat(other))
 
 
-def _mark(found: os.stat_result) -> FileMark:
+def _mark(file: str, found: os.stat_result) -> FileMark:
     changed_ns = found.st_mtime_ns
     is_young = not changed_ns % 10**9 and abs(time.time_ns() - changed_ns) < _TICK_NS
-    touched_ns = YOUNG if is_young else found.st_ctime_ns
+    touched_ns = YOUNG if is_young else platform.touched_ns(file, found)
     return FileMark(found.st_size, changed_ns, found.st_ino % 2**64, touched_ns)
 
 

@@ -102,6 +102,11 @@ def allows_path(path: str) -> bool:
     return True
 
 
+def touched_ns(file: str, found: os.stat_result) -> int:
+    """Return when anything was done to a file last; `found` is its `lstat`."""
+    return found.st_ctime_ns
+
+
 def is_held(file: Path) -> bool:
     """Whether another program has a file open, so that it cannot be replaced."""
     return False

@@ -33,8 +33,8 @@ _NO_NAME: Final = re.compile(
     re.IGNORECASE,
 )
 """Forbidden signs, an end that is dropped, the short name of a folder, a device."""
-_DELETE, _DENIED, _SHARED = 0x10000, 5, 32
 _PAUSES_SECONDS: Final = (0.01, 0.02, 0.05, 0.1, 0.3, 0.5, 1.0)
+_LOOK, _DELETE, _DENIED, _SHARED = 0x80, 0x10000, 5, 32
 _seeking: Final = threading.Lock()
 
 
@@ -182,6 +182,15 @@ def is_private(file: int | Path) -> bool:
 
 def allows_path(path: str) -> bool:
     return _NO_NAME.search(path) is None
+
+
+def touched_ns(file: str, found: os.stat_result) -> int:
+    times = (ctypes.c_int64 * 5)()  # FILE_BASIC_INFO; `st_ctime` is when it was made
+    handle = _kernel.CreateFileW(file, _LOOK, _SHARE_ALL, None, _OPEN_EXISTING, 0, None)
+    if handle != -1:
+        _kernel.GetFileInformationByHandleEx(c_void_p(handle), 0, times, 40)
+        _kernel.CloseHandle(c_void_p(handle))
+    return int(times[3])  # in other units, but it is only compared
 
 
 def is_held(file: Path) -> bool:

@@ -3,9 +3,13 @@
 import os
 import subprocess
 
+import pytest
+
 
 def git_merge(base: str, one: str, two: str) -> str | None:
     """Return what git merges, None if it has a conflict."""
+    if not hasattr(os, "memfd_create"):
+        pytest.skip("needs git, and the files in memory of Linux")
     files = [os.memfd_create("text") for _ in range(3)]
     try:
         for file, text in zip(files, (one, base, two), strict=True):

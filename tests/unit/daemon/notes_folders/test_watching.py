@@ -68,6 +68,7 @@ def told(tmp_path: Path) -> Iterator[Told]:
     found.watcher.end()
 
 
+@pytest.mark.posix("a disk that allows all names")
 def test_the_watcher_comes_back_after_a_name_that_is_no_text(told: Told) -> None:
     """The library ends there."""
     (told.folder / os.fsdecode(b"Caf\xe9.md")).touch()
