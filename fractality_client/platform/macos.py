@@ -7,20 +7,17 @@ import re
 import sys
 import time
 from collections.abc import Callable, Mapping
-from contextlib import AbstractContextManager, nullcontext, suppress
+from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Final
+from typing import Final
 
 from fractality_client.platform import posix
+from fractality_client.platform.not_linux import *  # noqa: F403
 from fractality_client.platform.posix import *  # noqa: F403
-
-if TYPE_CHECKING:
-    import socket
 
 assert sys.platform != "win32"  # noqa: S101  # for the type checker
 
 NAME: Final[str] = "macos"
-WATCHES_TREES: Final[bool] = True
 _FULL_FSYNC: Final = 51
 """`F_FULLFSYNC` of fcntl(2)."""
 _OPEN_FILES: Final = 10_240
@@ -68,10 +65,6 @@ def rename_at_once(path: str, to: str, *, is_swap: bool) -> bool:
     return posix._renamed("renamex_np", old, new, 2 if is_swap else 4)
 
 
-def mount_watch() -> AbstractContextManager[Callable[[], bool]]:
-    return nullcontext(lambda: False)
-
-
 def forbid_core_files() -> None:
     posix._forbid_core_files()
 
@@ -83,10 +76,6 @@ def allow_many_files() -> None:
     if 0 <= now < _OPEN_FILES:
         wanted = _OPEN_FILES if most < 0 else min(most, _OPEN_FILES)
         resource.setrlimit(resource.RLIMIT_NOFILE, (wanted, most))
-
-
-def return_free_memory() -> None:
-    pass
 
 
 def resident_bytes() -> int:
@@ -103,22 +92,6 @@ def file_opener(environment: Mapping[str, str]) -> Callable[[Path], bool] | None
 
 def is_denied_locally(error: OSError) -> bool:
     return error.errno == errno.EHOSTUNREACH
-
-
-def address_news() -> "socket.socket | None":
-    return None
-
-
-def interface_state(name: str) -> tuple[bool, bool]:
-    return True, False
-
-
-def keep_to_interface(hearing: "socket.socket", name: str) -> None:
-    pass
-
-
-def routed_interfaces() -> list[str]:
-    return []
 
 
 def gateways() -> list[tuple[str, str]]:

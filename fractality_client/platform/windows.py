@@ -11,7 +11,7 @@ import sys
 import threading
 import time
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import AbstractContextManager, contextmanager, nullcontext, suppress
+from contextlib import contextmanager, suppress
 from ctypes import byref, c_void_p
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any, Final
@@ -23,6 +23,7 @@ assert sys.platform == "win32"  # noqa: S101  # for the type checker
 
 import msvcrt  # noqa: E402
 
+from fractality_client.platform.not_linux import *  # noqa: E402, F403
 from fractality_client.platform.windows_files import *  # noqa: E402, F403
 from fractality_client.platform.windows_files import (  # noqa: E402
     _ME,
@@ -32,7 +33,6 @@ from fractality_client.platform.windows_files import (  # noqa: E402
 )
 
 NAME: Final[str] = "windows"
-WATCHES_TREES: Final[bool] = True
 DETACHED: Final[Mapping[str, Any]] = {"creationflags": 0x08000200}
 """`CREATE_NO_WINDOW` and `CREATE_NEW_PROCESS_GROUP`."""
 END_SIGNALS: Final = (signal.SIGTERM, signal.SIGBREAK)
@@ -144,10 +144,6 @@ def allow_many_files() -> None:
     pass
 
 
-def return_free_memory() -> None:
-    pass
-
-
 def resident_bytes() -> int:
     counters = (ctypes.c_size_t * 9)()  # PROCESS_MEMORY_COUNTERS
     _kernel.K32GetProcessMemoryInfo(c_void_p(-1), counters, ctypes.sizeof(counters))
@@ -156,10 +152,6 @@ def resident_bytes() -> int:
 
 def steady_ns() -> int:
     return time.perf_counter_ns()
-
-
-def mount_watch() -> AbstractContextManager[Callable[[], bool]]:
-    return nullcontext(lambda: False)
 
 
 def prepare_command() -> None:
@@ -260,22 +252,6 @@ def limit_unsent(connection: "socket.socket", size: int) -> None:
 
 def is_denied_locally(error: OSError) -> bool:
     return False
-
-
-def address_news() -> "socket.socket | None":
-    return None
-
-
-def interface_state(name: str) -> tuple[bool, bool]:
-    return True, False
-
-
-def keep_to_interface(hearing: "socket.socket", name: str) -> None:
-    pass
-
-
-def routed_interfaces() -> list[str]:
-    return []
 
 
 def gateways() -> list[tuple[str, str]]:

@@ -1,0 +1,34 @@
+"""What macOS and Windows both do without. `linux` says what each name does there."""
+
+from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
+from typing import TYPE_CHECKING, Final
+
+if TYPE_CHECKING:
+    import socket
+
+WATCHES_TREES: Final[bool] = True
+
+
+def mount_watch() -> AbstractContextManager[Callable[[], bool]]:
+    return nullcontext(lambda: False)
+
+
+def return_free_memory() -> None:
+    pass
+
+
+def address_news() -> "socket.socket | None":
+    return None
+
+
+def interface_state(name: str) -> tuple[bool, bool]:
+    return True, False
+
+
+def keep_to_interface(hearing: "socket.socket", name: str) -> None:
+    pass
+
+
+def routed_interfaces() -> list[str]:
+    return []
