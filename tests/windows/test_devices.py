@@ -105,7 +105,7 @@ def test_search_finds_by_meaning(laptop: Daemon, desk: WindowsDaemon) -> None:
 
     def found(query: str) -> list[str]:
         items = desk.api.get("/v1/search", q=query, mode="vector")["items"]
-        return [each["key"] for each in items[:1]]
+        return [each["node"]["key"] for each in items[:1]]
 
     wait_until(lambda: found("a noisy dog") + found("fresh loaf") == ["dog", "bread"])
     assert desk.say("search", "--keys", "--limit", "1", "noisy", "hound") == "dog\n"
@@ -256,6 +256,7 @@ def test_a_backup_a_folder_and_a_relay_bring_all_back(
                     lambda api=api: api.request("GET", node_path("kept")).status == 200
                 )
                 assert api.get(node_path("kept"))["label"] == "Schlüssel 字"
+                assert new.stop() == 0  # Wine spins on the sockets of who was killed
     assert "Traceback" not in desk.log
     start(laptop), start(desk)
 
