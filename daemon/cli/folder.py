@@ -112,7 +112,7 @@ class Notes(msgspec.Struct):
         """Open a file; it or its `stream` raise `OSError` if it cannot be read."""
         path = os.path.join(self.folder, file)
         if not os.path.lexists(path) and any(
-            map(os.path.lexists, foreign_files.placeholders_of(path))
+            map(os.path.lexists, foreign_files.placeholders_of(Path(path).as_posix()))
         ):
             raise OSError(errno.ENOENT, foreign_files.PLACEHOLDER)
         with open(path, "rb") as stream:

@@ -8,7 +8,7 @@ import json
 import os
 import signal
 import subprocess
-import sys
+import sysconfig
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager, suppress
@@ -24,7 +24,7 @@ from tests.support.daemons.forked_program import (
     fork_program,
 )
 
-PROGRAM: Final = Path(sys.executable).with_name("fractality")
+PROGRAM: Final = Path(sysconfig.get_path("scripts"), "fractality")
 STOP_SECONDS: Final = 20.0
 """One second is enough, but on a busy machine. Who waits for clients takes a minute."""
 _ANSWER_SECONDS: Final = 120.0

@@ -1,9 +1,10 @@
 """The rule as a function of a set: equal to a slow twin, and to golden results."""
 
 import json
+import os
 import random
 import subprocess
-import sys
+import sysconfig
 from pathlib import Path
 from typing import Any, Final
 
@@ -40,7 +41,7 @@ from tests.support.circles.slow_consensus import slow_consensus
 ROOT: Final = Path(__file__).parents[4]
 VECTORS: Final = ROOT / "tests" / "vectors" / "rc1.json"
 GOLDEN: Final[dict[str, dict[str, Any]]] = json.loads(VECTORS.read_text())
-PROGRAM: Final = Path(sys.prefix, "bin", "fractality")
+PROGRAM: Final = Path(sysconfig.get_path("scripts"), "fractality")
 FOUNDERS: Final = InviteTree({})
 presets = st.sampled_from(Preset)
 seeds = st.integers(0, 2**32)
@@ -122,7 +123,7 @@ def test_fresh_processes_agree(tmp_path: Path) -> None:
         ran = subprocess.run(
             [PROGRAM, "verify", file, "--preset", case["preset"]],
             cwd=ROOT,
-            env={"PYTHONHASHSEED": seed, "OPENBLAS_NUM_THREADS": threads},
+            env=os.environ | {"PYTHONHASHSEED": seed, "OPENBLAS_NUM_THREADS": threads},
             capture_output=True,
             check=True,
             timeout=60,

@@ -44,7 +44,6 @@ def saved(device, key, text, dice):
 
 
 @pytest.mark.parametrize("seed", range(3))
-@pytest.mark.posix("git")
 def test_two_devices_have_the_merge_of_git(seed):
     """In however many saves the texts came, and again after each meeting."""
     dice, keys = random.Random(seed), [f"note{number}" for number in range(8)]

@@ -20,7 +20,6 @@ def three_texts(seed):
     return texts
 
 
-@pytest.mark.posix("git")
 def test_a_clean_merge_is_that_of_git():
     """Also among many equal lines, where a difference can be found in several ways."""
     clean = 0
@@ -71,7 +70,6 @@ def test_a_conflict_loses_no_word_and_leaves_no_crumb():
         ("It le\n", "It leaks\n", "It leaks badly\n", "It leaks badly\n"),
     ],
 )
-@pytest.mark.posix("git")
 def test_what_git_cannot_merge(base, one, two, merged):
     """An edit follows a move, wins against a removal, and joins another by words."""
     assert git_merge(base, one, two) is None

@@ -287,11 +287,11 @@ def test_a_home_after_a_crash_is_well(home: Path, tmp_path: Path) -> None:
     crashed = tmp_path / "crashed"
     with open_home(home) as (replica, _):
         replica.apply([PutNode("c", "Cherries")], NOW_MS)
-        crashed.mkdir(mode=0o700)
+        platform.make_private_folder(crashed)
         for name, content in files(home).items():
             if not name.endswith("-shm"):
-                (crashed / name).touch(0o600)
                 (crashed / name).write_bytes(content)
+                platform.make_private(crashed / name)
     before = files(crashed)
     assert amiss(crashed) == []
     assert before.items() <= files(crashed).items()
@@ -315,6 +315,7 @@ def test_a_passphrase_that_cannot_be_asked_for(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("state", "is_ok"), [("active", True), ("inactive", True), ("failed", False)]
 )
+@pytest.mark.posix("systemd")
 def test_the_state_of_the_service_is_told(
     home: Path, tmp_path: Path, state: str, *, is_ok: bool
 ) -> None:
