@@ -100,7 +100,8 @@ async def test_killed_in_the_middle_is_told() -> None:
         assert embedder.pid is not None
         hanging = asyncio.create_task(embedder.embed([HANGS]))
         waiting = asyncio.create_task(embedder.embed(["bread"]))
-        await asyncio.sleep(0)
+        while embedder._number < 2:  # noqa: SLF001, ASYNC110  # until it has the texts
+            await asyncio.sleep(0)
 
         os.kill(embedder.pid, KILL)
 

@@ -13,7 +13,7 @@ from aiortc.rtcdatachannel import RTCDataChannel, RTCDataChannelParameters
 from crdt.errors import ForgedError, PeerError
 from tests.support.links.known_devices import HIGHER, LOWER, ROSTER, known
 from transport.link import Link, LinkClosedError, LinkEnd, UnconnectedError
-from transport.links import switchboard
+from transport.links import liveness, switchboard
 from transport.links.chunks import (
     CHUNK_BYTES,
     WINDOW_BYTES,
@@ -150,8 +150,11 @@ def endless(meeting: Meeting) -> None:
         endless,
     ],
 )
-async def test_a_broken_rule_ends_the_link(attack: Callable[[Meeting], None]) -> None:
+async def test_a_broken_rule_ends_the_link(
+    attack: Callable[[Meeting], None], monkeypatch
+) -> None:
     """Whatever rule is broken, the link ends there, and the device can go on."""
+    monkeypatch.setattr(liveness, "DROP_MS", 600_000)  # a slow attack is no silence
     async with connected() as meeting:
         link = await meeting.bound()
 
