@@ -75,7 +75,7 @@ def _known_digest(path: Path) -> bytes:
     `_TRUSTED_SECONDS` they are read all the same: a disk may lose bits.
     """
     state, memory = path.stat(), path.with_suffix(".digest")
-    told = state.st_size, state.st_mtime_ns, state.st_ctime_ns
+    told = state.st_size, state.st_mtime_ns, platform.touched_ns(str(path), state)
     with suppress(OSError, msgspec.DecodeError):
         known = msgspec.msgpack.decode(memory.read_bytes(), type=_KnownDigest)
         is_same = told == (known.size, known.modified_ns, known.changed_ns)

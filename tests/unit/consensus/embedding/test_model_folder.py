@@ -46,6 +46,7 @@ def test_a_model_that_was_not_downloaded_is_not_found(
     assert find_model("multilingual") == tmp_path / "multilingual"
 
 
+@pytest.mark.posix("symbolic links")
 def test_a_published_model_with_other_files_is_damaged(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
