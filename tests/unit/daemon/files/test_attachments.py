@@ -4,7 +4,7 @@ import asyncio
 import os
 import threading
 from collections.abc import AsyncIterator, Callable, Collection, Sequence
-from contextlib import asynccontextmanager, closing
+from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any, Final
 
@@ -91,7 +91,7 @@ async def running(
         with device.running():
             prepare(device.home)
             home = Home(device)
-            with closing(home.reader):
+            with home.reader:
                 async with asyncio.timeout(60), home.owner, home.attachments:
                     yield home
 

@@ -156,7 +156,7 @@ async def homes() -> AsyncIterator[tuple[Home, Home]]:
             device = Device(folder / str(number), number)
             stack.enter_context(device.running())
             home = Home(device, {other})
-            stack.callback(home.reader.close)
+            stack.enter_context(home.reader)
             await stack.enter_async_context(home.owner)
             await stack.enter_async_context(home.attachments)
             found.append(home)
