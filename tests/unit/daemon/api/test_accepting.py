@@ -35,6 +35,7 @@ async def accepting(acceptor: Acceptor) -> AsyncIterator[Connect]:
         running = asyncio.create_task(acceptor.run(listening, Quiet))
         yield connect
         running.cancel()
+        await asyncio.wait([running])  # Windows cannot watch a socket that is closed
         for client in clients:
             client.close()
 
