@@ -115,8 +115,6 @@ class Acceptor:
             for oldest in list(self._unproved)[:1]:
                 self._close(oldest)
         await asyncio.sleep(0)  # The event loop closes the oldest one now.
-        if not platform.is_reserved(accepted, _RESERVED_PART):
-            return accepted
         with accepted:
             moved = accepted.dup()  # It gets the lowest free number.
         if platform.is_reserved(moved, _RESERVED_PART):
