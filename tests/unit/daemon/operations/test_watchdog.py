@@ -43,6 +43,7 @@ def run(body: str) -> subprocess.CompletedProcess[str]:
     )
 
 
+@pytest.mark.posix("signals")
 def test_a_loop_that_stands_still_ends_the_process() -> None:
     """The exit status is a failure, and the log says where it stood."""
     ended = run("while True: pass")
@@ -53,6 +54,7 @@ def test_a_loop_that_stands_still_ends_the_process() -> None:
 
 
 @pytest.mark.parametrize("body", ["await asyncio.to_thread(wait_for_checks)", "pass"])
+@pytest.mark.posix("signals")
 def test_a_loop_that_turns_is_left_alone(body: str) -> None:
     """However long it waits, and when it ends at once."""
     ended = run(body)
