@@ -2,10 +2,13 @@
 
 import asyncio
 import socket
+import sys
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import asynccontextmanager
+from contextlib import ExitStack, asynccontextmanager
 from typing import Final
+
+import pytest
 
 from daemon.api.accepting import MAX_UNPROVED, Acceptor
 
@@ -73,15 +76,19 @@ def test_a_stall_of_the_event_loop_closes_no_connection() -> None:
     asyncio.run(scenario())
 
 
-def test_a_new_connection_replaces_the_oldest_silent_one() -> None:
+def test_a_new_connection_replaces_the_oldest_silent_one(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
     """Silent connections keep nobody out, and proved ones are not counted."""
+    # Both ends are in this loop, and on Windows it can watch only 512 sockets.
+    monkeypatch.setattr("daemon.api.accepting.MAX_UNPROVED", 32)
 
     async def scenario() -> None:
         acceptor = Acceptor(PATIENCE_SECONDS)
         async with accepting(acceptor) as connect:
             _, proved = await connect()
             acceptor.prove(proved)
-            silent = [await connect() for _ in range(MAX_UNPROVED)]
+            silent = [await connect() for _ in range(32)]
             assert not any(each.is_closing() for _, each in silent)
 
             _, new = await connect()
@@ -91,6 +98,38 @@ def test_a_new_connection_replaces_the_oldest_silent_one() -> None:
             assert not any(each.is_closing() for each in open_ones)
             for each in open_ones:
                 each.abort()
+
+    asyncio.run(scenario())
+
+
+@pytest.mark.skipif(sys.platform != "win32", reason="needs Windows")
+def test_more_connections_than_a_loop_can_watch_do_not_end_it() -> None:
+    """On Windows that is 512, also if all have shown the token."""
+
+    async def scenario() -> None:
+        acceptor, taken = Acceptor(PATIENCE_SECONDS), []
+
+        class Proving(asyncio.Protocol):
+            def connection_made(self, transport: asyncio.BaseTransport) -> None:
+                taken.append(transport)
+
+        with ExitStack() as stack:
+            listening = stack.enter_context(socket.create_server(("127.0.0.1", 0)))
+            listening.settimeout(0)
+            running = asyncio.create_task(acceptor.run(listening, Proving))
+            for _ in range(540):
+                client = socket.create_connection(listening.getsockname())
+                for _ in range(8):
+                    await asyncio.sleep(0)
+                acceptor.prove(taken[-1] if taken else None)
+                stack.enter_context(client)
+            assert not running.done()
+            assert sum(not each.is_closing() for each in taken) > MAX_UNPROVED
+            acceptor.stop()
+            await running
+            for each in taken:
+                each.abort()
+            await asyncio.sleep(0)
 
     asyncio.run(scenario())
 
