@@ -39,6 +39,7 @@ from daemon.notes_folders.graph.file_intake import ReadNote
 from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.note_paths import (
+    follow_case,
     is_kept_note,
 )
 from daemon.notes_folders.notes_disk import (
@@ -226,6 +227,8 @@ class Mirror:
         touched, self._agreed.touched = self._agreed.touched, set()
         self._learn(touched)
         files = self._files.take(self._agreed.paths)
+        if self._is_folding:
+            follow_case(files, self._agreed.paths, self._disk.is_listed)
         self._untaken |= self._files.left_out
         self._files.left_out.clear()
         waiting = {key for key in touched if self._place_of(key) in self._files}

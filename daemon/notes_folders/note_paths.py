@@ -7,8 +7,9 @@ the folder, or to a hidden file.
 import hashlib
 import re
 import unicodedata
+from collections.abc import Callable, Collection
 from posixpath import splitext
-from typing import Final
+from typing import Final, TypeVar
 
 from crdt.ids import NodeKey
 from daemon.interchange.markdown.notes import SUFFIX, is_note
@@ -22,6 +23,7 @@ _MISREAD: Final = re.compile(
     re.IGNORECASE,
 )
 """What Windows takes for a device, drops, or takes for the short name of a folder."""
+_File = TypeVar("_File")
 _ENDING: Final = re.compile(r"\.\w{1,20}")
 _PORTABLE_CHARACTERS: Final = 40
 _MAX_PART_BYTES: Final = 255
@@ -72,6 +74,25 @@ def is_safe_path(path: str) -> bool:
 def folded(path: str) -> str:
     """Return what two paths have in common that some disks take for one."""
     return unicodedata.normalize("NFC", path).casefold()
+
+
+def follow_case(
+    files: dict[str, _File | None],
+    known: Collection[str],
+    is_listed: Callable[[str], bool],
+) -> None:
+    """Of two names that differ in case, take the one for gone that no file has.
+
+    A disk that takes them for one finds the file by both.
+    """
+    new = [path for path, file in files.items() if file and path not in known]
+    former = {folded(path): path for path in known} if new else {}
+    for path in new:
+        if (other := former.get(folded(path))) is not None:
+            if is_listed(path):
+                files[other] = None
+            else:
+                del files[path]
 
 
 def portable_path(path: str) -> str:

@@ -338,6 +338,18 @@ class NotesDisk:
         """Whether there is anything at a path."""
         return platform.allows_path(path) and os.path.lexists(f"{self._root}/{path}")
 
+    def is_listed(self, path: str) -> bool:
+        """Whether a file has this very name, and not only one in another case."""
+        folder = self._root
+        try:
+            for part in path.split("/"):
+                if item_at(part) not in map(item_at, os.listdir(folder)):
+                    return False
+                folder /= part
+        except OSError:
+            return False
+        return True
+
     def move(self, path: str, to: str, expected: bytes | FileMark) -> None:
         """Give a file another name that is free."""
         self._check_same(path, expected)
@@ -346,7 +358,9 @@ class NotesDisk:
         with self._faults():
             self._make_folder(PurePosixPath(to).parent)
             with _changes():
-                is_same = folded(to) == folded(path) and _are_one(before, after)
+                is_same = folded(to) == folded(path) and (
+                    _are_one(before, after) or (self.has(to) and not self.is_listed(to))
+                )
                 (os.rename if is_same else _rename_to_new)(before, after)
             self._tidy(path)
 

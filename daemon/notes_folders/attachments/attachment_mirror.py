@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
 from typing import Final, Protocol
 
-import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import InvalidError, NotFoundError, RefusedError
 from crdt.graph.records import Metadata
@@ -262,7 +262,7 @@ class AttachmentMirror:
                 self._meet(path, mark, self._agreed[key])
             elif agreed is None and node is None and mark is not None:
                 self._take_new(path, mark)
-            elif agreed is None and node is not None and self._is_spelt_else(path):
+            elif agreed is None and node is not None and self._spelt_else(path):
                 self.left_out[path] = _TAKEN
             elif agreed is None or node is None:
                 self._do(path, mark, agreed, node)
@@ -291,10 +291,10 @@ class AttachmentMirror:
         except RefusedError as error:
             self.left_out[path] = str(error)
 
-    def _is_spelt_else(self, path: str) -> bool:
-        """Whether the disk takes the name for that of another file."""
-        same = folded(path)
-        return self._is_folding and any(folded(each) == same for each in self._paths)
+    def _spelt_else(self, path: str) -> str | None:
+        """Return the known file for whose name the disk takes this one, if any."""
+        same, known = folded(path), self._paths if self._is_folding else ()
+        return next((each for each in known if folded(each) == same), None)
 
     def _meet(self, path: str, mark: FileMark | None, known: AgreedFile) -> None:
         """Go on with a file that has the name of a node which has another file."""
@@ -307,7 +307,7 @@ class AttachmentMirror:
             self._keep_both(path, mark, file)
             self.files_changed([known.path])
             return
-        self._agree(msgspec.structs.replace(known, path=path, mark=UNMARKED))
+        self._agree(replace(known, path=path, mark=UNMARKED))
         self._files.seen[path] = None
 
     def _hash(self, path: str, mark: FileMark, agreed: AgreedFile | None) -> str:
@@ -343,7 +343,7 @@ class AttachmentMirror:
             case Todo.KEEP_BOTH if mark and file:
                 self._keep_both(path, mark, file)
             case Todo.REMOVE_FILE if agreed and mark:
-                self._agree(msgspec.structs.replace(agreed, path=path, mark=mark))
+                self._agree(replace(agreed, path=path, mark=mark))
                 self._removals.append((Todo.REMOVE_FILE, self._agreed[agreed.node]))
             case Todo.REMOVE_NODE if agreed:
                 self._removals.append((Todo.REMOVE_NODE, agreed))
@@ -394,13 +394,18 @@ class AttachmentMirror:
     def _take_new(self, path: str, mark: FileMark) -> None:
         """Take a new file, unless it is a known one that only has another name."""
         known = self._leaving.pop(self._hash(path, mark, None), None)
+        if (other := self._spelt_else(path)) is not None:
+            if not self._disk.is_listed(path):
+                return  # that is a former name of the other one
+            known = self._agreed[self._paths[other]]
+            self._files.add([path])
         node = None if known is None else self._nodes.get(known.node)
-        if known is None or node is None or self._disk.has(known.path):
+        if known is None or node is None or (not other and self._disk.has(known.path)):
             self._take(path, mark, None)
             return
         self._graph.rename(node.key, item_at(path))
         self._touched.add(node.key)
-        self._agree(msgspec.structs.replace(known, path=path, mark=mark))
+        self._agree(replace(known, path=path, mark=UNMARKED if other else mark))
 
     def _follow_item(
         self, agreed: AgreedFile, node: NodeFile, mark: FileMark

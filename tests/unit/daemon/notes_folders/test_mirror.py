@@ -98,13 +98,7 @@ def rename_and_edit(one: Mirrored) -> None:
         (rename, edit, {"milk.md"}, "one\n\ntwo\n"),
         (moving("milk.md"), edit, {"milk.md"}, "one\n\ntwo\n"),
         (moving("a/tea.md"), edit, {"a/tea.md"}, "one\n\ntwo\n"),
-        pytest.param(
-            moving("Tea.md"),
-            edit,
-            {"Tea.md"},
-            "one\n\ntwo\n",
-            marks=pytest.mark.posix("a rename of the case alone, which Wine ignores"),
-        ),
+        (moving("Tea.md"), edit, {"Tea.md"}, "one\n\ntwo\n"),
         (moving("milk.md"), moving("oil.md"), {"milk.md", "oil.md"}, "one\n"),
         (rename, moving("a/b.md"), {"milk.md", "b.md"}, "one\n"),
         (rename, rename_and_edit, {"milk.md", "oil.md"}, "one\n\ntwo\n"),
@@ -578,6 +572,7 @@ def test_many_changed_notes_cost_one_reading_of_all_names(
     assert len(readings) <= 1
 
 
+@pytest.mark.posix("a disk with fine times")
 def test_files_that_the_daemon_wrote_are_not_read_again(
     two: tuple[Mirrored, Mirrored], monkeypatch: pytest.MonkeyPatch
 ) -> None:

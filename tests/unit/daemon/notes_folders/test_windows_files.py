@@ -113,3 +113,20 @@ def test_a_file_that_an_editor_holds_is_waited_for(
 
     assert desk.read().get(path) == (None if is_deleted else "new!\n")
     assert mirror.left_out == {}
+
+
+@pytest.mark.parametrize("name", ["tea.md", "cup.png"])
+def test_a_name_may_change_its_case_alone(two: list[WithPictures], name: str) -> None:
+    """Also where the disk finds the file by both; news of the old name are void."""
+    laptop, desk = two
+    laptop.write(name, "text\n")
+    exchange(*two)
+    (laptop.folder / name).rename(laptop.folder / name.capitalize())
+    exchange(*two)
+    for each in two:
+        each.mirror.files_changed([name])
+        each.pictures.files_changed([name])
+    exchange(*two)
+
+    assert laptop.read() == desk.read() == {name.capitalize(): "text\n"}
+    assert (desk.mirror.left_out, desk.pictures.left_out) == ({}, {})
