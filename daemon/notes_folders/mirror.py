@@ -236,7 +236,7 @@ class Mirror:
         touched -= waiting
         if not files and not touched:
             return False
-        if self._follow_displaced(files):
+        if self._finds_leaving(files) or self._follow_displaced(files):
             self._agreed.touched |= touched
             self._files.add_again(files)
             return True
@@ -268,6 +268,25 @@ class Mirror:
             self._renames.heirs(self._agreed.notes, self._nodes, (files, self._files)),
             self._parting,
         )
+
+    def _finds_leaving(self, files: Mapping[str, FileNow | None]) -> bool:
+        """Look at notes that some new files were; return if there are any.
+
+        The news that a file has left its old name may come later.
+        """
+        known = self._agreed.paths
+        new = {
+            file.mark.inode for at, file in files.items() if file and at not in known
+        }
+        left = [
+            note.path
+            for note in (self._agreed.notes.values() if new else ())
+            if note.file.inode in new
+            and not (note.path in files or note.path in self._untaken)
+            and not self._disk.has(note.path)
+        ]
+        self._files.add(left)
+        return bool(left)
 
     def _follow_displaced(self, files: Mapping[str, FileNow | None]) -> bool:
         """Follow notes whose old names other files have; return if there are any."""

@@ -1,6 +1,7 @@
 """Two devices, each with a folder of the same notes."""
 
 import os
+import sys
 from collections.abc import Callable
 from pathlib import Path
 
@@ -98,7 +99,15 @@ def rename_and_edit(one: Mirrored) -> None:
         (rename, edit, {"milk.md"}, "one\n\ntwo\n"),
         (moving("milk.md"), edit, {"milk.md"}, "one\n\ntwo\n"),
         (moving("a/tea.md"), edit, {"a/tea.md"}, "one\n\ntwo\n"),
-        (moving("Tea.md"), edit, {"Tea.md"}, "one\n\ntwo\n"),
+        pytest.param(
+            moving("Tea.md"),
+            edit,
+            {"Tea.md"},
+            "one\n\ntwo\n",
+            marks=pytest.mark.skipif(
+                sys.platform == "win32", reason="Wine ignores such a rename"
+            ),
+        ),
         (moving("milk.md"), moving("oil.md"), {"milk.md", "oil.md"}, "one\n"),
         (rename, moving("a/b.md"), {"milk.md", "b.md"}, "one\n"),
         (rename, rename_and_edit, {"milk.md", "oil.md"}, "one\n\ntwo\n"),

@@ -150,3 +150,20 @@ def test_many_notes_are_renamed_and_edited_at_once(
         laptop.write(f"day {path}", f"{text}More.\n")
     laptop.settle()
     assert laptop.texts() == {key: f"{text}More.\n" for key, text in before.items()}
+
+
+def test_a_new_name_that_is_seen_first_waits_for_the_old_one(two) -> None:
+    """News of the system can be late. The note must not be there twice then."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    exchange(*two)
+    phone.settle()
+    (phone.folder / "tea.md").rename(phone.folder / "milk.md")
+    phone.mirror.files_changed(["milk.md"])
+    for _ in range(3):
+        phone.mirror.step()
+        phone.device.monotonic_ms += 100
+    laptop.write("tea.md", "Green.\n\nHot.\n")
+    exchange(*two)
+
+    assert laptop.read() == phone.read() == {"milk.md": "Green.\n\nHot.\n"}

@@ -115,6 +115,7 @@ def test_a_file_that_an_editor_holds_is_waited_for(
     assert mirror.left_out == {}
 
 
+@pytest.mark.skipif(sys.platform == "win32", reason="Wine ignores such a rename")
 @pytest.mark.parametrize("name", ["tea.md", "cup.png"])
 def test_a_name_may_change_its_case_alone(two: list[WithPictures], name: str) -> None:
     """Also where the disk finds the file by both; news of the old name are void."""
