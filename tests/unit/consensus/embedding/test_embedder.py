@@ -12,6 +12,7 @@ import pytest
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.worker_life import WorkerState
 from consensus.errors import NoModelError, WorkerLostError
+from fractality_client import platform
 from tests.support.circles.stand_in_model import (
     BROKEN_FOLDER,
     COMMAND,
@@ -153,8 +154,7 @@ async def test_leaving_kills_the_process() -> None:
         await asyncio.to_thread(wait_until, is_hanging)
 
     assert pid is not None
-    with pytest.raises(ProcessLookupError):
-        os.kill(pid, 0)
+    assert not platform.is_alive(pid)
     for task in (hanging, waiting):
         with pytest.raises(asyncio.CancelledError):
             await task
