@@ -168,10 +168,10 @@ def test_a_map_is_made_whatever_is_killed(cluster) -> None:
 
 @pytest.mark.parametrize(
     ("commit", "complaint"),
-    [(LAST_RELEASE, "Another relay uses"), (None, "A relay with other keys")],
+    [("2a6fb3dd", "Another relay uses"), (None, "A relay with other keys")],
 )
 def test_another_relay_is_refused(cluster, commit, complaint) -> None:
-    """One of the last release, and one that was not given the keys."""
+    """One of 0.3.0, which runs alone, and one that was not given the keys."""
     program, folder = released(commit) if commit else TODAY, cluster.folder / "other"
     place = "--folder", folder, "--host", "127.0.0.1", "--port", "0"
     refused = program.run(

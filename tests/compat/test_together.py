@@ -168,7 +168,7 @@ def test_they_use_a_relay_of_either(programs, commit):
             laptop, phone, lambda each: each.api.get("/v1/relays")["items"][0]["safe"]
         )
 
-        if programs[0] == TODAY and commit != LAST_RELEASE:  # that one can tell
+        if programs[0] == TODAY and RELEASES[commit] in {None, "0.2.0"}:
             wait_until(lambda: "too old to tell" in standing(laptop, phone)["cause"])
             assert not standing(laptop, phone)["digest_equal"]
 
