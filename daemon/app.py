@@ -178,7 +178,10 @@ async def _serve_until(
     )
     peer_port = start.peer_port
     async with open_daemon(start) as service:
-        async with ApiServer(service, ROUTES, listening) as server:
+        async with (
+            ApiServer(service, ROUTES, listening) as server,
+            service.phones.serving(server.port),
+        ):
             url = f"http://127.0.0.1:{server.port}"
             record = RunRecord(os.getpid(), server.port, peer_port, url)
             # It goes before the port is free: who has that next must not get the token.

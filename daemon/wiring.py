@@ -88,6 +88,7 @@ from daemon.pairing.carrying_over import CarryingOver
 from daemon.pairing.joining_home import HomeJoiner
 from daemon.pairing.nearby import nearby_deps, own_addresses
 from daemon.pairing.pairing import Pairing
+from daemon.phones.companions import AppSetting, Companions
 from daemon.recovery.roster_request import HANDLER_NAME as RECOVER
 from daemon.recovery.roster_request import answer_recovery
 from daemon.store_and_forward.box_client import meet_at_box, reaching_as
@@ -545,6 +546,7 @@ def _service(
         access=access,
         metrics=store.metrics,
         peering=peering,
+        phones=_companions(store, access, peering.mesh),
         notes_folders=notes,
         text_links=links,
         openapi=cache(lambda: openapi_document(ROUTES, VERSION)),
@@ -554,6 +556,17 @@ def _service(
         file_copies=files.safe_on,
         backups=_backups(store),
     )
+
+
+def _companions(store: _Store, access: Access, mesh: Mesh) -> Companions:
+    def keep(address: str) -> None:
+        change_settings(store.home, store.read_config, {"phone_app": address})
+
+    own = SpaceDevice(store.held.keys.space, store.held.identity)
+    app = AppSetting(store.config.phone_app, keep)
+    phones = Companions(access, mesh, own, store.clocks, port=store.peer_port, app=app)
+    mesh.register(phones)
+    return phones
 
 
 def _backups(store: _Store) -> BackupSchedule:

@@ -3,7 +3,8 @@
 // `--watch` builds again whenever a source changes. `--tests` bundles the tests instead,
 // because older versions of Node.js do not run TypeScript.
 
-import { mkdir, readFile, readdir, rm, writeFile } from "node:fs/promises";
+import { createHash } from "node:crypto";
+import { copyFile, mkdir, readFile, readdir, rm, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import * as esbuild from "esbuild";
@@ -63,19 +64,9 @@ const document = {
         return;
       }
       const outputs = Object.entries(metafile.outputs);
-      const [script, { cssBundle = "" }] = /** @type {typeof outputs[0]} */ (
-        outputs.find(([, { entryPoint }]) => entryPoint === "src/main.tsx")
-      );
-      const fonts = outputs.filter(([name]) => /-latin-wght-normal.*woff2$/.test(name));
-      const chunks = neededBy(script, metafile);
-      const template = await readFile(join(HERE, "src", "index.html"), "utf8");
-      const html = template
-        .replace("SCRIPT", `/files/${basename(script)}`)
-        .replace("STYLE", `/files/${basename(cssBundle)}`)
-        .replace(/^.*CHUNK.*\n/m, (line) => linesFor(chunks, line, "CHUNK"))
-        .replace(/^.*FONT.*\n/m, (line) => linesFor(fonts.map(([name]) => name), line, "FONT"));
       await writeFile(join(SITE, "files", "licences.txt"), await licences(metafile));
-      await writeFile(join(SITE, "index.html"), html);
+      await writePhoneApp(metafile);
+      await writeFile(join(SITE, "index.html"), await documentOf(metafile, []));
       const current = new Set(["licences.txt", ...outputs.map(([name]) => basename(name))]);
       for (const name of await readdir(join(SITE, "files"))) {
         if (!current.has(name)) {
@@ -87,12 +78,48 @@ const document = {
 };
 
 /**
- * Returns the scripts that a script imports at once. The browser can fetch all of them together.
- * @param {string} script
+ * Returns the document of the page.
+ * @param {esbuild.Metafile} metafile
+ * @param {string[]} early Sources that are loaded later, but shall be fetched at once.
+ */
+async function documentOf(metafile, early) {
+  const outputs = Object.keys(metafile.outputs);
+  const scripts = ["src/main.tsx", ...early].flatMap((source) => outputs.filter((name) => metafile.outputs[name]?.entryPoint === source));
+  const [script = ""] = scripts;
+  const fonts = outputs.filter((name) => /-latin-wght-normal.*woff2$/.test(name));
+  return (await readFile(join(HERE, "src", "index.html"), "utf8"))
+    .replace("SCRIPT", `/files/${basename(script)}`)
+    .replace("STYLE", `/files/${basename(metafile.outputs[script]?.cssBundle ?? "")}`)
+    .replace(/^.*CHUNK.*\n/m, (line) => linesFor(neededBy(scripts, metafile), line, "CHUNK"))
+    .replace(/^.*FONT.*\n/m, (line) => linesFor(fonts, line, "FONT"));
+}
+
+/**
+ * Writes what makes the same scripts the app of a phone, in any folder of a host.
  * @param {esbuild.Metafile} metafile
  */
-function neededBy(script, { outputs }) {
-  const found = new Set([script]);
+async function writePhoneApp(metafile) {
+  const [source, folder] = [join(HERE, "src", "phone"), join(SITE, "phone")];
+  const head = await readFile(join(source, "head.html"), "utf8");
+  const html = (await documentOf(metafile, ["src/phone/start.tsx", "src/say/say.tsx"]))
+    .replace("<html", "<html data-phone")
+    .replace(/^ *<title>/m, (line) => head + line)
+    .replaceAll('"/files/', '"files/');
+  const files = ["./", "manifest.json", "icon.png", ...Object.keys(metafile.outputs).map((name) => `files/${basename(name)}`)];
+  const version = createHash("sha256").update(html + files).digest("hex");
+  const define = { FILES: JSON.stringify(files), VERSION: JSON.stringify(version) };
+  await esbuild.build({ ...COMMON, entryPoints: [join(source, "worker.ts")], outdir: folder, format: "iife", minify: true, define });
+  await Promise.all(["manifest.json", "icon.png"].map((name) => copyFile(join(source, name), join(folder, name))));
+  await writeFile(join(folder, "index.html"), html);
+}
+
+/**
+ * Returns what some scripts import at once, without the first. The browser can fetch all together.
+ * @param {string[]} scripts
+ * @param {esbuild.Metafile} metafile
+ */
+function neededBy(scripts, { outputs }) {
+  const found = new Set(scripts);
   for (const each of found) {
     const imports = outputs[each]?.imports ?? [];
     imports.filter(({ kind }) => kind === "import-statement").forEach(({ path }) => found.add(path));

@@ -73,6 +73,11 @@ class BoxKeys(Confidential, frozen=True):
         return cls._from(derive(epoch.secret, "attachments box", context=space))
 
     @classmethod
+    def of_phone(cls, device_seed: bytes, phone_key: bytes) -> Self:
+        """Return the keys of the box for a phone's outbox. The phone has none."""
+        return cls._from(derive(device_seed, "phone box", context=phone_key))
+
+    @classmethod
     def _from(cls, secret: bytes) -> Self:
         return cls(
             derive(secret, "box signing key"),

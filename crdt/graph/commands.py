@@ -183,6 +183,17 @@ class EditBody(Command, frozen=True, tag="edit_body", kw_only=True):
     updates: tuple[bytes, ...]
 
 
+class MergeBody(Command, frozen=True, tag="merge_body", kw_only=True):
+    """Make in the body of a node the changes that turned `read` into `text`.
+
+    This command never comes from JSON.
+    """
+
+    key: str
+    read: str
+    text: str
+
+
 class PutUnlisted(Command, frozen=True, tag="put_unlisted", kw_only=True):
     """Set metadata of an unlisted node. This command never comes from JSON."""
 
@@ -312,6 +323,7 @@ AnyCommand: TypeAlias = (
 PlainCommand: TypeAlias = (
     AnyCommand
     | EditBody
+    | MergeBody
     | PutUnlisted
     | Undo
     | RestoreVersion

@@ -100,6 +100,8 @@ class Domain(Enum):
     FOLDER = b"fractality/1 folder\0"
     ANCHOR = b"fractality/1 anchor\0"
     CONFIRMATION = b"fractality/1 confirmation\0"
+    PHONE_LINK = b"fractality/1 phone link\0"
+    PHONE_ENTRY = b"fractality/1 phone entry\0"
 
 
 class SigningKey:

@@ -167,9 +167,10 @@ def _complete(
         copy.pragma("secure_delete", 1)
         with copy:
             copy.execute("DELETE FROM setting WHERE name = 'identity'")
-            # Browsers and programs have access to this device only.
+            # Browsers, programs and phones have access to this device only.
             copy.execute(
-                "DELETE FROM browser; DELETE FROM program; DELETE FROM program_use"
+                "DELETE FROM browser; DELETE FROM program; DELETE FROM program_use;"
+                " DELETE FROM setting WHERE name GLOB 'phone*'"
             )
             copy.execute(
                 "INSERT INTO setting (name, value) VALUES ('backup', ?)",

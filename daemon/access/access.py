@@ -1,7 +1,7 @@
 """Everybody who may use the API beside the holder of the home's token.
 
-These are browsers and programs. Here is also what belongs to them and ends with them:
-their tickets and open connections.
+These are browsers, phones and programs. Here is also what belongs to them and ends with
+them: their tickets and open connections.
 """
 
 import asyncio
@@ -20,6 +20,7 @@ from crdt.graph.scope import NodeScope
 from crdt.read_model.scoped_reader import ScopedReader
 from crdt.store.browsers import BrowserSession, read_browsers, write_browsers
 from crdt.store.database import Connection
+from crdt.store.phones import Phone, read_phones, write_phones
 from crdt.store.programs import (
     Program,
     add_uses,
@@ -27,12 +28,13 @@ from crdt.store.programs import (
     write_programs,
 )
 from daemon.access.browsers import Browsers, SignedIn
+from daemon.access.phones import Phones
 from daemon.access.programs import Programs
 from daemon.access.tickets import AccessTickets
 from daemon.owner.owner import Owner
 
 logger = logging.getLogger(__name__)
-Holder: TypeAlias = BrowserSession | Program
+Holder: TypeAlias = BrowserSession | Phone | Program
 """Who has a token of its own."""
 _KEEP_SECONDS: Final = 2.0
 """What programs did is stored so long after it, many requests in one write."""
@@ -41,7 +43,7 @@ MAX_CONNECTIONS: Final = 32
 
 
 class Access(msgspec.Struct):
-    """Browsers and programs, with what they hold open."""
+    """Browsers, phones and programs, with what they hold open."""
 
     owner: Owner | None
     """None as long as there is no store."""
@@ -50,6 +52,7 @@ class Access(msgspec.Struct):
     open_reader: Callable[[NodeScope], ScopedReader]
     """Opens a reader of the graph for a program."""
     tickets: AccessTickets
+    phones: Phones
     threads: ThreadPoolExecutor = msgspec.field(
         default_factory=lambda: ThreadPoolExecutor(1, "programs")
     )
@@ -76,8 +79,9 @@ class Access(msgspec.Struct):
         self._has_changed.set()
 
     def holder(self, token: str, now_ms: int) -> Holder | None:
-        """Return the browser or program that has this token, None if nobody has it."""
-        session = self.browsers.admitted(token, now_ms)
+        """Return who has this token, None if nobody has it."""
+        browser = self.browsers.admitted(token, now_ms)
+        session = browser or self.phones.admitted(token, now_ms)
         if session is not None:
             self._has_changed.set()
             return session
@@ -142,7 +146,7 @@ class Access(msgspec.Struct):
                 connection.abort()
 
     async def store(self) -> None:
-        """Store sessions, programs and their uses, as far as they have changed.
+        """Store sessions, phones, programs and their uses, as far as they changed.
 
         After a `StoreError` the next call tries it again. Otherwise a token that was
         taken away on a full disk would be good again after a restart.
@@ -152,7 +156,8 @@ class Access(msgspec.Struct):
             return
         sessions = self.browsers.take_unstored()
         programs, uses = self.programs.take_unstored()
-        if sessions is None and programs is None and not uses:
+        phones = self.phones.take_unstored()
+        if sessions is None and programs is None and phones is None and not uses:
             return
 
         def write(connection: Connection) -> None:
@@ -160,12 +165,15 @@ class Access(msgspec.Struct):
                 write_browsers(connection, sessions)
             if programs is not None:
                 write_programs(connection, programs)
+            if phones is not None:
+                write_phones(connection, phones)
             add_uses(connection, uses)
 
         try:
             await owner.run(lambda replica: replica.write_store(write))
         except StoreError:
             self.browsers.store_anew()
+            self.phones.store_anew()
             self.programs.store_anew(uses)
             raise
 
@@ -197,6 +205,7 @@ def access_without_store(randomness: Callable[[int], bytes]) -> Access:
         Programs((), randomness),
         open_reader,
         AccessTickets(randomness),
+        Phones((), randomness),
     )
 
 
@@ -205,16 +214,18 @@ async def open_access(
     open_reader: Callable[[NodeScope], ScopedReader],
     randomness: Callable[[int], bytes],
 ) -> Access:
-    """Return the browsers and programs of a store."""
+    """Return the browsers, phones and programs of a store."""
 
     def read(connection: Connection) -> tuple[list[BrowserSession], list[Program]]:
         return read_browsers(connection), read_programs(connection)
 
     sessions, programs = await owner.run(lambda replica: replica.read_store(read))
+    phones = await owner.run(lambda replica: replica.read_store(read_phones))
     return Access(
         owner,
         Browsers(sessions, randomness),
         Programs(programs, randomness),
         open_reader,
         AccessTickets(randomness),
+        Phones(phones, randomness),
     )

@@ -188,7 +188,7 @@ async def post_attached(call: Call, query: AttachQuery) -> web.Response:
     request = call.request
     added = await _add(call)
     kind = request.headers.get(hdrs.CONTENT_TYPE, UNKNOWN_TYPE)
-    key = _key_of(call, name, added.hash)
+    key = key_of_file(call, name, added.hash)
     metadata = file_metadata(added, kind)
     node = AddNode(key, name, FILE_TYPE, metadata, thought.network)
     edge = PutEdge(thought.key, key, ATTACHED)
@@ -201,7 +201,7 @@ async def post_attached(call: Call, query: AttachQuery) -> web.Response:
     return json_response(document, HTTPStatus.CREATED if is_new else HTTPStatus.OK)
 
 
-def _key_of(call: Call, name: str, file: FileHash) -> str:
+def key_of_file(call: Call, name: str, file: FileHash) -> str:
     """Return the key for a file: the same if a person attaches it again so named."""
     key = new_key(name, file[:END_BYTES])
     if not isinstance(call.holder, Program):  # it may not see each node

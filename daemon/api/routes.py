@@ -10,7 +10,7 @@ import msgspec
 
 from crdt.errors import ConflictError
 from daemon.api import backups, files, first_run, models, notes_folders, openapi, state
-from daemon.api.access import programs, sessions, tickets
+from daemon.api.access import phones, programs, sessions, tickets
 from daemon.api.circles import circles, collective, consensus, contributions, opinions
 from daemon.api.devices import (
     devices,
@@ -51,6 +51,7 @@ ROUTES: Final = (
     *_declared(nodes, named, bodies, history, numbers, networks, land, edges),
     *_declared(batch, thoughts, links, search, transfer, files, notes_folders),
     *_declared(tree, daily_notes, packed_notes, backups),
+    *_declared(phones),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_declared(circles, contributions, consensus, opinions, collective),
 )

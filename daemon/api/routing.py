@@ -18,10 +18,12 @@ from aiohttp.typedefs import Middleware
 
 from crdt.errors import FractalityError
 from crdt.store.browsers import BrowserSession
+from crdt.store.phones import Phone
 from crdt.store.programs import Program
 from daemon.access.access import MAX_CONNECTIONS, Holder
 from daemon.access.programs import ProgramRight
 from daemon.api import program_calls
+from daemon.api.phone_calls import check_phone
 from daemon.api.problems import ProblemError, problem_response
 from daemon.api.service import Service
 from daemon.api.shapes import NoQuery, TicketQuery
@@ -44,7 +46,7 @@ class Call(msgspec.Struct, frozen=True):
     request: web.Request
     path: Mapping[str, str]
     holder: Holder | None
-    """The browser or program that asks; None if the home's own token was sent."""
+    """The browser, phone or program that asks; None for the home's own token."""
     shown: set[str]
     """Keys of nodes that the answer shows, for the record of what programs do."""
 
@@ -166,6 +168,8 @@ def aiohttp_handler(
         if route.needs_token:
             holder = _check_access(request, service, takes_ticket=route.takes_ticket)
             prove(request.transport)
+        if isinstance(holder, Phone):
+            check_phone(route.method, route.path)
         if isinstance(holder, Program):
             return await program_calls.serve_program(
                 holder,

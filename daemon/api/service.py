@@ -39,6 +39,7 @@ from daemon.owner.event_log import EventLog
 from daemon.owner.owner import Owner
 from daemon.pairing.joining_home import HomeJoiner
 from daemon.pairing.pairing import Pairing
+from daemon.phones.companions import Companions
 from daemon.shown_numbers import ShownNumbers
 from daemon.text_links.text_links import TextLinks
 from transport.rate_limit import TokenBucket
@@ -103,6 +104,7 @@ class Service(ServedHome, kw_only=True):
     """Returns how many contributions of a circle are checked."""
     events: EventLog
     peering: Peering
+    phones: Companions
     notes_folders: NotesFolders
     text_links: TextLinks
     openapi: Callable[[], bytes]

@@ -71,6 +71,7 @@ SECTIONS: Final = {
     "Devices": {
         "pair": "devices.pairing.pair",
         "join": "devices.pairing.join",
+        "phone": "devices.phones.phone",
         "recover": "device.recover",
         "devices": "devices.devices.devices",
         "why": "devices.devices.why",

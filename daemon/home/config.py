@@ -65,6 +65,8 @@ class Config(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     files_mb: Annotated[int, msgspec.Meta(ge=0)] | None = None
     """Megabytes of attachments that this device holds: those that were opened last. By
     default it holds all."""
+    phone_app: Annotated[str, msgspec.Meta(pattern=r"^https://[!-~]+\Z")] | None = None
+    """The address from which phones install the app."""
     relay: str | None = None
     """Has no effect. The first release accepted it, and did nothing with it either."""
     log_level: Annotated[str, msgspec.Meta(pattern="^(debug|info|warning|error)$")] = (

@@ -77,6 +77,10 @@ class OuterAddress(RunningPart, MeshListener):
         self._secret = secret
         self._keep = keep
         self._mapper: PortMapper | None = None
+        self.door: Address | None = None
+        """At which phones reach the UDP port with the same number."""
+        self._has_door = False
+        self._door_mapper: PortMapper | None = None
         self._mapping = AsyncExitStack()
         self._is_due = asyncio.Event()
         self._lock = asyncio.Lock()
@@ -91,6 +95,11 @@ class OuterAddress(RunningPart, MeshListener):
         if self.state.address is not None:
             found.insert(1, self.state.address)
         return list(dict.fromkeys(found))
+
+    def open_door(self, *, is_open: bool) -> None:
+        """Say whether the UDP port is open; it is mapped only then."""
+        self._has_door = is_open
+        self._is_due.set()
 
     def network_changed(self) -> None:
         """Look at once which network this is."""
@@ -150,7 +159,8 @@ class OuterAddress(RunningPart, MeshListener):
         wish, mapped = self.wish, None
         router = await find_router() if wish.map_port or wish.home_router else None
         if self._mapper is not None and self._mapper.router != router:
-            self._mapper = None  # its router is out of reach; the mapping runs out
+            # Its router is out of reach; the mappings run out.
+            self._mapper = self._door_mapper = None
             await self._mapping.aclose()
         named = (
             None if wish.outer_address is None else parse_address(wish.outer_address)
@@ -173,7 +183,17 @@ class OuterAddress(RunningPart, MeshListener):
         before, self.state = self.state, state
         if before.address != state.address:
             self.on_change()
+        self.door = await self._map_door(state.address) if mapped else state.address
         return mapped
+
+    async def _map_door(self, outer: Address | None) -> Address | None:
+        if self._has_door and self._mapper is not None and outer is not None:
+            self._door_mapper = self._door_mapper or self._mapper.for_udp()
+            with suppress(MappingError):
+                return Address(outer.host, (await self._door_mapper.renew()).port)
+        elif self._door_mapper is not None:
+            await self._door_mapper.remove()
+        return None
 
     async def _map(
         self, router: HomeRouter | None, named: Address | None
@@ -192,11 +212,14 @@ class OuterAddress(RunningPart, MeshListener):
 
     async def _unmap(self) -> None:
         mapper, self._mapper = self._mapper, None
+        door, self._door_mapper = self._door_mapper, None
         await self._mapping.aclose()
         with suppress(TimeoutError):
             async with asyncio.timeout(_REMOVE_SECONDS):
                 if mapper is not None and mapper.router == await find_router():
                     await mapper.remove()
+                    if door is not None:
+                        await door.remove()
 
 
 def _holds_behind(wish: OuterWish, router: HomeRouter | None) -> bool:

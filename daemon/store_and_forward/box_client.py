@@ -35,6 +35,7 @@ from transport.relay.box_frames import (
     ItemsListed,
     ItemsRefused,
     ListItems,
+    PhoneCalled,
     RemoveItems,
     ReserveRoom,
     StoreItems,
@@ -154,6 +155,8 @@ class BoxClient:
         self._is_own = box.is_own
         self._changed = changed
         self._answers: asyncio.Queue[BoxAnswer | FractalityError] = asyncio.Queue()
+        self.on_call: Callable[[bytes], None] = lambda number: None
+        """Gets the pass if the phone of the box wants a link."""
 
     async def receive_all(self) -> None:
         """Receive answers until the link ends."""
@@ -163,6 +166,8 @@ class BoxClient:
                 answer = read_box_answer(encoded, self._max_item_bytes)
                 if isinstance(answer, BoxChanged):
                     self._changed.set()
+                elif isinstance(answer, PhoneCalled):
+                    self.on_call(answer.number)
                 else:
                     self._answers.put_nowait(answer)
         except (LinkClosedError, PeerError) as error:

@@ -1,6 +1,7 @@
 // The table of all screens. The name is the first part of the address behind `#/`.
 
 import type { ComponentType } from "preact";
+import { phone } from "./api/companion.ts";
 import { BY_HASH } from "./shell/address.ts";
 
 /** What a screen gets: the further names in its address. */
@@ -21,7 +22,10 @@ const SCREENS: Record<string, Screen> = {
   thought: { where: "over", load: async () => (await import("./thought/thought.tsx")).Thought },
   [BY_HASH]: { where: "over", load: async () => (await import("./shell/by_hash.tsx")).ByHash },
   notes: { where: "whole", load: async () => (await import("./notes/notes.tsx")).Notes },
-  devices: { where: "whole", load: async () => (await import("./devices/devices.tsx")).Devices },
+  devices: {
+    where: "whole",
+    load: async () => (phone ? (await import("./phone/this_phone.tsx")).ThisPhone : (await import("./devices/devices.tsx")).Devices),
+  },
   circles: { where: "whole", load: async () => (await import("./circles/circles.tsx")).Circles },
   time: { where: "whole", load: async () => (await import("./time/time.tsx")).Time },
 };

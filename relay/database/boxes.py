@@ -122,6 +122,10 @@ class BoxStore:
         """Let a box use all of the quota; empty the `former` ones that could."""
         await self._writer.write(_RESERVE, BoxReservation(place, former))
 
+    async def is_reserved(self, place: BoxPlace) -> bool:
+        """Whether a box is kept, and room is reserved for it."""
+        return await self._reader.read(_is_reserved, place)
+
     async def drop_old(self, place: BoxPlace) -> None:
         """Delete the items of a box that came more than `ATTACHMENT_DAYS` ago."""
         await self._writer.write(_DROP_OLD, place)
@@ -267,6 +271,11 @@ async def reserve_room(
             place.account,
             [row[0] for row in emptied],
         )
+
+
+async def _is_reserved(connection: PostgresConnection, place: BoxPlace) -> bool:
+    query = "SELECT is_reserved FROM box WHERE space_id = $1 AND box_id = $2"
+    return bool(await connection.fetchval(query, place.account, place.box))
 
 
 async def remove_items(connection: PostgresConnection, gone: GoneBoxItems) -> None:

@@ -13,6 +13,7 @@ from collections.abc import Awaitable, Sequence
 from contextlib import suppress
 from typing import Final, assert_never
 
+from crdt.circle_records.box_keys import SealedItem
 from crdt.errors import MalformedError, NotFoundError, PeerError, StoreError
 from relay.database.boxes import ATTACHMENT_DAYS, KEPT_DAYS, BoxStore
 from relay.database.stored_space import QuotaError
@@ -33,6 +34,7 @@ from transport.relay.box_frames import (
     ItemsListed,
     ItemsRefused,
     ListItems,
+    PhoneCalled,
     RemoveItems,
     ReserveRoom,
     StoreItems,
@@ -91,6 +93,28 @@ class Boxes:
         day = self._clocks.wall_ms() // _DAY_MS - KEPT_DAYS + ATTACHMENT_DAYS
         refusal = await _refusal(self._store.open(place, day, is_own=True))
         return refusal or await _refusal(self._store.drop_old(place))
+
+    async def takes_phone(self, place: BoxPlace) -> bool:
+        """Whether a phone may use a box: its daemon has reserved room for it."""
+        return await self._store.is_reserved(place)
+
+    async def leave_item(self, place: BoxPlace, item: SealedItem) -> bool:
+        """Store an item of a phone; return whether it is on the disk."""
+        work = self._store.store(place, [item], self._quota_bytes, is_own=False)
+        if await _refusal(work) is not None:
+            return False
+        for event in self._changed.get(place, {}).values():
+            event.set()
+        return True
+
+    def is_attended(self, place: BoxPlace) -> bool:
+        """Whether a device is linked with a box."""
+        return place in self._changed
+
+    def call(self, place: BoxPlace, number: bytes) -> None:
+        """Give the pass of a phone to the device that is linked with its box."""
+        for link in self._changed.get(place, ()):
+            link.send_at_once(encode_box_frame(PhoneCalled(number)))
 
     async def converse(self, visit: BoxVisit) -> None:
         """Answer the requests of a device until its link ends."""

@@ -8,6 +8,7 @@ import asyncio
 import logging
 from collections.abc import Awaitable, Callable
 from contextlib import aclosing, suppress
+from functools import partial
 from typing import Final, TypeAlias, assert_never
 
 import msgspec
@@ -24,7 +25,7 @@ from relay.server.inner_links import (
     receive_process,
 )
 from transport.relay import greeting
-from transport.relay.allowances import account_of
+from transport.relay.allowances import BoxPlace, account_of
 from transport.relay.greeting import RefusalCause, Visit, VisitRefused
 from transport.relay.receiving import GreetedVisit, RelayKeys
 from transport.streams.connection import MessageSocket
@@ -33,6 +34,7 @@ _log: Final = logging.getLogger(__name__)
 
 Serve: TypeAlias = Callable[[GreetedVisit, str], Awaitable[None]]
 """Serves a visitor from an address here, until it has gone."""
+ServePhone: TypeAlias = Callable[[MessageSocket, BoxPlace], Awaitable[None]]
 _TRIES: Final = 3
 """A lease may move while a visitor is on the way to it."""
 _PAUSE_SECONDS: Final = 0.1
@@ -53,9 +55,14 @@ class _PassedEnd(msgspec.Struct, frozen=True, array_like=True, tag=1):
     number: bytes
 
 
-_DECODER: Final[msgspec.msgpack.Decoder[_PassedVisit | _PassedEnd]] = (
-    msgspec.msgpack.Decoder(_PassedVisit | _PassedEnd)
-)
+class _PassedPhone(msgspec.Struct, frozen=True, array_like=True, tag=2):
+    """Asks a process to serve a phone."""
+
+    place: BoxPlace
+
+
+_Passed: TypeAlias = _PassedVisit | _PassedEnd | _PassedPhone
+_DECODER: Final[msgspec.msgpack.Decoder[_Passed]] = msgspec.msgpack.Decoder(_Passed)
 
 
 class Dispatcher:
@@ -77,23 +84,40 @@ class Dispatcher:
         async with aclosing(visit.connection):
             with suppress(OSError):  # the lease was lost, or the visitor has gone
                 with suppress(StoreError):
-                    if await self._bring(key, visit, address, serve):
+                    request = _PassedVisit(visit.exporter, visit.wish, address)
+                    socket = PacketSocket(visit.connection)
+                    here = partial(serve, visit, address)
+                    if await self._bring(key, request, socket, here):
                         return
                 busy = VisitRefused(RefusalCause.BUSY)
                 await visit.connection.send(msgspec.msgpack.encode(busy))
 
+    async def dispatch_phone(
+        self, socket: MessageSocket, place: BoxPlace, serve: ServePhone
+    ) -> None:
+        """Serve a phone in the process in which its daemon visits its box."""
+        key, here = (
+            _account_key(self._keys, place.account),
+            partial(serve, socket, place),
+        )
+        with suppress(OSError, StoreError):
+            await self._bring(key, _PassedPhone(place), socket, here)
+
     async def _bring(
-        self, key: bytes, visit: GreetedVisit, address: str, serve: Serve
+        self,
+        key: bytes,
+        request: _Passed,
+        socket: MessageSocket,
+        here: Callable[[], Awaitable[None]],
     ) -> bool:
         """Return whether some process has served a visitor."""
-        request = _PassedVisit(visit.exporter, visit.wish, address)
         for _ in range(_TRIES):
             async with self._leases.holding(key) as holder:
                 if holder is None:
-                    await serve(visit, address)
+                    await here()
                     return True
             if (there := await self._ask(holder, request)) is not None:
-                await self._join(PacketSocket(visit.connection), there)
+                await self._join(socket, there)
                 return True
             await asyncio.sleep(_PAUSE_SECONDS)
         _log.warning("the process at %s did not take a visitor", holder)
@@ -105,7 +129,9 @@ class Dispatcher:
             others, request = await self._leases.others(), _PassedEnd(number)
             await asyncio.gather(*(self._offer(x, request, socket) for x in others))
 
-    async def receive(self, socket: MessageSocket, serve: Serve) -> None:
+    async def receive(
+        self, socket: MessageSocket, serve: Serve, serve_phone: ServePhone
+    ) -> None:
         """Serve the visitor that another process brings, if it belongs here."""
         with suppress(OSError, StoreError, msgspec.DecodeError):
             there = await receive_process(self._keys, socket)
@@ -121,6 +147,12 @@ class Dispatcher:
                                 await there.send(_TAKEN)
                                 visit = GreetedVisit(there.connection, exporter, wish)
                                 await serve(visit, address)
+                    case _PassedPhone(place):
+                        key = _account_key(self._keys, place.account)
+                        async with self._leases.holding(key) as holder:
+                            if holder is None:
+                                await there.send(_TAKEN)
+                                await serve_phone(there, place)
                     case _:
                         pass
 
@@ -130,9 +162,7 @@ class Dispatcher:
                 await there.send(end.number)
                 await self._join(own, there)
 
-    async def _ask(
-        self, address: str, request: _PassedVisit | _PassedEnd
-    ) -> PacketSocket | None:
+    async def _ask(self, address: str, request: _Passed) -> PacketSocket | None:
         """Return the connection to a process if it takes a visitor."""
         there, is_taken = None, False
         try:
@@ -164,9 +194,7 @@ def _lease_key(keys: RelayKeys, wish: Visit) -> bytes | None:
             name = b"space" + wish.proof.space
         case greeting.EnterBox() | greeting.MeetMembers():
             account = account_of(keys.signing_seed, wish.allowance)
-            if account is None:
-                return None
-            name = b"account" + account
+            return None if account is None else _account_key(keys, account)
         case greeting.OfferPairing() | greeting.SeekPairing():
             name = b"pairing"  # not by number: a device has one invitation at a time
         case greeting.JoinSpace() | greeting.RecoverSpaces():
@@ -174,3 +202,7 @@ def _lease_key(keys: RelayKeys, wish: Visit) -> bytes | None:
         case _:
             assert_never(wish)
     return derive(keys.hpke_seed, "lease", context=name)
+
+
+def _account_key(keys: RelayKeys, account: bytes) -> bytes:
+    return derive(keys.hpke_seed, "lease", context=b"account" + account)

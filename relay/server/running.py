@@ -6,7 +6,7 @@ import os
 import signal
 import sys
 import time
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Mapping
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 from typing import Final
@@ -63,6 +63,8 @@ class RelayOptions(msgspec.Struct, frozen=True):
     """Processes that compute for open circles."""
     inner_address: str | None = None
     """HOST:PORT at which other processes of the relay reach this one; None guesses."""
+    phone_app: Mapping[str, Path] | None = None
+    """The files of the app for phones by their names, if it is to serve them."""
 
 
 class RunningRelay(Confidential, frozen=True):
@@ -156,7 +158,8 @@ async def _listen(
     stack: AsyncExitStack, web: RelayWeb, options: RelayOptions
 ) -> tuple[int, int]:
     """Begin to answer; return the port, and that for STUN."""
-    port = await stack.enter_async_context(web.serving(options.host, options.port))
+    serving = web.serving(options.host, options.port, options.phone_app)
+    port = await stack.enter_async_context(serving)
     stun_port = port if options.stun_port is None else options.stun_port
     if stun_port:
         stun = web.answering_stun(options.stun_host or options.host, stun_port)

@@ -1,11 +1,13 @@
-"""The HTTP side of a relay: two addresses for links, and two for its operator."""
+"""The HTTP side of a relay: addresses for links, for phones and for its operator."""
 
 import asyncio
 import hmac
 import logging
 from collections import Counter
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
-from contextlib import asynccontextmanager, suppress
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
+from contextlib import aclosing, asynccontextmanager, suppress
+from functools import partial
+from pathlib import Path
 from typing import Any, Final, TypeAlias
 
 import msgspec
@@ -16,6 +18,7 @@ from crdt.ids import SpaceId
 from relay.mailbox.spaces import Spaces
 from relay.server.dispatching import Dispatcher
 from relay.server.inner_links import INNER_PATH, inner_door
+from relay.server.phones import greet_phone, serve_phone
 from relay.server.reception import Reception
 from relay.server.stun import StunService
 from transport.link import Link
@@ -27,7 +30,7 @@ from transport.relay.receiving import (
     answer_visit,
     greet_visitor,
 )
-from transport.relay.relay_address import LINK_PATH, PASS_PATH
+from transport.relay.relay_address import LINK_PATH, PASS_PATH, PHONE_PATH
 from transport.relay.websocket import WebSocket
 
 _log: Final = logging.getLogger(__name__)
@@ -88,6 +91,7 @@ class RelayWeb:
         self._linked: Counter[str] = Counter()
         """The addresses from which devices are linked."""
         self._stun_port = 0
+        self._serve_phone = partial(serve_phone, reception)
 
     @asynccontextmanager
     async def answering_stun(self, host: str, port: int) -> AsyncIterator[int]:
@@ -108,12 +112,20 @@ class RelayWeb:
             transport.close()
 
     @asynccontextmanager
-    async def serving(self, host: str, port: int) -> AsyncIterator[int]:
-        """Serve while the context is open; yield the port. Port 0 takes a free one."""
+    async def serving(
+        self, host: str, port: int, phone_app: Mapping[str, Path] | None = None
+    ) -> AsyncIterator[int]:
+        """Serve while the context is open; yield the port. Port 0 takes a free one.
+
+        `phone_app` has the files of the app for phones by their names, to serve them.
+        """
         app = web.Application(client_max_size=MAX_REQUEST_BYTES)
         app.router.add_routes(self._more.routes if self._more else ())
         app.router.add_get(LINK_PATH, self._link)
         app.router.add_get(PASS_PATH, self._pass)
+        app.router.add_get(PHONE_PATH, self._phone)
+        if phone_app is not None:
+            app.router.add_get("/app/{name:.*}", partial(_app_file, phone_app))
         app.router.add_get(f"{INNER_PATH}{{door}}", self._inner)
         app.router.add_get("/healthz", self._health)
         app.router.add_get("/metrics", self._metrics)
@@ -146,6 +158,17 @@ class RelayWeb:
         elsewhere = self._dispatcher.pass_elsewhere if self._dispatcher else None
         return await self._admit(request, lambda x, _: passing.receive(x, elsewhere))
 
+    async def _phone(self, request: web.Request) -> web.StreamResponse:
+        return await self._admit(request, self._receive_phone)
+
+    async def _receive_phone(self, socket: WebSocket, _: str) -> None:
+        async with aclosing(socket):
+            place = await greet_phone(self._reception, socket)
+            if place is not None and self._dispatcher is not None:
+                await self._dispatcher.dispatch_phone(socket, place, self._serve_phone)
+            elif place is not None:
+                await self._serve_phone(socket, place)
+
     async def _inner(self, request: web.Request) -> web.StreamResponse:
         """Receive a visitor whom another process has admitted."""
         door, given = inner_door(self._reception.keys), request.match_info["door"]
@@ -153,7 +176,9 @@ class RelayWeb:
         if not (dispatcher and given.isascii() and hmac.compare_digest(door, given)):
             raise web.HTTPNotFound
         return await self._admit(
-            request, lambda x, _: dispatcher.receive(x, self._serve), is_counted=False
+            request,
+            lambda x, _: dispatcher.receive(x, self._serve, self._serve_phone),
+            is_counted=False,
         )
 
     async def _admit(
@@ -263,6 +288,16 @@ class RelayWeb:
                 figures |= await asyncio.wait_for(self._more.figures(), HEALTH_SECONDS)
         text = "".join(f"{name} {value}\n" for name, value in figures.items())
         return web.Response(text=text, content_type="text/plain")
+
+
+async def _app_file(
+    files: Mapping[str, Path], request: web.Request
+) -> web.FileResponse:
+    path = files.get(request.match_info["name"] or "index.html")
+    if path is None:
+        raise web.HTTPNotFound
+    headers = {"Cache-Control": "no-cache", "X-Frame-Options": "DENY"}
+    return web.FileResponse(path, headers=headers)
 
 
 def visitor_address(request: web.Request, *, is_behind_proxy: bool) -> str:

@@ -115,8 +115,9 @@ class Router(Machine):
         )
         wait_until(lambda: bool(self.run("ss", "-Huln")), 20)
 
-    def mapped(self) -> dict[int, str]:
+    def mapped(self, protocol: str = "tcp") -> dict[int, str]:
         """Return where miniupnpd leads each outer port."""
         rules = self.run("nft", "list chain inet filter prerouting_miniupnpd")
-        found = re.findall(r"dport (\d+) .*dnat ip to (\S+)", rules)
+        number = {"tcp": "0x6", "udp": "0x11"}[protocol]
+        found = re.findall(rf"(?:{protocol}|{number}) .*dport (\d+) .*dnat ip to (\S+)", rules)
         return {int(port): inner for port, inner in found}

@@ -182,7 +182,7 @@ class Switchboard:
         )
         if self._webrtc is None or has_failed:
             loop = asyncio.get_running_loop()
-            self._webrtc = loop.run_in_executor(None, _load_webrtc)
+            self._webrtc = loop.run_in_executor(None, load_webrtc)
         return self._webrtc
 
     @property
@@ -489,7 +489,7 @@ _loading: Final = Lock()
 """Each space and circle has a switchboard, and may load the libraries in a thread."""
 
 
-def _load_webrtc() -> _WebRtc:
+def load_webrtc() -> _WebRtc:
     """Import the WebRTC libraries. Call this in a thread: it takes 0.1 s and 8 MB."""
     with _loading, lean_libraries():
         from transport.links.rtc_parts import configure_libraries

@@ -14,7 +14,7 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from ipaddress import ip_address
-from typing import Any, Final
+from typing import Any, Final, Protocol
 
 from aioice import TransportPolicy
 from aiortc.rtcdatachannel import RTCDataChannel, RTCDataChannelParameters
@@ -27,7 +27,6 @@ from aiortc.rtcicetransport import (
 from aiortc.rtcsctptransport import RTCSctpCapabilities
 
 from transport.link import LinkEnd, UnconnectedError
-from transport.links.chunked_link import ChunkedLink
 from transport.links.chunks import MAX_MESSAGE_BYTES, Channel
 from transport.links.description import (
     MAX_CANDIDATES,
@@ -63,6 +62,19 @@ def new_certificate() -> Certificate:
     return Certificate.generateCertificate()
 
 
+class MessageReceiver(Protocol):
+    """Gets what happens on a connection; a `ChunkedLink` is one."""
+
+    def deliver(self, channel: Channel, message: bytes, /) -> None:
+        """Take a message, without raising or waiting."""
+
+    def wake_senders(self) -> None:
+        """Note that there is room to send."""
+
+    def end(self, end: LinkEnd, /) -> None:
+        """Note that the connection has ended."""
+
+
 class RtcConnection:
     """One attempt to connect to a peer; if it succeeds, the wire of a link."""
 
@@ -74,8 +86,9 @@ class RtcConnection:
         *,
         is_offerer: bool,
         turn_transport: str | None = None,
+        ice: Ice | None = None,
     ) -> None:
-        ice = Ice(is_offerer, **_server_arguments(servers, turn_transport))
+        ice = ice or Ice(is_offerer, **_server_arguments(servers, turn_transport))
         self._tasks = tasks
         self._gatherer = Gatherer(ice)
         self._ice = RTCIceTransport(self._gatherer)
@@ -85,7 +98,7 @@ class RtcConnection:
         self._channels = {channel: self._open(channel) for channel in Channel}
         self._gathering: asyncio.Task[None] | None = None
         self._closing: asyncio.Task[None] | None = None
-        self._link: ChunkedLink | None = None
+        self._link: MessageReceiver | None = None
         self._held: list[tuple[Channel, bytes]] = []
         self._end: LinkEnd | None = None
         self._changed = asyncio.Event()
@@ -152,7 +165,7 @@ class RtcConnection:
         await self._wait_until(lambda: self._first_control_index() is not None)
         return self._held.pop(self._first_control_index() or 0)[1]
 
-    def attach(self, link: ChunkedLink) -> None:
+    def attach(self, link: MessageReceiver) -> None:
         """Deliver all messages to `link`, including those that have arrived before."""
         held, self._held = self._held, []
         self._link = link

@@ -53,6 +53,13 @@ class PortMapper:
         """By which there is a mapping."""
         self._gateway: UpnpGateway | None = None
 
+    def for_udp(self) -> "PortMapper":
+        """Return a mapper of the UDP port with the same number."""
+        asked = self._asked
+        other = PortMapper(self.router, asked.port, asked.outer_port, asked.nonce)
+        other._asked = replace(asked, protocol="UDP")
+        return other
+
     async def renew(self) -> MappedPort:
         """Make the mapping, or make it last longer. Raises `MappingError`."""
         ways = (self._way, self._by_pcp, self._by_pmp, self._by_upnp)

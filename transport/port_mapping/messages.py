@@ -1,4 +1,4 @@
-"""The datagrams of PCP (RFC 6887) and NAT-PMP (RFC 6886) that map a TCP port.
+"""The datagrams of PCP (RFC 6887) and NAT-PMP (RFC 6886) that map a port.
 
 A reader returns None for what is no answer to its question, and raises `MappingError`
 for a refusal.
@@ -6,7 +6,7 @@ for a refusal.
 
 import struct
 from ipaddress import IPv4Address, IPv6Address
-from typing import Final
+from typing import Final, Literal
 
 import msgspec
 
@@ -20,10 +20,11 @@ _PMP_REQUEST: Final = struct.Struct("!BBxxHHI")
 _PMP_ANSWER: Final = struct.Struct("!BBHIHHI")
 _PMP_ADDRESS: Final = struct.Struct("!BBHI4s")
 _PCP, _PCP_MAP, _PCP_NO_NETWORK = 2, 1, 7
-_PMP, _PMP_MAP_TCP, _PMP_NO_NETWORK = 0, 2, 3
+_PMP, _PMP_NO_NETWORK = 0, 3
 _ANSWER: Final = 0x80
 _OTHER_VERSION: Final = 1
-_TCP: Final = 6
+_PCP_PROTOCOLS: Final = {"TCP": 6, "UDP": 17}
+_PMP_MAPS: Final = {"TCP": 2, "UDP": 1}
 
 
 class PortRequest(msgspec.Struct, frozen=True):
@@ -37,6 +38,7 @@ class PortRequest(msgspec.Struct, frozen=True):
     """0 removes the mapping."""
     nonce: bytes
     """Only who knows it can change a mapping of PCP."""
+    protocol: Literal["TCP", "UDP"] = "TCP"
 
 
 def pcp_request(asked: PortRequest) -> bytes:
@@ -47,7 +49,7 @@ def pcp_request(asked: PortRequest) -> bytes:
         asked.seconds,
         _as_ipv6(asked.client),
         asked.nonce,
-        _TCP,
+        _PCP_PROTOCOLS[asked.protocol],
         asked.port,
         asked.outer_port if asked.seconds else 0,
         _as_ipv6(IPv4Address(0)),
@@ -61,7 +63,7 @@ def read_pcp(asked: PortRequest, answer: bytes) -> MappedPort | None:
     if len(answer) < _PCP_ANSWER.size:
         return None
     version, kind, result, seconds, _, *echo, port, ip = _PCP_ANSWER.unpack_from(answer)
-    is_ours = echo == [asked.nonce, _TCP, asked.port]
+    is_ours = echo == [asked.nonce, _PCP_PROTOCOLS[asked.protocol], asked.port]
     if (version, kind) != (_PCP, _ANSWER | _PCP_MAP) or not is_ours:
         return None
     _check(result, _PCP_NO_NETWORK)
@@ -71,9 +73,10 @@ def read_pcp(asked: PortRequest, answer: bytes) -> MappedPort | None:
 
 
 def pmp_request(asked: PortRequest) -> bytes:
-    """Return a request that maps a TCP port."""
+    """Return a request that maps a port."""
     outer_port = asked.outer_port if asked.seconds else 0
-    return _PMP_REQUEST.pack(_PMP, _PMP_MAP_TCP, asked.port, outer_port, asked.seconds)
+    kind = _PMP_MAPS[asked.protocol]
+    return _PMP_REQUEST.pack(_PMP, kind, asked.port, outer_port, asked.seconds)
 
 
 def read_pmp_address(answer: bytes) -> IPv4Address | None:
@@ -92,7 +95,11 @@ def read_pmp(asked: PortRequest, ip: IPv4Address, answer: bytes) -> MappedPort |
     if len(answer) < _PMP_ANSWER.size:
         return None
     version, kind, result, _, inner, port, seconds = _PMP_ANSWER.unpack_from(answer)
-    if (version, kind, inner) != (_PMP, _ANSWER | _PMP_MAP_TCP, asked.port):
+    if (version, kind, inner) != (
+        _PMP,
+        _ANSWER | _PMP_MAPS[asked.protocol],
+        asked.port,
+    ):
         return None
     _check(result, _PMP_NO_NETWORK)
     return MappedPort("NAT-PMP", ip, port, seconds)

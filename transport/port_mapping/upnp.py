@@ -115,7 +115,7 @@ class UpnpGateway:
                 await service.action("DeletePortMapping").async_call(
                     NewRemoteHost="",
                     NewExternalPort=asked.outer_port,
-                    NewProtocol="TCP",
+                    NewProtocol=asked.protocol,
                 )
                 return MappedPort("UPnP", ip, 0, 0)
         raise MappingError(cause)
@@ -171,7 +171,7 @@ async def _add(service: UpnpService, asked: PortRequest) -> int:
             await service.action("AddPortMapping").async_call(
                 NewRemoteHost="",
                 NewExternalPort=port,
-                NewProtocol="TCP",
+                NewProtocol=asked.protocol,
                 NewInternalPort=asked.port,
                 NewInternalClient=str(asked.client),
                 NewEnabled=True,

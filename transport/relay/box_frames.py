@@ -1,7 +1,7 @@
 """The frames with which a device reads and fills a box at a relay.
 
 Specification: docs/protocol/circle-box.md. Rule: a device sends one request at a time,
-and gets one answer. Only `BoxChanged` comes without being asked for.
+and gets one answer. Only `BoxChanged` and `PhoneCalled` come without being asked for.
 """
 
 from enum import IntEnum
@@ -113,9 +113,16 @@ class BoxChanged(msgspec.Struct, frozen=True, array_like=True, tag=4):
     """Another device has changed the box: list it again."""
 
 
+class PhoneCalled(msgspec.Struct, frozen=True, array_like=True, tag=5):
+    """The phone of this box waits for a link that the relay passes on."""
+
+    number: Bytes16
+    """The pass."""
+
+
 BoxRequest: TypeAlias = ListItems | FetchItems | StoreItems | RemoveItems | ReserveRoom
 BoxAnswer: TypeAlias = (
-    ItemsListed | ItemsFetched | ItemsDone | ItemsRefused | BoxChanged
+    ItemsListed | ItemsFetched | ItemsDone | ItemsRefused | BoxChanged | PhoneCalled
 )
 
 

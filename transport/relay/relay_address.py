@@ -18,6 +18,7 @@ RELAY_PORT: Final = 7375
 """The port on which a relay listens unless it is told another."""
 LINK_PATH: Final = "/v1/link"
 PASS_PATH: Final = "/v1/pass"  # noqa: S105  # no password
+PHONE_PATH: Final = "/v1/phone"
 MAX_RELAY_ADDRESS_BYTES: Final = 255
 """It is the relay's name in the roster."""
 MAX_CODE_CHARACTERS: Final = 128

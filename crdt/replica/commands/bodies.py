@@ -10,12 +10,13 @@ from crdt.errors import (
 from crdt.graph import limits
 from crdt.graph.commands import (
     EditBody,
+    MergeBody,
     PutBody,
 )
 from crdt.replica.commands.nodes import visible_node
 from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.commands.outcome import Outcome
-from crdt.replica.commands.text_merging import merged_text
+from crdt.replica.commands.text_merging import checked_merge, merged_text
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors, editors_of
@@ -23,18 +24,22 @@ from crdt.yjs.document import merge
 from crdt.yjs.versions import VersionKind
 
 
-def put_body(batch: WriteBatch, command: PutBody) -> Outcome:
+def put_body(batch: WriteBatch, command: PutBody | MergeBody) -> Outcome:
     """Stage a whole text, merged with what changed since its base."""
     limits.check_body(command.text)
     number, node = visible_node(batch, command.key)
     if not command.text and not batch.has_body(number):
         return Outcome(node.key, is_changed=False)
-    is_first = not batch.has_body(number)
-    merged = merged_text(batch.connection, number, command, batch.text(number))
+    if isinstance(command, MergeBody):
+        keeps_time = False
+        merged = checked_merge(command.read, command.text, batch.text(number))
+    else:
+        keeps_time = command.keeps_time and not batch.has_body(number)
+        merged = merged_text(batch.connection, number, command, batch.text(number))
     is_changed = batch.write_text(number, node.key, lambda _: merged.text)
     if merged.other is not None:
         write_other_version(batch, number, node, merged.other)
-    if is_changed and not (is_first and command.keeps_time):
+    if is_changed and not keeps_time:
         batch.note_edit(number)
     return Outcome(node.key, is_changed=is_changed)
 

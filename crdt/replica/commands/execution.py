@@ -18,6 +18,7 @@ from crdt.graph.commands import (
     EditBody,
     ImportEdge,
     ImportNode,
+    MergeBody,
     MergeNode,
     Once,
     PatchNode,
@@ -86,7 +87,7 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return delete_edge(batch, command)
         case Pulse():
             return pulse(batch, command)
-        case PutBody():
+        case PutBody() | MergeBody():
             return put_body(batch, command)
         case EditBody():
             return edit_body(batch, command)

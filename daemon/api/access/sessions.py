@@ -9,6 +9,7 @@ from aiohttp import hdrs, web
 from crdt.confidential import Confidential
 from crdt.errors import NotFoundError
 from crdt.store.browsers import BrowserSession
+from crdt.store.phones import Phone
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
@@ -43,7 +44,7 @@ class SessionToken(Confidential, frozen=True):
 
 
 class SessionDocument(msgspec.Struct, frozen=True):
-    """A browser in which the person is signed in."""
+    """A browser in which the person is signed in, or a phone."""
 
     id: str
     name: str
@@ -53,6 +54,7 @@ class SessionDocument(msgspec.Struct, frozen=True):
     """Time of its last request, exact to an hour."""
     is_this: bool
     """Whether the request came from it."""
+    is_phone: bool = False
 
 
 class SessionList(msgspec.Struct, frozen=True):
@@ -115,15 +117,21 @@ async def redeem_session(call: Call, body: CodeContent) -> web.Response:
 )
 async def list_sessions(call: Call) -> web.Response:
     """List the browsers in which the person is signed in."""
-    found = call.service.access.browsers.sessions(call.service.wall_ms())
+    access = call.service.access
+    found: list[BrowserSession | Phone] = [*access.phones.paired]
+    found += access.browsers.sessions(call.service.wall_ms())
+    found.sort(key=lambda each: each.used_ms, reverse=True)
     return json_response(SessionList([_document(each, call) for each in found]))
 
 
 @route("DELETE /v1/sessions/{id}", "End the session of a browser", {204: None})
 async def delete_session(call: Call) -> web.Response:
-    """End the session of a browser."""
-    access = call.service.access
-    if not access.browsers.end(call.path["id"]):
+    """End the session of a browser, or a phone."""
+    access, now_ms = call.service.access, call.service.wall_ms()
+    if not (
+        access.browsers.end(call.path["id"])
+        or access.phones.end(call.path["id"], now_ms)
+    ):
         message = "There is no such session. 'fractality sessions' lists them."
         raise NotFoundError(message)
     access.cut_off(call.path["id"], call.request.transport)
@@ -131,11 +139,12 @@ async def delete_session(call: Call) -> web.Response:
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-def _document(session: BrowserSession, call: Call) -> SessionDocument:
+def _document(session: BrowserSession | Phone, call: Call) -> SessionDocument:
     return SessionDocument(
         session.id,
         session.name,
         format_time(session.created_ms),
         format_time(session.used_ms),
         is_this=call.holder is not None and call.holder.id == session.id,
+        is_phone=isinstance(session, Phone),
     )

@@ -12,7 +12,9 @@ from msgspec.structs import replace
 from consensus.opinions.report import Opinions
 from consensus.records.contribution import epoch_start_ms
 from consensus.rule.result import ConsensusNode
+from crdt.errors import ConflictError
 from crdt.ids import AuthorKey, check_key
+from crdt.store.phones import Phone
 from daemon.api.circles import consensus_shapes as shapes
 from daemon.api.circles.circles import circle_of
 from daemon.api.paging import page_of
@@ -60,6 +62,11 @@ async def put_contribution(call: Call) -> web.Response:
     """Publish a node's label to a circle."""
     circle = circle_of(call)
     node = call.service.reader.node(call.path["key"])
+    if isinstance(call.holder, Phone):  # it must have shown exactly this
+        draft = await call.service.publishing.draft(circle.records, node)
+        if call.request.headers.get("If-Match") != draft.contribution.id.hex():
+            message = "This is not the text that was shown. Nothing was published."
+            raise ConflictError(message)
     text, is_new = await call.service.publishing.publish(circle.records, node)
     document = shapes.PublishedDocument(_document(circle, text, {}), _consent(circle))
     return json_response(document, HTTPStatus.CREATED if is_new else HTTPStatus.OK)

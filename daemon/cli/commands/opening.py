@@ -47,7 +47,7 @@ def open_page(session: Session) -> None:
 @pass_session
 @click.pass_context
 def sessions(context: click.Context, session: Session) -> None:
-    """List the browsers in which you are signed in, or end a session."""
+    """List your browsers and phones, or end the session of one."""
     if context.invoked_subcommand is not None:
         return
     answer = session.client().get("/v1/sessions")
@@ -64,11 +64,12 @@ def sessions(context: click.Context, session: Session) -> None:
 @click.argument("session_id", metavar="ID")
 @pass_session
 def end(session: Session, *, session_id: str) -> None:
-    """Sign the browser with this ID out. It can do nothing more."""
+    """Sign the browser or phone with this ID out. It can do nothing more."""
     session.client().call("DELETE", f"/v1/sessions/{quote(session_id, safe='')}")
     if not session.as_json:
         click.echo("That browser is signed out.")
 
 
 def _row(found: Document) -> tuple[str, ...]:
-    return safe_line(found["name"]), safe_line(found["id"]), moment(found["used_at"])
+    name = found["name"] + (" (phone)" if found.get("is_phone") else "")
+    return safe_line(name), safe_line(found["id"]), moment(found["used_at"])

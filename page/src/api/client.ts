@@ -3,6 +3,7 @@
 import { signal } from "@preact/signals";
 import { texts } from "../texts/texts.ts";
 import { wholeSentence } from "../texts/words.ts";
+import { phone } from "./companion.ts";
 import type { Routes } from "./schema.ts";
 import { forgetSession, session } from "./session.ts";
 
@@ -36,8 +37,15 @@ export class Problem extends Error {
   }
 }
 
-/** Whether the daemon answered the last request. */
+/** Whether the daemon answered the last request. On a phone: whether there is a link. */
 export const isReachable = signal(true);
+
+/** Notes whether an answer came. A phone has answers without a link, too. */
+export function noteAnswer(hasCome: boolean): void {
+  if (phone === null) {
+    isReachable.value = hasCome;
+  }
+}
 
 /** Asks a route, and returns its answer as its type says; throws a `Problem`. */
 export async function ask<R extends Route>(route: R, given: Given<R>): Promise<Answer<R>> {
@@ -63,8 +71,8 @@ export async function send<R extends Route>(route: R, given: Given<R>): Promise<
     ...(body === undefined ? {} : { body: encoded(body) }),
     ...(signal === undefined ? {} : { signal }),
   };
-  const response = await fetch(addressOf(pattern, path, query), request).catch(whenBroken(signal));
-  isReachable.value = true;
+  const response = await (phone?.fetch ?? fetch)(addressOf(pattern, path, query), request).catch(whenBroken(signal));
+  noteAnswer(true);
   if (!response.ok) {
     throw await problemOf(response);
   }
@@ -89,8 +97,8 @@ function whenBroken(signal: AbortSignal | undefined): (error: unknown) => never 
     if (signal?.aborted || !(error instanceof TypeError)) {
       throw error;
     }
-    isReachable.value = false;
-    throw new Problem("", 0);
+    noteAnswer(false);
+    throw new Problem(phone?.words.away ?? "", 0);
   };
 }
 

@@ -23,7 +23,8 @@ export function Tell({ node, circle, onClose }: TellProps) {
   const { value: preview, problem } = useAnswer("GET /v1/circles/{id}/preview/{key}", { path });
   const [label, setLabel] = useState<AskedText | null>(null);
   const publish = async () => {
-    const { contribution } = await ask("PUT /v1/circles/{id}/contributions/{key}", { path });
+    const headers = { "If-Match": preview?.id ?? "" }; // a phone may publish only what it has shown
+    const { contribution } = await ask("PUT /v1/circles/{id}/contributions/{key}", { path, headers });
     tell(texts.tell.done(circle.name), {
       name: texts.circles.takeBack,
       run: () => ask("DELETE /v1/circles/{id}/contributions/{key}", { path }),

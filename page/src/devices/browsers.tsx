@@ -1,4 +1,4 @@
-// The browsers in which the person is signed in.
+// The browsers in which the person is signed in, and the phones.
 
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
@@ -8,11 +8,13 @@ import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { ago, texts } from "../texts/texts.ts";
+import { AddPhone, words } from "./add_phone.tsx";
 import { Entry, Part } from "./parts.tsx";
 
 export function Browsers() {
   const { value, refresh } = useAnswer("GET /v1/sessions", {});
   const [leaving, setLeaving] = useState<string | null>(null);
+  const [isAdding, setAdding] = useState(false);
   const { browsers } = texts.devices;
   const end = (id: string) => ask("DELETE /v1/sessions/{id}", { path: { id } });
   const endOther = async (id: string, name: string) => {
@@ -23,8 +25,8 @@ export function Browsers() {
   return (
     <Part title={browsers.title} about={browsers.about}>
       <ul>
-        {value?.items.map(({ id, name: said, used_at: used, is_this: isThis }) => {
-          const name = browsers.called(said);
+        {value?.items.map(({ id, name: said, used_at: used, is_this: isThis, is_phone: isPhone }) => {
+          const name = isPhone ? `${words.isPhone}: ${browsers.called(said)}` : browsers.called(said);
           const leave = () => (isThis ? setLeaving(id) : endOther(id, name));
           return (
             <Entry key={id} name={name} ways={<Button onClick={leave}>{browsers.end}</Button>}>
@@ -33,6 +35,8 @@ export function Browsers() {
           );
         })}
       </ul>
+      <Button onClick={() => setAdding(true)}>{words.add}</Button>
+      {isAdding && <AddPhone onClose={() => (setAdding(false), refresh())} />}
       {leaving && (
         <Question
           title={browsers.endThis}

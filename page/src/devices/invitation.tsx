@@ -42,12 +42,7 @@ export function Invitation({ joining, isAgain, onJoined }: InvitationProps) {
   const isOver = opened.value !== null;
   return (
     <li class="device device-next" aria-label={texts.devices.add.title}>
-      <div class="device-land" aria-hidden="true">
-        <svg viewBox="0 0 100 100">
-          <circle cx="50" cy="50" r="30" />
-          <path d="M50 40v20M40 50h20" />
-        </svg>
-      </div>
+      <NextPlace />
       <div class="device-words">
         <h2>{texts.devices.add.title}</h2>
         {isOver ? (
@@ -81,10 +76,8 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
     opened.value = null;
   };
   return (
-    <li class="device device-code" aria-label={add.title}>
-      <div class="device-land">
-        <img src={`data:image/svg+xml,${encodeURIComponent(invitation.qr)}`} alt={add.scan} />
-      </div>
+    <li class="device device-next device-code" aria-label={add.title}>
+      <NextPlace />
       <div class="device-words" role="status">
         <p class="kind">{add.title}</p>
         <h2>{invitation.code}</h2>
@@ -109,6 +102,17 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
         </p>
       </div>
     </li>
+  );
+}
+
+function NextPlace() {
+  return (
+    <div class="device-land" aria-hidden="true">
+      <svg viewBox="0 0 100 100">
+        <circle cx="50" cy="50" r="30" />
+        <path d="M50 40v20M40 50h20" />
+      </svg>
+    </div>
   );
 }
 

@@ -40,15 +40,17 @@ interface AddFieldProps {
   like: string;
   action: string;
   onAdd: (text: string) => Promise<unknown>;
+  /** Whether the text stays afterwards, to be corrected. */
+  isKept?: boolean;
 }
 
 /** A line of text with a button. It is emptied once the daemon has accepted it. */
-export function AddField({ name, like, action, onAdd }: AddFieldProps) {
+export function AddField({ name, like, action, onAdd, isKept }: AddFieldProps) {
   const [text, setText] = useState("");
   const field = useRef<HTMLInputElement>(null);
   const [isBusy, add] = useAttempt(async () => {
     await onAdd(text.trim());
-    setText("");
+    setText(isKept ? text : "");
     field.current?.focus();
   });
   const submit = (event: Event) => {

@@ -7,9 +7,11 @@ import { EditorState } from "@codemirror/state";
 import { EditorView, drawSelection, dropCursor, placeholder, tooltips } from "@codemirror/view";
 import { yCollab } from "y-codemirror.next";
 import { ask } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import { texts } from "../texts/texts.ts";
 import { completions } from "../thought/complete.ts";
 import { cursors } from "./cursors.ts";
+import { openKeptText } from "./kept_text.ts";
 import { type LiveText, type Opening, openText } from "./live_text.ts";
 import { adopt, sheetOf } from "./look.ts";
 import { showPlace } from "./preview/following.ts";
@@ -35,11 +37,13 @@ const sheet = sheetOf(styles);
 /** Shows a text in `host` as soon as it is complete, until it is left; throws a `Problem`. */
 export async function openEditor(host: HTMLElement, opening: Opening): Promise<OpenEditor | null> {
   const { signal } = opening;
-  const [live, devices] = await Promise.all([openText(opening), ask("GET /v1/devices", { signal })]);
+  const [live, devices] = phone
+    ? [await openKeptText(opening, phone), null]
+    : await Promise.all([openText(opening), ask("GET /v1/devices", { signal })]);
   if (live === null || signal.aborted) {
     return null;
   }
-  live.awareness.setLocalStateField("user", { name: devices.items.find((device) => device.is_this)?.name ?? "" });
+  live.awareness.setLocalStateField("user", { name: devices?.items.find((device) => device.is_this)?.name ?? "" });
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   adopt(root, sheet);
   const view = new EditorView({ state: stateOf(live, opening), parent: root, root });

@@ -1,8 +1,13 @@
 // Keeps what was typed while the daemon was away, until it is kept or erased.
 //
 // Only in memory: what a browser stores is not encrypted. So the tab asks before it closes.
+// A phone cannot ask, and stores notes in any case.
 
-let draft = "";
+import { phone } from "../api/companion.ts";
+
+const NAME = "fractality-draft";
+
+let draft = (phone && localStorage.getItem(NAME)) ?? "";
 
 export function keptDraft(): string {
   return draft;
@@ -11,7 +16,9 @@ export function keptDraft(): string {
 /** Keeps a text; an empty one ends this. */
 export function keepDraft(text: string): void {
   draft = text.trim() === "" ? "" : text;
-  if (draft === "") {
+  if (phone) {
+    localStorage.setItem(NAME, draft);
+  } else if (draft === "") {
     removeEventListener("beforeunload", askFirst);
   } else {
     addEventListener("beforeunload", askFirst);

@@ -2,6 +2,7 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ask, isReachable } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import type { NamedList, NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Tell } from "../circles/tell.tsx";
@@ -41,7 +42,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const { hits, near, named } = useMeant(isAll ? "" : text, circle?.id ?? null);
   const meant = hits.filter((hit) => !shown.items.some(({ node }) => node.key === hit.node.key)).slice(0, MOST_MEANT);
   const isEmpty = words === "";
-  const isAway = !isReachable.value;
+  const isAway = !isReachable.value && !phone;
 
   const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(isAll ? [] : [NEW]), ...meant.map(idOfHit)];
   const chosen = isEmpty ? undefined : (choices.find((id) => id === picked) ?? firstChoice(shown, isAll));
@@ -60,7 +61,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   };
   /** Returns the new thought, or null if the person must first see that this name is taken. */
   const keep = async (hasSeenTwin: boolean) => {
-    if (!hasSeenTwin && hasTwin(await latest())) {
+    if (!hasSeenTwin && !phone && hasTwin(await latest())) {
       setPicked(NEW);
       return null;
     }
@@ -98,7 +99,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     }
     if (event.key === "Enter") {
       event.preventDefault();
-      wantsNew.current = !isAll && (event.ctrlKey || event.metaKey);
+      wantsNew.current = !isAll && (event.ctrlKey || event.metaKey || (phone !== null && chosen === NEW));
       void (isEmpty || enter());
     } else if (step && chosen && (!text.includes("\n") || field.current?.selectionStart === text.length)) {
       const next = choices[choices.indexOf(chosen) + step];
@@ -115,7 +116,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     void (ahead.endsWith("\n") && !isEmpty && enter());
   }, []);
   useLayoutEffect(() => {
-    if (isAway || keptDraft() !== "") {
+    if (isAway || phone || keptDraft() !== "") {
       keepDraft(text);
     }
   }, [text, isAway]);
@@ -167,6 +168,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
             <Choice id={NEW} chosen={chosen} disabled={isEmpty} onClick={() => keepAndOpen(isTwin)}>
               {isTwin ? finding.keepTwin : finding.keep}
             </Choice>
+            {phone && <phone.Photo text={words} onKept={(key) => leave("thought", key)} />}
             {circle && (
               <Button kind="others" disabled={isEmpty} onClick={async () => setTold(await keep(isTwin))}>
                 {texts.say.tell(circle.name)}
@@ -198,17 +200,17 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
           </ul>
         </section>
       )}
-      {!isAll && <p class="say-keys faint">{finding.keys}</p>}
-      <ModelOffer />
+      {!isAll && !phone && <p class="say-keys faint">{finding.keys}</p>}
+      {!phone && <ModelOffer />}
       <FromScript>{`fractality add "…"\nfractality search "…"`}</FromScript>
       {told && circle && <Tell node={told} circle={circle} onClose={() => go("thought", told.key)} />}
     </section>
   );
 }
 
-/** Returns what Enter does if nothing was picked: it opens the best hit that is written. */
+/** Returns what Enter does if nothing was picked: it opens the best hit that is written. On a phone it keeps. */
 function firstChoice({ items }: Worded, isAll: boolean): string | undefined {
-  const first = items.find((hit) => isAll || !isUnwritten(hit));
+  const first = items.find((hit) => isAll || !(phone || isUnwritten(hit)));
   return first ? idOfHit(first) : isAll ? undefined : NEW;
 }
 

@@ -3,6 +3,7 @@
 import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Problem } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
 import { Resting, useAnswer } from "../api/use_answer.ts";
 import { isReady, setup } from "../first_run/setup.ts";
@@ -31,7 +32,7 @@ const FIRST_RUN: Screen = {
 
 export function Frame() {
   if (session.value === null) {
-    return <SignIn />;
+    return phone ? <phone.Pairing /> : <SignIn />;
   }
   if (isReady.value) {
     return <SignedIn />;
@@ -66,12 +67,13 @@ function SignedIn() {
         {screen && <Opened key={name} screen={screen} names={names} />}
         <div class="cards" hidden={screen !== undefined}>
           <OtherVersions />
-          {screen === undefined && <FolderCards />}
-          {screen === undefined && <ModelCard />}
+          {screen === undefined && !phone && <FolderCards />}
+          {screen === undefined && !phone && <ModelCard />}
         </div>
       </main>
       {dialog.value === "palette" && <Later load={async () => (await import("../palette/palette.tsx")).Palette} />}
       {dialog.value === "keys" && <Later load={async () => (await import("../palette/palette.tsx")).Keys} />}
+      {phone && <phone.Standing />}
       <NoticeLine />
       <Tabs current={name} />
     </>

@@ -18,5 +18,10 @@ const policy = (
 
 /** Starts a worker; `address` comes from `import address from "worker:./NAME.ts"`. */
 export function ownWorker(address: string): Worker {
-  return new Worker(policy?.createScriptURL(address) ?? new URL(address, import.meta.url));
+  return new Worker(ownScript(address));
+}
+
+/** Returns the address of a script beside this one, as the policy lets a worker have it. */
+export function ownScript(address: string): string | URL {
+  return policy?.createScriptURL(address) ?? new URL(address, import.meta.url);
 }

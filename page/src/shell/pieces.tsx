@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { Problem } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { texts } from "../texts/texts.ts";
 import { Ember } from "./ember.tsx";
@@ -95,7 +96,7 @@ export function ErrorLine({ problem, onRetry }: { problem: Problem | null; onRet
 
 /** Shows, at the foot of a screen, the commands that do the same. */
 export function FromScript({ children }: { children: string }) {
-  return (
+  return phone ? null : (
     <details class="from-script">
       <summary>{texts.common.script}</summary>
       <pre>{children}</pre>

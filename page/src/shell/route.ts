@@ -11,14 +11,14 @@ export const place = signal<Place>(["land"]);
 /** Goes to a place, so that "back" leads here again. Who is there already begins there anew. */
 export function go(...to: Place): void {
   if (addressTo(...to) !== addressTo(...place.value)) {
-    history.pushState(to, "", `/${shownAddress(to)}`);
+    history.pushState(to, "", location.pathname + shownAddress(to));
   }
   place.value = to;
 }
 
 /** Puts a place where the present one was. */
 export function goInstead(...to: Place): void {
-  history.replaceState(to, "", `/${shownAddress(to)}`);
+  history.replaceState(to, "", location.pathname + shownAddress(to));
   place.value = to;
 }
 

@@ -1,6 +1,7 @@
 // The top bar: the name, the one field, the circle, and on how many devices all is safe.
 
 import { isReachable } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import type { Status } from "../api/schema.ts";
 import { texts } from "../texts/texts.ts";
@@ -12,7 +13,8 @@ import { hasUnsaved } from "./unsaved.ts";
 export function TopBar() {
   const { value: status } = useAnswer("GET /v1/status", {}, ({ type }) => /^(?:sync|peer|circle|consensus)\./.test(type));
   const circle = status?.circles.find(({ state }) => state === "active");
-  const doubt = hasUnsaved.value ? texts.shell.notSaved : isReachable.value ? null : texts.shell.noAnswer;
+  const unsure = phone?.isOnlyHere() ? phone.words.onlyHere : isReachable.value ? null : texts.shell.noAnswer;
+  const doubt = hasUnsaved.value ? texts.shell.notSaved : unsure;
   return (
     <header class="top-bar">
       <div class="top-begin">

@@ -327,7 +327,7 @@ export const de: Texts = {
       showNew: "Neuen Code zeigen",
       scan: "Code zum Scannen",
       how: (minutes) =>
-        `Scanne das mit dem neuen Gerät, oder tippe die Wörter dort ein. Sie gelten einmal, noch ${minutes === 1 ? "eine Minute" : `${minutes} Minuten`}.`,
+        `Tippe diese Wörter auf dem anderen Rechner ein. Sie gelten einmal, noch ${minutes === 1 ? "eine Minute" : `${minutes} Minuten`}.`,
       address: "Findet es dieses nicht, braucht es auch die Adresse:",
       relay: "Aus einem anderen Netz:",
       joining: (name) => `„${name}“ kommt dazu`,
@@ -381,7 +381,7 @@ export const de: Texts = {
       made: "Die Sicherung ist bei deinen Downloads. Bewahre sie auf einem anderen Datenträger auf.",
     },
     browsers: {
-      title: "Browser",
+      title: "Browser und Telefone",
       about: "In diesen bist du angemeldet. Sie zeigen alle deine Gedanken, solange Fractality läuft.",
       called: (name) =>
         name

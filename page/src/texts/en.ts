@@ -312,7 +312,7 @@ export const en = {
       showNew: "Show a new code",
       scan: "Code to scan",
       how: (minutes: number) =>
-        `Scan this with the new device, or type the words there. They work once, for ${minutes === 1 ? "one more minute" : `${minutes} more minutes`}.`,
+        `Type these words on the other computer. They work once, for ${minutes === 1 ? "one more minute" : `${minutes} more minutes`}.`,
       address: "If it does not find this one, it needs the address, too:",
       relay: "From another network:",
       joining: (name: string) => `${name} is joining`,
@@ -366,7 +366,7 @@ export const en = {
       made: "The backup is among your downloads. Keep it on another disk.",
     },
     browsers: {
-      title: "Browsers",
+      title: "Browsers and phones",
       about: "Those in which you are signed in. They show all your thoughts while Fractality runs.",
       /** The daemon says `Firefox on Linux`. */
       called: (name: string) => name,

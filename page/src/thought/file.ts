@@ -1,7 +1,8 @@
 // The files of thoughts: how they are added, and how a browser gets them.
 
 import { signal } from "@preact/signals";
-import { ask, send } from "../api/client.ts";
+import { Problem, ask, send } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { tell } from "../shell/notice.tsx";
 import { save } from "../shell/saving.tsx";
@@ -12,6 +13,9 @@ import { texts } from "../texts/texts.ts";
 export const ATTACHMENT = "attachment";
 
 const CREATED = 201;
+const ACCEPTED = 202;
+/** A phone holds a whole file in its memory, to send it or to show it. */
+export const MOST_ON_PHONE = 32 * 1024 * 1024;
 
 /** What a node of the type `file` says about its file. */
 export interface FileOfNode {
@@ -58,19 +62,25 @@ export async function attach({ key, label }: Pick<NodeDocument, "key" | "label">
   if (status === CREATED) {
     await tellUndoable(texts.files.added(name));
   } else if (status !== 0) {
-    tell(texts.files.isThere(name));
+    tell(status === ACCEPTED ? texts.files.added(name) : texts.files.isThere(name));
   }
 }
 
 /** Returns an address of a file that works for an hour, also in elements that send no token. */
-export async function addressOfFile({ hash }: FileOfNode): Promise<string> {
-  const path = `/v1/files/${hash}`;
+export async function addressOfFile(file: FileOfNode): Promise<string> {
+  if (phone) {
+    return pictureOf(file, new AbortController().signal); // no address leads through its link
+  }
+  const path = `/v1/files/${file.hash}`;
   const { ticket } = await ask("POST /v1/tickets", { body: { path } });
   return `${path}?ticket=${encodeURIComponent(ticket)}`;
 }
 
 /** Returns an address of a picture within this page; whoever asks revokes it. */
-export async function pictureOf({ hash }: FileOfNode, signal: AbortSignal): Promise<string> {
+export async function pictureOf({ hash, size }: FileOfNode, signal: AbortSignal): Promise<string> {
+  if (phone && size > MOST_ON_PHONE) {
+    throw new Problem(phone.words.tooLarge, 413);
+  }
   const response = await send("GET /v1/files/{hash}", { path: { hash }, signal });
   return URL.createObjectURL(await response.blob());
 }

@@ -2,6 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { type Problem, ask } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { CircleDocument, DeviceDocument, NodeDocument } from "../api/schema.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
@@ -45,7 +46,7 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
       version={node.version}
       onRename={(label) => rename(node, label)}
       canGrow
-      foot={safetyOf(node, devices)}
+      foot={phone?.isOnlyHere(key) ? phone.words.onlyHere : safetyOf(node, devices)}
     >
       <Life node={node} />
       <Backlinks key={`backlinks of ${key}`} of={key} />
@@ -99,7 +100,7 @@ function Ways({ node, devices, circles }: WaysProps) {
           {texts.thought.tell(circle.name)}
         </Button>
       ))}
-      <Button onClick={() => setOpen("map")}>{words.ask}</Button>
+      {!phone && <Button onClick={() => setOpen("map")}>{words.ask}</Button>}
       <Button onClick={() => setOpen("past")}>{texts.past.title}</Button>
       <Button onClick={remove}>{texts.several.delete}</Button>
       {open === "past" && <Past node={node} devices={devices} onClose={close} />}

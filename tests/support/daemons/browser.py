@@ -16,7 +16,7 @@ NARROW: Final = (390, 844)
 _PATIENCE_MS: Final = 60_000
 """On a busy machine the page waits for its turn. Only a failure lasts so long."""
 _AXE: Final = Path(__file__).parents[3] / "page/node_modules/axe-core/axe.min.js"
-_FLAGS: Final = (
+FLAGS: Final = (
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-gpu",
@@ -26,17 +26,23 @@ _FLAGS: Final = (
 )
 
 
+def chromium_program() -> str:
+    """Return this machine's Chromium, and give its pages time to answer."""
+    program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
+    assert program is not None, "Needed first: scripts/debian chromium-headless-shell"
+    expect.set_options(timeout=_PATIENCE_MS)
+    return program
+
+
 @contextmanager
 def chromium() -> Iterator[Browser]:
     """Run this machine's Chromium until the block ends.
 
     The one without windows opens a page in half the time.
     """
-    program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
-    assert program is not None, "Needed first: scripts/debian chromium-headless-shell"
-    expect.set_options(timeout=_PATIENCE_MS)
+    program = chromium_program()
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=program, args=_FLAGS)
+        browser = playwright.chromium.launch(executable_path=program, args=FLAGS)
         try:
             yield browser
         finally:
@@ -59,14 +65,14 @@ def signed_in(
         page = context.new_page()
         faults: list[str] = []
         page.on("pageerror", lambda error: faults.append(repr(error)))
-        page.on("console", lambda said: _note(said, faults))
+        page.on("console", lambda said: note_fault(said, faults))
         page.goto(one_time_address(api))
         expect(page.get_by_role("banner")).to_be_visible()
         yield page
         assert not faults, faults
 
 
-def _note(said: ConsoleMessage, faults: list[str]) -> None:
+def note_fault(said: ConsoleMessage, faults: list[str]) -> None:
     """Note an error, but not that a request was refused: the page tells of that."""
     is_refusal = said.text.startswith(
         ("Failed to load resource", "WebSocket connection")

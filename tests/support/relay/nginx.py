@@ -14,7 +14,8 @@ from pathlib import Path
 from typing import Final
 
 from cryptography import x509
-from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+from cryptography.hazmat.primitives.asymmetric import ec
+from cryptography.hazmat.primitives.hashes import SHA256
 from cryptography.hazmat.primitives.serialization import (
     Encoding,
     NoEncryption,
@@ -39,16 +40,19 @@ http {{
 
 
 @contextmanager
-def nginx(folder: Path, *relay_ports: int, plain_host: str = "") -> Iterator[int]:
-    """Run nginx before the processes of a relay; yield its port on 127.0.0.1.
+def nginx(
+    folder: Path, *relay_ports: int, plain_host: str = "", host: str = "127.0.0.1"
+) -> Iterator[int]:
+    """Run nginx before the processes of a relay; yield its port on `host`.
 
     With `plain_host` it listens there instead, without TLS.
     `certificate.pem` in the folder is the authority that a client has to trust.
     """
     program = shutil.which("nginx", path=f"{os.environ['PATH']}:/usr/sbin")
     assert program is not None, "nginx is needed: Debian's package nginx has it"
-    write_certificate(folder)
-    with socket.create_server((plain_host or "127.0.0.1", 0)) as listener:
+    if not (folder / "certificate.pem").exists():
+        write_certificate(folder, host)
+    with socket.create_server((plain_host or host, 0)) as listener:
         port = listener.getsockname()[1]
         configuration = folder / "nginx.conf"
         server = documented_server(folder, port, relay_ports[0])
@@ -56,6 +60,7 @@ def nginx(folder: Path, *relay_ports: int, plain_host: str = "") -> Iterator[int
             server = with_upstream(server, relay_ports)
         if plain_host:
             server = server.replace(f"127.0.0.1:{port} ssl", f"{plain_host}:{port}")
+        server = server.replace(f"127.0.0.1:{port} ssl", f"{host}:{port} ssl")
         configuration.write_text(_WHOLE.format(folder=folder, server=server))
         running = subprocess.Popen(
             [program, "-e", folder / "error.log", "-c", configuration],
@@ -98,12 +103,12 @@ def with_upstream(server: str, ports: Sequence[int]) -> str:
     return str(upstream) + re.sub(r"proxy_pass .*;", passing, server)
 
 
-def write_certificate(folder: Path) -> None:
-    """Write a certificate for 127.0.0.1 that is its own authority, and its key."""
-    key = Ed25519PrivateKey.generate()
+def write_certificate(folder: Path, host: str = "127.0.0.1") -> None:
+    """Write a certificate for a host that is its own authority, and its key."""
+    key = ec.generate_private_key(ec.SECP256R1())  # browsers take no Ed25519
     name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "a relay's test")])
     now = datetime.now(UTC)
-    address = x509.IPAddress(IPv4Address("127.0.0.1"))
+    address = x509.IPAddress(IPv4Address(host))
     certificate = (
         x509.CertificateBuilder(
             issuer_name=name,
@@ -115,7 +120,7 @@ def write_certificate(folder: Path) -> None:
         )
         .add_extension(x509.SubjectAlternativeName([address]), critical=False)
         .add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
-        .sign(key, None)
+        .sign(key, SHA256())
     )
     private = key.private_bytes(Encoding.PEM, PrivateFormat.PKCS8, NoEncryption())
     (folder / "key.pem").write_bytes(private)

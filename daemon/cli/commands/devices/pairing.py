@@ -162,7 +162,7 @@ def _print_invitation(opened: Document) -> None:
     code = safe_line(opened["code"])
     click.echo("Enter this code on the other device within ten minutes:\n")
     click.secho(f"    {code}\n", bold=True)
-    _print_qr_code(opened["link"])
+    print_qr_code(opened["link"])
     click.echo(f"Run there: fractality join {code}")
     if opened["endpoint"]:
         address = safe_line(opened["endpoint"])
@@ -176,7 +176,7 @@ def _print_invitation(opened: Document) -> None:
     click.echo()
 
 
-def _print_qr_code(link: str) -> None:
+def print_qr_code(link: str) -> None:
     """Draw the QR code if the output is a terminal that is wide enough."""
     if not sys.stdout.isatty():
         return

@@ -14,6 +14,7 @@ import click
 from crdt.errors import StoreError
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.session import default_home
+from daemon.phones.app_files import app_files
 from daemon.services.notify import READY, notify
 from fractality_client import platform
 from transport.relay.relay_address import RELAY_PORT
@@ -34,6 +35,9 @@ _NEEDS_LINUX: Final = (
 _NO_STANDBY: Final = (
     "The relay's own database has no standby: --read-dsn needs --dsn. Nothing was"
     " changed."
+)
+_NO_HTTPS: Final = (
+    "Phones install the app only over HTTPS: --phone-app needs --behind-proxy."
 )
 _NOT_INSTALLED: Final = (
     "The packages of the relay are not installed; nothing was changed. Install them:"
@@ -138,6 +142,12 @@ def _checked_address(_: object, __: object, given: str | None) -> str | None:
     help="A reverse proxy passes visitors on.",
 )
 @click.option(
+    "--phone-app",
+    is_flag=True,
+    help="Serve the app for phones at /app/. Who installs it from there trusts this"
+    " relay with all that the phone can read. Needs --behind-proxy.",
+)
+@click.option(
     "--open-circles",
     is_flag=True,
     help="Let members bring circles that this relay may read, and serve their maps.",
@@ -168,6 +178,7 @@ def run(
     pass_rate: int,
     behind_proxy: bool,
     open_circles: bool,
+    phone_app: bool,
     **as_given: Any,
 ) -> None:
     """Run a relay: an always-on place for sealed changes, which it cannot read.
@@ -178,6 +189,8 @@ def run(
     """
     if read_dsn is not None and dsn is None:
         raise click.UsageError(_NO_STANDBY)
+    if phone_app and not behind_proxy:
+        raise click.UsageError(_NO_HTTPS)
     with needing_packages():
         from relay.database.standby import StandbyOptions
         from relay.meetings.passing import PassLimits
@@ -191,6 +204,7 @@ def run(
         attachment_bytes=attachments * _MEBIBYTE,
         is_behind_proxy=behind_proxy,
         has_open_circles=open_circles,
+        phone_app=app_files() if phone_app else None,
         pass_limits=PassLimits(pass_links, pass_rate * 1024),
         stun_host=host or _EVERYWHERE,  # no proxy passes UDP on
         **as_given,

@@ -1,0 +1,59 @@
+"""Stores the phones of this device, and how much of their outboxes it has taken."""
+
+from collections.abc import Sequence
+
+import apsw
+import msgspec
+
+from crdt.confidential import Confidential
+from crdt.keys.crypto import device_id
+
+
+class Phone(Confidential, frozen=True, array_like=True):
+    """The right of one phone to use a part of the API."""
+
+    key: bytes
+    """The public key by which it proves itself."""
+    secret: bytes
+    """Known to the two alone; who lacks it gets no answer."""
+    name: str
+    created_ms: int
+    used_ms: int
+    """Time of its last request, exact to an hour; or that of its end."""
+    is_ended: bool = False
+    """Such a phone is kept for a while, to tell it so."""
+
+    @property
+    def id(self) -> str:
+        """Its name in the API."""
+        return device_id(self.key)[:8].hex()
+
+
+def read_phones(connection: apsw.Connection) -> list[Phone]:
+    """Return the stored phones."""
+    query = "SELECT value FROM setting WHERE name = 'phones'"
+    row = connection.execute(query).fetchone()
+    return [] if row is None else msgspec.msgpack.decode(row[0], type=list[Phone])
+
+
+def write_phones(connection: apsw.Connection, phones: Sequence[Phone]) -> None:
+    """Replace the stored phones, in the caller's transaction."""
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES ('phones', ?)",
+        (msgspec.msgpack.encode(phones),),
+    )
+
+
+def read_taken(connection: apsw.Connection, phone: Phone) -> int:
+    """Return how many entries of a phone's outbox are in the graph."""
+    query = "SELECT value FROM setting WHERE name = ?"
+    row = connection.execute(query, (f"phone {phone.id}",)).fetchone()
+    return 0 if row is None else int(row[0])
+
+
+def write_taken(connection: apsw.Connection, phone: Phone, count: int) -> None:
+    """Store that number, in the transaction that writes the last of these entries."""
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+        (f"phone {phone.id}", count),
+    )

@@ -1,0 +1,96 @@
+"""Knows the phones of this device, and the tokens with which it asks for them.
+
+Rule: a token never leaves the daemon. It is added to the requests of a phone that has
+proved its key, and is another one at each start.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from typing import Final
+
+from msgspec.structs import replace
+
+from crdt.errors import ConflictError
+from crdt.store.phones import Phone
+from daemon.access.secrets import TOKEN_BYTES, secret_hash, secret_text
+
+MAX_PHONES: Final = 8
+ENDED_MS: Final = 30 * 24 * 3600 * 1000
+"""For so long an ended phone is told so if it comes."""
+_USE_STEP_MS: Final = 3600 * 1000
+
+
+class Phones:
+    """Adds and ends phones, and finds that of a token."""
+
+    def __init__(
+        self, stored: Iterable[Phone], randomness: Callable[[int], bytes]
+    ) -> None:
+        self.known = {each.id: each for each in stored}
+        """Also those that were ended, by id."""
+        self.on_change: Callable[[], None] = lambda: None
+        self._randomness = randomness
+        self._ids: dict[bytes, str] = {}
+        """By the hash of a token."""
+        self._tokens: dict[str, str] = {}
+        self._is_stored = True
+
+    @property
+    def paired(self) -> list[Phone]:
+        """Those that were not ended."""
+        return [each for each in self.known.values() if not each.is_ended]
+
+    def token(self, phone: Phone) -> str:
+        """Return the token for the requests of a phone."""
+        if phone.id not in self._tokens:
+            self._tokens[phone.id] = secret_text(self._randomness(TOKEN_BYTES))
+            self._ids[secret_hash(self._tokens[phone.id])] = phone.id
+        return self._tokens[phone.id]
+
+    def admitted(self, token: str, now_ms: int) -> Phone | None:
+        """Return the phone of a token, and note that it is used; None if none is."""
+        found = self.known.get(self._ids.get(secret_hash(token), ""))
+        if found is None or found.is_ended:
+            return None
+        if now_ms - found.used_ms >= _USE_STEP_MS:
+            self.known[found.id] = replace(found, used_ms=now_ms)
+            self.store_anew()
+        return found
+
+    def check_room(self) -> None:
+        """Raise `ConflictError` if no further phone can be added."""
+        if len(self.paired) >= MAX_PHONES:
+            message = (
+                f"This device has {MAX_PHONES} phones, and can have no more. End one:"
+                " 'fractality sessions' lists them."
+            )
+            raise ConflictError(message)
+
+    def put(self, phone: Phone) -> None:
+        """Add a phone, or replace it."""
+        self.known[phone.id] = phone
+        self.store_anew()
+        self.on_change()
+
+    def end(self, phone_id: str, now_ms: int) -> bool:
+        """End a phone; return whether one with this id was paired."""
+        found = self.known.get(phone_id)
+        if found is None or found.is_ended:
+            return False
+        self.put(replace(found, used_ms=now_ms, is_ended=True))
+        return True
+
+    def forget_ended(self, now_ms: int) -> None:
+        """Forget the phones that were ended long ago."""
+        for each in list(self.known.values()):
+            if each.is_ended and now_ms - each.used_ms >= ENDED_MS:
+                del self.known[each.id]
+                self.store_anew()
+
+    def take_unstored(self) -> Sequence[Phone] | None:
+        """Return all phones if they have changed since the last call, else None."""
+        was_stored, self._is_stored = self._is_stored, True
+        return None if was_stored else tuple(self.known.values())
+
+    def store_anew(self) -> None:
+        """Let all phones be stored."""
+        self._is_stored = False

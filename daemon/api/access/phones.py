@@ -1,0 +1,192 @@
+"""The routes by which a phone is paired, and by which it hands in its outbox."""
+
+import asyncio
+from collections.abc import AsyncIterator, Iterator
+from functools import partial
+from http import HTTPStatus
+from typing import Annotated, Final
+
+import msgspec
+from aiohttp import web
+
+from crdt.confidential import Confidential
+from crdt.errors import ConflictError, InvalidError, PeerError
+from crdt.graph.commands import AddNode, Executable, PutEdge
+from crdt.ids import NodeKey
+from crdt.store.phones import Phone, read_taken
+from daemon.access.programs import NotGrantedError
+from daemon.api.files import key_of_file
+from daemon.api.graph.named import linking, named_in
+from daemon.api.routing import Call, json_response, read_limited, route
+from daemon.api.shapes import Request
+from daemon.files.described import UNKNOWN_TYPE, file_metadata
+from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
+from daemon.interchange.timestamps import format_time
+from daemon.phones.app_files import app_address, check_host
+from daemon.phones.entries import MAX_ENTRY_BYTES, OutboxEntry, read_entry, take_entry
+from daemon.phones.invitation import InvitationState
+
+_MOST_ADDRESSES: Final = 4
+"""In a QR code; with more it would be hard to scan."""
+_NO_HOST: Final = (
+    "A phone installs the app from an HTTPS address, and none is set. Write it by"
+    " 'fractality phone files FOLDER', put the files on a web host that you trust, and"
+    " name its address: fractality phone add --app URL"
+)
+
+
+class PhoneInvitationContent(Request, frozen=True):
+    """Where the app is, unless that is set already."""
+
+    app: Annotated[str, msgspec.Meta(max_length=256)] | None = None
+
+
+class PhoneCode(Confidential, frozen=True):
+    """A code with which one phone can ask to be paired."""
+
+    app: str
+    """The address from which the phone installs the app."""
+    address: str
+    """Of this device; it is typed together with the code."""
+    code: str
+    link: str
+    """Has all of these, for a QR code."""
+    qr: str
+    """That code, as SVG."""
+    expires_at: str
+
+
+class PhoneInvitationDocument(msgspec.Struct, frozen=True):
+    """What has come of the last code for a phone."""
+
+    state: InvitationState
+    """`asking` waits for the person. Without a code it is `over`."""
+    name: str | None
+    """Of the phone that asks or is paired."""
+    check: str | None
+    """Six digits that this phone shows, too."""
+    app: str | None
+
+
+class PhoneConfirmation(Request, frozen=True):
+    """The digits that the person has compared with those on the phone."""
+
+    check: Annotated[str, msgspec.Meta(max_length=6)]
+
+
+class OutboxDocument(msgspec.Struct, frozen=True):
+    """How far the outbox of a phone is on this device's disk."""
+
+    taken: int
+
+
+@route("POST /v1/phones/invitation", "Get a code for a phone", {201: PhoneCode})
+async def post_invitation(call: Call, body: PhoneInvitationContent) -> web.Response:
+    """Return a new code; the last one ends."""
+    from daemon.pairing.qr_code import svg
+
+    phones = call.service.phones
+    app = phones.app.address if body.app is None else app_address(body.app)
+    if app is None:
+        raise ConflictError(_NO_HOST, "app")
+    if app != phones.app.address:
+        await asyncio.to_thread(check_host, app)
+        phones.app.keep(app)
+        phones.app.address = app
+    code, expires_ms = await phones.invite()
+    addresses = phones.addresses()[:_MOST_ADDRESSES]
+    link = f"{app}#pair={','.join((code, *addresses))}"
+    found = PhoneCode(app, addresses[0], code, link, svg(link), format_time(expires_ms))
+    return json_response(found, HTTPStatus.CREATED)
+
+
+@route(
+    "GET /v1/phones/invitation",
+    "Get what has come of the code for a phone",
+    {200: PhoneInvitationDocument},
+)
+async def get_invitation(call: Call) -> web.Response:
+    """Return whether a phone asks to be paired."""
+    phones = call.service.phones
+    last = phones.invitation
+    name = None if last.phone is None else last.phone.name
+    state = last.state(call.service.wall_ms())
+    found = PhoneInvitationDocument(state, name, last.check or None, phones.app.address)
+    return json_response(found)
+
+
+@route("POST /v1/phones", "Pair the phone that asks", {204: None})
+async def post_phone(call: Call, body: PhoneConfirmation) -> web.Response:
+    """Pair the phone that shows these digits. It is ended like a session."""
+    await call.service.phones.confirm(body.check)
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route("DELETE /v1/phones/invitation", "End the code for a phone", {204: None})
+async def delete_invitation(call: Call) -> web.Response:
+    """End the code, and refuse the phone that asks."""
+    call.service.phones.cancel()
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route(
+    "GET /v1/phones/outbox",
+    "Get how much of a phone's outbox is taken",
+    {200: OutboxDocument},
+)
+async def get_outbox(call: Call) -> web.Response:
+    """Return how many entries of the asking phone are on the disk."""
+    return json_response(OutboxDocument(await _taken(call)))
+
+
+@route(
+    "POST /v1/phones/outbox",
+    "Hand in the next entry of a phone's outbox",
+    {200: OutboxDocument},
+    stream="application/octet-stream",
+)
+async def post_outbox(call: Call) -> web.Response:
+    """Carry out an entry that the phone has signed, if it is the next one."""
+    service, phone = call.service, _phone(call)
+    signed = await read_limited(call.request, MAX_ENTRY_BYTES)
+    try:
+        entry, file = await asyncio.to_thread(read_entry, phone, signed)
+    except PeerError as error:
+        raise InvalidError("entry", str(error)) from None
+    named = (
+        (await named_in(service, entry.label)).items if entry.kind == "thought" else []
+    )
+    files = [await _file(call, entry, file)] if entry.kind == "file" else []
+
+    def further(key: str) -> Iterator[Executable]:
+        yield from linking(key, named)
+        for node in files:
+            yield from (node, PutEdge(key, node.key, ATTACHED))
+
+    take = partial(take_entry, phone=phone, entry=entry, further=further)
+    async with service.text_links.edited(NodeKey(entry.key), entry.read):
+        await service.owner.run(partial(take, now_ms=service.wall_ms()))
+    return json_response(OutboxDocument(await _taken(call)))
+
+
+async def _file(call: Call, entry: OutboxEntry, file: bytes) -> AddNode:
+    """Store the file of an entry; return what adds its node."""
+
+    async def whole() -> AsyncIterator[bytes]:
+        yield file
+
+    added, name = await call.service.files.add(whole()), entry.name.strip() or "file"
+    metadata = file_metadata(added, entry.type or UNKNOWN_TYPE)
+    return AddNode(key_of_file(call, name, added.hash), name, FILE_TYPE, metadata)
+
+
+async def _taken(call: Call) -> int:
+    read = partial(read_taken, phone=_phone(call))
+    return await call.service.owner.run(lambda replica: replica.read_store(read))
+
+
+def _phone(call: Call) -> Phone:
+    if not isinstance(call.holder, Phone):
+        message = "Only a phone has an outbox."
+        raise NotGrantedError(message)
+    return call.holder

@@ -1,0 +1,72 @@
+"""Names the files of the app for phones: those of the page, and a few of its own."""
+
+import shutil
+from pathlib import Path
+from typing import Final
+from urllib.parse import urlsplit
+
+import daemon
+from crdt.errors import ConflictError, InvalidError
+
+_SITE: Final = Path(daemon.__file__).with_name("page") / "site"
+_MANIFEST: Final = "manifest.json"
+_ASK_SECONDS: Final = 10
+_MANIFEST_BYTES: Final = 4096
+
+
+def app_files() -> dict[str, Path]:
+    """Return the files by their names on a host, or raise `ConflictError`."""
+    if not (_SITE / "phone" / _MANIFEST).is_file():
+        message = "This installation has no app for phones: its page was not built."
+        raise ConflictError(message)
+    shared = {f"files/{each.name}": each for each in (_SITE / "files").iterdir()}
+    return shared | {each.name: each for each in (_SITE / "phone").iterdir()}
+
+
+def write_app(folder: Path) -> None:
+    """Write the files into a folder that is new, empty, or has a former app."""
+    files, manifest = app_files(), folder / _MANIFEST
+    is_ours = manifest.is_file() and _is_ours(manifest.read_bytes())
+    if not is_ours and any(not each.name.startswith(".") for each in folder.glob("*")):
+        raise InvalidError("folder", "has other files; name a new or an empty one")
+    (folder / "files").mkdir(parents=True, exist_ok=True)
+    for name, path in files.items():
+        shutil.copyfile(path, folder / name)
+
+
+def app_address(text: str, field: str = "app") -> str:
+    """Return the address of a host with a slash at its end, or raise `InvalidError`."""
+    address = text.strip().removesuffix("index.html").rstrip("/") + "/"
+    try:
+        parts = urlsplit(address)
+        is_host = parts.scheme == "https" and parts.hostname and parts.port != 0
+    except ValueError:
+        is_host = False
+    if not is_host or not all(
+        "!" <= each <= "~" and each not in "?#@" for each in address
+    ):
+        raise InvalidError(field, "must be an address like https://notes.example.org/")
+    return address
+
+
+def check_host(address: str) -> None:
+    """Raise `ConflictError` unless the app is at an address. This waits for it."""
+    from http.client import HTTPException
+    from urllib.request import urlopen
+
+    try:
+        with urlopen(address + _MANIFEST, timeout=_ASK_SECONDS) as answer:  # noqa: S310  # it is https
+            is_there = _is_ours(answer.read(_MANIFEST_BYTES))
+    except (OSError, HTTPException, ValueError):
+        is_there = False
+    if not is_there:
+        message = (
+            "The app is not at this address, or this device does not trust its"
+            " certificate. Nothing was changed. Put the files of 'fractality phone"
+            " files' there first."
+        )
+        raise ConflictError(message)
+
+
+def _is_ours(manifest: bytes) -> bool:
+    return b'"name": "Fractality"' in manifest

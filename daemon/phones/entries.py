@@ -1,0 +1,147 @@
+"""Writes what a phone has caught or edited into the graph: each entry exactly once.
+
+Specification: docs/protocol/phone.md. Rules of this file:
+
+1. Entries count from 1, and only the next one is taken. Its number is stored in its own
+   transaction. So whoever repeats or withholds an entry changes nothing.
+2. No text is refused. What its thought cannot take becomes a thought of its own.
+"""
+
+from collections.abc import Callable, Iterable, Sequence
+from functools import partial
+from hashlib import sha256
+from typing import Annotated, Final, Literal
+
+import msgspec
+
+from crdt.errors import RefusedError
+from crdt.graph.commands import (
+    Executable,
+    ImportNode,
+    MergeBody,
+    PatchNode,
+    PutBody,
+    RestoreNode,
+)
+from crdt.graph.origin import became
+from crdt.graph.records import Node
+from crdt.ids import MAX_LABEL_BYTES, check_key
+from crdt.keys.crypto import SIGNATURE_BYTES, Domain, verify_signature
+from crdt.read_model.rows import read_node
+from crdt.replica.replica import Replica
+from crdt.store.database import Connection
+from crdt.store.phones import Phone, read_taken, write_taken
+from fractality_client.new_keys import END_BYTES, new_key
+from transport.phones.frames import read_content
+
+MAX_ENTRY_BYTES: Final = 33 * 1024 * 1024
+"""A file of 32 MiB, and what is said about it."""
+_HEAD: Final = SIGNATURE_BYTES + 4
+_SHORT_LABEL: Final = 120
+
+
+class OutboxEntry(msgspec.Struct, frozen=True):
+    """A new thought, or a change of one: its text, its label, or a file for it."""
+
+    kind: Literal["thought", "text", "label", "file"]
+    number: Annotated[int, msgspec.Meta(ge=1)]
+    time: Annotated[int, msgspec.Meta(ge=0)]
+    """When it was made, by the clock of the phone, in milliseconds since 1970."""
+    key: str
+    label: str
+    read: str = ""
+    """The text that the phone had before."""
+    text: str = ""
+    name: Annotated[str, msgspec.Meta(max_length=255)] = ""
+    type: str = ""
+    """The media type of the file."""
+
+
+def read_entry(phone: Phone, signed: bytes) -> tuple[OutboxEntry, bytes]:
+    """Return an entry and its file. Raises a `PeerError` or `InvalidError`."""
+    signature, digest = signed[:SIGNATURE_BYTES], sha256(signed[SIGNATURE_BYTES:])
+    verify_signature(Domain.PHONE_ENTRY, phone.key, signature, digest.digest())
+    end = _HEAD + int.from_bytes(signed[SIGNATURE_BYTES:_HEAD])
+    entry = read_content(signed[_HEAD:end], OutboxEntry)
+    check_key(entry.key)
+    return entry, signed[end:]
+
+
+def thought_of(
+    replica: Replica, entry: OutboxEntry, now_ms: int
+) -> tuple[str, list[Executable]]:
+    """Return the key of an entry's thought, and the commands that make it visible.
+
+    As between devices, an edit outlives a deletion that it did not know of.
+    """
+    node, passed = _node(replica, entry.key), {entry.key}
+    if entry.kind == "thought" and node is not None:
+        # It was taken before the phone was paired anew, or its key is in use.
+        is_same = entry.time == node.created_ms or entry.label == node.label
+        return (node.key, []) if is_same else _apart(entry, now_ms)
+    while node and node.deleted_ms and (heir := became(node)) and heir not in passed:
+        passed.add(heir)
+        node = _node(replica, heir)
+    if node is None:
+        return entry.key, _new(entry.key, entry, now_ms)
+    return node.key, [] if node.deleted_ms is None else [RestoreNode(node.key)]
+
+
+def take_entry(
+    replica: Replica,
+    phone: Phone,
+    entry: OutboxEntry,
+    further: Callable[[str], Iterable[Executable]],
+    now_ms: int,
+) -> None:
+    """Carry out an entry if it is the next one.
+
+    `further` gives the commands for its links or its file, by the key of its thought.
+    """
+    if replica.read_store(partial(read_taken, phone=phone)) + 1 != entry.number:
+        return
+    request = sha256(f"{phone.id} {entry.number}".encode()).digest()[:16]
+    key, commands = thought_of(replica, entry, now_ms)
+    is_new = any(isinstance(each, ImportNode) for each in commands)
+    if entry.kind == "text":
+        read = "" if is_new else entry.read
+        commands.append(MergeBody(key=key, read=read, text=entry.text))
+    elif entry.kind == "label":
+        commands.append(PatchNode(key, _label(entry)))
+
+    def note(connection: Connection, outcomes: Sequence[object] = ()) -> None:
+        if not any(
+            isinstance(each, RefusedError) for each in outcomes[: len(commands)]
+        ):
+            write_taken(connection, phone, entry.number)
+
+    done = replica.apply([*commands, *further(key)], now_ms, request, note)
+    if any(isinstance(each, RefusedError) for each in done[: len(commands)]):
+        key, apart = _apart(entry, now_ms)
+        apart += [PutBody(key, entry.text)] if entry.kind == "text" else []
+        replica.apply([*apart, *further(key)], now_ms, request, lambda x, _: note(x))
+
+
+def _node(replica: Replica, key: str) -> Node | None:
+    number = replica.index.keys.number(key)
+    return replica.read_store(partial(read_node, number=number))
+
+
+def _apart(entry: OutboxEntry, now_ms: int) -> tuple[str, list[Executable]]:
+    """Return a thought beside that of an entry; the same one for its next entries."""
+    key = new_key(entry.label, sha256(entry.key.encode()).digest()[:END_BYTES])
+    return key, _new(key, entry, now_ms)
+
+
+def _new(key: str, entry: OutboxEntry, now_ms: int) -> list[Executable]:
+    label, time_ms = _label(entry), min(entry.time, now_ms)
+    node = ImportNode(key=key, label=label, created_ms=time_ms, updated_ms=time_ms)
+    is_whole = label == entry.label or entry.kind != "thought"
+    return [node] if is_whole else [node, PutBody(key, entry.label, keeps_time=True)]
+
+
+def _label(entry: OutboxEntry) -> str:
+    """Return the label, or its beginning if it is too long for one."""
+    if 0 < len(entry.label.encode()) <= MAX_LABEL_BYTES:
+        return entry.label
+    return entry.label.strip().partition("\n")[0][:_SHORT_LABEL] + "…"

@@ -1,0 +1,59 @@
+// A text on a phone. Its link may end at any moment, so each edit is stored there first.
+//
+// The daemon gets whole texts, and merges them like those of a notes folder (docs/merging.md).
+
+import { simpleDiffString } from "lib0/diff";
+import { Awareness } from "y-protocols/awareness";
+import { Doc } from "yjs";
+import { ask } from "../api/client.ts";
+import type { Companion } from "../api/companion.ts";
+import { afterEvents } from "../api/events.ts";
+import { changesNodes } from "../api/use_answer.ts";
+import { keepRefused, release } from "../shell/saving.tsx";
+import type { LiveText, Opening } from "./live_text.ts";
+
+const FROM_DAEMON = "daemon";
+
+/** Opens a text as the phone or its daemon has it; throws a `Problem`. */
+export async function openKeptText({ key, title, signal }: Opening, phone: Companion): Promise<LiveText> {
+  const fetchText = () => ask("GET /v1/nodes/{key}/body", { path: { key }, signal });
+  /** What the outbox builds on: the last text that came, or that was put into it. */
+  let read = await fetchText();
+  let edits = 0;
+  let isStoring = false;
+  signal.throwIfAborted();
+  const doc = new Doc();
+  const text = doc.getText("t");
+  text.insert(0, read);
+
+  const store = async () => {
+    for (let now = text.toString(); now !== read; now = text.toString()) {
+      await phone.change({ key, label: title() }, { read, text: now });
+      read = now;
+    }
+    release(text);
+  };
+  text.observe((_, { origin }) => {
+    edits += 1;
+    if (origin !== FROM_DAEMON && !isStoring) {
+      isStoring = true;
+      store()
+        .catch((error: Error) => keepRefused(text, { title: title(), text: text.toString() }, error.message))
+        .finally(() => (isStoring = false));
+    }
+  });
+
+  const follow = async () => {
+    const before = read === text.toString() ? edits : -1;
+    const fresh = await fetchText().catch(() => read);
+    if (before === edits && fresh !== read) {
+      const { index, remove, insert } = simpleDiffString(read, fresh);
+      read = fresh;
+      doc.transact(() => text.applyDelta([{ retain: index }, { delete: remove }, { insert }]), FROM_DAEMON);
+    }
+  };
+  const awareness = new Awareness(doc);
+  signal.addEventListener("abort", afterEvents(changesNodes(key), follow));
+  signal.addEventListener("abort", () => awareness.destroy());
+  return { text, awareness };
+}

@@ -1,0 +1,72 @@
+// Carries the page's requests on a phone: into the outbox, over the link, or to what is kept.
+
+import { keep, madeNode } from "./kept.ts";
+import type { Link } from "./link.ts";
+import { link, send } from "./linking.ts";
+import { WAITING_FILE, noteAnswer, otherAnswer, shownNotes } from "./offline.ts";
+import { add, capture, fileEntry, waiting } from "./outbox.ts";
+import { words } from "./texts.ts";
+import { broken } from "./wires.ts";
+
+const OF_NODE = /^\/v1\/nodes\/([^/?]+)([^?]*)/;
+const NOT_KEPT = /^\/v1\/(?:search|undo|nodes\?.*order=)|\/(?:completions|preview)\b/;
+
+export async function carry(address: string, request: RequestInit): Promise<Response> {
+  const [, name, part = ""] = OF_NODE.exec(address) ?? [];
+  const key = name === undefined ? null : decodeURIComponent(name);
+  const { method, body } = request;
+  if (address === "/v1/events") {
+    return (await nextLink()).fetch(address, request);
+  }
+  if (method === "POST" && address === "/v1/thoughts") {
+    const { text } = JSON.parse(body as string);
+    return Response.json({ node: madeNode(await capture(text), text, new Date().toISOString()) }, { status: 201 });
+  }
+  if (method === "POST" && key !== null && part === "/files") {
+    const label = (await shownNotes()).get(key)?.node.label ?? key;
+    await add([fileEntry(key, label, body as Blob, new URLSearchParams(address.split("?")[1]).get("name") ?? "")]);
+    return new Response(null, { status: 202 });
+  }
+  if (method !== "GET") {
+    return overLink(address, request);
+  }
+  return key !== null && ["", "/body"].includes(part) ? readNote(address, request, key, part !== "") : read(address, request, key);
+}
+
+/** What waits in the outbox is newer than what the daemon has. */
+async function readNote(address: string, request: RequestInit, key: string, isText: boolean): Promise<Response> {
+  const isWritten = waiting.value.some((each) => each.key === key);
+  const away = async () => (await noteAnswer(key, isText)) ?? Response.json({ detail: words.notKept }, { status: 503 });
+  return (isWritten && (await noteAnswer(key, isText))) || keeping(address, request, key).catch(whenAway(away));
+}
+
+async function read(address: string, request: RequestInit, key: string | null): Promise<Response> {
+  const away = async () => (await otherAnswer(address, key)) ?? Promise.reject(broken());
+  return address.startsWith(WAITING_FILE) ? away() : keeping(address, request, null).catch(whenAway(away));
+}
+
+async function keeping(address: string, request: RequestInit, note: string | null): Promise<Response> {
+  const response = await overLink(address, request);
+  if (response.ok && !NOT_KEPT.test(address)) {
+    const kept = keep(address, response.clone(), note).catch(() => undefined);
+    await (note === null ? null : kept); // its text is asked for next
+  }
+  return response;
+}
+
+async function overLink(address: string, request: RequestInit): Promise<Response> {
+  if (link.value && waiting.value.some(({ key }) => address.includes(encodeURIComponent(key)))) {
+    await send(); // else the daemon would not know the thought
+  }
+  return link.value?.fetch(address, request) ?? Promise.reject(broken());
+}
+
+function whenAway(answer: () => Promise<Response>): (error: unknown) => Promise<Response> {
+  return (error) => (error instanceof TypeError ? answer() : Promise.reject(error));
+}
+
+function nextLink(): Promise<Link> {
+  return new Promise((resolve) => {
+    const stop = link.subscribe((made) => made && (resolve(made), queueMicrotask(() => stop())));
+  });
+}

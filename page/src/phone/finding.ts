@@ -1,0 +1,41 @@
+// Finds kept notes by words, while there is no daemon to ask.
+
+import type { SearchHit } from "../api/schema.ts";
+import type { Note } from "./storage.ts";
+
+const [BEFORE, AFTER] = [40, 120]; // characters of an excerpt
+const SIGNS: Record<string, string> = { "&": "&amp;", "<": "&lt;", ">": "&gt;" };
+const foldedTexts = new WeakMap<Note, string>();
+
+/** Returns a text in lower case and without accents. In NFC it keeps its length. */
+function folded(text: string): string {
+  return text.normalize("NFC").replace(/[\u00c0-\u024f\u0386-\u03ce\u1e00-\u1fff]/g, (each) => each.normalize("NFD")[0] ?? "").toLowerCase();
+}
+
+/** Returns the notes that have all words: first those with them in the title, then the newest. */
+export function found(notes: readonly Note[], asked: string): SearchHit[] {
+  const words = folded(asked).match(/[\p{L}\p{N}\p{M}]+/gu) ?? [];
+  const hits = notes.flatMap((note): SearchHit[] => {
+    const { node, text = "" } = note;
+    const [label, body] = [folded(node.label), foldedTexts.get(note) ?? folded(text)];
+    foldedTexts.set(note, body);
+    const others = words.filter((each) => !label.includes(each));
+    if (words.length === 0 || !others.every((each) => body.includes(each))) {
+      return [];
+    }
+    const at = body.indexOf(others[0] ?? "");
+    const excerpt = others.length === 0 ? node.label : text.normalize("NFC").slice(Math.max(0, at - BEFORE), at + AFTER);
+    const score = (others.length === 0 ? 1 : 0) + Number(label.startsWith(words[0] ?? ""));
+    const [highlight, found_in] = [marked(excerpt, words), others.length === 0 ? "label" : "text"] as const;
+    return [{ node, found_by: "words", found_in, highlight, score, resonance: null, passage: null }];
+  });
+  return hits.sort((a, b) => b.score - a.score || b.node.updated_at.localeCompare(a.node.updated_at));
+}
+
+/** Returns a text as the daemon writes an excerpt: escaped, with the words in `mark` elements. */
+function marked(text: string, words: readonly string[]): string {
+  const [whole, parts] = [text.normalize("NFC"), folded(text).split(new RegExp(`(${words.join("|")})`, "u"))];
+  let end = 0;
+  const written = parts.map(({ length }) => whole.slice(end, (end += length)).replace(/[&<>]/g, (sign) => SIGNS[sign] ?? ""));
+  return written.map((part, at) => (at % 2 ? `<mark>${part}</mark>` : part)).join("");
+}

@@ -1,0 +1,168 @@
+// The notes and answers that a phone keeps, up to the size that the person has set.
+
+import { signal } from "@preact/signals";
+import { paced } from "../api/pace.ts";
+import type { NodeDocument } from "../api/schema.ts";
+import type { Link } from "./link.ts";
+import { type Entry, type Note, opening } from "./storage.ts";
+
+/** Of the size, notes may take this part; the land, pictures and other answers get the rest. */
+const FOR_NOTES = 0.75;
+const MOST_LISTED = 1000;
+const ALIVE = 100;
+/** A change of another device may reach the daemon so much later than it was made. */
+const LATE_MS = 30 * 86_400_000;
+const store = await opening;
+
+export const megabytes = signal((await store.get("numbers", "megabytes")) ?? 50);
+/** When the notes were last the same as on the daemon. */
+export const keptAt = signal(await store.get("numbers", "keptAt"));
+export const keptCount = signal(0);
+
+let loading: Promise<Map<string, Note>> | undefined;
+const trimming = paced(() => trim().catch(() => undefined));
+
+export function keptNotes(): Promise<Map<string, Note>> {
+  return (loading ??= store.getAll("notes").then((all) => {
+    keptCount.value = all.length;
+    return new Map(all.map((each) => [each.node.key, each]));
+  }));
+}
+
+/** Returns a note as it is after an entry. */
+export function after(note: Note | undefined, { kind, key, label, time, text }: Entry): Note {
+  const at = new Date(time).toISOString();
+  const node = note?.node ?? madeNode(key, label, at);
+  const written = kind === "thought" ? "" : (text ?? note?.text);
+  return {
+    ...note,
+    ...(written === undefined ? {} : { text: written }),
+    node: { ...node, label: kind === "label" ? label : node.label, updated_at: at, body: node.body || Boolean(written) },
+    rank: time,
+  };
+}
+
+export function madeNode(key: string, label: string, at: string): NodeDocument {
+  const unknown = { energy: { atp: 1 }, sync: { safe_on: 1, pending: true }, consensus: [], changed_by: null, version: 0 };
+  return { key, label, type: "thought", network: "default", metadata: {}, created_at: at, updated_at: at, body: false, ...unknown };
+}
+
+/** Notes that the daemon has an entry, so that the phone goes on showing it. */
+export async function noteTaken(entry: Entry): Promise<void> {
+  await put({ ...after((await keptNotes()).get(entry.key), entry), textOf: "" });
+}
+
+/** Keeps the answer to a GET. `key` is that of a node, if it is this node or its text. */
+export async function keep(address: string, response: Response, key: string | null): Promise<void> {
+  const note = key === null ? undefined : (await keptNotes()).get(key);
+  if (key === null) {
+    await store.put("answers", { address, body: await response.blob(), time: Date.now() });
+  } else if (!address.endsWith("/body")) {
+    await put({ ...note, node: await response.json(), rank: Date.now() });
+  } else if (note) {
+    await put({ ...note, text: await response.text(), textOf: "" });
+  }
+  trimming.want();
+}
+
+export async function keptAnswer(address: string): Promise<Blob | undefined> {
+  return (await store.get("answers", address))?.body;
+}
+
+/** Reads the pinned, alive and recent notes anew: `all`, those since the last time, or the last few. */
+export async function refresh(link: Link, which: "all" | "since" | "few"): Promise<void> {
+  const began = Date.now();
+  const notes = await keptNotes();
+  const list = async (path: string, request?: RequestInit): Promise<NodeDocument[]> =>
+    (await (await answerOf(link, path, request)).json()).items;
+  const since = which === "since" && keptAt.value ? `&since=${new Date(keptAt.value - LATE_MS).toISOString()}` : "";
+  const [pins, alive, recent] = await Promise.all([
+    list("/v1/pins"),
+    list(`/v1/nodes?order=energy&written=true&limit=${ALIVE}`),
+    list(`/v1/nodes?order=updated&written=true&limit=${which === "few" ? ALIVE : MOST_LISTED}${since}`),
+  ]);
+  const fresh = new Map<string, Note>();
+  for (let keys = [...notes.keys()]; keys.length > 0; ) {
+    const body = JSON.stringify({ keys: keys.splice(0, MOST_LISTED) });
+    for (const { key } of await list("/v1/nodes/read", { method: "POST", body })) {
+      const note = notes.get(key);
+      note && fresh.set(key, note.isPinned ? { ...note, isPinned: false } : note);
+    }
+  }
+  await drop([...notes.values()].filter(({ node, rank }) => !fresh.has(node.key) && rank < began));
+  for (const node of [...recent, ...alive, ...pins]) {
+    const rank = Math.max(fresh.get(node.key)?.rank ?? 0, alive.includes(node) ? began : Date.parse(node.updated_at));
+    fresh.set(node.key, { ...fresh.get(node.key), node, rank, isPinned: pins.includes(node) });
+  }
+  await fill(link, [...fresh.values()]);
+  await noteFresh(began);
+}
+
+/** Reads the texts that have changed, the most wanted first, as long as there is room. */
+async function fill(link: Link, wanted: Note[]): Promise<void> {
+  const notes = await keptNotes();
+  const before = new Map(notes);
+  let room = megabytes.value * 1e6 * FOR_NOTES;
+  for (let note of wanted.sort(byRank)) {
+    const { key, version, updated_at, body } = note.node;
+    const [textOf, old] = [`${version} ${updated_at}`, before.get(key)];
+    if (note.textOf !== textOf) {
+      const response = body ? await link.fetch(`/v1/nodes/${encodeURIComponent(key)}/body`) : new Response("");
+      note = response.ok ? { ...note, text: await response.text(), textOf } : note;
+    }
+    room -= sizeOf(note);
+    if (room < 0) {
+      break;
+    }
+    if (notes.get(key) === old && note !== old) {
+      notes.set(key, note); // unless it was opened or written meanwhile
+      await (note.textOf === old?.textOf && note.isPinned === old?.isPinned ? null : put(note));
+    }
+  }
+  await trim();
+}
+
+export async function noteFresh(time: number): Promise<void> {
+  await store.put("numbers", (keptAt.value = time), "keptAt");
+}
+
+export async function setSize(size: number): Promise<void> {
+  await store.put("numbers", (megabytes.value = size), "megabytes");
+  await trim();
+}
+
+/** Erases all that came from the daemon. */
+export async function erase(): Promise<void> {
+  await drop([...(await keptNotes()).values()]);
+  await Promise.all([store.clear("notes"), store.clear("answers"), store.delete("numbers", "keptAt")]);
+  keptAt.value = undefined;
+}
+
+async function trim(): Promise<void> {
+  let room = megabytes.value * 1e6 * FOR_NOTES;
+  await drop([...(await keptNotes()).values()].sort(byRank).filter((each) => (room -= sizeOf(each)) < 0));
+  room = megabytes.value * 1e6 * (1 - FOR_NOTES);
+  // Small answers first: one photo must not take the place of all lists.
+  const answers = (await store.getAll("answers")).sort((a, b) => Number(a.body.size > 1e5) - Number(b.body.size > 1e5) || b.time - a.time);
+  await Promise.all(answers.map(({ address, body }) => (room -= body.size + 200) < 0 && store.delete("answers", address)));
+}
+
+async function put(note: Note): Promise<void> {
+  keptCount.value = (await keptNotes()).set(note.node.key, note).size;
+  await store.put("notes", note).catch(() => undefined); // a full phone keeps fewer notes
+}
+
+async function drop(gone: Note[]): Promise<void> {
+  const notes = await keptNotes();
+  await Promise.all(gone.map(({ node }) => notes.delete(node.key) && store.delete("notes", node.key)));
+  keptCount.value = notes.size;
+}
+
+async function answerOf(link: Link, path: string, request?: RequestInit): Promise<Response> {
+  const response = await link.fetch(path, request);
+  return response.ok ? response : Promise.reject(new TypeError("The daemon has refused."));
+}
+
+const byRank = (a: Note, b: Note) => Number(b.isPinned ?? 0) - Number(a.isPinned ?? 0) || b.rank - a.rank;
+/** Browsers store up to two bytes for a character. */
+const sizeOf = ({ node, text = "" }: Note) => 2 * (text.length + JSON.stringify(node).length);

@@ -1,0 +1,153 @@
+// Keeps a link with the daemon while the app is open: at its door, or else through a relay.
+
+import { signal } from "@preact/signals";
+import { isReachable } from "../api/client.ts";
+import { afterEvents, deliver } from "../api/events.ts";
+import { session } from "../api/session.ts";
+import { changesNodes } from "../api/use_answer.ts";
+import { erase, noteFresh, refresh } from "./kept.ts";
+import { Link, type Standing } from "./link.ts";
+import { handIn, inTurn, leaveAtRelay, waiting } from "./outbox.ts";
+import { type Pairing, opening } from "./storage.ts";
+import { type Wire, atDoor, throughRelay } from "./wires.ts";
+
+/** The door is tried alone for so long. */
+const HEAD_START_MS = 1000;
+const [FIRST_PAUSE_MS, LAST_PAUSE_MS] = [500, 8000];
+/** A text is sent when its writer rests. */
+const REST_MS = 1000;
+const REFRESH_MS = 5000;
+const MOST_ADDRESSES = 12;
+const store = await opening;
+
+export const link = signal<Link | null>(null);
+export const way = signal<"trying" | "offline" | "door" | "relay">("trying");
+/** Whether the daemon has said that this phone was ended. */
+export const isEnded = signal(false);
+
+let attempt = new AbortController();
+
+export async function keepLinked(): Promise<void> {
+  followPhone();
+  for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LAST_PAUSE_MS)) {
+    const { signal } = (attempt = new AbortController());
+    const pairing = await store.get("pairing", 0);
+    session.value = pairing ? (session.value ?? { token: "", id: "", code: "" }) : null;
+    way.value = navigator.onLine ? way.value : "offline";
+    const reached = pairing && (await reach(pairing, signal).catch(() => null));
+    if (reached) {
+      await use(...reached);
+      pause = FIRST_PAUSE_MS / 2;
+    } else if (pairing && !signal.aborted) {
+      way.value = "offline";
+      void send();
+    }
+    await sleep(pause, signal);
+  }
+}
+
+/** Tries again at once. */
+export function hurry(): void {
+  attempt.abort();
+}
+
+/** Sends the outbox by the link, or else leaves it at a relay. What fails is sent again later. */
+export function send(): Promise<void> {
+  return (link.value ? handIn(link.value) : leaveAtRelay()).catch(() => undefined);
+}
+
+/** Forgets the daemon and its notes. The outbox stays, for the next daemon. */
+export async function unpair(): Promise<void> {
+  link.value?.close();
+  await inTurn(() => store.clear("pairing"));
+  session.value = null;
+  await erase();
+}
+
+/** Returns the first link that is proved. A relay that answers proves nothing. */
+async function reach(pairing: Pairing, hurried: AbortSignal): Promise<[Link, Standing, "door" | "relay"]> {
+  const others = new AbortController();
+  const signal = AbortSignal.any([hurried, others.signal]);
+  const over = async (wire: Promise<Wire>, name: "door" | "relay"): Promise<[Link, Standing, typeof name]> => {
+    const [made, standing] = await Link.over(await wire, pairing);
+    others.signal.aborted ? made.close() : others.abort();
+    return [made, standing, name];
+  };
+  const later = sleep(HEAD_START_MS, signal).then(() => signal.throwIfAborted());
+  later.catch(() => undefined);
+  const relayed = Object.entries(pairing.relays).map(([relay, place]) => later.then(() => throughRelay(relay, place, signal)));
+  return Promise.any([over(atDoor(pairing, pairing.addresses, signal), "door"), ...relayed.map((each) => over(each, "relay"))]);
+}
+
+async function use(made: Link, first: Standing, name: "door" | "relay"): Promise<void> {
+  const running = made.run((next) => void follow(next, made));
+  if (first.state === "paired") {
+    [link.value, way.value, isReachable.value] = [made, name, true];
+    deliver({ type: "lost" });
+  }
+  await follow(first, made);
+  let isFresh = false;
+  let which: "since" | "few" = "since";
+  const stop = afterEvents(changesNodes(), () => (isFresh = false));
+  const stayFresh = async () => {
+    for (; link.value === made; await sleep(REFRESH_MS)) {
+      await send();
+      if (!isFresh) {
+        isFresh = true;
+        await refresh(made, which).then(() => (which = "few"), () => (isFresh = false));
+      } else if (!made.isStale) {
+        await noteFresh(Date.now());
+      }
+    }
+  };
+  void stayFresh();
+  await running;
+  stop();
+  [link.value, way.value, isReachable.value] = [null, "trying", false];
+}
+
+/** Notes where the daemon is. It may be away from home, so its former addresses stay. */
+async function follow({ state, addresses = [], relays = {} }: Standing, made: Link): Promise<void> {
+  if (state !== "paired") {
+    made.close();
+    isEnded.value = true;
+    return unpair();
+  }
+  await inTurn((known) => {
+    const places = Object.entries(relays).map(([relay, place]) => [relay, place || known.relays[relay]]);
+    const all = [...new Set([...addresses, ...known.addresses])].slice(0, MOST_ADDRESSES);
+    return store.put("pairing", { ...known, addresses: all, relays: Object.fromEntries(places.filter(([, place]) => place)) }, 0);
+  });
+}
+
+function followPhone(): void {
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let newest = "";
+  waiting.subscribe((entries) => {
+    const last = entries.at(-1);
+    const now = last && !last.isSent ? `${last.number} ${last.text}` : newest;
+    if (now !== newest) {
+      newest = now;
+      clearTimeout(timer);
+      timer = setTimeout(send, last?.kind === "text" ? REST_MS : 0);
+    }
+  });
+  addEventListener("online", hurry);
+  addEventListener("offline", () => link.value?.close());
+  addEventListener("pagehide", () => link.value?.close());
+  document.addEventListener("visibilitychange", () => {
+    if (document.hidden) {
+      void send();
+    } else if (link.value?.isStale ?? true) {
+      link.value?.close();
+      hurry();
+    }
+  });
+}
+
+function sleep(ms: number, signal?: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    setTimeout(resolve, signal?.aborted ? 0 : ms);
+    signal?.addEventListener("abort", () => resolve());
+  });
+}

@@ -1,0 +1,61 @@
+// Answers requests to the API from what the phone keeps, and from its outbox.
+
+import type { NodeDocument } from "../api/schema.ts";
+import { ATTACHMENT } from "../thought/file.ts";
+import { found } from "./finding.ts";
+import { after, keptAnswer, keptNotes, madeNode } from "./kept.ts";
+import { waiting } from "./outbox.ts";
+import type { Note } from "./storage.ts";
+
+/** Stands for the hash of a file that is in the outbox, with the number of its entry. */
+export const WAITING_FILE = "/v1/files/waiting-";
+
+/** Returns the kept notes, with all that was written on the phone since. */
+export async function shownNotes(): Promise<Map<string, Note>> {
+  const notes = new Map(await keptNotes());
+  waiting.value.forEach((entry) => notes.set(entry.key, after(notes.get(entry.key), entry)));
+  return notes;
+}
+
+/** Returns a node, or with `isText` its text; undefined if the phone does not keep it. */
+export async function noteAnswer(key: string, isText: boolean): Promise<Response | undefined> {
+  const note = (await shownNotes()).get(key);
+  const text = note?.node.body === false ? "" : note?.text;
+  return isText ? (text === undefined ? undefined : new Response(text)) : note && Response.json(note.node);
+}
+
+/** Returns the answer to another GET, or undefined. `key` is that of the node in its address. */
+export async function otherAnswer(address: string, key: string | null): Promise<Response | undefined> {
+  const [path = "", search] = address.split("?");
+  const query = Object.fromEntries(new URLSearchParams(search));
+  const [start, limit] = [Number(query["cursor"] ?? 0), Number(query["limit"] ?? 100)];
+  const page = (all: unknown[]) =>
+    Response.json({ items: all.slice(start, start + limit), next: all.length > start + limit ? String(start + limit) : null });
+  if (path === "/v1/search" && !(query["tag"] ?? query["folder"])) {
+    return page(found([...(await shownNotes()).values()].filter(({ node }) => fits(node, query)), query["q"] ?? ""));
+  }
+  if (path === "/v1/nodes" && query["order"] && !query["trash"]) {
+    const nodes = [...(await shownNotes()).values()].map(({ node }) => node).filter((node) => fits(node, query));
+    const worth = (node: NodeDocument) => (query["order"] === "energy" ? node.energy.atp : Date.parse(node.updated_at));
+    return page(nodes.sort((a, b) => worth(b) - worth(a)));
+  }
+  const body = waiting.value.find(({ number }) => path === WAITING_FILE + number)?.file ?? (await keptAnswer(address));
+  if (path.endsWith("/neighbours") && query["type"] === ATTACHMENT) {
+    return page([...(body ? JSON.parse(await body.text()).items : []), ...waitingFiles(key)]);
+  }
+  return body && new Response(body);
+}
+
+function fits(node: NodeDocument, { since, until, type, network }: Record<string, string>): boolean {
+  const time = Date.parse(node.updated_at);
+  const isOutside = time < Date.parse(since ?? "") || time >= Date.parse(until ?? "");
+  return !isOutside && (type ?? node.type) === node.type && (network ?? node.network) === node.network;
+}
+
+function waitingFiles(of: string | null): { node: NodeDocument }[] {
+  return waiting.value.flatMap(({ key, number, time, file, name = "" }) => {
+    const hash = `waiting-${number}`;
+    const metadata = { file: { hash, size: file?.size, type: file?.type } };
+    return key === of && file ? [{ node: { ...madeNode(hash, name, new Date(time).toISOString()), type: "file", metadata } }] : [];
+  });
+}

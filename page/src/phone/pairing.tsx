@@ -1,0 +1,94 @@
+// What a phone shows until it is paired: it scans or takes a code, and waits for the computer.
+
+import type { ComponentType } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { QRCanvas, frameLoop, rearCamera } from "qr/dom.js";
+import { AddField } from "../devices/parts.tsx";
+import { Button } from "../shell/pieces.tsx";
+import { Rings } from "../shell/rings.tsx";
+import { goInstead } from "../shell/route.ts";
+import { type Code, codeIn } from "./code.ts";
+import { Link, type Standing } from "./link.ts";
+import { hurry, isEnded } from "./linking.ts";
+import { beginPairing } from "./outbox.ts";
+import { waitingCount } from "./parts.tsx";
+import { fromBase64, newKeys, secretOf } from "./sealing.ts";
+import { words } from "./texts.ts";
+import { atDoor } from "./wires.ts";
+
+/** `opened` is the end of the address by which the app was opened. */
+export function pairingFor(opened: string): ComponentType {
+  return () => <PairingScreen given={codeIn(opened) ? opened : null} />;
+}
+
+function PairingScreen({ given }: { given: string | null }) {
+  const [step, setStep] = useState<"none" | "scanning" | "calling">("none");
+  const [check, setCheck] = useState("");
+  const [trouble, setTrouble] = useState("");
+  const fail = (why: string) => (setTrouble(why), setStep("none"), setCheck(""));
+  const begin = async (text: string) => {
+    const code = codeIn(text);
+    setStep("calling");
+    const why = code ? await pair(code, setCheck) : words.noCode;
+    return why ? fail(why) : (goInstead("say"), hurry());
+  };
+  const isInstalled = matchMedia("(display-mode: standalone)").matches;
+  const count = waitingCount();
+  return (
+    <main class="sign-in phone-pairing">
+      <Rings />
+      <h1>{check ? check.replace(/^\d{3}/, "$& ") : isEnded.value ? words.ended : words.pair}</h1>
+      <p role="status">{check ? words.confirm : step === "calling" ? words.ways.trying : words.pairHow}</p>
+      {step === "scanning" && <Scanner onText={begin} onFailure={() => fail(words.noCamera)} />}
+      <div hidden={step === "calling"}>
+        {trouble && <p class="error-line" role="alert">{trouble}</p>}
+        {count > 0 && <p>{`${words.waiting(count)} ${words.sentLater}`}</p>}
+        {!isInstalled && <p class="soft">{words.install}</p>}
+        {given && <Button kind="main" onClick={() => begin(given)}>{words.pairWith(codeIn(given)?.addresses[0] ?? "")}</Button>}
+        <Button kind={given ? "quiet" : "main"} onClick={() => setStep("scanning")}>{words.scan}</Button>
+        <AddField name={words.code} like="192.168.1.7:7374 k7q2-…" action={words.pairNow} onAdd={begin} isKept />
+      </div>
+    </main>
+  );
+}
+
+/** Returns why it has failed, or an empty text. */
+async function pair({ secret, addresses }: Code, showCheck: (check: string) => void): Promise<string> {
+  const keys = await newKeys(secret).catch(() => null);
+  const reached = keys && (await atDoor(keys, addresses).then((wire) => Link.over(wire, keys)).catch(() => null));
+  if (!keys || !reached) {
+    return keys ? words.noAnswer : words.oldBrowser;
+  }
+  const [link, first] = reached;
+  let last: Standing = first;
+  showCheck(first.check ?? "");
+  await link.run((next) => (last = next).state === "asking" || link.close());
+  if (last.secret === undefined) {
+    return words.notConfirmed;
+  }
+  await beginPairing({ own: keys.own, secret: await secretOf(fromBase64(last.secret)), addresses, relays: {} });
+  isEnded.value = false;
+  void navigator.storage?.persist?.(); // else a browser may erase all when it needs room
+  return "";
+}
+
+function Scanner({ onText, onFailure }: { onText: (text: string) => void; onFailure: () => void }) {
+  const video = useRef<HTMLVideoElement>(null);
+  useEffect(() => {
+    const canvas = new QRCanvas();
+    const watching = rearCamera(video.current as HTMLVideoElement).then((camera) => {
+      let isRead = false;
+      const stop = frameLoop(async () => {
+        const text = isRead ? undefined : await camera.readFrame(canvas, true);
+        if (typeof text === "string" && !isRead) {
+          isRead = true;
+          onText(text);
+        }
+      });
+      return () => (stop(), camera.stop());
+    });
+    watching.catch(onFailure);
+    return () => void watching.then((stop) => stop(), () => undefined);
+  }, []);
+  return <video ref={video} autoplay muted playsInline aria-label={words.scan} />;
+}

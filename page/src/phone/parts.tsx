@@ -1,0 +1,97 @@
+// What a phone adds to the screens of the page.
+
+import { useEffect, useRef, useState } from "preact/hooks";
+import { Dialog } from "../shell/dialogs.tsx";
+import { attempt } from "../shell/notice.tsx";
+import { Button } from "../shell/pieces.tsx";
+import { addressTo, go } from "../shell/route.ts";
+import { ago, texts } from "../texts/texts.ts";
+import { keptAt } from "./kept.ts";
+import { way } from "./linking.ts";
+import { capture, waiting } from "./outbox.ts";
+import { type Share, opening } from "./storage.ts";
+import { words } from "./texts.ts";
+
+const TICK_MS = 30_000;
+const MOST_SHOWN = 1000; // characters of what was shared
+
+/** Returns how many thoughts have something that no daemon has. */
+export function waitingCount(): number {
+  return new Set(waiting.value.map(({ key }) => key)).size;
+}
+
+/** Returns how old the notes are that the phone shows without a link. */
+export function useAge(): string {
+  const [, tick] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => tick(Date.now()), TICK_MS);
+    return () => clearInterval(timer);
+  }, []);
+  return keptAt.value === undefined ? words.noNotes : words.age(ago(new Date(keptAt.value).toISOString()));
+}
+
+export function Standing() {
+  const [age, count] = [useAge(), waitingCount()];
+  const isAway = way.value === "trying" || way.value === "offline";
+  return (
+    <aside aria-label={words.thisPhone}>
+      <div class="phone-line" role="status">
+        {isAway && (
+          <a href={addressTo("devices")}>
+            {words.ways[way.value]} {age} {count > 0 && <strong>{words.waiting(count)}</strong>}
+          </a>
+        )}
+      </div>
+      <Shared />
+    </aside>
+  );
+}
+
+export function Photo({ text, onKept }: { text: string; onKept: (key: string) => void }) {
+  const chooser = useRef<HTMLInputElement>(null);
+  const keep = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
+    const files = [...(currentTarget.files ?? [])];
+    const label = text || words.photoOf(new Date().toLocaleString(texts.language, { dateStyle: "medium", timeStyle: "short" }));
+    void attempt(async () => files.length > 0 && onKept(await capture(label, files)));
+  };
+  return (
+    <>
+      <Button onClick={() => chooser.current?.click()}>{words.photo}</Button>
+      <input ref={chooser} type="file" accept="image/*" capture="environment" hidden aria-label={words.photo} onChange={keep} />
+    </>
+  );
+}
+
+/** Any web page can send what looks like a share. So the person sees it before it is kept. */
+function Shared() {
+  const [next, setNext] = useState<[number, Share] | null>(null);
+  const look = async () => {
+    const first = await (await opening).transaction("shares").store.openCursor();
+    setNext(first && [first.key, first.value]);
+  };
+  useEffect(() => void look(), []);
+  if (next === null) {
+    return null;
+  }
+  const [number, { text, files }] = next;
+  const names = files.map(({ name }) => name).join(", ");
+  const answer = async (isKept: boolean) => {
+    const key = isKept && (await capture(text || names, files, number));
+    await (await opening).delete("shares", number);
+    await look();
+    return key && go("thought", key);
+  };
+  return (
+    <Dialog key={number} title={words.shared} onClose={() => setNext(null)}>
+      <blockquote class="tell-text" dir="auto">
+        {`${text.slice(0, MOST_SHOWN)} ${names}`}
+      </blockquote>
+      <div class="dialog-ways">
+        <Button onClick={() => answer(false)}>{words.discard}</Button>
+        <Button kind="main" onClick={() => answer(true)}>
+          {words.keep}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}

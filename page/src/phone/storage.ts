@@ -1,0 +1,69 @@
+// What a phone stores. Only the system encrypts it. The service worker uses this file, too.
+
+import { type DBSchema, openDB } from "idb";
+import type { NodeDocument } from "../api/schema.ts";
+import type { Keys } from "./sealing.ts";
+
+/** What a phone knows of its daemon. */
+export interface Pairing extends Keys {
+  addresses: string[];
+  /** The place of its box, by the address of a relay. */
+  relays: Record<string, string>;
+  /** The daemon counts entries from 1, the phone from its first day: this is the difference. */
+  before: number;
+}
+
+/** Something that was written on the phone. It is not changed once it `isSent`. */
+export interface Entry {
+  kind: "thought" | "text" | "label" | "file";
+  number: number;
+  time: number;
+  key: string;
+  label: string;
+  read?: string;
+  text?: string;
+  name?: string;
+  file?: Blob;
+  isSent?: boolean;
+  /** Whether a relay has said that it keeps it. */
+  isLeft?: boolean;
+}
+
+export interface Note {
+  node: NodeDocument;
+  text?: string;
+  /** The change of the node at which the text was read. */
+  textOf?: string;
+  /** Of all notes, those with the highest ranks are kept. It is a time, such as that of opening it. */
+  rank: number;
+  isPinned?: boolean;
+}
+
+/** What another app has given; the person has not said yet whether to keep it. */
+export interface Share {
+  text: string;
+  files: File[];
+}
+
+interface Stores extends DBSchema {
+  pairing: { key: 0; value: Pairing };
+  numbers: { key: "entries" | "megabytes" | "keptAt"; value: number };
+  outbox: { key: number; value: Entry };
+  notes: { key: string; value: Note };
+  answers: { key: string; value: { address: string; body: Blob; time: number } };
+  shares: { key: number; value: Share };
+}
+
+/** A transaction has ended when it is on the disk. */
+export const DURABLE = { durability: "strict" } as const;
+
+export const opening = openDB<Stores>("fractality", 1, {
+  upgrade(made) {
+    made.createObjectStore("pairing");
+    made.createObjectStore("numbers");
+    made.createObjectStore("outbox", { keyPath: "number" });
+    made.createObjectStore("notes", { keyPath: "node.key" });
+    made.createObjectStore("answers", { keyPath: "address" });
+    made.createObjectStore("shares", { autoIncrement: true });
+  },
+});

@@ -1,0 +1,63 @@
+// Stands in place of the devices: how the phone is linked, what only it has, and what it keeps.
+
+import { useEffect, useState } from "preact/hooks";
+import { useAnswer } from "../api/use_answer.ts";
+import { Part } from "../devices/parts.tsx";
+import { Question } from "../shell/dialogs.tsx";
+import { Button, Headline, ThoughtLine } from "../shell/pieces.tsx";
+import { safety } from "../shell/top_bar.tsx";
+import { ago, texts } from "../texts/texts.ts";
+import { keptCount, keptNotes, megabytes, refresh, setSize } from "./kept.ts";
+import { link, unpair, way } from "./linking.ts";
+import { refusal, waiting } from "./outbox.ts";
+import { useAge, waitingCount } from "./parts.tsx";
+import { words } from "./texts.ts";
+
+await texts.learn(); // this screen shows what the daemon says
+
+const SIZES = [1, 10, 50, 200];
+
+export function ThisPhone() {
+  const status = useAnswer("GET /v1/status", {}, ({ type }) => /^(?:sync|peer)\./.test(type)).value;
+  const [isLeaving, setLeaving] = useState(false);
+  const [age, count] = [useAge(), waitingCount()];
+  const thoughts = new Map(waiting.value.map((each) => [each.key, each]));
+  useEffect(() => void keptNotes(), []);
+  const resize = async (size: number) => {
+    await setSize(size);
+    void (link.value && refresh(link.value, "all").catch(() => undefined));
+  };
+  return (
+    <div class="devices">
+      <Headline more={words.ways[way.value]}>{count > 0 ? words.waiting(count) : words.allGiven}</Headline>
+      <div class="devices-parts">
+        {count > 0 && (
+          <Part title={words.outbox} about={words.outboxAbout}>
+            {refusal.value && <p class="error-line">{texts.said(refusal.value)}</p>}
+            <ul>
+              {[...thoughts.values()].map(({ key, label, time, isLeft }) => (
+                <li key={key}>
+                  <ThoughtLine node={{ key, label, energy: { atp: 1 } }}>
+                    <small>{[ago(new Date(time).toISOString()), ...(isLeft ? [words.atRelay] : [])].join(", ")}</small>
+                  </ThoughtLine>
+                </li>
+              ))}
+            </ul>
+          </Part>
+        )}
+        <Part title={words.kept} about={`${words.keptAbout(keptCount.value)} ${link.value ? "" : age}`}>
+          <p class="device-ways">
+            {SIZES.map((size) => (
+              <Button key={size} isPressed={size === megabytes.value} onClick={() => resize(size)}>{`${size} MB`}</Button>
+            ))}
+          </p>
+        </Part>
+        <Part title={status?.device.name ?? words.computer} about={words.computerAbout}>
+          {status && link.value && count === 0 && <p>{safety(status)}</p>}
+          <Button onClick={() => setLeaving(true)}>{words.unpair}</Button>
+        </Part>
+      </div>
+      {isLeaving && <Question title={words.unpair} means={words.unpairMeans} action={words.unpair} onYes={unpair} onClose={() => setLeaving(false)} />}
+    </div>
+  );
+}

@@ -1,0 +1,52 @@
+// The service worker of the app: it opens without a network, and takes what other apps share.
+//
+// A new version waits until the app is closed, so an open page always finds its own files.
+
+import { DURABLE, opening } from "./storage.ts";
+
+/** The build writes both. */
+declare const FILES: string[];
+declare const VERSION: string;
+
+interface WorkerEvent extends Event {
+  request: Request;
+  waitUntil(work: Promise<unknown>): void;
+  respondWith(answer: Promise<Response>): void;
+}
+
+const HERE = new URL(".", location.href).href;
+const CACHE = `${HERE} ${VERSION}`;
+const on = (name: string, handle: (event: WorkerEvent) => void) => addEventListener(name, handle as EventListener);
+
+on("install", (event) => {
+  const requests = FILES.map((each) => new Request(each, { cache: "no-cache" }));
+  event.waitUntil(caches.open(CACHE).then((cache) => cache.addAll(requests)));
+});
+
+on("activate", (event) => {
+  const former = (names: string[]) => names.filter((each) => each.startsWith(`${HERE} `) && each !== CACHE);
+  event.waitUntil(caches.keys().then((names) => Promise.all(former(names).map((each) => caches.delete(each)))));
+});
+
+on("fetch", (event) => {
+  const { request } = event;
+  if (request.method === "POST" && request.url === `${HERE}share`) {
+    event.respondWith(keepShare(request));
+  } else if (request.url.startsWith(HERE)) {
+    const options = { cacheName: CACHE, ignoreSearch: true, ignoreVary: true };
+    event.respondWith(caches.match(request, options).then((kept) => kept ?? fetch(request)));
+  }
+});
+
+async function keepShare(request: Request): Promise<Response> {
+  const form = await request.formData();
+  const parts = ["title", "text", "url"].map((name) => String(form.get(name) ?? "").replaceAll("\r\n", "\n").trim());
+  // Apps often give the same words twice.
+  const text = [...new Set(parts)].filter((part, _, all) => !all.some((other) => other !== part && other.includes(part))).join(" ");
+  const files = form.getAll("files").filter((each): each is File => each instanceof File && each.name !== "");
+  if (text !== "" || files.length > 0) {
+    const transaction = (await opening).transaction("shares", "readwrite", DURABLE);
+    await Promise.all([transaction.store.add({ text, files }), transaction.done]);
+  }
+  return Response.redirect(HERE, 303);
+}

@@ -1,0 +1,85 @@
+"""The frames on a link with a phone: its proof, its standing, and requests to the API.
+
+Specification: docs/protocol/phone.md.
+"""
+
+from enum import IntEnum
+from typing import Annotated, Final, Literal, TypeVar
+
+import msgspec
+
+from crdt.confidential import Confidential
+from crdt.decoding import Bytes32, Bytes64
+from crdt.errors import MalformedError
+
+PART_BYTES: Final = 16_000
+"""Of a body in one frame, so that it fits into a message of a data channel."""
+WINDOW_PARTS: Final = 16
+"""So many parts of a request may be under way that the daemon has not taken."""
+_HEAD_BYTES: Final = 5
+_COMPLAINT: Final = "A message of a phone does not follow its format or its limits."
+_Content = TypeVar("_Content")
+
+
+class FrameKind(IntEnum):
+    """The first byte of a frame. Four more have the number of its request."""
+
+    PROOF = 0
+    STANDING = 1
+    PING = 2
+    HEAD = 3
+    PART = 4
+    TAKEN = 5
+    END = 6
+    CANCEL = 7
+
+
+class PhoneProof(msgspec.Struct, frozen=True):
+    """The first frame of a phone."""
+
+    key: Bytes32
+    signature: Bytes64
+    agent: Annotated[str, msgspec.Meta(max_length=512)]
+    """The `User-Agent` of its browser."""
+
+
+class PhoneStanding(Confidential, frozen=True, omit_defaults=True):
+    """What the daemon says to a phone first, and again when it changes."""
+
+    state: Literal["asking", "paired", "ended"]
+    check: str = ""
+    secret: bytes = b""
+    """Only for a phone that has just been confirmed."""
+    addresses: tuple[str, ...] = ()
+    relays: dict[str, bytes] = msgspec.field(default_factory=dict)
+    """The place of its box, by the URL of a relay; empty while that is not known."""
+
+
+class RequestHead(msgspec.Struct, frozen=True):
+    """Begins a request."""
+
+    method: Literal["GET", "POST", "PUT", "PATCH", "DELETE"]
+    path: Annotated[str, msgspec.Meta(pattern=r"\A/v1/[!-~]*\Z")]
+    size: Annotated[int, msgspec.Meta(ge=0)]
+    """The bytes of its body, which follow in parts."""
+    headers: dict[str, Annotated[str, msgspec.Meta(pattern=r"\A[ -~]{0,256}\Z")]]
+
+
+def phone_frame(kind: FrameKind, request: int = 0, content: bytes = b"") -> bytes:
+    """Return the bytes of a frame."""
+    return bytes([kind]) + request.to_bytes(4) + content
+
+
+def read_phone_frame(frame: bytes) -> tuple[int, int, bytes]:
+    """Return the kind, the request and the content, or raise `MalformedError`."""
+    if not _HEAD_BYTES <= len(frame) <= _HEAD_BYTES + PART_BYTES:
+        raise MalformedError(_COMPLAINT)
+    return frame[0], int.from_bytes(frame[1:_HEAD_BYTES]), frame[_HEAD_BYTES:]
+
+
+def read_content(content: bytes, kind: type[_Content]) -> _Content:
+    """Return the JSON in a frame, or raise `MalformedError`."""
+    try:
+        return msgspec.json.decode(content, type=kind)
+    except (msgspec.MsgspecError, UnicodeError, RecursionError):
+        raise MalformedError(_COMPLAINT) from None
