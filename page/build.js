@@ -101,7 +101,7 @@ async function documentOf(metafile, early) {
 async function writePhoneApp(metafile) {
   const [source, folder] = [join(HERE, "src", "phone"), join(SITE, "phone")];
   const head = await readFile(join(source, "head.html"), "utf8");
-  const html = (await documentOf(metafile, ["src/phone/start.tsx", "src/say/say.tsx"]))
+  const html = (await documentOf(metafile, ["src/phone/start.tsx", "src/say/say.tsx", "src/texts/en.ts", "src/texts/de.ts"]))
     .replace("<html", "<html data-phone")
     .replace(/^ *<title>/m, (line) => head + line)
     .replaceAll('"/files/', '"files/');

@@ -14,6 +14,8 @@ export interface Screen {
   where: "over" | "whole";
   /** Loads the code when the screen is opened for the first time. */
   load: () => Promise<ComponentType<ScreenProps>>;
+  /** Set if the code was loaded before the first picture. */
+  content?: ComponentType<ScreenProps>;
 }
 
 const SCREENS: Record<string, Screen> = {

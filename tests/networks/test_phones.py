@@ -1,8 +1,10 @@
 """The app of a phone in Chromium: at home, in flight mode, and behind other routers."""
 
+import json
 import subprocess
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from io import BytesIO
 from random import Random
@@ -15,6 +17,7 @@ from tests.networks.lab import Lab
 from tests.networks.phones import APP, PhoneHome, chromium_on, phone_home
 from tests.support.daemons.browser import FLAGS, barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import PROGRAM, Api, node_path, wait_until
+from tests.support.relay.running import Relay
 
 pytestmark = pytest.mark.quick_row
 LIST = "Flour\nSalt\nYeast\n\nThe oven is hot at 10:00.\n"
@@ -62,6 +65,12 @@ def photo_of(api: Api, label: str) -> bytes:
     key = node_called(api, label)["key"]
     (file,) = api.get(node_path(key, "/files"))["items"]
     return api.request("GET", f"/v1/files/{file['hash']}").content
+
+
+def sql(relay: Relay, statement: str):
+    """Ask the relay's database; Playwright has the event loop of this thread."""
+    with ThreadPoolExecutor(1) as thread:
+        return thread.submit(relay.sql, statement).result()
 
 
 def has_text(key: str):
@@ -197,7 +206,7 @@ def test_what_is_caught_in_flight_mode_arrives_once(home: PhoneHome) -> None:
         "naturalWidth", 152
     )
     expect(page.locator(".phone-line")).to_contain_text(
-        "2 thoughts are only on this phone"
+        "Offline. 2 only on this phone."
     )
     keep_picture(page, "phone-photo")
     assert barriers(page) == []
@@ -291,11 +300,11 @@ def test_a_share_is_kept_once_the_person_has_seen_it(home: PhoneHome) -> None:
         "Page.getAppManifest"
     )
     assert manifest["errors"] == []
-    target = manifest["manifest"]["shareTarget"]
+    target = json.loads(manifest["data"])["share_target"]
     phone.fly()
     phone.page.goto("about:blank")
     phone.page.set_content(
-        f"""<form action="{target["action"]}" method="post" enctype="{target["enctype"]}">
+        f"""<form action="{APP}{target["action"]}" method="post" enctype="{target["enctype"]}">
         <input name="title" value="Water wheels"><input name="url" value="https://example.org/w">
         <input name="text" value="https://example.org/w"><input type="file" name="files">
         <button>Share</button></form>"""
@@ -327,7 +336,7 @@ def test_it_keeps_no_more_than_the_person_has_set(home: PhoneHome) -> None:
 
     phone.page.get_by_role("button", name="1 MB").click()
 
-    phone.wait_stored("notes", lambda notes: len(notes) == 3)
+    phone.wait_stored("notes", lambda notes: len(notes) == 4)
     kept = {x["node"]["key"] for x in phone.stored("notes")}
     assert "note-0" in kept
     phone.fly()
@@ -380,13 +389,13 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
     phone.wait_until_it_says("2 thoughts are only on this phone.")
     phone.kill()
     assert (
-        relay.sql(
+        sql(relay, 
             "SELECT count(*) FROM box_item WHERE position('sleeps' IN sealed) = 0"
         )
         == 7
     )
     desk.start()
-    wait_until(lambda: relay.sql("SELECT count(*) FROM box_item") == 0, 60)
+    wait_until(lambda: sql(relay, "SELECT count(*) FROM box_item") == 0, 60)
     assert photo_of(desk.api, "The wheel") == picture["buffer"]
     phone.open()
     phone.wait_until_it_says("Your computer has all")
@@ -423,7 +432,7 @@ def test_a_relay_that_tampers_changes_and_loses_nothing(home: PhoneHome) -> None
         "outbox", lambda all: [x.get("isLeft") for x in all] == [True] * 3
     )
     phone.close()
-    relay.sql(
+    sql(relay, 
         "UPDATE box_item SET sealed = set_byte(sealed, 90, get_byte(sealed, 90) # 1)"
         " WHERE get_byte(name, 7) = 2"
     )

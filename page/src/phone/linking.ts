@@ -76,6 +76,8 @@ async function reach(pairing: Pairing, hurried: AbortSignal): Promise<[Link, Sta
   const later = sleep(HEAD_START_MS, signal).then(() => signal.throwIfAborted());
   later.catch(() => undefined);
   const relayed = Object.entries(pairing.relays).map(([relay, place]) => later.then(() => throughRelay(relay, place, signal)));
+  // If the daemon is not at the relay, the outbox need not wait for the door.
+  relayed.forEach((each) => each.catch(() => signal.aborted || send()));
   return Promise.any([over(atDoor(pairing, pairing.addresses, signal), "door"), ...relayed.map((each) => over(each, "relay"))]);
 }
 

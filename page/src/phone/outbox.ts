@@ -21,6 +21,8 @@ const ITEM_MS = 30_000;
 const MOST_TEXT_BYTES = 4 * 1024 * 1024;
 const MOST_NAME_LETTERS = 200;
 const store = await opening;
+/** The links on which the daemon has said how many entries it has. */
+const counted = new WeakSet<Link>();
 
 type NewEntry = Omit<Entry, "number" | "time">;
 
@@ -70,20 +72,24 @@ export async function capture(label: string, files: readonly File[] = [], share?
 /** Hands all entries in, and removes each when the daemon has it. */
 export function handIn(link: Link): Promise<void> {
   return inTurn(async (pairing) => {
-    let request = {};
-    while (waiting.value.length > 0) {
+    const bring = async (request: RequestInit) => {
       const response = await link.fetch(OUTBOX, request);
       const { taken, detail = "" } = await response.json();
       refusal.value = detail;
-      const next = response.ok && (await removeTaken(taken + pairing.before));
-      if (!next) {
+      await (response.ok ? removeTaken(taken + pairing.before) : Promise.reject(broken()));
+      return taken as number;
+    };
+    if (!counted.has(link) || waiting.value[0]?.isSent) {
+      const taken = await bring({});
+      const before = (await doneCount()) - taken;
+      // They differ if one of the two was set back to an older copy of itself.
+      await (before === pairing.before || store.put("pairing", Object.assign(pairing, { before }), 0));
+      counted.add(link);
+    }
+    for (let [next] = waiting.value; next; [next] = waiting.value) {
+      if ((await bring({ method: "POST", body: await sentBytes(pairing, next.number) })) < next.number - pairing.before) {
         return;
       }
-      if (next.number !== taken + pairing.before + 1) {
-        // One of the two was set back to an older copy of itself.
-        await store.put("pairing", Object.assign(pairing, { before: next.number - taken - 1 }), 0);
-      }
-      request = { method: "POST", body: await sentBytes(pairing, next.number) };
     }
   });
 }
@@ -123,9 +129,8 @@ async function leave(pairing: Pairing, relay: string, place: string): Promise<vo
 /** Stores a pairing. Its daemon has none of the entries that wait. */
 export async function beginPairing(made: Omit<Pairing, "before">): Promise<void> {
   await navigator.locks.request(OUTBOX, async () => {
-    const entries = await store.getAll("outbox");
-    const before = entries[0] ? entries[0].number - 1 : ((await store.get("numbers", "entries")) ?? 0);
-    await Promise.all(entries.map(({ number }) => mark(number, { isLeft: false })));
+    const before = await doneCount();
+    await Promise.all((await store.getAll("outbox")).map(({ number }) => mark(number, { isLeft: false })));
     const transaction = store.transaction("pairing", "readwrite", DURABLE);
     await Promise.all([transaction.store.put({ ...made, before }, 0), transaction.done]);
   });
@@ -140,8 +145,14 @@ export async function inTurn(work: (pairing: Pairing) => Promise<unknown>): Prom
   });
 }
 
-/** Removes the entries that were sent, up to a number; returns the next one. */
-async function removeTaken(last: number): Promise<Entry | undefined> {
+/** Returns how many entries have left the outbox. */
+async function doneCount(): Promise<number> {
+  const transaction = store.transaction(["outbox", "numbers"]);
+  return ((await transaction.objectStore("numbers").get("entries")) ?? 0) - (await transaction.objectStore("outbox").count());
+}
+
+/** Removes the entries that were sent, up to a number. */
+async function removeTaken(last: number): Promise<void> {
   const taken = waiting.value.filter(({ number, isSent }) => isSent && number <= last);
   for (const entry of taken) {
     await noteTaken(entry);
@@ -149,7 +160,6 @@ async function removeTaken(last: number): Promise<Entry | undefined> {
   }
   waiting.value = await store.getAll("outbox");
   taken.forEach(({ key }) => deliver({ type: "node.changed", key }));
-  return waiting.value[0];
 }
 
 async function mark(number: number, marks: Pick<Entry, "isSent" | "isLeft">): Promise<Entry> {

@@ -38,7 +38,7 @@ export function Standing() {
       <div class="phone-line" role="status">
         {isAway && (
           <a href={addressTo("devices")}>
-            {words.ways[way.value]} {age} {count > 0 && <strong>{words.waiting(count)}</strong>}
+            {words.ways[way.value]} {count > 0 && <strong>{words.fewWaiting(count)}</strong>} {age}
           </a>
         )}
       </div>
@@ -83,7 +83,7 @@ function Shared() {
   };
   return (
     <Dialog key={number} title={words.shared} onClose={() => setNext(null)}>
-      <blockquote class="tell-text" dir="auto">
+      <blockquote class="tell-text phone-shared" dir="auto">
         {`${text.slice(0, MOST_SHOWN)} ${names}`}
       </blockquote>
       <div class="dialog-ways">

@@ -4,6 +4,7 @@ import { isReachable } from "../api/client.ts";
 import { becomePhone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
 import { isReady } from "../first_run/setup.ts";
+import { type Screen, screenOf } from "../screens.ts";
 import { Later } from "../shell/later.tsx";
 import { ownScript } from "../shell/own_worker.ts";
 import { texts } from "../texts/texts.ts";
@@ -28,8 +29,10 @@ export async function start(): Promise<void> {
   // "This device" would be taken for the phone.
   Object.assign(texts.thought, words.ofThought);
   Object.assign(texts.shell, words.ofAll);
-  const isPaired = (await (await opening).count("pairing")) > 0;
-  session.value = isPaired ? { token: "", id: "", code: "" } : null;
+  const say = screenOf("say") as Screen;
+  const [pairings, content] = await Promise.all([(await opening).count("pairing"), say.load()]);
+  say.content = content;
+  session.value = pairings > 0 ? { token: "", id: "", code: "" } : null;
   [isReady.value, isReachable.value] = [true, false];
   // The field comes first; a link can wait for one picture.
   requestAnimationFrame(() => setTimeout(keepLinked));

@@ -6,6 +6,7 @@ import { type Bytes, type Keys, doorPassword, fromBase64 } from "./sealing.ts";
 const FINGERPRINT = "5D:66:B8:86:C8:C0:12:19:07:A8:09:23:B1:19:D9:E4:41:80:7E:E9:FB:33:25:D5:4B:96:C9:CD:19:67:9A:0D";
 const OPEN: unknown[] = ["open", WebSocket.OPEN];
 const OPENING_MS = 6000;
+const FAREWELL_MS = 1000;
 /** A daemon says something every two seconds. */
 export const SILENT_MS = 6000;
 
@@ -72,8 +73,13 @@ export class Wire {
 
 /** Calls a daemon at all its addresses. Nobody gives us its description, so we write it. */
 export async function atDoor(keys: Keys, addresses: readonly string[], signal?: AbortSignal): Promise<Wire> {
-  const connection = new RTCPeerConnection();
-  const wire = new Wire(connection.createDataChannel("", { negotiated: true, id: 0 }), () => connection.close());
+  // Chromium keeps the networks that a document saw first: none, if it was opened in flight mode.
+  const frame = document.head.appendChild(document.createElement("iframe"));
+  const connection = new (frame.contentWindow as typeof window).RTCPeerConnection();
+  const wire = new Wire(connection.createDataChannel("", { negotiated: true, id: 0 }), () => {
+    connection.close();
+    setTimeout(() => frame.remove(), FAREWELL_MS);
+  });
   await connection.setLocalDescription();
   const own = /a=fingerprint:sha-256 (\S+)/.exec(connection.localDescription?.sdp ?? "")?.[1] ?? "";
   const lines = [

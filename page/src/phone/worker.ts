@@ -7,6 +7,7 @@ import { DURABLE, opening } from "./storage.ts";
 /** The build writes both. */
 declare const FILES: string[];
 declare const VERSION: string;
+declare const clients: { claim(): Promise<void> };
 
 interface WorkerEvent extends Event {
   request: Request;
@@ -26,6 +27,7 @@ on("install", (event) => {
 on("activate", (event) => {
   const former = (names: string[]) => names.filter((each) => each.startsWith(`${HERE} `) && each !== CACHE);
   event.waitUntil(caches.keys().then((names) => Promise.all(former(names).map((each) => caches.delete(each)))));
+  event.waitUntil(clients.claim()); // the page that has installed it may be the next to go offline
 });
 
 on("fetch", (event) => {

@@ -110,7 +110,7 @@ function useReturn(): void {
 }
 
 function Opened({ screen, names }: { screen: Screen; names: readonly string[] }) {
-  const [Content, setContent] = useState<ComponentType<ScreenProps> | null>(null);
+  const [Content, setContent] = useState<ComponentType<ScreenProps> | null>(() => screen.content ?? null);
   const [problem, setProblem] = useState<Problem | null>(null);
   useEffect(() => {
     screen.load().then(
