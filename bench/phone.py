@@ -47,6 +47,7 @@ _WATCH: Final = """
 def _open(phone: Phone) -> Page:
     before, phone.page = phone.page, phone.page.context.new_page()
     before.close()
+    time.sleep(1)  # nobody opens it while it is still closing
     page = phone.page
     slowing = page.context.new_cdp_session(page)
     slowing.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})

@@ -1,4 +1,4 @@
-// Builds the page into the folder from which the daemon serves it.
+// Builds the page into the folder from which the daemon serves it, and the app for phones beside it.
 //
 // `--watch` builds again whenever a source changes. `--tests` bundles the tests instead,
 // because older versions of Node.js do not run TypeScript.
@@ -11,6 +11,7 @@ import * as esbuild from "esbuild";
 
 const HERE = dirname(fileURLToPath(import.meta.url));
 const SITE = join(HERE, "..", "daemon", "page", "site");
+const [APP, OF_APP] = [join(SITE, "phone"), join(HERE, "src", "phone")];
 
 /** @satisfies {esbuild.BuildOptions} */
 const COMMON = {
@@ -54,9 +55,11 @@ const workers = {
 
 /**
  * Writes what belongs to the scripts: the document, the licences; removes old files.
- * @type {esbuild.Plugin}
+ * @param {string} folder
+ * @param {string} entry
+ * @returns {esbuild.Plugin}
  */
-const document = {
+const document = (folder, entry) => ({
   name: "document",
   setup(build) {
     build.onEnd(async ({ errors, metafile }) => {
@@ -64,62 +67,55 @@ const document = {
         return;
       }
       const outputs = Object.entries(metafile.outputs);
-      await writeFile(join(SITE, "files", "licences.txt"), await licences(metafile));
-      await writePhoneApp(metafile);
-      await writeFile(join(SITE, "index.html"), await documentOf(metafile, []));
-      const current = new Set(["licences.txt", ...outputs.map(([name]) => basename(name))]);
-      for (const name of await readdir(join(SITE, "files"))) {
-        if (!current.has(name)) {
-          await rm(join(SITE, "files", name));
+      const [script, { cssBundle = "" }] = /** @type {typeof outputs[0]} */ (
+        outputs.find(([, { entryPoint }]) => entryPoint === entry)
+      );
+      const fonts = outputs.filter(([name]) => /-latin-wght-normal.*woff2$/.test(name));
+      // A phone has all files, so both languages cost it less than to wait for one.
+      const languages = outputs.filter(([, { entryPoint = "" }]) => folder === APP && /texts\/\w\w\.ts$/.test(entryPoint));
+      const chunks = [...neededBy(script, metafile), ...languages.map(([name]) => name)];
+      const template = await readFile(join(HERE, "src", "index.html"), "utf8");
+      const html = template
+        .replace("SCRIPT", `/files/${basename(script)}`)
+        .replace("STYLE", `/files/${basename(cssBundle)}`)
+        .replace(/^.*CHUNK.*\n/m, (line) => linesFor(chunks, line, "CHUNK"))
+        .replace(/^.*FONT.*\n/m, (line) => linesFor(fonts.map(([name]) => name), line, "FONT"));
+      const current = ["licences.txt", ...outputs.map(([name]) => basename(name))];
+      await writeFile(join(folder, "files", "licences.txt"), await licences(metafile));
+      await writeFile(join(folder, "index.html"), folder === APP ? await asApp(html, current) : html);
+      for (const name of await readdir(join(folder, "files"))) {
+        if (!current.includes(name)) {
+          await rm(join(folder, "files", name));
         }
       }
     });
   },
-};
+});
 
 /**
- * Returns the document of the page.
- * @param {esbuild.Metafile} metafile
- * @param {string[]} early Sources that are loaded later, but shall be fetched at once.
+ * Writes what lets a phone install the page, from any folder of a host; returns its document.
+ * @param {string} page
+ * @param {string[]} names
  */
-async function documentOf(metafile, early) {
-  const outputs = Object.keys(metafile.outputs);
-  const scripts = ["src/main.tsx", ...early].flatMap((source) => outputs.filter((name) => metafile.outputs[name]?.entryPoint === source));
-  const [script = ""] = scripts;
-  const fonts = outputs.filter((name) => /-latin-wght-normal.*woff2$/.test(name));
-  return (await readFile(join(HERE, "src", "index.html"), "utf8"))
-    .replace("SCRIPT", `/files/${basename(script)}`)
-    .replace("STYLE", `/files/${basename(metafile.outputs[script]?.cssBundle ?? "")}`)
-    .replace(/^.*CHUNK.*\n/m, (line) => linesFor(neededBy(scripts, metafile), line, "CHUNK"))
-    .replace(/^.*FONT.*\n/m, (line) => linesFor(fonts, line, "FONT"));
-}
-
-/**
- * Writes what makes the same scripts the app of a phone, in any folder of a host.
- * @param {esbuild.Metafile} metafile
- */
-async function writePhoneApp(metafile) {
-  const [source, folder] = [join(HERE, "src", "phone"), join(SITE, "phone")];
-  const head = await readFile(join(source, "head.html"), "utf8");
-  const html = (await documentOf(metafile, ["src/phone/start.tsx", "src/say/say.tsx", "src/texts/en.ts", "src/texts/de.ts"]))
-    .replace("<html", "<html data-phone")
-    .replace(/^ *<title>/m, (line) => head + line)
-    .replaceAll('"/files/', '"files/');
-  const files = ["./", "manifest.json", "icon.png", ...Object.keys(metafile.outputs).map((name) => `files/${basename(name)}`)];
+async function asApp(page, names) {
+  const head = await readFile(join(OF_APP, "head.html"), "utf8");
+  const html = page.replace(/^ *<title>/m, (line) => head + line).replaceAll('"/files/', '"files/');
+  const own = ["manifest.json", "icon.png"];
+  const files = ["./", ...own, ...names.map((name) => `files/${name}`)];
   const version = createHash("sha256").update(html + files).digest("hex");
   const define = { FILES: JSON.stringify(files), VERSION: JSON.stringify(version) };
-  await esbuild.build({ ...COMMON, entryPoints: [join(source, "worker.ts")], outdir: folder, format: "iife", minify: true, define });
-  await Promise.all(["manifest.json", "icon.png"].map((name) => copyFile(join(source, name), join(folder, name))));
-  await writeFile(join(folder, "index.html"), html);
+  await esbuild.build({ ...COMMON, entryPoints: [join(OF_APP, "worker.ts")], outdir: APP, format: "iife", minify: true, define });
+  await Promise.all(own.map((name) => copyFile(join(OF_APP, name), join(APP, name))));
+  return html;
 }
 
 /**
- * Returns what some scripts import at once, without the first. The browser can fetch all together.
- * @param {string[]} scripts
+ * Returns the scripts that a script imports at once. The browser can fetch all of them together.
+ * @param {string} script
  * @param {esbuild.Metafile} metafile
  */
-function neededBy(scripts, { outputs }) {
-  const found = new Set(scripts);
+function neededBy(script, { outputs }) {
+  const found = new Set([script]);
   for (const each of found) {
     const imports = outputs[each]?.imports ?? [];
     imports.filter(({ kind }) => kind === "import-statement").forEach(({ path }) => found.add(path));
@@ -172,13 +168,17 @@ async function buildTests() {
   });
 }
 
-async function buildPage() {
+/**
+ * @param {string} folder
+ * @param {string} entry
+ */
+async function buildPage(folder, entry) {
   const isWatching = process.argv.includes("--watch");
-  await mkdir(join(SITE, "files"), { recursive: true });
+  await mkdir(join(folder, "files"), { recursive: true });
   const context = await esbuild.context({
     ...COMMON,
-    entryPoints: ["src/main.tsx"],
-    outdir: join(SITE, "files"),
+    entryPoints: [entry],
+    outdir: join(folder, "files"),
     entryNames: "[name]-[hash]",
     chunkNames: "[name]-[hash]",
     assetNames: "[name]-[hash]",
@@ -187,11 +187,11 @@ async function buildPage() {
     minify: !isWatching,
     sourcemap: isWatching ? "inline" : false,
     metafile: true,
-    plugins: [workers, document],
+    plugins: [workers, document(folder, entry)],
   });
   if (isWatching) {
     await context.watch();
-    console.log("The page is built again whenever a file in page/src changes.");
+    console.log(`${entry} is built again whenever a file in page/src changes.`);
     return;
   }
   try {
@@ -201,4 +201,9 @@ async function buildPage() {
   }
 }
 
-await (process.argv.includes("--tests") ? buildTests() : buildPage());
+if (process.argv.includes("--tests")) {
+  await buildTests();
+} else {
+  await buildPage(APP, "src/phone/main.tsx");
+  await buildPage(SITE, "src/main.tsx"); // last: its document tells that all is built
+}

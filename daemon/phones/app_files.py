@@ -1,4 +1,4 @@
-"""Names the files of the app for phones: those of the page, and a few of its own."""
+"""Gives out the files of the app for phones, and checks the host that has them."""
 
 import shutil
 from pathlib import Path
@@ -8,7 +8,7 @@ from urllib.parse import urlsplit
 import daemon
 from crdt.errors import ConflictError, InvalidError
 
-_SITE: Final = Path(daemon.__file__).with_name("page") / "site"
+_APP: Final = Path(daemon.__file__).with_name("page") / "site" / "phone"
 _MANIFEST: Final = "manifest.json"
 _ASK_SECONDS: Final = 10
 _MANIFEST_BYTES: Final = 4096
@@ -16,11 +16,11 @@ _MANIFEST_BYTES: Final = 4096
 
 def app_files() -> dict[str, Path]:
     """Return the files by their names on a host, or raise `ConflictError`."""
-    if not (_SITE / "phone" / _MANIFEST).is_file():
+    if not (_APP / _MANIFEST).is_file():
         message = "This installation has no app for phones: its page was not built."
         raise ConflictError(message)
-    shared = {f"files/{each.name}": each for each in (_SITE / "files").iterdir()}
-    return shared | {each.name: each for each in (_SITE / "phone").iterdir()}
+    files = (each for each in _APP.rglob("*") if each.is_file())
+    return {each.relative_to(_APP).as_posix(): each for each in files}
 
 
 def write_app(folder: Path) -> None:

@@ -11,7 +11,7 @@ import "./style/page.css";
 import { texts } from "./texts/texts.ts";
 
 document.documentElement.lang = texts.language;
-await ("phone" in document.documentElement.dataset ? (await import("./phone/start.tsx")).start() : openSession());
+await openSession();
 followPlaces();
 render(<Frame />, document.body);
 await untilReady();

@@ -1,7 +1,6 @@
 // The table of all screens. The name is the first part of the address behind `#/`.
 
 import type { ComponentType } from "preact";
-import { phone } from "./api/companion.ts";
 import { BY_HASH } from "./shell/address.ts";
 
 /** What a screen gets: the further names in its address. */
@@ -14,20 +13,17 @@ export interface Screen {
   where: "over" | "whole";
   /** Loads the code when the screen is opened for the first time. */
   load: () => Promise<ComponentType<ScreenProps>>;
-  /** Set if the code was loaded before the first picture. */
+  /** Set if the code is there before the first picture. */
   content?: ComponentType<ScreenProps>;
 }
 
-const SCREENS: Record<string, Screen> = {
+export const SCREENS: Record<string, Screen> = {
   alive: { where: "whole", load: async () => (await import("./lists/alive.tsx")).Alive },
   say: { where: "over", load: async () => (await import("./say/say.tsx")).Say },
   thought: { where: "over", load: async () => (await import("./thought/thought.tsx")).Thought },
   [BY_HASH]: { where: "over", load: async () => (await import("./shell/by_hash.tsx")).ByHash },
   notes: { where: "whole", load: async () => (await import("./notes/notes.tsx")).Notes },
-  devices: {
-    where: "whole",
-    load: async () => (phone ? (await import("./phone/this_phone.tsx")).ThisPhone : (await import("./devices/devices.tsx")).Devices),
-  },
+  devices: { where: "whole", load: async () => (await import("./devices/devices.tsx")).Devices },
   circles: { where: "whole", load: async () => (await import("./circles/circles.tsx")).Circles },
   time: { where: "whole", load: async () => (await import("./time/time.tsx")).Time },
 };

@@ -144,7 +144,16 @@ class Phone:
     def capture(self, text: str) -> None:
         self.type(text)
         self.page.locator("#say-new").click()
-        expect(self.page.get_by_role("heading", level=1)).to_contain_text(text[:20])
+        expect(self.page.get_by_role("textbox", name="Say or find")).to_be_empty()
+
+    def take_photo(self, text: str, picture: Any) -> None:
+        self.type(text)
+        self.page.get_by_label("Take a photo").set_input_files(picture)
+        expect(self.page.get_by_role("textbox", name="Say or find")).to_be_empty()
+
+    def open_kept(self) -> None:
+        """Open what was just kept, by the notice."""
+        self.page.get_by_role("button", name="Open", exact=True).click()
 
     def read(self, words: str) -> Locator:
         """Open the first hit of a search; return its text."""

@@ -119,5 +119,7 @@ class Router(Machine):
         """Return where miniupnpd leads each outer port."""
         rules = self.run("nft", "list chain inet filter prerouting_miniupnpd")
         number = {"tcp": "0x6", "udp": "0x11"}[protocol]
-        found = re.findall(rf"(?:{protocol}|{number}) .*dport (\d+) .*dnat ip to (\S+)", rules)
+        found = re.findall(
+            rf"(?:{protocol}|{number}) .*dport (\d+) .*dnat ip to (\S+)", rules
+        )
         return {int(port): inner for port, inner in found}

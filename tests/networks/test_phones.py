@@ -196,12 +196,13 @@ def test_what_is_caught_in_flight_mode_arrives_once(home: PhoneHome) -> None:
     phone.fly()
     page, began = phone.open(), time.time()
     phone.capture("Ask the miller about #rye")
+    keep_picture(page, "phone-say")
+    phone.open_kept()
     expect(page.locator(".sheet")).to_contain_text("Only on this phone.")
     page.locator(".cm-content").click()
     page.keyboard.type("He is in on Mondays.")
-    phone.type("The wheel")
-    keep_picture(page, "phone-say")
-    page.get_by_label("Take a photo").set_input_files(picture)
+    phone.take_photo("The wheel", picture)
+    phone.open_kept()
     expect(page.get_by_role("img", name="image.png")).to_have_js_property(
         "naturalWidth", 152
     )
@@ -316,6 +317,7 @@ def test_a_share_is_kept_once_the_person_has_seen_it(home: PhoneHome) -> None:
     phone.kill()
 
     phone.open().get_by_role("dialog").get_by_role("button", name="Keep").click()
+    phone.open_kept()
     expect(phone.page.locator(".sheet")).to_contain_text("Only on this phone.")
     phone.go_to(home.lab.home)
     phone.wait_until_it_says("Your computer has all")
@@ -381,16 +383,16 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
 
     desk.stop()
     phone.capture("While the desk sleeps")
-    phone.type("The wheel")
-    phone.page.get_by_label("Take a photo").set_input_files(picture)
+    phone.take_photo("The wheel", picture)
     phone.wait_stored(
         "outbox", lambda all: [x.get("isLeft") for x in all] == [True] * 3
     )
     phone.wait_until_it_says("2 thoughts are only on this phone.")
     phone.kill()
     assert (
-        sql(relay, 
-            "SELECT count(*) FROM box_item WHERE position('sleeps' IN sealed) = 0"
+        sql(
+            relay,
+            "SELECT count(*) FROM box_item WHERE position('sleeps' IN sealed) = 0",
         )
         == 7
     )
@@ -432,9 +434,10 @@ def test_a_relay_that_tampers_changes_and_loses_nothing(home: PhoneHome) -> None
         "outbox", lambda all: [x.get("isLeft") for x in all] == [True] * 3
     )
     phone.close()
-    sql(relay, 
+    sql(
+        relay,
         "UPDATE box_item SET sealed = set_byte(sealed, 90, get_byte(sealed, 90) # 1)"
-        " WHERE get_byte(name, 7) = 2"
+        " WHERE get_byte(name, 7) = 2",
     )
     desk.start()
     wait_until(lambda: "a relay gave a damaged entry" in desk.log, 60)

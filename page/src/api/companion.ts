@@ -1,4 +1,4 @@
-// What is different if the page is the app of a phone. `phone/start.tsx` fills it in.
+// What is different if the page is the app of a phone. `phone/main.tsx` fills it in.
 
 import type { ComponentType } from "preact";
 import type { NodeDocument } from "./schema.ts";
@@ -10,6 +10,8 @@ export interface Companion {
   change(node: Pick<NodeDocument, "key" | "label">, to: { read: string; text: string } | { label: string }): Promise<void>;
   /** Whether a daemon lacks something that was written here; with a key, of this thought. */
   isOnlyHere(key?: string): boolean;
+  /** Says that a new thought is kept, and offers to open it. */
+  tellKept(key: string): void;
   words: Record<"onlyHere" | "away" | "tooLarge", string>;
   /** Stands in place of the sign-in. */
   Pairing: ComponentType;

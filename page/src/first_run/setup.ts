@@ -21,7 +21,7 @@ export const isReady = signal(false);
  * It stays ready, so who comes back with the same session sees their thoughts at once.
  */
 export async function untilReady(): Promise<void> {
-  isReady.value ||= session.value !== null && localStorage.getItem(NAME) === session.value.id;
+  isReady.value = session.value !== null && localStorage.getItem(NAME) === session.value.id;
   while (!isReady.value) {
     const known = setup.value;
     const query = known === null ? {} : { after: known.revision, wait: WAIT_SECONDS };

@@ -81,6 +81,7 @@ export async function refresh(link: Link, which: "all" | "since" | "few"): Promi
     list(`/v1/nodes?order=energy&written=true&limit=${ALIVE}`),
     list(`/v1/nodes?order=updated&written=true&limit=${which === "few" ? ALIVE : MOST_LISTED}${since}`),
   ]);
+  await keep("/v1/pins", Response.json({ items: pins }), null);
   const fresh = new Map<string, Note>();
   for (let keys = [...notes.keys()]; keys.length > 0; ) {
     const body = JSON.stringify({ keys: keys.splice(0, MOST_LISTED) });
@@ -164,5 +165,11 @@ async function answerOf(link: Link, path: string, request?: RequestInit): Promis
 }
 
 const byRank = (a: Note, b: Note) => Number(b.isPinned ?? 0) - Number(a.isPinned ?? 0) || b.rank - a.rank;
+const sizes = new WeakMap<NodeDocument, number>();
+
 /** Browsers store up to two bytes for a character. */
-const sizeOf = ({ node, text = "" }: Note) => 2 * (text.length + JSON.stringify(node).length);
+function sizeOf({ node, text = "" }: Note): number {
+  const size = sizes.get(node) ?? JSON.stringify(node).length;
+  sizes.set(node, size);
+  return 2 * (text.length + size);
+}

@@ -27,12 +27,18 @@ export const isEnded = signal(false);
 
 let attempt = new AbortController();
 
+/** Returns the pairing. With one, the page has a session; the daemon adds its token. */
+export async function readPairing(): Promise<Pairing | undefined> {
+  const pairing = await store.get("pairing", 0);
+  session.value = pairing ? (session.value ?? { token: "", id: "", code: "" }) : null;
+  return pairing;
+}
+
 export async function keepLinked(): Promise<void> {
   followPhone();
   for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LAST_PAUSE_MS)) {
     const { signal } = (attempt = new AbortController());
-    const pairing = await store.get("pairing", 0);
-    session.value = pairing ? (session.value ?? { token: "", id: "", code: "" }) : null;
+    const pairing = await readPairing();
     way.value = navigator.onLine ? way.value : "offline";
     const reached = pairing && (await reach(pairing, signal).catch(() => null));
     if (reached) {

@@ -2,7 +2,7 @@
 
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Dialog } from "../shell/dialogs.tsx";
-import { attempt } from "../shell/notice.tsx";
+import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressTo, go } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
@@ -30,6 +30,10 @@ export function useAge(): string {
   return keptAt.value === undefined ? words.noNotes : words.age(ago(new Date(keptAt.value).toISOString()));
 }
 
+export function tellKept(key: string): void {
+  tell(words.isKept, { name: words.open, run: () => go("thought", key) });
+}
+
 export function Standing() {
   const [age, count] = [useAge(), waitingCount()];
   const isAway = way.value === "trying" || way.value === "offline";
@@ -51,6 +55,7 @@ export function Photo({ text, onKept }: { text: string; onKept: (key: string) =>
   const chooser = useRef<HTMLInputElement>(null);
   const keep = ({ currentTarget }: { currentTarget: HTMLInputElement }) => {
     const files = [...(currentTarget.files ?? [])];
+    currentTarget.value = ""; // the next photo may have the same name
     const label = text || words.photoOf(new Date().toLocaleString(texts.language, { dateStyle: "medium", timeStyle: "short" }));
     void attempt(async () => files.length > 0 && onKept(await capture(label, files)));
   };
@@ -79,7 +84,7 @@ function Shared() {
     const key = isKept && (await capture(text || names, files, number));
     await (await opening).delete("shares", number);
     await look();
-    return key && go("thought", key);
+    return key && tellKept(key);
   };
   return (
     <Dialog key={number} title={words.shared} onClose={() => setNext(null)}>

@@ -7,10 +7,10 @@ import { phone } from "../api/companion.ts";
 
 const NAME = "fractality-draft";
 
-let draft = (phone && localStorage.getItem(NAME)) ?? "";
+let draft = "";
 
 export function keptDraft(): string {
-  return draft;
+  return phone ? (localStorage.getItem(NAME) ?? "") : draft;
 }
 
 /** Keeps a text; an empty one ends this. */

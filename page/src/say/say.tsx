@@ -72,7 +72,13 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const isTwin = shown.words === words && hasTwin(shown);
   const keepAndOpen = async (hasSeenTwin: boolean) => {
     const node = await keep(hasSeenTwin);
-    return node && leave("thought", node.key, "!");
+    return node && (phone ? goOn(node.key) : leave("thought", node.key, "!"));
+  };
+  /** Who catches a thought on a phone is done, or has the next one. */
+  const goOn = (key: string) => {
+    setText("");
+    field.current?.blur(); // the keyboard would cover the notice
+    phone?.tellKept(key);
   };
   const wantsNew = useRef(false);
   // Somebody may press Enter again, or before the hits are there.
@@ -168,7 +174,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
             <Choice id={NEW} chosen={chosen} disabled={isEmpty} onClick={() => keepAndOpen(isTwin)}>
               {isTwin ? finding.keepTwin : finding.keep}
             </Choice>
-            {phone && <phone.Photo text={words} onKept={(key) => leave("thought", key)} />}
+            {phone && <phone.Photo text={words} onKept={goOn} />}
             {circle && (
               <Button kind="others" disabled={isEmpty} onClick={async () => setTold(await keep(isTwin))}>
                 {texts.say.tell(circle.name)}

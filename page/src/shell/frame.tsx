@@ -44,6 +44,8 @@ function SignedIn() {
   const [name, ...names] = place.value;
   const screen = screenOf(name);
   const isWhole = screen?.where === "whole";
+  const hasLand = useRef(!phone);
+  hasLand.current ||= name !== "say"; // a phone that only catches a thought paints no land
   useLayoutEffect(followKeys, []); // somebody may press `/` at once
   useEffect(followDrops, []);
   useEffect(followTitle, []);
@@ -58,11 +60,11 @@ function SignedIn() {
           {/* The lists come first, so that they ask first: they are there sooner than the land. */}
           <div class="land-beside" hidden={screen !== undefined}>
             <Resting.Provider value={isWhole}>
-              {hasTree.value || <Lists />}
-              <Strip />
+              {hasLand.current && !hasTree.value && <Lists />}
+              {hasLand.current && <Strip />}
             </Resting.Provider>
           </div>
-          <Land />
+          {hasLand.current && <Land />}
         </div>
         {screen && <Opened key={name} screen={screen} names={names} />}
         <div class="cards" hidden={screen !== undefined}>

@@ -21,45 +21,52 @@ const UNITS = [
   ["second", 1],
 ] as const;
 
-const relative = new Intl.RelativeTimeFormat(texts.language, { numeric: "auto" });
-const figures = new Intl.NumberFormat(texts.language, { maximumFractionDigits: 1 });
+/** To make a formatter takes a slow phone some hundredths of a second. */
+function whenNeeded<T>(make: () => T): () => T {
+  let made: T | undefined;
+  return () => (made ??= make());
+}
+
+const dates = (options: Intl.DateTimeFormatOptions) => whenNeeded(() => new Intl.DateTimeFormat(texts.language, options));
+const relative = whenNeeded(() => new Intl.RelativeTimeFormat(texts.language, { numeric: "auto" }));
+const figures = whenNeeded(() => new Intl.NumberFormat(texts.language, { maximumFractionDigits: 1 }));
 
 /** Returns how long ago a time of the API was: "yesterday", "8 months ago". */
 export function ago(time: string, now = Date.now()): string {
   const seconds = Math.max(0, (now - Date.parse(time)) / 1000);
   const [unit, length] = UNITS.find(([, each]) => seconds >= each) ?? (["second", 1] as const);
-  return relative.format(-Math.floor(seconds / length), unit);
+  return relative().format(-Math.floor(seconds / length), unit);
 }
 
-const days = new Intl.DateTimeFormat(texts.language, { day: "numeric", month: "long" });
+const days = dates({ day: "numeric", month: "long" });
 
 /** Returns the day of a time of the API: "30 December". */
 export function day(time: string): string {
-  return days.format(Date.parse(time));
+  return days().format(Date.parse(time));
 }
 
 /** Returns a number with at most one decimal place. */
 export function figure(value: number): string {
-  return figures.format(value);
+  return figures().format(value);
 }
 
-const fullDay = new Intl.DateTimeFormat(texts.language, { weekday: "long", day: "numeric", month: "long" });
-const oldDay = new Intl.DateTimeFormat(texts.language, { dateStyle: "long" });
-const clocks = new Intl.DateTimeFormat(texts.language, { timeStyle: "short" });
+const fullDay = dates({ weekday: "long", day: "numeric", month: "long" });
+const oldDay = dates({ dateStyle: "long" });
+const clocks = dates({ timeStyle: "short" });
 
 /** Returns the day of a time, to stand over a list: "Today", "Monday, 21 December". */
 export function dayName(time: string, now = Date.now()): string {
   const midnight = (each: number) => new Date(each).setHours(0, 0, 0, 0);
   const days = Math.round((midnight(Date.parse(time)) - midnight(now)) / 86_400_000);
   if (days === 0 || days === -1) {
-    const name = relative.format(days, "day");
+    const name = relative().format(days, "day");
     return name.charAt(0).toLocaleUpperCase(texts.language) + name.slice(1);
   }
   const isRecent = new Date(time).getFullYear() === new Date(now).getFullYear();
-  return (isRecent ? fullDay : oldDay).format(Date.parse(time));
+  return (isRecent ? fullDay : oldDay)().format(Date.parse(time));
 }
 
 /** Returns the time of day, such as "14:05". */
 export function clock(time: string): string {
-  return clocks.format(Date.parse(time));
+  return clocks().format(Date.parse(time));
 }

@@ -1,0 +1,49 @@
+// Starts the page as the app of a phone: a companion of one daemon (docs/phone.md).
+
+import { render } from "preact";
+import { isReachable } from "../api/client.ts";
+import { becomePhone } from "../api/companion.ts";
+import { followEvents } from "../api/events.ts";
+import { isReady } from "../first_run/setup.ts";
+import { Say } from "../say/say.tsx";
+import { SCREENS } from "../screens.ts";
+import { Frame } from "../shell/frame.tsx";
+import { Later } from "../shell/later.tsx";
+import { ownScript } from "../shell/own_worker.ts";
+import { followPlaces } from "../shell/route.ts";
+import "../shell/written_ahead.ts";
+import "../style/page.css";
+import { texts } from "../texts/texts.ts";
+import { carry } from "./carrier.ts";
+import { keepLinked, readPairing } from "./linking.ts";
+import { add, waiting } from "./outbox.ts";
+import { Photo, Standing, tellKept } from "./parts.tsx";
+import "./phone.css";
+import { words } from "./texts.ts";
+
+const opened = location.hash; // it can have a code, and the page forgets it
+
+becomePhone({
+  fetch: carry,
+  change: ({ key, label }, to) => add([{ kind: "text" in to ? "text" : "label", key, label, ...to }]),
+  isOnlyHere: (key) => waiting.value.some((each) => (key ?? each.key) === each.key),
+  tellKept,
+  words,
+  Pairing: () => <Later load={async () => (await import("./pairing.tsx")).pairingFor(opened)} />,
+  Standing,
+  Photo,
+});
+SCREENS["say"] = { where: "over", load: async () => Say, content: Say };
+SCREENS["devices"] = { where: "whole", load: async () => (await import("./this_phone.tsx")).ThisPhone };
+// "This device" would be taken for the phone.
+Object.assign(texts.thought, words.ofThought);
+Object.assign(texts.shell, words.ofAll);
+
+document.documentElement.lang = texts.language;
+[isReady.value, isReachable.value] = [true, false];
+await readPairing();
+followPlaces();
+render(<Frame />, document.body);
+followEvents();
+requestAnimationFrame(() => setTimeout(keepLinked)); // the field comes first
+navigator.serviceWorker?.register(ownScript("../worker.js")).catch(() => undefined); // offline, it has one
