@@ -123,9 +123,10 @@ compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Let all releases work wi
 	scripts/tests $(PYTHON_HERE) tests/compat --all-releases $(PYTEST)
 
 .PHONY: networks
-networks: $(DEVELOPING) postgresql routers ## Let devices meet across homes and routers; needs root.
+networks: $(DEVELOPING) $(SITE) postgresql chromium routers ## Let devices meet across homes and routers; needs root.
 	@command -v nginx /usr/sbin/nginx > /dev/null || scripts/debian nginx
 	@command -v tinyproxy > /dev/null || scripts/debian tinyproxy-bin
+	@command -v firefox-esr > /dev/null || scripts/debian firefox-esr
 	CI=true scripts/tests $(PYTHON_HERE) tests/networks --dist load $(PYTEST)
 
 # The account of a service cannot read a Python in somebody's home, so Debian's runs it.

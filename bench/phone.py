@@ -10,6 +10,7 @@ drawn, *linked* counts from the opening, too, and *arrived* from Enter.
 
 import argparse
 import json
+import sys
 import time
 from collections import defaultdict
 from pathlib import Path
@@ -48,7 +49,7 @@ def _open(phone: Phone) -> Page:
     before, phone.page = phone.page, phone.page.context.new_page()
     before.close()
     time.sleep(1)  # nobody opens it while it is still closing
-    page = phone.page
+    page: Page = phone.page
     slowing = page.context.new_cdp_session(page)
     slowing.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})
     page.add_init_script(_WATCH)
@@ -121,7 +122,7 @@ def main() -> None:
         phone_home(lab, playwright) as home,
     ):
         _fill(home, given.notes, given.nodes)
-        print(json.dumps(_measure(home)))
+        sys.stdout.write(json.dumps(_measure(home)) + "\n")
 
 
 if __name__ == "__main__":

@@ -5,6 +5,7 @@ The host and the relay's nginx speak real TLS. The phone trusts their key, and n
 
 import base64
 import hashlib
+import json
 import os
 import shlex
 import signal
@@ -25,7 +26,7 @@ from tests.networks.lab import PUBLIC, RELAY_PORT, Lab
 from tests.networks.machines import Device, Machine
 from tests.networks.routers import Router
 from tests.support.daemons.browser import FLAGS, NARROW, chromium_program, note_fault
-from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.relay.nginx import nginx, write_certificate
 from tests.support.relay.running import Relay
 
@@ -163,15 +164,17 @@ class Phone:
 
     def stored(self, store: str) -> list[Any]:
         """Return what is in a store of its database."""
-        return self.page.evaluate(
+        found = self.page.evaluate(
             """(name) => new Promise((done) => {
                 indexedDB.open("fractality").onsuccess = ({ target: { result } }) => {
                     const asked = result.transaction(name).objectStore(name).getAll();
-                    asked.onsuccess = () => (done(asked.result), result.close());
+                    asked.onsuccess = () => done(JSON.stringify(asked.result));
+                    result.close();
                 };
             })""",
             store,
         )
+        return json.loads(found)
 
     def wait_stored(self, store: str, holds: Any) -> None:
         wait_until(lambda: holds(self.stored(store)), 60)
@@ -180,7 +183,9 @@ class Phone:
 class PhoneHome:
     """A person's desk at home, and the app on a static host."""
 
-    def __init__(self, lab: Lab, playwright: Playwright, cleanup: ExitStack) -> None:
+    def __init__(
+        self, lab: Lab, playwright: Playwright | None, cleanup: ExitStack
+    ) -> None:
         self.lab, self.playwright, self._cleanup = lab, playwright, cleanup
         write_certificate(lab.folder, PUBLIC)
         self.certificate = lab.folder / "certificate.pem"
@@ -233,6 +238,15 @@ class PhoneHome:
         )
         return relay, address
 
+    def write(self, key: str, label: str, text: str) -> None:
+        """Write a note on the desk."""
+        self.desk.api.put_node(key, label)
+        path = node_path(key, "/body")
+        assert self.desk.api.request("PUT", path, content=text.encode()).status == 204
+
+    def text(self, key: str) -> str:
+        return self.desk.api.request("GET", node_path(key, "/body")).content.decode()
+
     def labels(self) -> list[str]:
         """Return those of the desk's thoughts, the oldest first."""
         found = self.desk.api.get(
@@ -242,7 +256,7 @@ class PhoneHome:
 
 
 @contextmanager
-def phone_home(lab: Lab, playwright: Playwright) -> Iterator[PhoneHome]:
+def phone_home(lab: Lab, playwright: Playwright | None) -> Iterator[PhoneHome]:
     """Yield a home for phones; fail if an app reports an error, or the desk a fault."""
     with ExitStack() as cleanup:
         home = PhoneHome(lab, playwright, cleanup)

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from io import BytesIO
+from pathlib import Path
 from random import Random
 
 import pytest
@@ -33,17 +34,6 @@ def playwright() -> Iterator[Playwright]:
 def home(lab: Lab, playwright: Playwright) -> Iterator[PhoneHome]:
     with phone_home(lab, playwright) as made:
         yield made
-
-
-def write(api: Api, key: str, label: str, text: str) -> None:
-    api.put_node(key, label)
-    assert (
-        api.request("PUT", node_path(key, "/body"), content=text.encode()).status == 204
-    )
-
-
-def text_of(api: Api, key: str) -> str:
-    return api.request("GET", node_path(key, "/body")).content.decode()
 
 
 def node_called(api: Api, label: str) -> dict:
@@ -73,23 +63,30 @@ def sql(relay: Relay, statement: str):
         return thread.submit(relay.sql, statement).result()
 
 
+def are_left(entries: list[dict]) -> bool:
+    return [each.get("isLeft") for each in entries] == [True] * 3
+
+
 def has_text(key: str):
     return lambda notes: any(x["node"]["key"] == key and x.get("text") for x in notes)
 
 
-def film(link: str) -> bytes:
-    """Return what a camera sees that looks at the QR code of a link, as YUV4MPEG."""
+def camera(folder: Path, link: str) -> list[str]:
+    """Return the flags for a camera that looks at the QR code of a link."""
     rows = list(segno.make_qr(link, error="m").matrix_iter(scale=8, border=8))
     size = len(rows)
     light = bytes(40 if dark else 220 for row in rows for dark in row)
     head = f"YUV4MPEG2 W{size} H{size} F10:1 Ip A1:1 C420jpeg\nFRAME\n"
-    return head.encode() + light + b"\x80" * (size * size // 2)
+    film = folder / "camera.y4m"
+    film.write_bytes(head.encode() + light + b"\x80" * (size * size // 2))
+    fakes = (f"--use-fake-{each}-for-media-stream" for each in ("device", "ui"))
+    return [*fakes, f"--use-file-for-fake-video-capture={film}"]
 
 
 def test_a_phone_is_scanned_confirmed_and_ended_in_the_page(home: PhoneHome) -> None:
     """Without a host there is no code. The ended phone erases its notes."""
     desk, phone = home.desk, home.phone()
-    write(desk.api, "bread", "Bread", LIST)
+    home.write("bread", "Bread", LIST)
     program = chromium_on(desk.machine, home.lab.folder)
     with (
         home.playwright.chromium.launch(executable_path=program, args=FLAGS) as browser,
@@ -111,13 +108,7 @@ def test_a_phone_is_scanned_confirmed_and_ended_in_the_page(home: PhoneHome) -> 
         expect(dialog.get_by_role("img")).to_be_visible()
         keep_picture(page, "phone-code")
         assert barriers(page) == []
-        seen = home.lab.folder / "camera.y4m"
-        seen.write_bytes(film(made.value.json()["link"]))
-        phone.flags += [
-            "--use-fake-device-for-media-stream",
-            "--use-fake-ui-for-media-stream",
-        ]
-        phone.flags += [f"--use-file-for-fake-video-capture={seen}"]
+        phone.flags = camera(home.lab.folder, made.value.json()["link"])
         scan = phone.open().get_by_role("button", name="Scan the code")
         expect(scan).to_be_visible()
         keep_picture(phone.page, "phone-pairing")
@@ -127,7 +118,6 @@ def test_a_phone_is_scanned_confirmed_and_ended_in_the_page(home: PhoneHome) -> 
         check = phone.check()
         expect(dialog).to_contain_text(f"{check[:3]} {check[3:]}")
         keep_picture(page, "phone-asks")
-        keep_picture(phone.page, "phone-waits")
         dialog.get_by_role("button", name="Yes, pair it").click()
         expect(phone.read("yeast")).to_contain_text("The oven is hot")
         keep_picture(phone.page, "phone-note")
@@ -229,7 +219,7 @@ def test_what_is_caught_in_flight_mode_arrives_once(home: PhoneHome) -> None:
     assert home.labels() == ["Ask the miller about #rye", "The wheel"]
     first = node_called(desk.api, "Ask the miller about #rye")
     assert began <= datetime.fromisoformat(first["created_at"]).timestamp() <= caught
-    assert text_of(desk.api, first["key"]) == "He is in on Mondays."
+    assert home.text(first["key"]) == "He is in on Mondays."
     assert [
         x["to"] for x in desk.api.get("/v1/edges", **{"from": first["key"]})["items"]
     ] == ["tag:rye"]
@@ -239,17 +229,15 @@ def test_what_is_caught_in_flight_mode_arrives_once(home: PhoneHome) -> None:
 def test_a_note_is_found_offline_and_edited_on_both_sides(home: PhoneHome) -> None:
     """The desk moves a line that the phone edits, and both change one word."""
     desk = home.desk
-    write(desk.api, "bread", "Bread", LIST)
-    write(desk.api, "cafe", "Sunday", "We met at the Café <b>Müller</b>.")
+    home.write("bread", "Bread", LIST)
+    home.write("cafe", "Sunday", "We met at the Café <b>Müller</b>.")
     phone = home.paired_phone()
     phone.wait_stored(
         "notes", lambda notes: has_text("bread")(notes) and has_text("cafe")(notes)
     )
     phone.close()
     phone.fly()
-    write(
-        desk.api, "bread", "Bread", "Yeast\nFlour\nSalt\n\nThe oven is hot at 11:00.\n"
-    )
+    home.write("bread", "Bread", "Yeast\nFlour\nSalt\n\nThe oven is hot at 11:00.\n")
 
     page = phone.open()
     expect(page.locator(".phone-line")).to_contain_text("Offline. Notes as of")
@@ -276,21 +264,27 @@ def test_a_note_is_found_offline_and_edited_on_both_sides(home: PhoneHome) -> No
     phone.go_to(home.lab.home)
     phone.open()
     phone.wait_until_it_says("Your computer has all")
-    merged = "Yeast, fresh\nFlour\nSalt\n\nThe oven is hot at 11:00.\nThe oven is hot at 12:00.\n"
-    assert text_of(desk.api, "bread") == merged
+    both = "The oven is hot at 11:00.\nThe oven is hot at 12:00.\n"
+    assert home.text("bread") == f"Yeast, fresh\nFlour\nSalt\n\n{both}"
     assert desk.api.get(node_path("bread"))["label"] == "Rye bread"
 
+
+def test_an_open_note_follows_the_desk_and_gets_its_links(home: PhoneHome) -> None:
+    """Both write in it while they are linked."""
+    desk, phone = home.desk, home.paired_phone()
+    home.write("cafe", "Sunday", "")
+    home.write("bread", "Bread", LIST)
     text = phone.read("yeast")
-    expect(text).to_contain_text("11:00")
-    write(desk.api, "bread", "Rye bread", merged + "From the desk.\n")
+    expect(text).to_contain_text("10:00")
+    home.write("bread", "Bread", LIST + "From the desk.\n")
     expect(text).to_contain_text("From the desk.")
     text.get_by_text("Salt").click()
     phone.page.keyboard.press("End")
     phone.page.keyboard.type(" for [[Sunday]]")
     wait_until(lambda: desk.api.get("/v1/edges", **{"from": "bread"})["items"], 60)
     assert (
-        text_of(desk.api, "bread")
-        == merged.replace("Salt", "Salt for [[Sunday]]") + "From the desk.\n"
+        home.text("bread")
+        == LIST.replace("Salt", "Salt for [[Sunday]]") + "From the desk.\n"
     )
 
 
@@ -305,10 +299,11 @@ def test_a_share_is_kept_once_the_person_has_seen_it(home: PhoneHome) -> None:
     phone.fly()
     phone.page.goto("about:blank")
     phone.page.set_content(
-        f"""<form action="{APP}{target["action"]}" method="post" enctype="{target["enctype"]}">
-        <input name="title" value="Water wheels"><input name="url" value="https://example.org/w">
-        <input name="text" value="https://example.org/w"><input type="file" name="files">
-        <button>Share</button></form>"""
+        f"""<form action="{APP}{target["action"]}" method="{target["method"]}"
+            enctype="{target["enctype"]}">
+        <input name="title" value="Water wheels"><input type="file" name="files">
+        <input name="url" value="https://example.org/w">
+        <input name="text" value="https://example.org/w"><button>Share</button>"""
     )
     phone.page.locator("[type=file]").set_input_files(picture)
     phone.page.get_by_role("button", name="Share").click()
@@ -328,10 +323,10 @@ def test_a_share_is_kept_once_the_person_has_seen_it(home: PhoneHome) -> None:
 
 
 def test_it_keeps_no_more_than_the_person_has_set(home: PhoneHome) -> None:
-    """The pinned note stays, although it is the oldest. The others say that they lack."""
+    """The pinned note stays, although it is the oldest. One that lacks says so."""
     api = home.desk.api
     for number in range(8):
-        write(api, f"note-{number}", f"Note {number}", f"word{number} " * 15_000)
+        home.write(f"note-{number}", f"Note {number}", f"word{number} " * 15_000)
     api.request("PUT", "/v1/pins/note-0")
     phone = home.paired_phone()
     phone.wait_stored("notes", lambda notes: sum("text" in x for x in notes) == 8)
@@ -356,7 +351,7 @@ def test_away_it_uses_the_mapped_port(home: PhoneHome, protocol) -> None:
     home.desk.command("peers", "--map-port", "on")
     assert home.lab.home.mapped("udp") == {}
     phone, outer = home.paired_phone(), f"{home.lab.home.outer}:7374"
-    phone.wait_stored("pairing", lambda all: outer in all[0]["addresses"])
+    phone.wait_stored("pairing", lambda known: outer in known[0]["addresses"])
 
     phone.go_to(home.lab.away)
     phone.capture("From the train")
@@ -369,24 +364,22 @@ def test_away_it_uses_the_mapped_port(home: PhoneHome, protocol) -> None:
 
 @pytest.mark.parametrize("nats", ["sym:sym"])
 def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) -> None:
-    """The relay serves the app, and has none of the words. At last the phone is ended."""
+    """The relay serves the app, and has no words. At last the phone is ended."""
     desk, phone, picture = home.desk, home.phone(), photo(300_000)
     relay, address = home.relay("--phone-app")
     phone.app = f"{address}/app/"
     phone.open()
     phone.pair()
-    phone.wait_stored("pairing", lambda all: all[0]["relays"])
+    phone.wait_stored("pairing", lambda known: known[0]["relays"])
     phone.go_to(home.lab.away)
-    write(desk.api, "bread", "Bread", LIST)
+    home.write("bread", "Bread", LIST)
     phone.wait_until_it_says("Linked through your relay.")
     expect(phone.read("yeast")).to_contain_text("The oven is hot")
 
     desk.stop()
     phone.capture("While the desk sleeps")
     phone.take_photo("The wheel", picture)
-    phone.wait_stored(
-        "outbox", lambda all: [x.get("isLeft") for x in all] == [True] * 3
-    )
+    phone.wait_stored("outbox", are_left)
     phone.wait_until_it_says("2 thoughts are only on this phone.")
     phone.kill()
     assert (
@@ -423,16 +416,14 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
 def test_a_relay_that_tampers_changes_and_loses_nothing(home: PhoneHome) -> None:
     """It changes, repeats and drops messages; it changes and withholds the outbox."""
     desk, (relay, _), phone = home.desk, home.relay(), home.paired_phone()
-    phone.wait_stored("pairing", lambda all: all[0]["relays"])
+    phone.wait_stored("pairing", lambda known: known[0]["relays"])
     phone.close()
     phone.go_to(home.lab.away)
     desk.stop()
     phone.open()
     for text in ("First", "Second", "Third"):
         phone.capture(text)
-    phone.wait_stored(
-        "outbox", lambda all: [x.get("isLeft") for x in all] == [True] * 3
-    )
+    phone.wait_stored("outbox", are_left)
     phone.close()
     sql(
         relay,

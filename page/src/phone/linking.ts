@@ -83,7 +83,7 @@ async function reach(pairing: Pairing, hurried: AbortSignal): Promise<[Link, Sta
   later.catch(() => undefined);
   const relayed = Object.entries(pairing.relays).map(([relay, place]) => later.then(() => throughRelay(relay, place, signal)));
   // If the daemon is not at the relay, the outbox need not wait for the door.
-  relayed.forEach((each) => each.catch(() => signal.aborted || send()));
+  relayed.forEach((each) => each.catch(() => void (signal.aborted || send())));
   return Promise.any([over(atDoor(pairing, pairing.addresses, signal), "door"), ...relayed.map((each) => over(each, "relay"))]);
 }
 

@@ -1,0 +1,43 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { NodeDocument } from "../api/schema.ts";
+import { codeIn } from "./code.ts";
+import { found } from "./finding.ts";
+import { newKey, wellFormed } from "./new_keys.ts";
+
+const note = (label: string, text: string, updated_at = "2026") => ({ node: { label, updated_at } as NodeDocument, text, rank: 0 });
+
+test("a code is the same, scanned or typed", () => {
+  const scanned = codeIn("https://notes.example.org:8443/#pair=k7q2-m9x0-3hfd-p41b,192.168.1.7:7374,[fd00::7]:7374");
+  assert.deepEqual(scanned, { secret: "k7q2m9x03hfdp41b", addresses: ["192.168.1.7:7374", "[fd00::7]:7374"] });
+  assert.deepEqual(codeIn(" 192.168.1.7:7374  K7Q2 M9XO\u20133HFD P4lB\n"), { ...scanned, addresses: ["192.168.1.7:7374"] });
+});
+
+test("other codes are none", () => {
+  const others = ["", "k7q2-m9x0-3hfd-p41b", "192.168.1.7:7374 k7q2-m9x0-3hfd-p41", "fractality:pair?code=7-orbit-ladder&at=10.0.0.1:7374"];
+  assert.deepEqual(others.map(codeIn), [null, null, null, null]);
+});
+
+test("a key is made as the daemon makes it", () => {
+  const keys = [
+    newKey("Cafe\u0301, the old one", Uint8Array.of(0, 1, 2, 3, 4)),
+    newKey("?!", Uint8Array.of(24, 25, 26, 27, 28)),
+    newKey("Donaudampfschif fahrt", Uint8Array.of(0, 63, 2, 3, 4)),
+  ];
+  assert.deepEqual(keys, ["café-the-abcd2", "thought-2345a", "donaudampfschif-a9cde"]);
+});
+
+test("half of a character does not spoil an entry", () => {
+  assert.equal(JSON.stringify(["a\ud83d", "\u{1f35e}"], wellFormed), '["a\ufffd","\u{1f35e}"]');
+});
+
+test("all words must be there, and titles come first", () => {
+  const notes = [note("Sunday", "Rye bread", "2027"), note("Bread of rye", ""), note("Rye bread", ""), note("Rye", "alone")];
+  assert.deepEqual(found(notes, "rye BREAD").map(({ node }) => node.label), ["Rye bread", "Bread of rye", "Sunday"]);
+  assert.deepEqual(found(notes, "(.*"), []);
+});
+
+test("an excerpt stays text, and marks words in any form", () => {
+  const [hit] = found([note("Sunday", "<mark> İstanbul, Cafe\u0301 & 東京")], "istanbul café 東");
+  assert.equal(hit?.highlight, "&lt;mark&gt; <mark>İstanbul</mark>, <mark>Café</mark> &amp; <mark>東</mark>京");
+});

@@ -1,0 +1,122 @@
+"""The app of a phone in Debian's Firefox, which takes the certificate unchecked.
+
+Playwright needs a build of its own, so this speaks Marionette, as geckodriver does.
+"""
+
+import json
+import shutil
+import socket
+from contextlib import suppress
+from typing import Any
+
+import pytest
+
+from tests.networks.lab import Lab
+from tests.networks.phones import APP, Phone, phone_home
+from tests.support.daemons.daemons import wait_until
+
+ENTER = "\ue007"
+
+
+class Firefox:
+    """A running Firefox on the machine of a phone, with the app open."""
+
+    def __init__(self, phone: Phone, lab: Lab) -> None:
+        program, profile = shutil.which("firefox-esr"), lab.folder / "firefox"
+        assert program is not None, "Needed first: scripts/debian firefox-esr"
+        profile.mkdir(exist_ok=True)
+        flags = ("--headless", "--marionette", "--profile", str(profile))
+        self.process = phone.machine.spawn(
+            "env", f"HOME={profile}", program, *flags, log=lab.folder / "firefox.log"
+        )
+        wait_until(lambda: ":2828" in phone.machine.run("ss", "-Htln"), 60)
+        with (
+            phone.machine.inside(),
+            socket.create_connection(("127.0.0.1", 2828)) as to,
+        ):
+            self._line = phone.machine.cleanup.enter_context(to.makefile("rwb"))
+        self._receive()
+        self.ask(
+            "WebDriver:NewSession",
+            acceptInsecureCerts=True,
+            timeouts={"implicit": 60_000},
+        )
+        self.ask("WebDriver:Navigate", url=f"{APP}#/say")
+
+    def _receive(self) -> Any:
+        size = b"".join(iter(lambda: self._line.read(1) or b":", b":"))
+        return json.loads(self._line.read(int(size)))
+
+    def ask(self, command: str, **given: Any) -> Any:
+        sent = json.dumps([0, 1, command, given]).encode()
+        self._line.write(b"%d:%s" % (len(sent), sent))
+        self._line.flush()
+        _, _, error, answer = self._receive()
+        assert error is None, error
+        return answer.get("value")
+
+    def run(self, script: str) -> Any:
+        return self.ask("WebDriver:ExecuteScript", script=script, args=[], sandbox=None)
+
+    def use(self, selector: str, keys: str = "") -> None:
+        """Type into an element, or else click it."""
+        (found,) = self.ask(
+            "WebDriver:FindElement", using="css selector", value=selector
+        ).values()
+        self.ask(
+            f"WebDriver:Element{'SendKeys' if keys else 'Click'}", id=found, text=keys
+        )
+
+    def wait_for(self, text: str) -> None:
+        shown = "return document.body.innerText + document.querySelector('.thought-text div')?.shadowRoot?.textContent"
+        with suppress(AssertionError):
+            wait_until(lambda: text in self.run(shown), 60)
+        assert text in self.run(shown)
+
+    def go(self, screen: str) -> None:
+        self.run(f"""document.querySelector('a[href="#/{screen}"]').click()""")
+
+    def quit(self) -> None:
+        self.ask("Marionette:Quit")
+        self.process.wait()
+
+
+@pytest.mark.parametrize("nats", ["sym:sym"])
+def test_it_pairs_catches_offline_and_links_through_the_relay(lab: Lab) -> None:
+    """It is closed in flight mode, and opened again."""
+    with phone_home(lab, None) as home:
+        api, phone = home.desk.api, home.phone()
+        home.write("bread", "Bread", "Flour\nYeast\n")
+        home.relay()
+        firefox = Firefox(phone, lab)
+        made = api.request("POST", "/v1/phones/invitation", {"app": APP}).document
+        firefox.use(".add-field input", f"{made['address']} {made['code']}{ENTER}")
+        firefox.wait_for("Confirm on your computer")
+        check = firefox.run("return document.querySelector('h1').innerText").replace(
+            " ", ""
+        )
+        assert api.request("POST", "/v1/phones", {"check": check}).status == 204
+        firefox.use(".say textarea")
+        firefox.go("devices")
+        firefox.wait_for("Now there are 1.")
+        firefox.run("return navigator.serviceWorker.ready.then(() => 1)")
+        phone.fly()
+        firefox.quit()
+
+        firefox = Firefox(phone, lab)
+        firefox.use(".say textarea", f"In the air{ENTER}")
+        firefox.wait_for("1 only on this phone")
+        firefox.use(".say textarea", "yeast")
+        firefox.use(".say-hit")
+        firefox.wait_for("Flour")
+        phone.go_to(lab.home)
+        firefox.go("devices")
+        firefox.wait_for("Linked directly.")
+        wait_until(lambda: home.labels() == ["Bread", "In the air"], 60)
+
+        phone.go_to(lab.away)
+        firefox.wait_for("Linked through your relay.")
+        firefox.go("say")
+        firefox.use(".say textarea", f" again{ENTER}")
+        wait_until(lambda: len(home.labels()) == 3, 60)
+        firefox.quit()

@@ -1,0 +1,335 @@
+"""A daemon and a phone that says what it likes: the door, its rights, and its outbox."""
+
+import json
+import os
+import random
+import re
+import socket
+from collections.abc import AsyncIterator, Iterator
+from pathlib import Path
+
+import pytest
+from aioice import stun
+
+from daemon.api.phone_calls import PHONE_ROUTES
+from daemon.api.routes import ROUTES
+from daemon.phones.entries import MAX_ENTRY_BYTES
+from daemon.phones.tunnel import MAX_REQUESTS
+from tests.compat.programs import WITH_MODEL
+from tests.support.daemons.daemons import Api, Daemon, environment, make_home, node_path
+from tests.support.daemons.phone import APP, ScriptedLink, ScriptedPhone, at_door
+from tests.support.replicas.replicas import scratch_folder
+from transport.links.door import public_certificate
+from transport.phones.frames import FrameKind
+from transport.phones.sealing import door_password
+
+OUTBOX = "/v1/phones/outbox"
+MEBIBYTE = 1024 * 1024
+
+
+@pytest.fixture(scope="module")
+def daemon() -> Iterator[Daemon]:
+    with scratch_folder() as folder:
+        make_home(folder / "home")
+        variables = environment(FRACTALITY_PHONE_APP=APP, **WITH_MODEL)
+        running = Daemon(folder / "home", variables=variables).start()
+        yield running
+        assert running.stop() == 0
+        assert not re.search("Traceback|failed by", running.log)
+
+
+@pytest.fixture
+def api(daemon: Daemon) -> Iterator[Api]:
+    yield daemon.api
+    for each in daemon.api.get("/v1/sessions")["items"]:
+        daemon.api.request("DELETE", f"/v1/sessions/{each['id']}")
+
+
+@pytest.fixture
+async def phone(api: Api) -> ScriptedPhone:
+    return await ScriptedPhone.paired(api)
+
+
+@pytest.fixture
+async def link(phone: ScriptedPhone) -> AsyncIterator[ScriptedLink]:
+    async with phone.linked() as made:
+        yield made
+
+
+async def hand_in(link: ScriptedLink, *entries: bytes) -> list[int]:
+    return [(await link.request("POST", OUTBOX, x)).document["taken"] for x in entries]
+
+
+def text_of(api: Api, key: str) -> str:
+    return api.request("GET", node_path(key, "/body")).content.decode()
+
+
+def write(api: Api, key: str, text: str) -> None:
+    api.put_node(key)
+    api.request("PUT", node_path(key, "/body"), content=text.encode())
+
+
+def ice_check(secret: bytes, name: str = "AB" * 32) -> bytes:
+    check = stun.Message(stun.Method.BINDING, stun.Class.REQUEST)
+    check.attributes["USERNAME"] = f"{name}:mine"
+    check.add_message_integrity(door_password(secret).encode())
+    return bytes(check)
+
+
+def test_the_app_has_the_hash_of_the_doors_certificate() -> None:
+    """Installed apps have it, too, so it must never change."""
+    source = Path(__file__).parents[2] / "page/src/phone/wires.ts"
+    value = public_certificate().getFingerprints()[0].value
+
+    assert value.startswith("5D:66:B8:86:C8:C0:12:19")
+    assert f'"{value}"' in source.read_text(encoding="utf-8")
+
+
+async def test_the_door_answers_only_who_has_a_secret(
+    api: Api, phone: ScriptedPhone
+) -> None:
+    """The first answer is that to the last packet; none is longer than its question."""
+    dice, good = random.Random(1), ice_check(phone.secret)
+    spoiled = [good[:at] + dice.randbytes(1 + at % 7) for at in range(len(good) - 9)]
+    strangers = [
+        b"",
+        ice_check(b"another"),
+        ice_check(phone.secret, "no hash"),
+        *spoiled,
+    ]
+    last = ice_check(phone.secret, "CD" * 32)
+    with socket.socket(type=socket.SOCK_DGRAM) as line:
+        line.settimeout(30)
+        line.connect(("127.0.0.1", phone.port))
+        for packet in (*strangers, last):
+            line.send(packet)
+        answer = line.recv(2000)
+
+    assert (
+        stun.parse_message(answer).transaction_id
+        == stun.parse_message(last).transaction_id
+    )
+    assert len(answer) <= len(last)
+
+
+@pytest.mark.parametrize("lacks", ["its key", "its signature", "the secret"])
+async def test_who_lacks_a_proof_is_told_nothing(
+    phone: ScriptedPhone, lacks: str
+) -> None:
+    """It has passed the door, as a relay could let it."""
+    other = ScriptedPhone(phone.secret)
+    signer = other.key if lacks == "its signature" else None
+    async with at_door(phone.port, phone.secret) as channel:
+        phone.secret = b"another" if lacks == "the secret" else phone.secret
+        await (other if lacks == "its key" else phone).prove(channel, signer)
+
+        with pytest.raises(ConnectionError):
+            await channel.receive()
+
+
+async def test_a_phone_that_waits_for_the_person_can_ask_nothing(api: Api) -> None:
+    """Other digits do not confirm it, and after a no it gets no secret."""
+    async with ScriptedPhone.invited(api).linked() as link:
+        asking = await link.standing()
+        await link.begin("GET", "/v1/nodes")
+        wrong = f"{(int(asking['check']) + 1) % 10**6:06}"
+        assert api.request("POST", "/v1/phones", {"check": wrong}).status == 409
+        api.request("DELETE", "/v1/phones/invitation")
+
+        _, said = await link.receive(FrameKind.HEAD, FrameKind.STANDING)
+
+    assert json.loads(said) == {"state": "ended", "check": asking["check"]}
+    assert api.request("POST", "/v1/phones", {"check": asking["check"]}).status == 409
+    assert api.get("/v1/sessions")["items"] == []
+
+
+async def test_all_other_routes_are_refused(api: Api, link: ScriptedLink) -> None:
+    """Also with the token of the home in a header."""
+    others = {(x.method, x.path) for x in ROUTES if x.needs_token} - PHONE_ROUTES
+    statuses = set()
+    for method, path in others:
+        filled = re.sub(r"{\w+}", "a", path)
+        answer = await link.request(method, filled, authorization=f"Bearer {api.token}")
+        statuses.add(answer.status)
+
+    assert statuses == {403}
+    assert {(x.method, x.path) for x in ROUTES} >= PHONE_ROUTES
+    never = (
+        "pairing programs sessions tickets export backup import thoughts relays peers"
+    )
+    granted = {path.split("/")[2] for _, path in PHONE_ROUTES}
+    assert not granted & {*never.split(), "folders", "notes-folders", "setup"}
+    assert not [
+        x for x in PHONE_ROUTES if re.search("invit|join|members|collective", x[1])
+    ]
+    assert api.request("GET", OUTBOX).status == 403
+
+
+async def test_it_publishes_only_the_text_that_it_has_shown(
+    api: Api, link: ScriptedLink
+) -> None:
+    """The desk has changed the label since the first preview."""
+    circle = api.request("POST", "/v1/circles", {"name": "Mill", "alias": "ada"})
+    route = f"/v1/circles/{circle.document['id']}"
+    api.put_node("told", "Mend the roof")
+    former = (await link.request("GET", f"{route}/preview/told")).document["id"]
+    api.put_node("told", "A secret about the roof")
+    present = (await link.request("GET", f"{route}/preview/told")).document["id"]
+
+    statuses = [
+        (await link.request("PUT", f"{route}/contributions/told", **headers)).status
+        for headers in ({}, {"if-match": former}, {"if-match": present})
+    ]
+
+    assert statuses == [409, 409, 201]
+
+
+async def test_an_ended_phone_is_cut_off_at_once(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """Its stream of events breaks, and it is told when it comes again."""
+    await link.standing()
+    await link.begin("GET", "/v1/events")
+    await link.receive(FrameKind.HEAD)
+    (listed,) = api.get("/v1/sessions")["items"]
+    assert (listed["name"], listed["is_phone"]) == ("Firefox on Android", True)
+
+    assert api.request("DELETE", f"/v1/sessions/{listed['id']}").status == 204
+
+    ends = [await link.receive(FrameKind.CANCEL, FrameKind.STANDING) for _ in range(2)]
+    assert sorted(ends) == [
+        (FrameKind.STANDING, b'{"state":"ended"}'),
+        (FrameKind.CANCEL, b""),
+    ]
+    assert (await link.request("GET", "/v1/nodes")).status == 401
+    async with phone.linked() as again:
+        assert await again.standing() == {"state": "ended"}
+
+
+@pytest.mark.parametrize("fault", ["requests", "host", "header"])
+async def test_a_link_ends_past_its_limits(link: ScriptedLink, fault: str) -> None:
+    """Too many requests, another host, and a header with a second line."""
+    if fault == "requests":
+        for _ in range(MAX_REQUESTS + 1):
+            await link.begin("POST", "/v1/named", size=1)
+    else:
+        path = "//localhost/v1/status" if fault == "host" else "/v1/status"
+        await link.begin("GET", path, range="a" if fault == "host" else "a\r\nb: c")
+
+    with pytest.raises(ConnectionError):
+        await link.receive(FrameKind.HEAD)
+
+
+async def test_too_large_an_entry_is_refused_at_once(link: ScriptedLink) -> None:
+    """None of its bytes were sent."""
+    number = await link.begin("POST", OUTBOX, size=MAX_ENTRY_BYTES + 1)
+    await link.send(FrameKind.PART, number, b"a")
+
+    assert json.loads((await link.receive(FrameKind.HEAD))[1])["status"] == 413
+
+
+async def test_only_the_next_entry_is_taken_and_only_once(
+    daemon: Daemon, phone: ScriptedPhone
+) -> None:
+    """A kill changes nothing of that, and a repeated one brings nothing back."""
+    first, second = (
+        phone.entry("thought", "one-a2", "One"),
+        phone.entry("thought", "two-a2", "Two"),
+    )
+    async with phone.linked() as link:
+        assert await hand_in(link, second, first) == [0, 1]
+    daemon.api.request("DELETE", node_path("one-a2"))
+    daemon.kill()
+    phone.port = ScriptedPhone.invited(daemon.start().api).port
+
+    async with phone.linked() as link:
+        assert await hand_in(link, first, second, second) == [1, 2, 2]
+
+    assert daemon.api.request("GET", node_path("one-a2")).status == 404
+    node = daemon.api.get(node_path("two-a2"))
+    assert (node["version"], node["created_at"][:10]) == (1, "2001-09-09")
+
+
+async def test_a_forged_or_malformed_entry_is_refused(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """None of them uses up the number."""
+    good = phone.entry("thought", "good-a2", "Good", number=1)
+    bad = (
+        b"a",
+        good.replace(b"Good", b"Evil"),
+        ScriptedPhone().entry("thought", "good-a2", "Evil"),
+        phone.entry("spell", "good-a2", "Evil", number=1),
+        phone.entry("thought", "tab\t", "Evil", number=1),
+    )
+
+    assert {(await link.request("POST", OUTBOX, x)).status for x in bad} == {422}
+    assert await hand_in(link, good) == [1]
+    assert api.get(node_path("good-a2"))["label"] == "Good"
+
+
+async def test_an_edit_outlives_what_the_desk_did_to_its_thought(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """One was deleted, one got another key, and one never was there."""
+    for key in ("deleted", "renamed"):
+        write(api, key, "Flour\nSalt\nfrom the desk\n")
+    api.request("DELETE", node_path("deleted"))
+    api.batch([{"op": "rename_node", "key": "renamed", "to": "heir"}])
+    change = {"read": "Flour\nSalt\n", "text": "Rye\nSalt\n"}
+
+    await hand_in(
+        link,
+        *(
+            phone.entry("text", x, x, **change)
+            for x in ("deleted", "renamed", "unknown")
+        ),
+    )
+
+    assert (
+        text_of(api, "deleted") == text_of(api, "heir") == "Rye\nSalt\nfrom the desk\n"
+    )
+    assert text_of(api, "unknown") == "Rye\nSalt\n"
+    assert api.request("GET", node_path("renamed")).status == 404
+
+
+async def test_no_text_is_lost_to_a_limit(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """A label is too long, a key is in use, a merge too large, and a clock wrong."""
+    long, large = "A long letter\n" + "é" * 3000, "a\n" + "b" * 3 * MEBIBYTE
+    api.put_node("in-use", "Of the desk")
+    write(api, "full", "c" * 3 * MEBIBYTE + "\na\n")
+
+    taken = await hand_in(
+        link,
+        phone.entry("thought", "long", long, time=10**15),
+        phone.entry("thought", "in-use", "Of the phone"),
+        phone.entry("text", "full", "Overflow", read="a\n", text=large),
+    )
+
+    assert taken == [1, 2, 3]
+    found = {x["label"]: x for x in api.get("/v1/nodes", limit=1000)["items"]}
+    assert text_of(api, found["A long letter…"]["key"]) == long
+    assert found["A long letter…"]["created_at"] <= found["Overflow"]["updated_at"]
+    assert found.keys() >= {"Of the desk", "Of the phone"}
+    assert text_of(api, found["Overflow"]["key"]) == large
+    assert text_of(api, "full").startswith("ccc")
+
+
+async def test_the_same_entries_after_a_new_pairing_double_nothing(api: Api) -> None:
+    """The phone had not learnt that they were taken."""
+    content = os.urandom(100)
+    for _ in range(2):
+        phone = await ScriptedPhone.paired(api)
+        async with phone.linked() as link:
+            await hand_in(
+                link,
+                phone.entry("thought", "twice-a2", "Twice"),
+                phone.entry("text", "twice-a2", "Twice", text="Once.\n"),
+                phone.entry("file", "twice-a2", "Twice", content, name="a.bin"),
+            )
+
+    labels = [x["label"] for x in api.get("/v1/nodes", limit=1000)["items"]]
+    assert (labels.count("Twice"), labels.count("a.bin")) == (1, 1)
+    assert text_of(api, "twice-a2") == "Once.\n"
