@@ -16,6 +16,8 @@ class Phone(Confidential, frozen=True, array_like=True):
     """The public key by which it proves itself."""
     secret: bytes
     """Known to the two alone; who lacks it gets no answer."""
+    outbox: bytes
+    """The id of its outbox, which stays the same if it is paired anew."""
     name: str
     created_ms: int
     used_ms: int
@@ -45,15 +47,19 @@ def write_phones(connection: apsw.Connection, phones: Sequence[Phone]) -> None:
 
 
 def read_taken(connection: apsw.Connection, phone: Phone) -> int:
-    """Return how many entries of a phone's outbox are in the graph."""
+    """Return the number of the last entry that was taken from a phone's outbox."""
     query = "SELECT value FROM setting WHERE name = ?"
-    row = connection.execute(query, (f"phone {phone.id}",)).fetchone()
+    row = connection.execute(query, (_taken(phone),)).fetchone()
     return 0 if row is None else int(row[0])
 
 
-def write_taken(connection: apsw.Connection, phone: Phone, count: int) -> None:
-    """Store that number, in the transaction that writes the last of these entries."""
+def write_taken(connection: apsw.Connection, phone: Phone, number: int) -> None:
+    """Store that number, in the transaction that carries the entry out."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
-        (f"phone {phone.id}", count),
+        (_taken(phone), number),
     )
+
+
+def _taken(phone: Phone) -> str:
+    return f"phone outbox {phone.outbox.hex()}"

@@ -20,6 +20,7 @@ from daemon.phones.entries import MAX_ENTRY_BYTES
 from daemon.phones.tunnel import hand_in
 from daemon.store_and_forward.box_client import BoxClient, BoxView, ReachBox, entered
 from transport.phones.sealing import open_item
+from transport.rate_limit import TokenBucket
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import RelayAddress
 from transport.relay.websocket import WebSocket
@@ -27,7 +28,7 @@ from transport.streams.connection import MessageSocket
 
 logger = logging.getLogger(__name__)
 MAX_CALLS: Final = 8
-"""Links through one relay at the same time."""
+"""Links through one relay at the same time; one more may begin each second."""
 
 
 class PhoneAtRelay(msgspec.Struct, frozen=True):
@@ -38,6 +39,7 @@ class PhoneAtRelay(msgspec.Struct, frozen=True):
     allowance: bytes
     keys: BoxKeys
     reach: ReachBox
+    steady_ms: Callable[[], int]
 
     async def attend(
         self,
@@ -47,8 +49,10 @@ class PhoneAtRelay(msgspec.Struct, frozen=True):
         """Stay at the box until that fails by a `FractalityError`."""
         changed, view, calls = asyncio.Event(), BoxView(), set[asyncio.Task[None]]()
 
+        bucket = TokenBucket(MAX_CALLS, 1, self.steady_ms())
+
         def answer(number: bytes) -> None:
-            if len(calls) < MAX_CALLS:
+            if len(calls) < MAX_CALLS and bucket.take(self.steady_ms()):
                 calls.add(task := asyncio.create_task(self._pass(number, serve)))
                 task.add_done_callback(calls.discard)
 
@@ -93,14 +97,13 @@ class PhoneAtRelay(msgspec.Struct, frozen=True):
             entries.setdefault(int.from_bytes(name[:8]), []).append(name)
         taken = await hand_in(api, None) if entries else 0
         for number, names in entries.items():
-            is_whole = len(names) >= int.from_bytes(names[0][12:])
-            if number == taken + 1 and is_whole:
-                try:
+            try:
+                if number > taken and len(names) >= int.from_bytes(names[0][12:]):
                     taken = await hand_in(api, await self._fetch(box, names))
-                except PeerError:
-                    logger.warning("a relay gave a damaged entry of a phone")
-            elif number > taken:
-                return
+                if number > taken:
+                    return
+            except PeerError:
+                logger.warning("a relay gave a damaged entry of a phone")
             await box.remove(view, names)
 
     async def _fetch(self, box: BoxClient, names: list[bytes]) -> bytes:

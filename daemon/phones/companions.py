@@ -192,7 +192,8 @@ class Companions(MeshListener):
                 await self._ask(seat, link)
             elif link.proof.key == seat.key:
                 async with api_as(self._api_port, self._phones.token(seat)) as api:
-                    await link.serve(partial(self._standing, seat), api)
+                    standing = partial(self._standing, seat)
+                    await link.serve(standing, None if seat.is_ended else api)
         except (OSError, PeerError):
             pass
         except Exception as error:  # noqa: BLE001  # it ends only this link
@@ -205,11 +206,9 @@ class Companions(MeshListener):
         wall_ms, now_ms = self._clocks.wall_ms, self._clocks.wall_ms()
         if invitation.state(now_ms) != "open":
             return
-        secret, name = (
-            self._clocks.randomness(KEY_BYTES),
-            browser_name(link.proof.agent),
-        )
-        invitation.phone = Phone(link.proof.key, secret, name, now_ms, now_ms)
+        proof, secret = link.proof, self._clocks.randomness(KEY_BYTES)
+        name = browser_name(proof.agent)
+        invitation.phone = Phone(proof.key, secret, proof.outbox, name, now_ms, now_ms)
         invitation.check = link.check
         try:
             await link.serve(lambda: invitation.standing(wall_ms()), None)
@@ -257,7 +256,8 @@ class Companions(MeshListener):
         from daemon.phones.tunnel import api_as
 
         keys, token = self._box_keys(phone.key), self._phones.token(phone)
-        box = PhoneAtRelay(phone, address, allowance, keys, reaching_as(self._own))
+        reach, steady_ms = reaching_as(self._own), self._clocks.steady_ms
+        box = PhoneAtRelay(phone, address, allowance, keys, reach, steady_ms)
         visits, serve = (
             Visits("the box of a phone", pauses=_PAUSES),
             partial(self._serve, phone),

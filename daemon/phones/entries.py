@@ -2,8 +2,8 @@
 
 Specification: docs/protocol/phone.md. Rules of this file:
 
-1. Entries count from 1, and only the next one is taken. Its number is stored in its own
-   transaction. So whoever repeats or withholds an entry changes nothing.
+1. Only the next entry is taken. Its number is stored in its own transaction. So whoever
+   repeats or withholds an entry changes nothing.
 2. No text is refused. What its thought cannot take becomes a thought of its own.
 """
 
@@ -49,6 +49,8 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     """When it was made, by the clock of the phone, in milliseconds since 1970."""
     key: str
     label: str
+    is_first: Literal[0, 1] = 0
+    """Whether no earlier one waits on the phone: another daemon may have those."""
     read: str = ""
     """The text that the phone had before."""
     text: str = ""
@@ -67,7 +69,7 @@ def read_entry(phone: Phone, signed: bytes) -> tuple[OutboxEntry, bytes]:
     return entry, signed[end:]
 
 
-def thought_of(
+def _thought(
     replica: Replica, entry: OutboxEntry, now_ms: int
 ) -> tuple[str, list[Executable]]:
     """Return the key of an entry's thought, and the commands that make it visible.
@@ -76,9 +78,9 @@ def thought_of(
     """
     node, passed = _node(replica, entry.key), {entry.key}
     if entry.kind == "thought" and node is not None:
-        # It was taken before the phone was paired anew, or its key is in use.
+        # Another daemon of the person has taken it, or its key is in use.
         is_same = entry.time == node.created_ms or entry.label == node.label
-        return (node.key, []) if is_same else _apart(entry, now_ms)
+        return (node.key, []) if is_same else _apart(replica, entry, now_ms)
     while node and node.deleted_ms and (heir := became(node)) and heir not in passed:
         passed.add(heir)
         node = _node(replica, heir)
@@ -98,28 +100,35 @@ def take_entry(
 
     `further` gives the commands for its links or its file, by the key of its thought.
     """
-    if replica.read_store(partial(read_taken, phone=phone)) + 1 != entry.number:
+    ahead = entry.number - replica.read_store(partial(read_taken, phone=phone))
+    if ahead != 1 and not (ahead > 1 and entry.is_first):
         return
     request = sha256(f"{phone.id} {entry.number}".encode()).digest()[:16]
-    key, commands = thought_of(replica, entry, now_ms)
-    is_new = any(isinstance(each, ImportNode) for each in commands)
-    if entry.kind == "text":
-        read = "" if is_new else entry.read
-        commands.append(MergeBody(key=key, read=read, text=entry.text))
-    elif entry.kind == "label":
-        commands.append(PatchNode(key, _label(entry)))
+    key, commands = _thought(replica, entry, now_ms)
+    commands += _change(key, entry, commands)
+
+    def is_refused(outcomes: Sequence[object]) -> bool:
+        return any(isinstance(x, RefusedError) for x in outcomes[: len(commands)])
 
     def note(connection: Connection, outcomes: Sequence[object] = ()) -> None:
-        if not any(
-            isinstance(each, RefusedError) for each in outcomes[: len(commands)]
-        ):
+        if not is_refused(outcomes):
             write_taken(connection, phone, entry.number)
 
-    done = replica.apply([*commands, *further(key)], now_ms, request, note)
-    if any(isinstance(each, RefusedError) for each in done[: len(commands)]):
-        key, apart = _apart(entry, now_ms)
-        apart += [PutBody(key, entry.text)] if entry.kind == "text" else []
-        replica.apply([*apart, *further(key)], now_ms, request, lambda x, _: note(x))
+    if is_refused(replica.apply([*commands, *further(key)], now_ms, request, note)):
+        key, commands = _apart(replica, entry, now_ms)
+        commands += _change(key, entry, commands)
+        done = replica.apply([*commands, *further(key)], now_ms, request, note)
+        if is_refused(done):  # that one is full, too
+            last = [PutBody(key, entry.text)] if entry.kind == "text" else []
+            replica.apply(last, now_ms, request, lambda store, _: note(store))
+
+
+def _change(key: str, entry: OutboxEntry, before: list[Executable]) -> list[Executable]:
+    """Return what an entry changes in its thought, after the commands `before`."""
+    if entry.kind == "text":
+        is_new = any(isinstance(each, ImportNode) for each in before)
+        return [MergeBody(key=key, read="" if is_new else entry.read, text=entry.text)]
+    return [PatchNode(key, _label(entry))] if entry.kind == "label" else []
 
 
 def _node(replica: Replica, key: str) -> Node | None:
@@ -127,10 +136,13 @@ def _node(replica: Replica, key: str) -> Node | None:
     return replica.read_store(partial(read_node, number=number))
 
 
-def _apart(entry: OutboxEntry, now_ms: int) -> tuple[str, list[Executable]]:
+def _apart(
+    replica: Replica, entry: OutboxEntry, now_ms: int
+) -> tuple[str, list[Executable]]:
     """Return a thought beside that of an entry; the same one for its next entries."""
-    key = new_key(entry.label, sha256(entry.key.encode()).digest()[:END_BYTES])
-    return key, _new(key, entry, now_ms)
+    key = new_key(entry.key, sha256(entry.key.encode()).digest()[:END_BYTES])
+    node = _node(replica, key)
+    return key, [] if node and node.deleted_ms is None else _new(key, entry, now_ms)
 
 
 def _new(key: str, entry: OutboxEntry, now_ms: int) -> list[Executable]:

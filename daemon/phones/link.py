@@ -86,7 +86,9 @@ class PhoneLink:
 
     async def _send_all(self) -> None:
         while True:
-            await self._socket.send(self._cipher.seal(await self._leaving.get()))
+            sealed = self._cipher.seal(await self._leaving.get())
+            async with asyncio.timeout(SILENT_SECONDS):
+                await self._socket.send(sealed)
 
     async def _receive(self) -> tuple[int, int, bytes]:
         return read_phone_frame(self._cipher.open(await self._socket.receive()))

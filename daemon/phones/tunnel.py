@@ -43,7 +43,7 @@ async def api_as(port: int, token: str) -> AsyncIterator[ClientSession]:
 
 
 async def hand_in(api: ClientSession, entry: bytes | None) -> int:
-    """Bring an entry of the outbox, if any; return how many are taken.
+    """Bring an entry of the outbox, if any; return the number of the last taken.
 
     Raises `MalformedError` for an entry that is none, `ConflictError` for "later".
     """

@@ -168,8 +168,10 @@ class BoxClient:
                     self._changed.set()
                 elif isinstance(answer, PhoneCalled):
                     self.on_call(answer.number)
-                else:
+                elif self._answers.empty():
                     self._answers.put_nowait(answer)
+                else:  # nobody has asked twice, and a relay must not fill the memory
+                    raise _unexpected()
         except (LinkClosedError, PeerError) as error:
             self._answers.put_nowait(error)
             self._changed.set()

@@ -15,8 +15,6 @@ from tests.networks.lab import Lab
 from tests.networks.phones import APP, Phone, phone_home
 from tests.support.daemons.daemons import wait_until
 
-ENTER = "\ue007"
-
 
 class Firefox:
     """A running Firefox on the machine of a phone, with the app open."""
@@ -68,7 +66,8 @@ class Firefox:
         )
 
     def wait_for(self, text: str) -> None:
-        shown = "return document.body.innerText + document.querySelector('.thought-text div')?.shadowRoot?.textContent"
+        editor = "document.querySelector('.thought-text div')?.shadowRoot?.textContent"
+        shown = f"return document.body.innerText + {editor}"
         with suppress(AssertionError):
             wait_until(lambda: text in self.run(shown), 60)
         assert text in self.run(shown)
@@ -90,7 +89,8 @@ def test_it_pairs_catches_offline_and_links_through_the_relay(lab: Lab) -> None:
         home.relay()
         firefox = Firefox(phone, lab)
         made = api.request("POST", "/v1/phones/invitation", {"app": APP}).document
-        firefox.use(".add-field input", f"{made['address']} {made['code']}{ENTER}")
+        firefox.use(".add-field input", f"{made['address']} {made['code']}")
+        firefox.use(".add-field button")
         firefox.wait_for("Confirm on your computer")
         check = firefox.run("return document.querySelector('h1').innerText").replace(
             " ", ""
@@ -104,7 +104,8 @@ def test_it_pairs_catches_offline_and_links_through_the_relay(lab: Lab) -> None:
         firefox.quit()
 
         firefox = Firefox(phone, lab)
-        firefox.use(".say textarea", f"In the air{ENTER}")
+        firefox.use(".say textarea", "In the air")
+        firefox.use("#say-new")
         firefox.wait_for("1 only on this phone")
         firefox.use(".say textarea", "yeast")
         firefox.use(".say-hit")
@@ -117,6 +118,7 @@ def test_it_pairs_catches_offline_and_links_through_the_relay(lab: Lab) -> None:
         phone.go_to(lab.away)
         firefox.wait_for("Linked through your relay.")
         firefox.go("say")
-        firefox.use(".say textarea", f" again{ENTER}")
+        firefox.use(".say textarea", "On the train")
+        firefox.use("#say-new")
         wait_until(lambda: len(home.labels()) == 3, 60)
         firefox.quit()

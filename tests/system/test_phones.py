@@ -1,4 +1,4 @@
-"""A daemon and a phone that says what it likes: the door, its rights, and its outbox."""
+"""A daemon and a phone that says what it likes: its door, rights and outbox."""
 
 import json
 import os
@@ -316,9 +316,32 @@ async def test_no_text_is_lost_to_a_limit(
     assert text_of(api, found["Overflow"]["key"]) == large
     assert text_of(api, "full").startswith("ccc")
 
+    apart = found["Overflow"]["key"]
+    write(api, apart, f"From the desk\n{large}")
+    more = {"read": large, "text": f"{large} more"}
+    assert await hand_in(link, phone.entry("text", "full", "Overflow", **more)) == [4]
+    assert text_of(api, apart) == f"From the desk\n{large} more"
 
-async def test_the_same_entries_after_a_new_pairing_double_nothing(api: Api) -> None:
-    """The phone had not learnt that they were taken."""
+
+async def test_a_phone_that_is_paired_anew_goes_on(api: Api) -> None:
+    """It had not learnt what was taken. Another daemon has its first entries."""
+    outbox, texts = os.urandom(16), ("a b.", "a b. Call Tom", "a b. Call Tim today")
+    write(api, "call", texts[0])
+    for _ in range(2):
+        phone = await ScriptedPhone.paired(api, outbox)
+        phone.entries = 56
+        entries = [
+            phone.entry("text", "call", "Call", read=read, text=text, is_first=first)
+            for read, text, first in zip(texts, texts[1:], (1, 0), strict=False)
+        ]
+        async with phone.linked() as link:
+            assert (await hand_in(link, *entries))[-1] == 58
+
+    assert text_of(api, "call") == texts[-1]
+
+
+async def test_entries_that_another_daemon_has_taken_double_nothing(api: Api) -> None:
+    """They have come from there, as between devices."""
     content = os.urandom(100)
     for _ in range(2):
         phone = await ScriptedPhone.paired(api)

@@ -9,7 +9,7 @@ from typing import Annotated, Final, Literal, TypeVar
 import msgspec
 
 from crdt.confidential import Confidential
-from crdt.decoding import Bytes32, Bytes64
+from crdt.decoding import Bytes16, Bytes32, Bytes64
 from crdt.errors import MalformedError
 
 PART_BYTES: Final = 16_000
@@ -39,6 +39,7 @@ class PhoneProof(msgspec.Struct, frozen=True):
 
     key: Bytes32
     signature: Bytes64
+    outbox: Bytes16
     agent: Annotated[str, msgspec.Meta(max_length=512)]
     """The `User-Agent` of its browser."""
 

@@ -135,7 +135,7 @@ async def delete_invitation(call: Call) -> web.Response:
     {200: OutboxDocument},
 )
 async def get_outbox(call: Call) -> web.Response:
-    """Return how many entries of the asking phone are on the disk."""
+    """Return the number of the asking phone's last entry that is on the disk."""
     return json_response(OutboxDocument(await _taken(call)))
 
 

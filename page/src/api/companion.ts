@@ -12,7 +12,7 @@ export interface Companion {
   isOnlyHere(key?: string): boolean;
   /** Says that a new thought is kept, and offers to open it. */
   tellKept(key: string): void;
-  words: Record<"onlyHere" | "away" | "tooLarge", string>;
+  words: Record<"onlyHere" | "away" | "tooLarge" | "onComputer", string>;
   /** Stands in place of the sign-in. */
   Pairing: ComponentType;
   /** Says whether there is a link, and asks about what other apps have shared. */

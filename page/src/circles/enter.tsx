@@ -1,5 +1,6 @@
 // The ways into a circle: by a ticket, or by founding one.
 
+import { phone } from "../api/companion.ts";
 import { FromScript, Headline } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { Found } from "./found.tsx";
@@ -12,10 +13,14 @@ export function Enter({ isFirst }: { isFirst: boolean }) {
     <>
       <Headline>{isFirst ? enter.first : enter.another}</Headline>
       <p class="circle-what">{texts.circles.what}</p>
-      <div class="circle-enter">
-        <Join />
-        <Found />
-      </div>
+      {phone ? (
+        <p class="soft">{phone.words.onComputer}</p>
+      ) : (
+        <div class="circle-enter">
+          <Join />
+          <Found />
+        </div>
+      )}
       <FromScript>{'fractality circle join TICKET --as ada\nfractality circle found "The old mill" --as ada'}</FromScript>
     </>
   );

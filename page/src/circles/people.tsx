@@ -2,6 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import type { CircleDocument, MemberDocument } from "../api/schema.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
@@ -27,7 +28,7 @@ export function People({ circle }: { circle: CircleDocument }) {
           <Member key={member.id} circle={circle} member={member} onStep={setStep} />
         ))}
       </ul>
-      {isActive && (
+      {isActive && !phone && (
         <div>
           <Invite circle={circle} />
           <section>
@@ -60,7 +61,7 @@ interface MemberProps {
 function Member({ circle, member, onStep }: MemberProps) {
   const { alias, is_me, role, state, vouched, online, contributions } = member;
   const isThere = state === "member";
-  const mayDecide = circle.is_admin && isThere && !is_me && role !== "founder";
+  const mayDecide = !phone && circle.is_admin && isThere && !is_me && role !== "founder";
   return (
     <li class={isThere ? "circle-member" : "circle-member circle-member-gone"}>
       <span class={online || is_me ? "circle-presence circle-presence-on" : "circle-presence"} aria-hidden="true" />

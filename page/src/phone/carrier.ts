@@ -24,7 +24,7 @@ export async function carry(address: string, request: RequestInit): Promise<Resp
   }
   if (method === "POST" && key !== null && part === "/files") {
     const label = (await shownNotes()).get(key)?.node.label ?? key;
-    await add([fileEntry(key, label, body as Blob, new URLSearchParams(address.split("?")[1]).get("name") ?? "")]);
+    await add([await fileEntry(key, label, body as Blob, new URLSearchParams(address.split("?")[1]).get("name") ?? "")]);
     return new Response(null, { status: 202 });
   }
   if (method !== "GET") {
@@ -55,7 +55,7 @@ async function keeping(address: string, request: RequestInit, note: string | nul
 }
 
 async function overLink(address: string, request: RequestInit): Promise<Response> {
-  if (link.value && waiting.value.some(({ key }) => address.includes(encodeURIComponent(key)))) {
+  if (link.value && waiting.value.some(({ key }) => request.method !== "GET" || address.includes(encodeURIComponent(key)))) {
     await send(); // else the daemon would not know the thought
   }
   return link.value?.fetch(address, request) ?? Promise.reject(broken());

@@ -10,8 +10,6 @@ import { type Entry, type Note, opening } from "./storage.ts";
 const FOR_NOTES = 0.75;
 const MOST_LISTED = 1000;
 const ALIVE = 100;
-/** A change of another device may reach the daemon so much later than it was made. */
-const LATE_MS = 30 * 86_400_000;
 const store = await opening;
 
 export const megabytes = signal((await store.get("numbers", "megabytes")) ?? 50);
@@ -69,17 +67,17 @@ export async function keptAnswer(address: string): Promise<Blob | undefined> {
   return (await store.get("answers", address))?.body;
 }
 
-/** Reads the pinned, alive and recent notes anew: `all`, those since the last time, or the last few. */
-export async function refresh(link: Link, which: "all" | "since" | "few"): Promise<void> {
+/** Reads the pinned, alive and recent notes anew: those changed up to some days before the last time. */
+export async function refresh(link: Link, days: number | null): Promise<void> {
   const began = Date.now();
   const notes = await keptNotes();
   const list = async (path: string, request?: RequestInit): Promise<NodeDocument[]> =>
     (await (await answerOf(link, path, request)).json()).items;
-  const since = which === "since" && keptAt.value ? `&since=${new Date(keptAt.value - LATE_MS).toISOString()}` : "";
+  const since = days !== null && keptAt.value ? `&since=${new Date(keptAt.value - days * 86_400_000).toISOString()}` : "";
   const [pins, alive, recent] = await Promise.all([
     list("/v1/pins"),
     list(`/v1/nodes?order=energy&written=true&limit=${ALIVE}`),
-    list(`/v1/nodes?order=updated&written=true&limit=${which === "few" ? ALIVE : MOST_LISTED}${since}`),
+    list(`/v1/nodes?order=updated&written=true&limit=${MOST_LISTED}${since}`),
   ]);
   await keep("/v1/pins", Response.json({ items: pins }), null);
   const fresh = new Map<string, Note>();

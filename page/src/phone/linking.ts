@@ -17,6 +17,8 @@ const [FIRST_PAUSE_MS, LAST_PAUSE_MS] = [500, 8000];
 /** A text is sent when its writer rests. */
 const REST_MS = 1000;
 const REFRESH_MS = 5000;
+/** A change of another device may reach the daemon so much later than it was made. */
+const LATE_DAYS = 30;
 const MOST_ADDRESSES = 12;
 const store = await opening;
 
@@ -95,14 +97,16 @@ async function use(made: Link, first: Standing, name: "door" | "relay"): Promise
   }
   await follow(first, made);
   let isFresh = false;
-  let which: "since" | "few" = "since";
+  let days = LATE_DAYS;
   const stop = afterEvents(changesNodes(), () => (isFresh = false));
   const stayFresh = async () => {
     for (; link.value === made; await sleep(REFRESH_MS)) {
       await send();
-      if (!isFresh) {
+      if (!(await readPairing())) {
+        made.close(); // another tab has forgotten the daemon
+      } else if (!isFresh) {
         isFresh = true;
-        await refresh(made, which).then(() => (which = "few"), () => (isFresh = false));
+        await refresh(made, days).then(() => (days = 1), () => (isFresh = false));
       } else if (!made.isStale) {
         await noteFresh(Date.now());
       }

@@ -34,7 +34,7 @@ becomePhone({
   Photo,
 });
 SCREENS["say"] = { where: "over", load: async () => Say, content: Say };
-SCREENS["devices"] = { where: "whole", load: async () => (await import("./this_phone.tsx")).ThisPhone };
+SCREENS["devices"] = SCREENS["notes"] = { where: "whole", load: async () => (await import("./this_phone.tsx")).ThisPhone };
 // "This device" would be taken for the phone.
 Object.assign(texts.thought, words.ofThought);
 Object.assign(texts.shell, words.ofAll);

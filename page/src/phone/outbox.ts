@@ -19,10 +19,14 @@ const OUTBOX = "/v1/phones/outbox";
 const ITEM_BYTES = 65_536;
 const ITEM_MS = 30_000;
 const MOST_TEXT_BYTES = 4 * 1024 * 1024;
-const MOST_NAME_LETTERS = 200;
+const MOST_LETTERS = 200; // of the name of a file
+const FULL_MS = 600_000;
 const store = await opening;
-/** The links on which the daemon has said how many entries it has. */
+/** The links on which the daemon has said which entries it has. */
 const counted = new WeakSet<Link>();
+/** Relays that have refused an item. Each try would cost the whole file again. */
+const fullUntil = new Map<string, number>();
+let leaving: AbortController | null = null;
 
 type NewEntry = Omit<Entry, "number" | "time">;
 
@@ -33,14 +37,15 @@ export const refusal = signal("");
 
 /** Stores entries in place of a share, all or none; throws a `Problem`. Edits that were not sent yet become one. */
 export async function add(made: NewEntry[], share?: number): Promise<void> {
-  if (made.some(({ file, label, text }) => (file?.size ?? 0) > MOST_ON_PHONE || utf8(text ?? label).length > MOST_TEXT_BYTES)) {
+  if (made.some(({ label, text }) => utf8(text ?? label).length > MOST_TEXT_BYTES)) {
     throw new Problem(words.tooLarge, 413);
   }
   const transaction = store.transaction(["outbox", "numbers", "shares"], "readwrite", DURABLE);
   const [outbox, numbers] = [transaction.objectStore("outbox"), transaction.objectStore("numbers")];
   const write = async () => {
     let count = (await numbers.get("entries")) ?? 0;
-    for (const each of made) {
+    const isKept = share !== undefined && (await transaction.objectStore("shares").count(share)) === 0; // in another tab
+    for (const each of isKept ? [] : made) {
       const last = await outbox.get(count);
       const goesOn = each.kind === "text" && last?.kind === "text" && !last.isSent && last.key === each.key && last.text === each.read;
       await outbox.put(goesOn ? { ...last, text: each.text ?? "" } : { ...each, number: ++count, time: Date.now() });
@@ -58,81 +63,88 @@ export async function add(made: NewEntry[], share?: number): Promise<void> {
   }
 }
 
-export function fileEntry(key: string, label: string, file: Blob, name: string): NewEntry {
-  return { kind: "file", key, label, file, name: [...name].slice(-MOST_NAME_LETTERS).join("") };
+/** Returns the entry of a file, with a copy: a camera or another app may remove its own. */
+export async function fileEntry(key: string, label: string, file: Blob, name: string): Promise<NewEntry> {
+  if (file.size > MOST_ON_PHONE) {
+    throw new Problem(words.tooLarge, 413);
+  }
+  const copy = new Blob([await file.arrayBuffer()], { type: file.type });
+  return { kind: "file", key, label: label.slice(0, MOST_LETTERS), file: copy, name: name.slice(-MOST_LETTERS) };
 }
 
 /** Stores a new thought with its files, and returns its key. */
 export async function capture(label: string, files: readonly File[] = [], share?: number): Promise<string> {
   const key = newKey(label, crypto.getRandomValues(new Uint8Array(5)));
-  await add([{ kind: "thought", key, label }, ...files.map((file) => fileEntry(key, label, file, file.name))], share);
+  await add([{ kind: "thought", key, label }, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share);
   return key;
 }
 
 /** Hands all entries in, and removes each when the daemon has it. */
 export function handIn(link: Link): Promise<void> {
+  leaving?.abort();
   return inTurn(async (pairing) => {
-    const bring = async (request: RequestInit) => {
+    const bring = async (request: RequestInit): Promise<number> => {
       const response = await link.fetch(OUTBOX, request);
       const { taken, detail = "" } = await response.json();
       refusal.value = detail;
-      await (response.ok ? removeTaken(taken + pairing.before) : Promise.reject(broken()));
-      return taken as number;
+      await (response.ok ? removeTaken(taken) : Promise.reject(broken()));
+      return taken;
     };
     if (!counted.has(link) || waiting.value[0]?.isSent) {
-      const taken = await bring({});
-      const before = (await doneCount()) - taken;
-      // They differ if one of the two was set back to an older copy of itself.
-      await (before === pairing.before || store.put("pairing", Object.assign(pairing, { before }), 0));
+      await countOn(await bring({}));
       counted.add(link);
     }
     for (let [next] = waiting.value; next; [next] = waiting.value) {
-      if ((await bring({ method: "POST", body: await sentBytes(pairing, next.number) })) < next.number - pairing.before) {
+      if ((await bring({ method: "POST", body: await sentBytes(pairing, next.number) })) < next.number) {
         return;
       }
     }
   });
 }
 
-/** Leaves at the first relay that answers what no relay has yet. */
-export function leaveAtRelay(): Promise<void> {
-  return inTurn(async (pairing) => {
-    for (const [relay, place] of Object.entries(pairing.relays)) {
-      if (waiting.value.some(({ isLeft }) => !isLeft)) {
-        await leave(pairing, relay, place).catch(() => undefined);
+/** Leaves at the first relay that answers what no relay has yet, unless that is being done. */
+export async function leaveAtRelay(): Promise<void> {
+  if (leaving === null) {
+    const { signal } = (leaving = new AbortController());
+    await inTurn(async (pairing) => {
+      for (const [relay, place] of Object.entries(pairing.relays)) {
+        if (notLeft() && Date.now() >= (fullUntil.get(relay) ?? 0)) {
+          await leave(pairing, relay, place, signal).catch(() => undefined);
+        }
       }
-    }
-  });
+    }).finally(() => (leaving = null));
+  }
 }
 
-async function leave(pairing: Pairing, relay: string, place: string): Promise<void> {
-  const wire = await atRelay(relay, "phone", place);
+async function leave(pairing: Pairing, relay: string, place: string, signal: AbortSignal): Promise<void> {
+  const wire = await atRelay(relay, "phone", place, signal);
+  signal.addEventListener("abort", () => wire.close());
   try {
-    for (const { number } of waiting.value.filter(({ isLeft }) => !isLeft)) {
-      const bytes = await sentBytes(pairing, number);
+    for (let next = notLeft(); next; next = notLeft()) {
+      const bytes = await sentBytes(pairing, next.number);
       const count = Math.ceil(bytes.length / ITEM_BYTES);
       for (let at = 0; at < count; at += 1) {
-        const name = joined(bigEndian(number - pairing.before, 8), bigEndian(at, 4), bigEndian(count, 4));
+        const name = joined(bigEndian(next.number, 8), bigEndian(at, 4), bigEndian(count, 4));
         const sealed = await sealItem(pairing, name, bytes.subarray(at * ITEM_BYTES, (at + 1) * ITEM_BYTES));
         wire.send(joined(Uint8Array.of(1), name, sealed));
         if ((await wire.receive(ITEM_MS))[0] !== 1) {
-          throw broken();
+          fullUntil.set(relay, Date.now() + FULL_MS);
+          return;
         }
       }
-      await mark(number, { isLeft: true });
+      await mark(next.number, { isLeft: true });
     }
   } finally {
     wire.close();
   }
 }
 
-/** Stores a pairing. Its daemon has none of the entries that wait. */
-export async function beginPairing(made: Omit<Pairing, "before">): Promise<void> {
+/** Stores a pairing. Its box at a relay has none of the entries that wait. */
+export async function beginPairing(made: Pairing): Promise<void> {
   await navigator.locks.request(OUTBOX, async () => {
-    const before = await doneCount();
-    await Promise.all((await store.getAll("outbox")).map(({ number }) => mark(number, { isLeft: false })));
+    await Promise.all((await store.getAllKeys("outbox")).map((number) => mark(number, { isLeft: false })));
     const transaction = store.transaction("pairing", "readwrite", DURABLE);
-    await Promise.all([transaction.store.put({ ...made, before }, 0), transaction.done]);
+    await Promise.all([transaction.store.put(made, 0), transaction.done]);
   });
 }
 
@@ -145,10 +157,16 @@ export async function inTurn(work: (pairing: Pairing) => Promise<unknown>): Prom
   });
 }
 
-/** Returns how many entries have left the outbox. */
-async function doneCount(): Promise<number> {
-  const transaction = store.transaction(["outbox", "numbers"]);
-  return ((await transaction.objectStore("numbers").get("entries")) ?? 0) - (await transaction.objectStore("outbox").count());
+/** If the phone was set back to an older copy of itself, its entries get numbers that are new to the daemon. */
+async function countOn(taken: number): Promise<void> {
+  const transaction = store.transaction(["outbox", "numbers"], "readwrite");
+  const [outbox, numbers] = [transaction.objectStore("outbox"), transaction.objectStore("numbers")];
+  const entries = await outbox.getAll();
+  if (((await numbers.get("entries")) ?? 0) - entries.length < taken) {
+    const moved = entries.map((each, at) => ({ ...each, number: taken + 1 + at }));
+    await Promise.all([outbox.clear(), ...moved.map((each) => outbox.put(each)), numbers.put(taken + moved.length, "entries")]);
+    waiting.value = moved;
+  }
 }
 
 /** Removes the entries that were sent, up to a number. */
@@ -162,6 +180,10 @@ async function removeTaken(last: number): Promise<void> {
   taken.forEach(({ key }) => deliver({ type: "node.changed", key }));
 }
 
+function notLeft(): Entry | undefined {
+  return waiting.value.find(({ isLeft }) => !isLeft);
+}
+
 async function mark(number: number, marks: Pick<Entry, "isSent" | "isLeft">): Promise<Entry> {
   const transaction = store.transaction("outbox", "readwrite", DURABLE);
   const entry = { ...((await transaction.store.get(number)) as Entry), ...marks };
@@ -170,8 +192,13 @@ async function mark(number: number, marks: Pick<Entry, "isSent" | "isLeft">): Pr
   return entry;
 }
 
+/** Only the first bytes differ between two calls, so the parts of two tries fit together. */
 async function sentBytes(pairing: Pairing, number: number): Promise<Bytes> {
   const { file, isSent: _, isLeft: __, ...said } = await mark(number, { isSent: true });
-  const head = utf8(JSON.stringify({ ...said, number: number - pairing.before, type: file?.type }, wellFormed));
-  return signed(pairing, joined(bigEndian(head.length, 4), head, new Uint8Array((await file?.arrayBuffer()) ?? [])));
+  const content = await file?.arrayBuffer().catch((error: Error) => {
+    said.name = words.lost(said.name ?? ""); // the browser has lost it; what follows must not wait for ever
+    return error.name === "NotFoundError" ? undefined : Promise.reject(error);
+  });
+  const head = utf8(JSON.stringify({ is_first: Number(waiting.value[0]?.number === number), ...said, type: file?.type }, wellFormed));
+  return signed(pairing, joined(bigEndian(head.length, 4), head, new Uint8Array(content ?? [])));
 }

@@ -9,8 +9,6 @@ export interface Pairing extends Keys {
   addresses: string[];
   /** The place of its box, by the address of a relay. */
   relays: Record<string, string>;
-  /** The daemon counts entries from 1, the phone from its first day: this is the difference. */
-  before: number;
 }
 
 /** Something that was written on the phone. It is not changed once it `isSent`. */
@@ -47,6 +45,8 @@ export interface Share {
 
 interface Stores extends DBSchema {
   pairing: { key: 0; value: Pairing };
+  /** The id of the outbox. It outlives a pairing, so that a daemon knows what it has taken. */
+  id: { key: 0; value: string };
   numbers: { key: "entries" | "megabytes" | "keptAt"; value: number };
   outbox: { key: number; value: Entry };
   notes: { key: string; value: Note };
@@ -60,6 +60,7 @@ export const DURABLE = { durability: "strict" } as const;
 export const opening = openDB<Stores>("fractality", 1, {
   upgrade(made) {
     made.createObjectStore("pairing");
+    void made.createObjectStore("id").put(btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(16)))), 0);
     made.createObjectStore("numbers");
     made.createObjectStore("outbox", { keyPath: "number" });
     made.createObjectStore("notes", { keyPath: "node.key" });

@@ -25,7 +25,7 @@ export function ThisPhone() {
   useEffect(() => void keptNotes(), []);
   const resize = async (size: number) => {
     await setSize(size);
-    void (link.value && refresh(link.value, "all").catch(() => undefined));
+    void (link.value && refresh(link.value, null).catch(() => undefined));
   };
   return (
     <div class="devices">

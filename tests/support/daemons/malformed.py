@@ -224,6 +224,20 @@ EXAMPLES: Final = {
         refusal=403,
         broken={"code": (1, None, "c" * 65)},
     ),
+    "POST /v1/phones/invitation": Example(
+        document={},
+        refusal=409,
+        broken={
+            "app": (1, "", "http://a.example", "https://a b", "https://[", "a" * 257)
+        },
+    ),
+    "GET /v1/phones/invitation": Example(),
+    "DELETE /v1/phones/invitation": Example(),
+    "POST /v1/phones": Example(
+        document={"check": "123456"}, refusal=409, broken={"check": (1, None, "1" * 7)}
+    ),
+    "GET /v1/phones/outbox": Example(refusal=403),
+    "POST /v1/phones/outbox": Example(refusal=403),
     "GET /v1/sessions": Example(),
     "DELETE /v1/sessions/{id}": Example("absent", refusal=404),
     "GET /v1/access": Example(),

@@ -38,6 +38,8 @@ APP = "https://notes.example.org/"
 
 
 class LoopbackIce(Ice):
+    """Sends from loopback only."""
+
     async def get_component_candidates(self, component, addresses, timeout=0):  # noqa: ASYNC109
         return await super().get_component_candidates(component, ["127.0.0.1"])
 
@@ -55,7 +57,7 @@ async def at_door(port: int, secret: bytes) -> AsyncIterator[DataChannel]:
     async with asyncio.TaskGroup() as tasks:
         ice = LoopbackIce(ice_controlling=True)
         connection = RtcConnection(own, IceServers(), tasks, is_offerer=True, ice=ice)
-        connection._dtls._set_role("client")
+        connection._dtls._set_role("client")  # noqa: SLF001  # as a browser
         try:
             await connection.gather()
             await connection.connect(
@@ -125,7 +127,7 @@ class ScriptedPhone:
             secret,
             port,
         )
-        self.entries = 0
+        self.entries, self.outbox = 0, os.urandom(16)
 
     @classmethod
     def invited(cls, api: Api) -> "ScriptedPhone":
@@ -134,8 +136,9 @@ class ScriptedPhone:
         return cls(made["code"].replace("-", "").encode(), port)
 
     @classmethod
-    async def paired(cls, api: Api) -> "ScriptedPhone":
+    async def paired(cls, api: Api, outbox: bytes = b"") -> "ScriptedPhone":
         phone = cls.invited(api)
+        phone.outbox = outbox or phone.outbox
         async with phone.linked() as link:
             check = (await link.standing())["check"]
             assert api.request("POST", "/v1/phones", {"check": check}).status == 204
@@ -158,7 +161,11 @@ class ScriptedPhone:
         key = derive(self.secret, "phone link", context=transcript, salt=fresh)
         link = ScriptedLink(socket, key)
         signature = (signer or self.key).sign(Domain.PHONE_LINK, transcript)
-        proof = {"key": self.key.public_key, "signature": signature}
+        proof = {
+            "key": self.key.public_key,
+            "signature": signature,
+            "outbox": self.outbox,
+        }
         written = {
             name: base64.b64encode(each).decode() for name, each in proof.items()
         }

@@ -29,6 +29,7 @@ from crdt.roster.authoring import remove
 from crdt.store.browsers import BrowserSession, write_browsers
 from crdt.store.database import Connection, Database, commit_number, marked_commit
 from crdt.store.devices import OWN_DEVICE, device_number
+from crdt.store.phones import Phone, read_phones, write_phones
 from crdt.store.programs import Program, ProgramUse, add_uses, write_programs
 from crdt.yjs.profile import SHARD
 from crdt.yjs.update import parse
@@ -295,7 +296,7 @@ def test_a_backup_holds_no_private_key_of_its_device(file: Path, folder: Path) -
 
 
 def test_a_backup_gives_nobody_access(folder: Path) -> None:
-    """Browsers and programs that may use this device are not in it."""
+    """Browsers, phones and programs that may use this device are not in it."""
     device = Device(folder / "home")
     program = Program(b"t", "diary", can_write=True, scope=NodeScope(), created_ms=1)
     use = ProgramUse(program.id, 1, "GET /", is_refused=False, keys=("a",), more=0)
@@ -303,6 +304,7 @@ def test_a_backup_gives_nobody_access(folder: Path) -> None:
     def write(connection: Connection) -> None:
         write_browsers(connection, [BrowserSession(b"t", b"c", "Firefox", 1, 1)])
         write_programs(connection, [program])
+        write_phones(connection, [Phone(b"k", b"s", b"o", "Safari", 1, 1)])
         add_uses(connection, [use])
 
     with device.running() as replica:
@@ -312,6 +314,7 @@ def test_a_backup_gives_nobody_access(folder: Path) -> None:
     with open_backup(folder / "backup", device.identity.backup_key()) as backup:
         for table in ("browser", "program", "program_use"):
             assert backup.execute(f"SELECT * FROM {table}").fetchall() == []
+        assert read_phones(backup) == []
 
 
 def test_a_backup_tells_nothing_without_the_words(file: Path) -> None:
