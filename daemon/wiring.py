@@ -32,6 +32,7 @@ from crdt.store.key_sources import StoreKey
 from daemon.access.access import Access, open_access
 from daemon.access.browsers import Browsers
 from daemon.api.openapi import openapi_document
+from daemon.api.phones.companions import AppSetting, Companions
 from daemon.api.routes import ROUTES
 from daemon.api.service import Peering, Service
 from daemon.circles.consensus.vector_checks import VectorCheckers
@@ -88,7 +89,6 @@ from daemon.pairing.carrying_over import CarryingOver
 from daemon.pairing.joining_home import HomeJoiner
 from daemon.pairing.nearby import nearby_deps, own_addresses
 from daemon.pairing.pairing import Pairing
-from daemon.phones.companions import AppSetting, Companions
 from daemon.recovery.roster_request import HANDLER_NAME as RECOVER
 from daemon.recovery.roster_request import answer_recovery
 from daemon.store_and_forward.box_client import meet_at_box, reaching_as
@@ -104,7 +104,7 @@ from transport.relay.allowances import SpaceDevice
 from transport.relay.meeting_frames import LINK
 
 _GraphParts: TypeAlias = tuple[
-    Access, LiveBodies, Meaning, Land, Attachments, NotesFolders, TextLinks
+    Access, LiveBodies, Meaning, Land, Attachments, NotesFolders, TextLinks, Peering
 ]
 
 
@@ -171,8 +171,8 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
         files = await _open_files(store, mesh)
         notes = await _open_notes_folders(store, files)
         peering = await _serve_peers(store, mesh, notices, circles.circles, files)
-        graph = access, live, meaning, land, files, notes, links
-        yield _service(store, graph, circles, peering)
+        graph = access, live, meaning, land, files, notes, links, peering
+        yield _service(store, graph, circles)
 
 
 async def _open_store(parts: AsyncExitStack, start: DaemonStart) -> _Store:
@@ -515,10 +515,8 @@ def _models(store: _Store, meaning: Meaning) -> tuple[ModelChoice, ModelDownload
     return model, downloads
 
 
-def _service(
-    store: _Store, graph: _GraphParts, circles: _CircleParts, peering: Peering
-) -> Service:
-    access, live, meaning, land, files, notes, links = graph
+def _service(store: _Store, graph: _GraphParts, circles: _CircleParts) -> Service:
+    access, live, meaning, land, files, notes, links, peering = graph
     database, index = store.database, store.owner.replica.index
     model, downloads = _models(store, meaning)
     return Service(

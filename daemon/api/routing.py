@@ -18,12 +18,11 @@ from aiohttp.typedefs import Middleware
 
 from crdt.errors import FractalityError
 from crdt.store.browsers import BrowserSession
-from crdt.store.phones import Phone
 from crdt.store.programs import Program
 from daemon.access.access import MAX_CONNECTIONS, Holder
 from daemon.access.programs import ProgramRight
 from daemon.api import program_calls
-from daemon.api.phone_calls import check_phone
+from daemon.api.phones.rights import check_phone
 from daemon.api.problems import ProblemError, problem_response
 from daemon.api.service import Service
 from daemon.api.shapes import NoQuery, TicketQuery
@@ -166,10 +165,7 @@ def aiohttp_handler(
     async def handle(request: web.Request) -> web.StreamResponse:
         holder = None
         if route.needs_token:
-            holder = _check_access(request, service, takes_ticket=route.takes_ticket)
-            prove(request.transport)
-        if isinstance(holder, Phone):
-            check_phone(route.method, route.path)
+            holder = _check_access(request, service, route, prove)
         if isinstance(holder, Program):
             return await program_calls.serve_program(
                 holder,
@@ -263,14 +259,17 @@ def _check_address(request: web.Request) -> None:
 
 
 def _check_access(
-    request: web.Request, service: Service, *, takes_ticket: bool
+    request: web.Request,
+    service: Service,
+    route: Route,
+    prove: Callable[[asyncio.Transport | None], None],
 ) -> Holder | None:
     """Return who asks, None for clients with the home's own token.
 
     Raises `ProblemError` for a request without a valid token or ticket, and for a
-    program with too many connections.
+    program with too many connections; `NotGrantedError` for what no phone may ask.
     """
-    ticket = request.query.get("ticket") if takes_ticket else None
+    ticket = request.query.get("ticket") if route.takes_ticket else None
     if ticket is None or hdrs.AUTHORIZATION in request.headers:
         holder = _check_token(request, service)
     else:
@@ -284,6 +283,8 @@ def _check_access(
             " more. Close one of them.",
             headers={hdrs.CONNECTION: "close"},
         )
+    prove(request.transport)
+    check_phone(holder, route.method, route.path)
     return holder
 
 

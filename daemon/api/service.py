@@ -16,6 +16,7 @@ from crdt.read_model.graph_snapshot import GraphSnapshot
 from crdt.store.database import DATABASE_NAME
 from crdt.store.key_sources import KeySource
 from daemon.access.access import Access
+from daemon.api.phones.companions import Companions
 from daemon.circles.consensus.vector_checks import CheckStatus
 from daemon.circles.members.circles import Circles
 from daemon.circles.publishing.bridge import Bridge
@@ -39,7 +40,6 @@ from daemon.owner.event_log import EventLog
 from daemon.owner.owner import Owner
 from daemon.pairing.joining_home import HomeJoiner
 from daemon.pairing.pairing import Pairing
-from daemon.phones.companions import Companions
 from daemon.shown_numbers import ShownNumbers
 from daemon.text_links.text_links import TextLinks
 from transport.rate_limit import TokenBucket

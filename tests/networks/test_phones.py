@@ -288,6 +288,32 @@ def test_an_open_note_follows_the_desk_and_gets_its_links(home: PhoneHome) -> No
     )
 
 
+def test_a_phone_that_was_set_back_loses_nothing(home: PhoneHome) -> None:
+    """Its next entry has a number that the daemon has taken already."""
+    phone = home.paired_phone()
+    phone.capture("Before")
+    phone.wait_until_it_says("Your computer has all")
+    phone.fly()
+    phone.page.evaluate(
+        """() => new Promise((done) => {
+            indexedDB.open("fractality").onsuccess = ({ target: { result } }) => {
+                const writing = result.transaction("numbers", "readwrite");
+                writing.objectStore("numbers").put(0, "entries");
+                writing.oncomplete = () => done();
+            };
+        })"""
+    )
+    phone.close()
+    phone.open()
+    phone.capture("After")
+    assert [each["number"] for each in phone.stored("outbox")] == [1]
+
+    phone.go_to(home.lab.home)
+    phone.wait_until_it_says("Your computer has all")
+
+    assert home.labels() == ["Before", "After"]
+
+
 def test_a_share_is_kept_once_the_person_has_seen_it(home: PhoneHome) -> None:
     """It comes as the system sends it, in flight mode, and outlives a kill."""
     phone, picture = home.paired_phone(), photo()
@@ -331,13 +357,19 @@ def test_it_keeps_no_more_than_the_person_has_set(home: PhoneHome) -> None:
     phone = home.paired_phone()
     phone.wait_stored("notes", lambda notes: sum("text" in x for x in notes) == 8)
 
+    phone.tab("Land")
+    phone.wait_stored("answers", lambda kept: "/v1/land/names" in str(kept))
+    phone.tab("Devices")
     phone.page.get_by_role("button", name="1 MB").click()
 
     phone.wait_stored("notes", lambda notes: len(notes) == 4)
     kept = {x["node"]["key"] for x in phone.stored("notes")}
     assert "note-0" in kept
     phone.fly()
-    phone.wait_until_it_says("Offline.")
+    phone.close()
+    phone.open()
+    phone.tab("Land")
+    expect(phone.page.get_by_role("group", name="Your land")).to_contain_text("Note")
     lacking = next(f"note-{x}" for x in range(8) if f"note-{x}" not in kept)
     phone.page.goto(f"{APP}#/thought/{lacking}")
     expect(phone.page.locator(".sheet")).to_contain_text("not kept on this phone")

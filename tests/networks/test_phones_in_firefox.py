@@ -70,7 +70,7 @@ class Firefox:
         shown = f"return document.body.innerText + {editor}"
         with suppress(AssertionError):
             wait_until(lambda: text in self.run(shown), 60)
-        assert text in self.run(shown)
+        assert text in self.run(shown), self.run(shown)
 
     def go(self, screen: str) -> None:
         self.run(f"""document.querySelector('a[href="#/{screen}"]').click()""")

@@ -76,9 +76,8 @@ def test_two_devices_are_paired_by_clicks(browser: Browser, tmp_path: Path) -> N
                 expect(news).to_contain_text("Everything is only on this device.")
                 here.get_by_role("button", name="Show a code").click()
                 invitation = here.get_by_role("listitem", name="Another device")
-                expect(invitation.get_by_role("img")).to_be_visible()
-                assert invitation.get_by_role("img").evaluate("e => e.naturalWidth") > 0
                 expect(invitation).to_contain_text("for 10 more minutes")
+                expect(invitation.get_by_role("img")).to_have_count(0)  # for no phone
                 keep_picture(here, "devices-code-light")
                 code = invitation.get_by_role("heading").inner_text()
 

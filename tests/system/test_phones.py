@@ -6,17 +6,28 @@ import random
 import re
 import socket
 from collections.abc import AsyncIterator, Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import pytest
 from aioice import stun
 
-from daemon.api.phone_calls import PHONE_ROUTES
+from crdt.errors import InvalidError
+from daemon.api.phones.app_files import write_app
+from daemon.api.phones.entries import MAX_ENTRY_BYTES
+from daemon.api.phones.rights import PHONE_ROUTES
+from daemon.api.phones.tunnel import MAX_REQUESTS
 from daemon.api.routes import ROUTES
-from daemon.phones.entries import MAX_ENTRY_BYTES
-from daemon.phones.tunnel import MAX_REQUESTS
 from tests.compat.programs import WITH_MODEL
-from tests.support.daemons.daemons import Api, Daemon, environment, make_home, node_path
+from tests.support.daemons.daemons import (
+    Api,
+    Daemon,
+    environment,
+    make_home,
+    node_path,
+    wait_until,
+)
+from tests.support.daemons.device_groups import peer_port
 from tests.support.daemons.phone import APP, ScriptedLink, ScriptedPhone, at_door
 from tests.support.replicas.replicas import scratch_folder
 from transport.links.door import public_certificate
@@ -356,3 +367,44 @@ async def test_entries_that_another_daemon_has_taken_double_nothing(api: Api) ->
     labels = [x["label"] for x in api.get("/v1/nodes", limit=1000)["items"]]
     assert (labels.count("Twice"), labels.count("a.bin")) == (1, 1)
     assert text_of(api, "twice-a2") == "Once.\n"
+
+
+def test_the_door_is_open_only_while_it_is_needed(tmp_path: Path) -> None:
+    """Another program can have its port before; then there is no code."""
+    make_home(tmp_path / "home")
+    variables = environment(FRACTALITY_PHONE_APP=APP)
+    daemon = Daemon(tmp_path / "home", variables=variables).start()
+    port, route = peer_port(daemon), "/v1/phones/invitation"
+
+    def is_free() -> bool:
+        with socket.socket(type=socket.SOCK_DGRAM) as other, suppress(OSError):
+            return other.bind(("127.0.0.1", port)) is None
+        return False
+
+    try:
+        with socket.socket(type=socket.SOCK_DGRAM) as other:
+            other.bind(("127.0.0.1", port))
+            refused = daemon.api.request("POST", route, {})
+        assert (
+            f"UDP port {port}, which another program has" in refused.document["detail"]
+        )
+        assert daemon.api.request("POST", route, {}).status == 201
+        assert not is_free()
+        daemon.api.request("DELETE", route)
+        wait_until(is_free)
+    finally:
+        assert daemon.stop() == 0
+
+
+def test_the_app_replaces_only_itself(tmp_path: Path) -> None:
+    """A clone of a repository counts as empty."""
+    (tmp_path / "site" / ".git").mkdir(parents=True)
+    for _ in range(2):
+        write_app(tmp_path / "site")
+    (tmp_path / "index.html").write_text("mine")
+
+    with pytest.raises(InvalidError, match="has other files"):
+        write_app(tmp_path)
+
+    assert (tmp_path / "site" / "worker.js").is_file()
+    assert (tmp_path / "index.html").read_text() == "mine"

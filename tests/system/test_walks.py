@@ -110,10 +110,10 @@ def has_output(words: list[str], wanted: str, folder: Path) -> bool:
 
 
 @pytest.fixture
-def laptop_and_phone(tmp_path: Path) -> Iterator[tuple[Daemon, Daemon]]:
-    """Serve a new home `laptop`, and end what was started of it and of `phone`."""
+def laptop_and_study(tmp_path: Path) -> Iterator[tuple[Daemon, Daemon]]:
+    """Serve a new home `laptop`, and end what was started of it and of `study`."""
     run("--home", "laptop", "init", "--name", "laptop", "--yes", folder=tmp_path)
-    daemons = Daemon(tmp_path / "laptop"), Daemon(tmp_path / "phone")
+    daemons = Daemon(tmp_path / "laptop"), Daemon(tmp_path / "study")
     start(daemons[0])
     try:
         yield daemons
@@ -124,10 +124,10 @@ def laptop_and_phone(tmp_path: Path) -> Iterator[tuple[Daemon, Daemon]]:
 
 
 def test_the_walk_through_is_real(
-    laptop_and_phone: tuple[Daemon, Daemon], tmp_path: Path
+    laptop_and_study: tuple[Daemon, Daemon], tmp_path: Path
 ) -> None:
     """Two devices are paired, part, come into step and are parted for good as shown."""
-    laptop, phone = laptop_and_phone
+    laptop, study = laptop_and_study
     (add, invite), join, linked, apart, again, removed = examples("docs/devices.md")
     assert_comes_true([add], tmp_path)
     with inviting(invite, tmp_path) as code:
@@ -135,10 +135,10 @@ def test_the_walk_through_is_real(
         words = shlex.split(re.sub(CHANCE[1][0], code, arguments))
         at = ("--at", f"127.0.0.1:{peer_port(laptop)}", "--key-file")
         assert comparable(run(*words, *at, folder=tmp_path)) == comparable(shown)
-    start(phone)
+    start(study)
     assert_comes_true(linked, tmp_path)
-    assert phone.stop() == 0
+    assert study.stop() == 0
     assert_comes_true(apart, tmp_path)
-    start(phone)
+    start(study)
     assert_comes_true(again, tmp_path)
     assert_comes_true(removed, tmp_path)

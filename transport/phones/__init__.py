@@ -1,4 +1,4 @@
-"""What a phone and its daemon say to each other, and how it is sealed.
+"""Encodes and seals what a phone and its daemon say to each other.
 
-Nothing here waits: `links.door` and `daemon.phones` carry it. Read first: `sealing`.
+Nothing here waits: the daemon's API carries it. Read first: `sealing`.
 """

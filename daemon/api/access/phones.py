@@ -17,14 +17,19 @@ from crdt.store.phones import Phone, read_taken
 from daemon.access.programs import NotGrantedError
 from daemon.api.files import key_of_file
 from daemon.api.graph.named import linking, named_in
+from daemon.api.phones.app_files import app_address, check_host
+from daemon.api.phones.entries import (
+    MAX_ENTRY_BYTES,
+    OutboxEntry,
+    read_entry,
+    take_entry,
+)
+from daemon.api.phones.invitation import InvitationState
 from daemon.api.routing import Call, json_response, read_limited, route
 from daemon.api.shapes import Request
 from daemon.files.described import UNKNOWN_TYPE, file_metadata
 from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
 from daemon.interchange.timestamps import format_time
-from daemon.phones.app_files import app_address, check_host
-from daemon.phones.entries import MAX_ENTRY_BYTES, OutboxEntry, read_entry, take_entry
-from daemon.phones.invitation import InvitationState
 
 _MOST_ADDRESSES: Final = 4
 """In a QR code; with more it would be hard to scan."""

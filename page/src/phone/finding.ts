@@ -1,4 +1,4 @@
-// Finds kept notes by words, while there is no daemon to ask.
+// Finds kept notes by words and by names, while there is no daemon to ask.
 
 import type { SearchHit } from "../api/schema.ts";
 import type { Note } from "./storage.ts";
@@ -30,6 +30,14 @@ export function found(notes: readonly Note[], asked: string): SearchHit[] {
     return [{ node, found_by: "words", found_in, highlight, score, resonance: null, passage: null }];
   });
   return hits.sort((a, b) => b.score - a.score || b.node.updated_at.localeCompare(a.node.updated_at));
+}
+
+/** Returns the key of the one note that a link names: by the end of its path, or else by its title. */
+export function called(notes: readonly Note[], name: string): string | undefined {
+  const plain = (path: string) => `/${path.normalize("NFC").toLowerCase().replace(/^(?:\.{0,2}\/)+|\.md$/g, "")}`;
+  const byPath = notes.filter(({ node }) => plain(node.source?.item ?? node.key).endsWith(plain(name)));
+  const [only, ...others] = byPath.length > 0 ? byPath : notes.filter(({ node }) => plain(node.label) === plain(name));
+  return others.length === 0 ? only?.node.key : undefined;
 }
 
 /** Returns a text as the daemon writes an excerpt: escaped, with the words in `mark` elements. */

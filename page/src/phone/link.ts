@@ -31,7 +31,8 @@ export class Link {
   #sending = Promise.resolve();
   #count = 0;
   #heard = Date.now();
-  #isOver = false;
+  readonly #ending = new AbortController();
+  readonly ended = this.#ending.signal;
 
   private constructor(wire: Wire, cipher: Cipher) {
     [this.#wire, this.#cipher] = [wire, cipher];
@@ -71,7 +72,7 @@ export class Link {
       }
     } catch {
       clearInterval(pinging); // it has ended, or somebody has changed a message
-      this.#isOver = true;
+      this.#ending.abort();
       this.close();
       [...this.#open.values()].forEach((take) => take(CANCEL));
     }
@@ -88,7 +89,7 @@ export class Link {
       await new Promise<void>((resolve) => this.#waiting.push(resolve));
     }
     signal?.throwIfAborted();
-    if (this.#isOver) {
+    if (this.ended.aborted) {
       throw broken();
     }
     const head = { method, path, size: bytes.length, headers: Object.fromEntries(new Headers(headers)) };

@@ -16,14 +16,18 @@ const HEAD_START_MS = 1000;
 const [FIRST_PAUSE_MS, LAST_PAUSE_MS] = [500, 8000];
 /** A text is sent when its writer rests. */
 const REST_MS = 1000;
+const DOOR_MS = 30_000;
 const REFRESH_MS = 5000;
 /** A change of another device may reach the daemon so much later than it was made. */
 const LATE_DAYS = 30;
 const MOST_ADDRESSES = 12;
 const store = await opening;
 
+type Way = "door" | "relay";
+type Reached = [Link, Standing, Way];
+
 export const link = signal<Link | null>(null);
-export const way = signal<"trying" | "offline" | "door" | "relay">("trying");
+export const way = signal<Way | "trying" | "offline">("trying");
 /** Whether the daemon has said that this phone was ended. */
 export const isEnded = signal(false);
 
@@ -42,9 +46,12 @@ export async function keepLinked(): Promise<void> {
     const { signal } = (attempt = new AbortController());
     const pairing = await readPairing();
     way.value = navigator.onLine ? way.value : "offline";
-    const reached = pairing && (await reach(pairing, signal).catch(() => null));
+    let reached = pairing && (await reach(pairing, signal).catch(() => null));
     if (reached) {
-      await use(...reached);
+      while (reached) {
+        const [made, , name]: Reached = reached;
+        [, reached] = await Promise.all([use(...reached), name === "relay" ? betterThan(made) : null]);
+      }
       pause = FIRST_PAUSE_MS / 2;
     } else if (pairing && !signal.aborted) {
       way.value = "offline";
@@ -73,10 +80,10 @@ export async function unpair(): Promise<void> {
 }
 
 /** Returns the first link that is proved. A relay that answers proves nothing. */
-async function reach(pairing: Pairing, hurried: AbortSignal): Promise<[Link, Standing, "door" | "relay"]> {
+async function reach(pairing: Pairing, hurried: AbortSignal): Promise<Reached> {
   const others = new AbortController();
   const signal = AbortSignal.any([hurried, others.signal]);
-  const over = async (wire: Promise<Wire>, name: "door" | "relay"): Promise<[Link, Standing, typeof name]> => {
+  const over = async (wire: Promise<Wire>, name: Way): Promise<Reached> => {
     const [made, standing] = await Link.over(await wire, pairing);
     others.signal.aborted ? made.close() : others.abort();
     return [made, standing, name];
@@ -89,7 +96,23 @@ async function reach(pairing: Pairing, hurried: AbortSignal): Promise<[Link, Sta
   return Promise.any([over(atDoor(pairing, pairing.addresses, signal), "door"), ...relayed.map((each) => over(each, "relay"))]);
 }
 
-async function use(made: Link, first: Standing, name: "door" | "relay"): Promise<void> {
+/** Tries the door now and then while a relay carries the link: the phone may have come home. */
+async function betterThan(relayed: Link): Promise<Reached | null> {
+  for (let pause = HEAD_START_MS; ; pause = Math.min(2 * pause, DOOR_MS)) {
+    await sleep(pause, relayed.ended);
+    const pairing = await readPairing();
+    if (!pairing || relayed.ended.aborted) {
+      return null;
+    }
+    const reached = await reach({ ...pairing, relays: {} }, relayed.ended).catch(() => null);
+    if (reached) {
+      relayed.close();
+      return reached;
+    }
+  }
+}
+
+async function use(made: Link, first: Standing, name: Way): Promise<void> {
   const running = made.run((next) => void follow(next, made));
   if (first.state === "paired") {
     [link.value, way.value, isReachable.value] = [made, name, true];
@@ -159,7 +182,8 @@ function followPhone(): void {
 
 function sleep(ms: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    setTimeout(resolve, signal?.aborted ? 0 : ms);
-    signal?.addEventListener("abort", () => resolve());
+    const wake = () => (signal?.removeEventListener("abort", wake), resolve());
+    setTimeout(wake, signal?.aborted ? 0 : ms);
+    signal?.addEventListener("abort", wake);
   });
 }

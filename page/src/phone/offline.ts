@@ -2,7 +2,7 @@
 
 import type { NodeDocument } from "../api/schema.ts";
 import { ATTACHMENT } from "../thought/file.ts";
-import { found } from "./finding.ts";
+import { called, found } from "./finding.ts";
 import { after, keptAnswer, keptNotes, madeNode } from "./kept.ts";
 import { waiting } from "./outbox.ts";
 import type { Note } from "./storage.ts";
@@ -43,7 +43,8 @@ export async function otherAnswer(address: string, key: string | null): Promise<
   if (path.endsWith("/neighbours") && query["type"] === ATTACHMENT) {
     return page([...(body ? JSON.parse(await body.text()).items : []), ...waitingFiles(key)]);
   }
-  return body && new Response(body);
+  const meant = path.endsWith("/meant") && called([...(await shownNotes()).values()], query["name"] ?? "");
+  return body ? new Response(body) : meant ? Response.json({ key: meant }) : undefined;
 }
 
 function fits(node: NodeDocument, { since, until, type, network }: Record<string, string>): boolean {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { NodeDocument } from "../api/schema.ts";
 import { codeIn } from "./code.ts";
-import { found } from "./finding.ts";
+import { called, found } from "./finding.ts";
 import { newKey, wellFormed } from "./new_keys.ts";
 
 const note = (label: string, text: string, updated_at = "2026") => ({ node: { label, updated_at } as NodeDocument, text, rank: 0 });
@@ -40,4 +40,11 @@ test("all words must be there, and titles come first", () => {
 test("an excerpt stays text, and marks words in any form", () => {
   const [hit] = found([note("Sunday", "<mark> İstanbul, Cafe\u0301 & 東京")], "istanbul café 東");
   assert.equal(hit?.highlight, "&lt;mark&gt; <mark>İstanbul</mark>, <mark>Café</mark> &amp; <mark>東</mark>京");
+});
+
+test("a link means the one note with its path or title", () => {
+  const files = ["a/Mill.md", "a/Roof.md", "b/Roof.md", "Windmill.md"];
+  const notes = files.map((item) => ({ node: { key: item, label: `On ${item}`, source: { item } } as NodeDocument, rank: 0 }));
+  const names = ["mill", "../b/Roof.md", "On Windmill.md", "Roof", "Weir"];
+  assert.deepEqual(names.map((name) => called(notes, name)), ["a/Mill.md", "b/Roof.md", "Windmill.md", undefined, undefined]);
 });

@@ -45,7 +45,8 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const isAway = !isReachable.value && !phone;
 
   const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(isAll ? [] : [NEW]), ...meant.map(idOfHit)];
-  const chosen = isEmpty ? undefined : (choices.find((id) => id === picked) ?? firstChoice(shown, isAll));
+  const first = phone && !isAll && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
+  const chosen = isEmpty ? undefined : (choices.find((id) => id === picked) ?? first);
   const pick = (id: string | undefined) => {
     setPicked(id ?? null);
     document.getElementById(id ?? "")?.scrollIntoView({ block: "nearest" });
@@ -176,7 +177,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
             </Choice>
             {phone && <phone.Photo text={words} onKept={goOn} />}
             {circle && (
-              <Button kind="others" disabled={isEmpty} onClick={async () => setTold(await keep(isTwin))}>
+              <Button kind="others" disabled={isEmpty || (phone !== null && !isReachable.value)} onClick={async () => setTold(await keep(isTwin))}>
                 {texts.say.tell(circle.name)}
               </Button>
             )}
@@ -214,9 +215,10 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   );
 }
 
-/** Returns what Enter does if nothing was picked: it opens the best hit that is written. On a phone it keeps. */
-function firstChoice({ items }: Worded, isAll: boolean): string | undefined {
-  const first = items.find((hit) => isAll || !(phone || isUnwritten(hit)));
+/** Returns what Enter does if nothing was picked: it opens the best hit that is written. On a phone it keeps what is new. */
+function firstChoice(found: Worded, isAll: boolean): string | undefined {
+  const opens = !phone || hasTwin(found);
+  const first = found.items.find((hit) => isAll || (opens && !isUnwritten(hit)));
   return first ? idOfHit(first) : isAll ? undefined : NEW;
 }
 

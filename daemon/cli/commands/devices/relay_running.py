@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any, Final
 import click
 
 from crdt.errors import StoreError
+from daemon.api.phones.app_files import app_files
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.session import default_home
-from daemon.phones.app_files import app_files
 from daemon.services.notify import READY, notify
 from fractality_client import platform
 from transport.relay.relay_address import RELAY_PORT

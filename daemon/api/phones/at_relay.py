@@ -16,8 +16,8 @@ from aiohttp import ClientSession
 from crdt.circle_records.box_keys import BoxKeys
 from crdt.errors import MalformedError, PeerError
 from crdt.store.phones import Phone
-from daemon.phones.entries import MAX_ENTRY_BYTES
-from daemon.phones.tunnel import hand_in
+from daemon.api.phones.entries import MAX_ENTRY_BYTES
+from daemon.api.phones.tunnel import hand_in
 from daemon.store_and_forward.box_client import BoxClient, BoxView, ReachBox, entered
 from transport.phones.sealing import open_item
 from transport.rate_limit import TokenBucket

@@ -23,11 +23,11 @@ from crdt.keys.crypto import KEY_BYTES
 from crdt.store.phones import Phone
 from daemon.access.access import Access
 from daemon.access.browsers import browser_name
+from daemon.api.phones.invitation import LIFE_MS, PhoneInvitation
 from daemon.clocks import Clocks
 from daemon.devices.mesh import Mesh
 from daemon.faults import logged
 from daemon.links.mesh_listener import MeshListener
-from daemon.phones.invitation import LIFE_MS, PhoneInvitation
 from daemon.store_and_forward.box_client import reaching_as
 from daemon.store_and_forward.visits import Visits
 from transport.addresses import Address
@@ -43,7 +43,7 @@ from transport.relay.relay_address import RelayAddress
 from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:
-    from daemon.phones.link import PhoneLink
+    from daemon.api.phones.link import PhoneLink
     from transport.links.door import Visitor
     from transport.streams.connection import MessageSocket
 
@@ -181,8 +181,8 @@ class Companions(MeshListener):
     async def _serve(
         self, seat: Phone | PhoneInvitation, socket: "MessageSocket"
     ) -> None:
-        from daemon.phones.link import PhoneLink
-        from daemon.phones.tunnel import api_as
+        from daemon.api.phones.link import PhoneLink
+        from daemon.api.phones.tunnel import api_as
 
         link, fresh = None, self._clocks.randomness(KEY_BYTES)
         try:
@@ -252,8 +252,8 @@ class Companions(MeshListener):
         self, phone: Phone, address: RelayAddress, allowance: bytes
     ) -> None:
         await asyncio.to_thread(_load)
-        from daemon.phones.at_relay import PhoneAtRelay
-        from daemon.phones.tunnel import api_as
+        from daemon.api.phones.at_relay import PhoneAtRelay
+        from daemon.api.phones.tunnel import api_as
 
         keys, token = self._box_keys(phone.key), self._phones.token(phone)
         reach, steady_ms = reaching_as(self._own), self._clocks.steady_ms
@@ -275,7 +275,7 @@ def _load() -> None:
     load_webrtc()
     for name in (
         "transport.links.door",
-        "daemon.phones.link",
-        "daemon.phones.at_relay",
+        "daemon.api.phones.link",
+        "daemon.api.phones.at_relay",
     ):
         import_module(name)

@@ -6,6 +6,7 @@ token or place, and gets no export and no backup.
 
 from typing import Final
 
+from crdt.store.phones import Phone
 from daemon.access.programs import NotGrantedError
 
 _NODE: Final = "nodes/{key}"
@@ -36,8 +37,8 @@ PHONE_ROUTES: Final = frozenset(
 )
 
 
-def check_phone(method: str, path: str) -> None:
-    """Raise `NotGrantedError` unless a phone may ask a route."""
-    if (method, path) not in PHONE_ROUTES:
+def check_phone(holder: object, method: str, path: str) -> None:
+    """Raise `NotGrantedError` if a phone asks a route that is not for phones."""
+    if isinstance(holder, Phone) and (method, path) not in PHONE_ROUTES:
         message = "A phone may not do this. Do it on your computer."
         raise NotGrantedError(message)

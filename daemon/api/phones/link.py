@@ -12,7 +12,7 @@ import msgspec
 from aiohttp import ClientSession
 
 from crdt.errors import PeerError
-from daemon.phones.tunnel import Tunnel
+from daemon.api.phones.tunnel import Tunnel
 from transport.phones.frames import (
     FrameKind,
     PhoneProof,
