@@ -24,7 +24,7 @@ from tests.networks.phones import APP, Phone, PhoneHome, phone_home
 from tests.support.daemons.daemons import wait_until
 
 SLOWER: Final = 4
-RUNS: Final = 7
+RUNS: Final = 21
 _LOOK_SECONDS: Final = 0.01
 _WATCH: Final = """
     window.seen = {};

@@ -96,10 +96,8 @@ class Dispatcher:
         self, socket: MessageSocket, place: BoxPlace, serve: ServePhone
     ) -> None:
         """Serve a phone in the process in which its daemon visits its box."""
-        key, here = (
-            _account_key(self._keys, place.account),
-            partial(serve, socket, place),
-        )
+        key = _account_key(self._keys, place.account)
+        here = partial(serve, socket, place)
         with suppress(OSError, StoreError):
             await self._bring(key, _PassedPhone(place), socket, here)
 

@@ -123,7 +123,7 @@ def test_a_removed_device_joins_anew_by_clicks(
         ):
             here.get_by_role("button", name="Show a code").click()
             invitation = here.get_by_role("listitem", name="Another device")
-            expect(invitation.get_by_role("img")).to_be_visible()
+            expect(invitation).to_contain_text("more minutes")
             code = invitation.get_by_role("heading").inner_text()
 
             join(there, code, f"127.0.0.1:{peer_port(laptop)}")
@@ -163,7 +163,7 @@ def test_what_a_device_lacks_is_named(browser: Browser, tmp_path: Path) -> None:
             expect(news).to_have_text("Everything is safe on three devices.")
             page.get_by_role("button", name="Show a code").click()
             invitation = page.get_by_role("listitem", name="Another device")
-            invitation.get_by_role("img").scroll_into_view_if_needed()
+            invitation.get_by_text("more minutes").scroll_into_view_if_needed()
             keep_picture(page, "devices-code-dark")
 
 

@@ -16,10 +16,10 @@ from tests.support.daemons.device_groups import peer_port, start
 
 REPOSITORY: Final = Path(__file__).parents[2]
 CHANCE: Final = (
-    (r"/\S+/phone", "FOLDER/phone"),
+    (r"/\S+/study", "FOLDER/study"),
     (r"\d+-[a-z]+-[a-z]+", "CODE"),
     (r"\b[a-z2-7]{26}\b", "ID"),
-    (r"^((?:laptop|phone) .*?) [a-z2-7]{8}  ", r"\1 ID  "),
+    (r"^((?:laptop|study) .*?) [a-z2-7]{8}  ", r"\1 ID  "),
     (r"(\S+):\d+$", "ADDRESS"),
     (r"\d address(es)? tried, (again in \d+ s|trying again now)", "TRIED"),
 )

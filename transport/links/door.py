@@ -162,12 +162,13 @@ class Door(RunningPart):
         self._sources: dict[_Source, _Call] = {}
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        sockets = await parts.enter_async_context(AsyncExitStack())
+        visitors, self._visitors = self._visitors, dict  # nobody, until there are tasks
+        parts.callback((await self._listen(socket.AF_INET)).close)
+        with suppress(OSError):  # the machine may lack IPv6
+            parts.callback((await self._listen(socket.AF_INET6)).close)
         await parts.enter_async_context(self._tasks)
         parts.callback(self._end_calls)
-        sockets.callback((await self._listen(socket.AF_INET)).close)
-        with suppress(OSError):  # the machine may lack IPv6
-            sockets.callback((await self._listen(socket.AF_INET6)).close)
+        self._visitors = visitors
 
     async def _listen(self, family: socket.AddressFamily) -> asyncio.DatagramTransport:
         bound = socket.socket(family, socket.SOCK_DGRAM)

@@ -9,7 +9,7 @@ Rules of this file:
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import AsyncExitStack, asynccontextmanager
 from functools import partial
 from importlib import import_module
@@ -258,16 +258,18 @@ class Companions(MeshListener):
         keys, token = self._box_keys(phone.key), self._phones.token(phone)
         reach, steady_ms = reaching_as(self._own), self._clocks.steady_ms
         box = PhoneAtRelay(phone, address, allowance, keys, reach, steady_ms)
-        visits, serve = (
-            Visits("the box of a phone", pauses=_PAUSES),
-            partial(self._serve, phone),
-        )
-        if phone.is_ended:
-            await visits.succeed(lambda: box.close(self._box_keys(b"")))
-        else:
-            await visits.succeed(
-                lambda: box.attend(api_as(self._api_port, token), serve)
+
+        def visit() -> Awaitable[None]:
+            if phone.is_ended:
+                return box.close(self._box_keys(b""))
+            return box.attend(
+                api_as(self._api_port, token), partial(self._serve, phone)
             )
+
+        try:
+            await Visits("the box of a phone", pauses=_PAUSES).succeed(visit)
+        except Exception as error:  # noqa: BLE001  # the phone has its other ways
+            logger.warning("the box of a phone failed by %s", logged(error))
 
 
 def _load() -> None:

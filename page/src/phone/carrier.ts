@@ -1,15 +1,15 @@
 // Carries the page's requests on a phone: into the outbox, over the link, or to what is kept.
 
-import { keep, madeNode } from "./kept.ts";
+import { READ, keep, madeNode } from "./kept.ts";
 import type { Link } from "./link.ts";
 import { link, send } from "./linking.ts";
-import { WAITING_FILE, noteAnswer, otherAnswer, shownNotes } from "./offline.ts";
+import { WAITING_FILE, noteAnswer, otherAnswer, readAnswer, shownNotes } from "./offline.ts";
 import { add, capture, fileEntry, waiting } from "./outbox.ts";
 import { words } from "./texts.ts";
 import { broken } from "./wires.ts";
 
 const OF_NODE = /^\/v1\/nodes\/([^/?]+)([^?]*)/;
-const NOT_KEPT = /^\/v1\/(?:search|undo|nodes\?.*order=)|\/(?:completions|preview)\b/;
+const NOT_KEPT = /^\/v1\/(?:search|undo|nodes\?.*order=|nodes\/[^/]+\/completions|circles\/[^/]+\/preview)/;
 
 export async function carry(address: string, request: RequestInit): Promise<Response> {
   const [, name, part = ""] = OF_NODE.exec(address) ?? [];
@@ -26,6 +26,9 @@ export async function carry(address: string, request: RequestInit): Promise<Resp
     const label = (await shownNotes()).get(key)?.node.label ?? key;
     await add([await fileEntry(key, label, body as Blob, new URLSearchParams(address.split("?")[1]).get("name") ?? "")]);
     return new Response(null, { status: 202 });
+  }
+  if (method === "POST" && address === READ && link.value === null) {
+    return (await readAnswer(JSON.parse(body as string))) ?? Promise.reject(broken());
   }
   if (method !== "GET") {
     return overLink(address, request);

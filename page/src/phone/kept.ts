@@ -10,6 +10,7 @@ import { type Entry, type Note, opening } from "./storage.ts";
 const FOR_NOTES = 0.75;
 const MOST_LISTED = 1000;
 const ALIVE = 100;
+export const READ = "/v1/nodes/read";
 const store = await opening;
 
 export const megabytes = signal((await store.get("numbers", "megabytes")) ?? 50);
@@ -55,7 +56,7 @@ export async function keep(address: string, response: Response, key: string | nu
   const note = key === null ? undefined : (await keptNotes()).get(key);
   if (key === null) {
     await store.put("answers", { address, body: await response.blob(), time: Date.now() });
-  } else if (!address.endsWith("/body")) {
+  } else if (!/^\/v1\/nodes\/[^/]+\/body$/.test(address)) {
     await put({ ...note, node: await response.json(), rank: Date.now() });
   } else if (note) {
     await put({ ...note, text: await response.text(), textOf: "" });
@@ -80,13 +81,15 @@ export async function refresh(link: Link, days: number | null): Promise<void> {
     list(`/v1/nodes?order=updated&written=true&limit=${MOST_LISTED}${since}`),
   ]);
   await keep("/v1/pins", Response.json({ items: pins }), null);
+  // This tells which notes are gone, and gives the land its names.
+  const present: NodeDocument[] = [];
+  for (const keys = [...new Set([...notes.keys(), ...[...recent, ...alive, ...pins].map(({ key }) => key)])]; keys.length > 0; ) {
+    present.push(...(await list(READ, { method: "POST", body: JSON.stringify({ keys: keys.splice(0, MOST_LISTED) }) })));
+  }
+  await keep(READ, Response.json(present), null);
   const fresh = new Map<string, Note>();
-  for (let keys = [...notes.keys()]; keys.length > 0; ) {
-    const body = JSON.stringify({ keys: keys.splice(0, MOST_LISTED) });
-    for (const { key } of await list("/v1/nodes/read", { method: "POST", body })) {
-      const note = notes.get(key);
-      note && fresh.set(key, note.isPinned ? { ...note, isPinned: false } : note);
-    }
+  for (const note of present.flatMap(({ key }) => notes.get(key) ?? [])) {
+    fresh.set(note.node.key, note.isPinned ? { ...note, isPinned: false } : note);
   }
   await drop([...notes.values()].filter(({ node, rank }) => !fresh.has(node.key) && rank < began));
   for (const node of [...recent, ...alive, ...pins]) {

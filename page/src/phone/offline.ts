@@ -1,9 +1,10 @@
 // Answers requests to the API from what the phone keeps, and from its outbox.
 
-import type { NodeDocument } from "../api/schema.ts";
+import type { NodeDocument, ShownNode } from "../api/schema.ts";
+import { hashOf } from "../shell/address.ts";
 import { ATTACHMENT } from "../thought/file.ts";
 import { called, found } from "./finding.ts";
-import { after, keptAnswer, keptNotes, madeNode } from "./kept.ts";
+import { READ, after, keptAnswer, keptNotes, madeNode } from "./kept.ts";
 import { waiting } from "./outbox.ts";
 import type { Note } from "./storage.ts";
 
@@ -45,6 +46,13 @@ export async function otherAnswer(address: string, key: string | null): Promise<
   }
   const meant = path.endsWith("/meant") && called([...(await shownNotes()).values()], query["name"] ?? "");
   return body ? new Response(body) : meant ? Response.json({ key: meant }) : undefined;
+}
+
+/** Returns those of the kept notes that the land or a bookmark names. */
+export async function readAnswer({ numbers = [], hashes = [] }: { numbers?: number[]; hashes?: string[] }): Promise<Response | undefined> {
+  const all: ShownNode[] = JSON.parse((await (await keptAnswer(READ))?.text()) ?? "[]");
+  const items = all.filter(({ number, key }) => numbers.includes(number) || (hashes.length > 0 && hashes.includes(hashOf(key))));
+  return items.length > 0 ? Response.json({ items }) : undefined;
 }
 
 function fits(node: NodeDocument, { since, until, type, network }: Record<string, string>): boolean {

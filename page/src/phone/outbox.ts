@@ -45,18 +45,22 @@ export async function add(made: NewEntry[], share?: number): Promise<void> {
   const write = async () => {
     let count = (await numbers.get("entries")) ?? 0;
     const isKept = share !== undefined && (await transaction.objectStore("shares").count(share)) === 0; // in another tab
+    const written: Entry[] = [];
     for (const each of isKept ? [] : made) {
       const last = await outbox.get(count);
       const goesOn = each.kind === "text" && last?.kind === "text" && !last.isSent && last.key === each.key && last.text === each.read;
-      await outbox.put(goesOn ? { ...last, text: each.text ?? "" } : { ...each, number: ++count, time: Date.now() });
+      const entry = goesOn ? { ...last, text: each.text ?? "" } : { ...each, number: ++count, time: Date.now() };
+      written.push(entry);
+      await outbox.put(entry);
     }
     await numbers.put(count, "entries");
     await (share && transaction.objectStore("shares").delete(share));
-    return outbox.getAll();
+    return written;
   };
-  [waiting.value] = await Promise.all([write(), transaction.done]).catch(() => {
+  const [stored] = await Promise.all([write(), transaction.done]).catch(() => {
     throw new Problem(words.noRoom, 507);
   });
+  stored.forEach(note);
   for (const { key } of made.filter(({ kind }) => kind !== "text")) {
     deliver({ type: "node.changed", key });
     deliver({ type: "edge.changed", from: key });
@@ -176,7 +180,7 @@ async function removeTaken(last: number): Promise<void> {
     await noteTaken(entry);
     await store.delete("outbox", entry.number);
   }
-  waiting.value = await store.getAll("outbox");
+  waiting.value = waiting.value.filter(({ number, isSent }) => !(isSent && number <= last));
   taken.forEach(({ key }) => deliver({ type: "node.changed", key }));
 }
 
@@ -187,9 +191,14 @@ function notLeft(): Entry | undefined {
 async function mark(number: number, marks: Pick<Entry, "isSent" | "isLeft">): Promise<Entry> {
   const transaction = store.transaction("outbox", "readwrite", DURABLE);
   const entry = { ...((await transaction.store.get(number)) as Entry), ...marks };
-  const [, all] = await Promise.all([transaction.store.put(entry), transaction.store.getAll(), transaction.done]);
-  waiting.value = all;
+  await Promise.all([transaction.store.put(entry), transaction.done]);
+  note(entry);
   return entry;
+}
+
+/** Shows an entry as it is stored now. Those of other tabs come with the next turn. */
+function note(entry: Entry): void {
+  waiting.value = [...waiting.value.filter(({ number }) => number !== entry.number), entry].sort((a, b) => a.number - b.number);
 }
 
 /** Only the first bytes differ between two calls, so the parts of two tries fit together. */
@@ -199,6 +208,7 @@ async function sentBytes(pairing: Pairing, number: number): Promise<Bytes> {
     said.name = words.lost(said.name ?? ""); // the browser has lost it; what follows must not wait for ever
     return error.name === "NotFoundError" ? undefined : Promise.reject(error);
   });
-  const head = utf8(JSON.stringify({ is_first: Number(waiting.value[0]?.number === number), ...said, type: file?.type }, wellFormed));
+  const [first] = await store.getAllKeys("outbox", null, 1);
+  const head = utf8(JSON.stringify({ is_first: Number(first === number), ...said, type: file?.type }, wellFormed));
   return signed(pairing, joined(bigEndian(head.length, 4), head, new Uint8Array(content ?? [])));
 }
