@@ -7,6 +7,7 @@ import base64
 import hashlib
 import json
 import os
+import re
 import shlex
 import signal
 import ssl
@@ -261,6 +262,6 @@ def phone_home(lab: Lab, playwright: Playwright | None) -> Iterator[PhoneHome]:
     with ExitStack() as cleanup:
         home = PhoneHome(lab, playwright, cleanup)
         yield home
-        assert not [fault for each in home.phones for fault in each.faults]
-        assert "failed by" not in home.desk.log
-        assert "Traceback" not in home.desk.log
+        faults = [fault for each in home.phones for fault in each.faults]
+        assert not faults, faults
+        assert not re.search("failed by|Traceback", home.desk.log), home.desk.log

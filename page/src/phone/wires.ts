@@ -31,18 +31,22 @@ export class Wire {
     };
   }
 
+  get #isOpen(): boolean {
+    return !this.#isOver && OPEN.includes(this.#channel.readyState);
+  }
+
   /** Returns it when it is open. Until then, `signal` ends it. */
   async opened(signal?: AbortSignal): Promise<this> {
     const close = () => this.close();
     signal?.aborted ? close() : signal?.addEventListener("abort", close);
-    await this.#until(() => !this.#isOver && OPEN.includes(this.#channel.readyState), OPENING_MS);
+    await this.#until(() => this.#isOpen, OPENING_MS);
     signal?.removeEventListener("abort", close);
     return this;
   }
 
   send(message: Bytes): void {
     try {
-      this.#channel.send(message);
+      this.#isOpen ? this.#channel.send(message) : this.close();
     } catch {
       this.close();
     }
