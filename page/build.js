@@ -5,7 +5,7 @@
 
 import { createHash } from "node:crypto";
 import { copyFile, mkdir, readFile, readdir, rm, writeFile } from "node:fs/promises";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import * as esbuild from "esbuild";
 
@@ -52,6 +52,26 @@ const workers = {
     });
   },
 };
+
+/**
+ * Lets each later part import the entry, so that all code of the start is in one file, not in thirty.
+ * A phone has all files: for it, only their number counts.
+ * @param {string} entry
+ * @returns {esbuild.Plugin}
+ */
+const oneStart = (entry) => ({
+  name: "one start",
+  setup(build) {
+    // The entry itself waits for its texts.
+    build.onResolve({ filter: /^\..*\.tsx?$/ }, ({ kind, path, resolveDir }) =>
+      kind === "dynamic-import" && !resolveDir.endsWith("texts") ? { path: relative(HERE, resolve(resolveDir, path)), namespace: "later" } : null,
+    );
+    build.onLoad({ filter: /./, namespace: "later" }, ({ path }) => ({
+      contents: `import "./${entry}"; export * from ${JSON.stringify(`./${path}`)};`,
+      resolveDir: HERE,
+    }));
+  },
+});
 
 /**
  * Writes what belongs to the scripts: the document, the licences; removes old files.
@@ -187,7 +207,7 @@ async function buildPage(folder, entry) {
     minify: !isWatching,
     sourcemap: isWatching ? "inline" : false,
     metafile: true,
-    plugins: [workers, document(folder, entry)],
+    plugins: [workers, document(folder, entry), ...(folder === APP ? [oneStart(entry)] : [])],
   });
   if (isWatching) {
     await context.watch();
