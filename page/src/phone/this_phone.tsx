@@ -46,9 +46,11 @@ export function ThisPhone() {
           </Part>
         )}
         <Part title={words.kept} about={`${words.keptAbout(keptCount.value)} ${link.value ? "" : age}`}>
-          <p class="device-ways">
+          <p class="phone-sizes">
             {SIZES.map((size) => (
-              <Button key={size} isPressed={size === megabytes.value} onClick={() => resize(size)}>{`${size} MB`}</Button>
+              <Button key={size} kind={size === megabytes.value ? "main" : "quiet"} isPressed={size === megabytes.value} onClick={() => resize(size)}>
+                {`${size} MB`}
+              </Button>
             ))}
           </p>
         </Part>
