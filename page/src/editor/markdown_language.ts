@@ -6,9 +6,9 @@
 import { commonmarkLanguage } from "@codemirror/lang-markdown";
 import { Language } from "@codemirror/language";
 import { type Input, type PartialParse, Parser, type TreeFragment } from "@lezer/common";
-import { GFM, type Line, type MarkdownConfig, type MarkdownParser, parseCode } from "@lezer/markdown";
+import { GFM, type Line, type MarkdownConfig, type MarkdownParser } from "@lezer/markdown";
 import { THOUGHT } from "../shell/reading.ts";
-import { codeParser } from "./preview/code_languages.ts";
+import { code } from "./preview/code_languages.ts";
 
 const THOUGHTS = new RegExp(`(?<!!)${THOUGHT.source.slice(1)}`, "g");
 /** A file in a text. Its parts are its name and its width in pixels, if it has one. */
@@ -133,7 +133,7 @@ const markdown = (commonmarkLanguage.parser as MarkdownParser).configure([GFM, n
 export const parser = new Lenient(markdown);
 
 /** It shares its `data` with CodeMirror's Markdown, so the commands for that work in it. */
-export const language = new Language(commonmarkLanguage.data, new Lenient(markdown.configure(parseCode({ codeParser }))), [], "markdown");
+export const language = new Language(commonmarkLanguage.data, new Lenient(markdown.configure({ wrap: code })), [], "markdown");
 
 /** Returns the changes after which links to `name` say which thought that is: the one that `key` means. */
 export function withKey(text: string, name: string, key: string): { from: number; to: number; insert: string }[] {

@@ -1,7 +1,8 @@
 // The languages of code that gets colours. Each is loaded when a text has it.
 
 import { LanguageDescription, LanguageSupport, ParseContext, StreamLanguage, type StreamParser } from "@codemirror/language";
-import type { Parser } from "@lezer/common";
+import type { ParseWrapper } from "@lezer/common";
+import { type MarkdownConfig, parseCode } from "@lezer/markdown";
 
 const clike = () => import("@codemirror/legacy-modes/mode/clike");
 const css = () => import("@codemirror/legacy-modes/mode/css");
@@ -57,8 +58,26 @@ const LANGUAGES = Object.entries(MODES).map(([name, mode]) =>
   }),
 );
 
-/** Returns the parser for a block of code; until that is loaded, one that leaves it out. */
-export function codeParser(info: string): Parser | null {
-  const found = LanguageDescription.matchLanguageName(LANGUAGES, /^[\w+#]*/.exec(info)?.[0] ?? "", false);
-  return found && (found.support?.language.parser ?? ParseContext.getSkippingParser(found.load()));
-}
+/**
+ * Parses blocks of code. One whose language is not loaded yet is left out, and CodeMirror parses it when that arrives.
+ * It forgets to do so if it has paused since it left the block out, so such a parse ends without a pause.
+ */
+export const code: ParseWrapper = (text, ...rest) => {
+  let hasLeftOut = false;
+  const codeParser = (info: string) => {
+    const found = LanguageDescription.matchLanguageName(LANGUAGES, /^[\w+#]*/.exec(info)?.[0] ?? "", false);
+    hasLeftOut ||= found !== null && found.support === undefined;
+    return found && (found.support?.language.parser ?? ParseContext.getSkippingParser(found.load()));
+  };
+  const { wrap } = parseCode({ codeParser }) as Required<MarkdownConfig>;
+  const parse = wrap(text, ...rest);
+  const step = parse.advance.bind(parse);
+  parse.advance = () => {
+    let tree = step();
+    while (tree === null && hasLeftOut) {
+      tree = step();
+    }
+    return tree;
+  };
+  return parse;
+};
