@@ -504,3 +504,6 @@ def test_a_relay_that_tampers_changes_and_loses_nothing(home: PhoneHome) -> None
 
     assert home.labels() == ["First", "Second", "Third"]
     assert not any(b"Second" in each or b"/v1/" in each for each in seen)
+    # Playwright runs the sockets of `pass_on` in the page, and sends on closed ones.
+    late = "WebSocket is already in CLOSING or CLOSED state."
+    phone.faults[:] = [each for each in phone.faults if each != late]

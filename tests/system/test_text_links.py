@@ -104,7 +104,7 @@ def test_a_link_gets_its_edge_when_its_name_is_made(api: Api, notes: Path) -> No
     api.put_node("otter-6phe5", "Otter")
 
     wait_until(lambda: targets(api, "river/log") == {"otter-6phe5", "heron"})
-    assert api.request("GET", node_path("Otter")).status == 404
+    wait_until(lambda: api.request("GET", node_path("Otter")).status == 404)
     assert (notes / "river/log.md").read_text("utf-8") == NOTES["river/log.md"]
     (notes / "river/log.md").write_bytes(b"[[heron]]\n")
     wait_until(lambda: targets(api, "river/log") == {"heron"})
