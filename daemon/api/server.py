@@ -9,6 +9,7 @@ from typing import Final, cast
 
 from aiohttp import web
 from aiohttp.http_exceptions import HttpProcessingError
+from aiohttp.typedefs import Handler
 
 from crdt.errors import FractalityError
 from daemon.api.accepting import PROVE_SECONDS, Acceptor
@@ -47,8 +48,10 @@ class ApiServer(RunningPart):
         """
         # Only routes are served that need no more than this service has.
         served = cast("Service", service)
-        application = web.Application(middlewares=[guard(served)], client_max_size=0)
+        middlewares = [self._follow, guard(served)]
+        application = web.Application(middlewares=middlewares, client_max_size=0)
         self._service = service
+        self._requests: set[asyncio.Task[None]] = set()
         self._acceptor = Acceptor(prove_seconds)
         for route in routes:
             # The default pattern of aiohttp would not match braces in a key.
@@ -71,6 +74,7 @@ class ApiServer(RunningPart):
     async def _start(self, parts: AsyncExitStack) -> None:
         """Answer; at the end accept no more requests, and wait for the open ones."""
         await self._runner.setup()
+        parts.push_async_callback(self._end_requests)
         parts.push_async_callback(self._runner.cleanup)
         parts.callback(self._listening.close)
         protocol = cast("web.Server", self._runner.server)  # there is one after setup
@@ -81,6 +85,24 @@ class ApiServer(RunningPart):
     def _end(self) -> None:
         self._service.is_serving = False
         self.stop_accepting()
+
+    @web.middleware
+    async def _follow(
+        self, request: web.Request, handler: Handler
+    ) -> web.StreamResponse:
+        task = cast("asyncio.Task[None]", asyncio.current_task())
+        self._requests.add(task)
+        try:
+            return await handler(request)
+        finally:
+            self._requests.discard(task)
+
+    async def _end_requests(self) -> None:
+        """End those whose clients have left: aiohttp lets them outlive the server."""
+        for task in self._requests:
+            task.cancel()
+        if self._requests:
+            await asyncio.wait(self._requests, timeout=_GRACE_SECONDS)
 
     def stop_accepting(self) -> None:
         """Leave new connections to whoever listens at the same socket after this."""
