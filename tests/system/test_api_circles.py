@@ -14,6 +14,7 @@ from consensus.records.contribution import decode_contribution
 from tests.support.daemons.circle import Circle, circle_of
 from tests.support.daemons.daemons import Daemon, node_path, wait_until
 from tests.support.daemons.device_groups import QUIET
+from tests.support.daemons.phone import APP, ScriptedPhone
 from tests.support.replicas.replicas import scratch_folder
 
 MILL: Final = "the old mill should become a place for everybody"
@@ -23,7 +24,10 @@ LONG: Final = "word " * 60
 @pytest.fixture(scope="module")
 def circle() -> Iterator[Circle]:
     """Three persons in one circle; nobody has said anything yet."""
-    with scratch_folder() as folder, circle_of(folder, "ada", "ben", "cleo") as made:
+    with (
+        scratch_folder() as folder,
+        circle_of(folder, "ada", "ben", "cleo", FRACTALITY_PHONE_APP=APP) as made,
+    ):
         yield made
 
 
@@ -163,6 +167,18 @@ def test_the_list_can_be_narrowed(circle: Circle, key: str) -> None:
 
     assert keys(min_score=0.5) == keys(status="emerging") == keys(q="OLD mill") == [key]
     assert keys(min_score=1) == keys(status="consensus") == keys(q="cat") == []
+
+
+async def test_a_phone_votes_as_its_person(circle: Circle, key: str) -> None:
+    """The others count the vote, and the computer can take it back."""
+    api, path = circle.members[0].api, f"{circle.route}/consensus/{key}/vote"
+    async with (await ScriptedPhone.paired(api)).linked() as link:
+        answer = await link.request("POST", path, b'{"vote": "affirm"}')
+
+    assert answer.document["vote"] == "affirm"
+    wait_until(lambda: circle.get(1, f"consensus/{key}")["affirm"] == 1)
+    api.request("POST", path, {"vote": None})
+    wait_until(lambda: circle.get(1, f"consensus/{key}")["affirm"] == 0)
 
 
 def test_votes_are_counted_apart(circle: Circle, key: str) -> None:

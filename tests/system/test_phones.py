@@ -195,6 +195,21 @@ async def test_it_publishes_only_the_text_that_it_has_shown(
     assert statuses == [409, 409, 201]
 
 
+async def test_a_ninth_phone_gets_no_code_until_one_is_ended(api: Api) -> None:
+    """The refusal names the limit."""
+    for _ in range(8):
+        await ScriptedPhone.paired(api)
+
+    refused = api.request("POST", "/v1/phones/invitation", {})
+
+    assert refused.status == 409
+    assert "has 8 phones" in refused.document["detail"]
+    first, *_ = api.get("/v1/sessions")["items"]
+    api.request("DELETE", f"/v1/sessions/{first['id']}")
+    await ScriptedPhone.paired(api)
+    assert len(api.get("/v1/sessions")["items"]) == 8
+
+
 async def test_an_ended_phone_is_cut_off_at_once(
     api: Api, phone: ScriptedPhone, link: ScriptedLink
 ) -> None:

@@ -77,11 +77,12 @@ def circle_of(
     *aliases: str,
     liars: Mapping[str, int] = MappingProxyType({}),
     model: str = VARIABLES["FRACTALITY_MODEL"],
+    **more: str,
 ) -> Iterator[Circle]:
     """Run a daemon for each person, all in one circle, until the block ends.
 
     `liars` have another week than the present one, by their aliases. All embed by the
-    stand-in for `model`.
+    stand-in for `model`, and have `more` in their environment.
     """
     daemons: list[Daemon] = []
     try:
@@ -89,7 +90,9 @@ def circle_of(
             home = folder / alias
             make_home(home)
             lie = {LIE: str(liars[alias])} if alias in liars else {}
-            variables = environment(**VARIABLES | {"FRACTALITY_MODEL": model}, **lie)
+            variables = environment(
+                **VARIABLES | {"FRACTALITY_MODEL": model} | more, **lie
+            )
             daemon = Daemon(home, variables=variables, program=PROGRAM)
             daemons.append(daemon)
             daemon.start(*QUIET)
