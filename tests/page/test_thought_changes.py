@@ -5,6 +5,10 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from tests.support.daemons.browser import keep_picture, signed_in
 from tests.support.daemons.daemons import Api, node_path
 
+EVENTS_WERE_LOST = (
+    'new BroadcastChannel("fractality-events").postMessage({type: "lost"})'
+)
+
 
 def opened(page: Page, api: Api, key: str) -> Locator:
     """Open a thought and return its sheet."""
@@ -130,7 +134,7 @@ def test_a_deleted_thought_comes_back(browser: Browser, mill: Api) -> None:
 
 
 def test_an_earlier_version_comes_back(browser: Browser, mill: Api) -> None:
-    """One sees what a text was before a change, and makes it so again."""
+    """One sees what a text was before a change, also while the list is read anew."""
     mill.request(
         "PUT", node_path("rye", "/body"), content=b"Let it rest in the cellar."
     )
@@ -142,6 +146,10 @@ def test_an_earlier_version_comes_back(browser: Browser, mill: Api) -> None:
         dialog.get_by_role("button", name="Text changed").first.click()
         expect(dialog).to_contain_text("in the cellar")
         keep_picture(page, "thought-past-dark")
+        count = dialog.get_by_role("listitem").count()
+        mill.put_node("rye", "Less water for the rye dough")
+        page.evaluate(EVENTS_WERE_LOST)
+        expect(dialog.get_by_role("listitem")).to_have_count(count + 1)
 
         dialog.get_by_role("button", name="Make it so again").click()
 

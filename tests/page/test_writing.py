@@ -154,6 +154,7 @@ def test_a_note_of_a_folder(browser: Browser, api: Api, tmp_path: Path) -> None:
         expect(text.get_by_role("img", name="Pasted image")).to_have_count(2)
         keep_picture(page, "properties-light")
 
+        wait_until(lambda: body_of(api, "tiles").count("![[") == 2)
         dropped, pasted = re.findall(r"!\[\[(.*?)\]\]", body_of(api, "tiles"))
         assert dropped != pasted
         front = "---\n# mine\nstatus:   ordered\nprice: 3.10\ndone: true\n"

@@ -20,7 +20,7 @@ interface PastProps {
 }
 
 export function Past({ node: { key }, devices, onClose }: PastProps) {
-  const [chosen, setChosen] = useState<ChangeDocument | null>(null);
+  const [chosen, setChosen] = useState<ChangeDocument["id"] | null>(null);
   const [limit, setLimit] = useState(FIRST_ASKED);
   const { value, problem } = useAnswer("GET /v1/nodes/{key}/history", { path: { key }, query: { limit } });
   const history = useLast(value);
@@ -32,7 +32,7 @@ export function Past({ node: { key }, devices, onClose }: PastProps) {
       <ul class="past">
         {changes.map((change) => (
           <li key={change.id}>
-            <button type="button" aria-expanded={change === chosen} onClick={() => setChosen(change === chosen ? null : change)}>
+            <button type="button" aria-expanded={change.id === chosen} onClick={() => setChosen(change.id === chosen ? null : change.id)}>
               <span>
                 {texts.past.changed(change.changed)}
                 {change.text && (
@@ -44,7 +44,7 @@ export function Past({ node: { key }, devices, onClose }: PastProps) {
               </span>
               <small>{[ago(change.time), whereOf(change.device, devices)].filter(Boolean).join(", ")}</small>
             </button>
-            {change === chosen && <Version of={key} before={change} onRestored={onClose} />}
+            {change.id === chosen && <Version of={key} before={change} onRestored={onClose} />}
           </li>
         ))}
       </ul>
