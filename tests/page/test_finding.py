@@ -62,6 +62,7 @@ def test_enter_waits_for_the_hits(browser: Browser, orchard: Api) -> None:
         with page.expect_request("**/v1/search?*mode=text*"):
             page.locator(".say textarea").fill("Apple harvest")
         page.keyboard.press("Enter")
+        wait_until(lambda: page.evaluate("1") and held)
         held[0].continue_()
 
         expect(page.locator(".sheet h1")).to_have_text("Apple harvest")
@@ -85,11 +86,15 @@ def test_a_twin_is_made_only_knowingly(browser: Browser, orchard: Api) -> None:
 
 
 def test_all_hits_are_seen_and_filtered(browser: Browser, orchard: Api) -> None:
-    """Back leads to the same hits."""
+    """More is asked for before the first page is there. Back leads to the same hits."""
     with signed_in(browser, orchard, NARROW, color_scheme="light") as page:
         found = find(page, "red apple")
+        held: list[Route] = []
+        page.route("**/v1/search?*limit=30", held.append)
         found.get_by_role("button", name="Show all hits").click()
         found.get_by_role("button", name="Show more hits").click()
+        wait_until(lambda: page.evaluate("1") and held)
+        held[0].continue_()
         expect(found.get_by_role("link")).to_have_count(40)
         page.get_by_label("Changed").select_option("in the last week")
         page.get_by_label("Tag").fill("cider")

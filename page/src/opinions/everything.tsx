@@ -60,7 +60,7 @@ function Some({ circle: { id, state }, query, onMore }: SomeProps) {
   const given = { path: { id }, query: { ...query, mine: false, limit: SHOWN } };
   const { value, problem, refresh } = useAnswer("GET /v1/circles/{id}/contributions", given, changesCircles);
   const found = useLast(value);
-  const next = found?.next;
+  const next = value?.next; // not that of the question before
   return (
     <>
       <ErrorLine problem={problem} onRetry={refresh} />

@@ -60,14 +60,24 @@ export function useWorded(words: string, filters: Filters | null): Hits {
     );
     return () => aborting.abort();
   }, [words, JSON.stringify(filters), isReachable.value]);
-  const more = async () => {
-    const { items, next } = await findWorded(shown.words, filters, { cursor: shown.next });
-    const known = new Set(shown.items.map(({ node }) => node.key));
-    const longer = { ...shown, items: [...shown.items, ...items.filter(({ node }) => !known.has(node.key))], next };
-    setShown((now) => (now === shown ? longer : now));
-  };
   const anew = () => findWorded(words, filters, {});
-  return { shown, problem, latest: () => asked.current?.catch(anew) ?? anew(), more };
+  const latest = () => asked.current?.catch(anew) ?? anew();
+  // What is shown may still be the answer to the question before.
+  const more = async () => {
+    const question = asked.current;
+    const before = await latest();
+    if (!before.next) {
+      return;
+    }
+    const { items, next } = await findWorded(words, filters, { cursor: before.next });
+    const known = new Set(before.items.map(({ node }) => node.key));
+    const longer = { words, items: [...before.items, ...items.filter(({ node }) => !known.has(node.key))], next };
+    if (asked.current === question) {
+      asked.current = Promise.resolve(longer);
+      setShown(longer);
+    }
+  };
+  return { shown, problem, latest, more };
 }
 
 async function findWorded(
