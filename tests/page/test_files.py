@@ -1,5 +1,6 @@
 """A person adds a picture to a thought, sees it there, and takes it back."""
 
+import re
 import struct
 import zlib
 from typing import Final
@@ -37,7 +38,8 @@ def picture() -> bytes:
 
 
 def is_drawn(image: Locator) -> bool:
-    """Whether the browser shows the pixels of a picture."""
+    """Whether the browser shows the pixels of a picture, once it has its bytes."""
+    expect(image).to_have_attribute("src", re.compile(r"."))
     return bool(image.evaluate("(it) => it.decode().then(() => it.naturalWidth)"))
 
 
