@@ -28,6 +28,8 @@ class NotesFolderDocument(msgspec.Struct, frozen=True):
     """How many files are gone, if the person must say whether they were deleted."""
     left_out: Mapping[str, str]
     """Files that are not in the graph, with the reasons."""
+    remarks: Mapping[str, str]
+    """Notes that are synced, but have something to mend, such as invalid YAML."""
     cause: str | None
     """The reason why it is not in step, for people."""
     fix: str | None
@@ -76,6 +78,7 @@ def notes_folder_document(report: NotesFolderReport) -> NotesFolderDocument:
         new_thoughts=report.has_new_thoughts,
         gone=report.gone,
         left_out=report.left_out,
+        remarks=report.remarks,
         cause=report.cause,
         fix=report.fix,
     )

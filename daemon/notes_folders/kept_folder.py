@@ -3,7 +3,7 @@
 So no text waits for a large file.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from pathlib import Path
 from typing import Final
 
@@ -52,6 +52,11 @@ class KeptFolder:
     def notes(self) -> int:
         """How many notes both sides have."""
         return self._mirror.notes
+
+    @property
+    def remarks(self) -> Mapping[str, str]:
+        """Notes that are in step, but have something to mend."""
+        return self._mirror.remarks
 
     @property
     def is_in_step(self) -> bool:

@@ -2,7 +2,7 @@
 
 Rules of this file:
 
-1. Only `file_writes` changes files.
+1. Only `file_writes` changes files, and only `file_reads` takes them into the graph.
 2. A file that is still being written is looked at again later.
 3. If many notes are gone at once, nothing is done until the person has answered.
 4. After a fault everything is compared anew, as after a kill.
@@ -15,15 +15,11 @@ from collections.abc import (
     Callable,
     Collection,
     Iterable,
-    Iterator,
     Mapping,
     Sequence,
 )
 from typing import Final
 
-import msgspec
-
-from crdt.errors import RefusedError
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import (
     UNMARKED,
@@ -34,8 +30,8 @@ from crdt.store.sources.notes_folders import (
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
+from daemon.notes_folders.file_reads import FileReads
 from daemon.notes_folders.file_writes import FileWrites
-from daemon.notes_folders.graph.file_intake import ReadNote
 from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.note_paths import (
@@ -62,7 +58,6 @@ from daemon.notes_folders.planning import (
     RemoveNode,
     TakeFile,
     WriteFile,
-    free_item,
     plan,
 )
 from daemon.notes_folders.renamed_files import RenamedFiles
@@ -70,14 +65,7 @@ from daemon.sources.vanishing import GoneNotes, Question
 
 _FREEING: Final = (MoveFile, NoteMoved, RemoveFile, Forget)
 """After these actions another note may get the path."""
-_SINGLE: Final = 100
-_MANY: Final = 500
-"""So many notes are agreed on together if all are new: each commit takes time."""
-_SMALL: Final = 16 * 1024
-_MOST_HELD: Final = 10_000
-"""So many notes with fewer bytes stay in memory until they are agreed on."""
 _ROUNDS: Final = 8
-_OTHER: Final = "its thought has another file; rename this one to keep both"
 _EMPTY: Final = content_digest(b"")
 
 
@@ -97,17 +85,21 @@ class Mirror:
         self._parting: set[NodeKey] = set()
         self._files = ChangedFiles(disk, self._agreed.mark_at, awake_ms)
         self._writes = FileWrites(disk, graph, self._agreed, self._files)
+        self._reads = FileReads(disk, graph, self._agreed, self._files)
         self._renames = RenamedFiles(disk, graph)
         self._question = Question(awake_ms)
-        self._untaken: dict[str, str] = {}
-        """Files that cannot be taken into the graph, with the reasons."""
         self._passed: dict[str, str] = {}
         """Files and folders of any kind that are not even read, with the reasons."""
 
     @property
     def left_out(self) -> dict[str, str]:
         """Files that are not in step, with the reasons."""
-        return self._passed | dict(self._writes.blocked.values()) | self._untaken
+        return self._passed | dict(self._writes.blocked.values()) | self._reads.refused
+
+    @property
+    def remarks(self) -> Mapping[str, str]:
+        """Notes that are in step, but have something to mend."""
+        return self._graph.intake.remarks.by_path
 
     @property
     def notes(self) -> int:
@@ -122,7 +114,7 @@ class Mirror:
     def files_changed(self, paths: Iterable[str]) -> None:
         """Look at some files again; other paths than those of notes do not matter."""
         for path in filter(self._is_kept, paths):
-            self._untaken.pop(path, None)  # if it is still so, it is found again
+            self._reads.refused.pop(path, None)  # if it is still so, it is found again
             self._files.add([path])
 
     def nodes_changed(self, keys: Iterable[NodeKey]) -> None:
@@ -148,6 +140,7 @@ class Mirror:
             for _ in range(_ROUNDS):
                 if is_ended() or not self._round():
                     break
+            self._graph.intake.remarks.update(self._agreed.notes)
             is_complete = True
         finally:
             self._is_begun = is_complete
@@ -213,7 +206,9 @@ class Mirror:
         passed: dict[str, str] = {}
         found = self._disk.scan(self._is_kept, passed)
         self._passed = {at: why for at, why in passed.items() if at not in found}
-        self._untaken = {at: why for at, why in self._untaken.items() if at in found}
+        self._reads.refused = {
+            at: why for at, why in self._reads.refused.items() if at in found
+        }
         return found
 
     def _is_kept(self, path: str) -> bool:
@@ -229,7 +224,7 @@ class Mirror:
         files = self._files.take(self._agreed.paths)
         if self._is_folding:
             follow_case(files, self._agreed.paths, self._disk.is_listed)
-        self._untaken |= self._files.left_out
+        self._reads.refused |= self._files.left_out
         self._files.left_out.clear()
         waiting = {key for key in touched if self._place_of(key) in self._files}
         self._agreed.touched |= waiting
@@ -248,7 +243,9 @@ class Mirror:
             self._agreed.touched |= touched
             self._files.add_again(files)
             return self.gone is None
-        self._untaken = {at: e for at, e in self._untaken.items() if at not in files}
+        self._reads.refused = {
+            at: e for at, e in self._reads.refused.items() if at not in files
+        }
         for key in (
             *touched,
             *(self._agreed.paths[at] for at in files if at in self._agreed.paths),
@@ -282,7 +279,7 @@ class Mirror:
             note.path
             for note in (self._agreed.notes.values() if new else ())
             if note.file.inode in new
-            and not (note.path in files or note.path in self._untaken)
+            and not (note.path in files or note.path in self._reads.refused)
             and not self._disk.has(note.path)
         ]
         self._files.add(left)
@@ -392,7 +389,9 @@ class Mirror:
         """Try again what another program held: nobody tells when it lets go."""
         blocked = self._writes.blocked.items()
         self._agreed.touched.update(key for key, (_, why) in blocked if why == HELD)
-        self.files_changed([at for at, why in self._untaken.items() if why == HELD])
+        self.files_changed(
+            [at for at, why in self._reads.refused.items() if why == HELD]
+        )
 
     def _carry_out(self, actions: Sequence[NoteAction]) -> None:
         for each in actions:
@@ -417,13 +416,7 @@ class Mirror:
         if any(isinstance(each, _FREEING) for each in actions):
             # Else a kill could leave two notes that both seem to have one path.
             self.save()
-        taken = [each for each in actions if isinstance(each, TakeFile)]
-        new = [each for each in taken if each.node not in self._agreed.notes]
-        if len(new) > _SINGLE:
-            self._take_many(new)
-            taken = [each for each in taken if each.node in self._agreed.notes]
-        for group in in_groups(taken):
-            self._take(group)
+        self._reads.take([e for e in actions if isinstance(e, TakeFile)], self._nodes)
         for written in in_groups([e for e in actions if isinstance(e, WriteFile)]):
             self._writes.write(written)
 
@@ -462,74 +455,3 @@ class Mirror:
             self._agreed.agree(renamed)
             self._agreed.touched.add(each.to)
         self._name_anew([each.to for each in renamed_nodes])
-
-    def _take(self, actions: Sequence[TakeFile]) -> None:
-        read: list[ReadNote] = []
-        for each in actions:
-            found = self._files.read(each.path)
-            if found is not None:
-                agreed = (
-                    None if each.node is None else self._agreed.notes.get(each.node)
-                )
-                item = "" if agreed and agreed.node in self._nodes else self._item(each)
-                read.append(msgspec.structs.replace(found, agreed=agreed, item=item))
-        new: list[NodeKey] = []
-        for file, taken in zip(read, self._graph.intake.take(read), strict=True):
-            if isinstance(taken, RefusedError):
-                self._untaken[file.path] = str(taken)
-                continue
-            if not isinstance(taken, AgreedNote):
-                if taken in self._agreed.notes:
-                    self._untaken[file.path] = _OTHER
-                    continue
-                self._files.add([file.path])
-                self._agreed.touched.add(taken)
-                if file.agreed is not None:
-                    self._agreed.touched.add(file.agreed.node)
-                continue
-            if file.agreed is not None and file.agreed.node != taken.node:
-                self._agreed.forget(file.agreed.node)
-            if taken.node not in self._agreed.notes:
-                new.append(taken.node)
-            self._agreed.unsaved.pop(taken.node, None)
-            self._agreed.agree(taken)
-            if taken.state:
-                self._agreed.unsaved[taken.node] = taken
-            self._agreed.touched.add(taken.node)
-        self._graph.follow_names(new, self._agreed.notes)
-
-    def _item(self, action: TakeFile) -> str:
-        """Return the item for a file if it becomes a new node."""
-        others = {k: e for k, e in self._agreed.notes.items() if k != action.node}
-        return free_item(action.path, others, self._nodes)
-
-    def _take_many(self, actions: Sequence[TakeFile]) -> None:
-        """Take a folder that is new here, then see what has changed meanwhile."""
-        digests: dict[str, bytes] = {}
-        held: dict[str, ReadNote] = {}
-
-        def files() -> Iterator[ReadNote]:
-            for each in actions:
-                found = self._files.read(each.path)
-                if found is not None:
-                    digests[each.path] = content_digest(found.content)
-                    if len(found.content) < _SMALL and len(held) < _MOST_HELD:
-                        held[each.path] = found
-                    yield found
-
-        self._untaken |= dict(self._graph.intake.take_many(files(), self._disk.name))
-        for paths in in_groups(list(digests), _MANY):
-            read = [self._files.read(path, held.pop(path, None)) for path in paths]
-            same = [
-                each
-                for each in read
-                if each is not None
-                and content_digest(each.content) == digests[each.path]
-            ]
-            for agreed, node in self._graph.intake.agree(same):
-                self._agreed.agree(agreed)
-                self._agreed.unsaved.pop(agreed.node, None)
-                if node is not None:
-                    self._nodes[node.key] = node
-                if node is None or node.state != agreed.state:
-                    self._agreed.touched.add(agreed.node)

@@ -59,6 +59,8 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     """How many files are gone, if the person must say what that means."""
     left_out: Mapping[str, str]
     """Files that are not in the graph, with the reasons."""
+    remarks: Mapping[str, str]
+    """Notes that are in step, but have something to mend."""
     cause: str | None
     fix: str | None
 
@@ -75,6 +77,7 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
         has_new_thoughts=folder.has_new_thoughts,
         gone=0 if kept is None or kept.gone is None else kept.gone.gone,
         left_out={} if kept is None else kept.left_out,
+        remarks={} if kept is None else kept.remarks,
         cause=cause,
         fix=fix,
     )

@@ -96,7 +96,7 @@ def list_folders(session: Session) -> None:
         return
     print_table(NOTES_FOLDER_COLUMNS, [notes_folder_row(each) for each in found])
     for each in found:
-        if each["cause"] or each["left_out"]:
+        if each["cause"] or each["left_out"] or each.get("remarks"):
             print_why_notes_folder(each)
 
 
@@ -159,11 +159,15 @@ def print_why_notes_folder(found: Document) -> None:
         fields.append(("cause", safe_line(found["cause"])))
     if found["fix"]:
         fields.append(("to do", safe_line(found["fix"])))
-    if found["left_out"]:
-        fields.append(("left out", many(len(found["left_out"]), "file")))
-    print_fields(fields, indent=2)
-    for path, reason in list(found["left_out"].items())[:_SHOWN]:
-        click.echo(f"    {safe_line(path)}: {safe_line(reason)}")
+    lists = {"left out": found["left_out"], "remarks": found.get("remarks")}
+    for title, reasons in lists.items():
+        if reasons:
+            print_fields([*fields, (title, many(len(reasons), "file"))], indent=2)
+            fields = []
+            for path, reason in list(reasons.items())[:_SHOWN]:
+                click.echo(f"    {safe_line(path)}: {safe_line(reason)}")
+    if fields:
+        print_fields(fields, indent=2)
 
 
 def _change(session: Session, verb: str, asked: Document, result: str) -> None:

@@ -32,6 +32,7 @@ from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph import first_meetings
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.graph.former_texts import text_before
+from daemon.notes_folders.graph.remarks import Remarks
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.planning import NodeNow
@@ -75,6 +76,7 @@ class FileIntake:
         self._settings = settings
         self._wall_ms = wall_ms
         self._pulsed_ms: dict[NodeKey, int] = {}
+        self.remarks: Final = Remarks(in_owner, source)
 
     def take(
         self, read: Sequence[ReadNote]
@@ -107,7 +109,8 @@ class FileIntake:
     ) -> Iterator[tuple[str, str]]:
         """Take many new files of a folder called `name`; links may lead to any of them.
 
-        Yields (path, reason) for those that cannot be taken. `agree` follows.
+        Yields (item, fault), also for files that are taken in spite of it. `agree`
+        follows.
         """
         options = ReadingOptions(
             file_name=name, source=self._source.name, has_only_notes=True

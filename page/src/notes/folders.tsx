@@ -58,7 +58,8 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
       <Button onClick={leave}>{words.folders.leave}</Button>
     </>
   );
-  const leftOut = Object.entries(folder.left_out).map(([name, why]) => `${name}: ${texts.said(why)}`);
+  const lines = (reasons: Record<string, string>) => Object.entries(reasons).map(([name, why]) => `${name}: ${texts.said(why)}`);
+  const [leftOut, remarks] = [lines(folder.left_out), lines(folder.remarks)];
   return (
     <Entry name={path} ways={ways}>
       {cause === null && <p>{folder.in_step ? words.folders.inStep(notes) : words.folders.busy}</p>}
@@ -73,6 +74,7 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
         </div>
       )}
       <Reasons title={words.folders.leftOut(leftOut.length)} lines={leftOut} />
+      <Reasons title={words.folders.remarks(remarks.length)} lines={remarks} />
     </Entry>
   );
 }

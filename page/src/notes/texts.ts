@@ -53,6 +53,7 @@ const en = {
     restore: "Bring them back",
     deleted: "I deleted them",
     leftOut: (count: number) => `${figure(count)} files are left out`,
+    remarks: (count: number) => `${many(count, "One note is", "notes are")} synced with a remark`,
   },
   export: {
     title: "Export",
@@ -122,6 +123,7 @@ export const words = inLanguage(en, {
     restore: "Zurückholen",
     deleted: "Ich habe sie gelöscht",
     leftOut: (count) => `${figure(count)} Dateien sind ausgelassen`,
+    remarks: (count) => `${many(count, "Eine Notiz ist", "Notizen sind")} mit einem Hinweis synchronisiert`,
   },
   export: {
     title: "Export",
