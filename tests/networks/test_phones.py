@@ -191,8 +191,9 @@ def test_what_is_caught_in_flight_mode_arrives_once(home: PhoneHome) -> None:
     expect(page.locator(".sheet")).to_contain_text("Only on this phone.")
     page.locator(".cm-content").click()
     page.keyboard.type("He is in on Mondays.")
-    phone.take_photo("The wheel", picture)
+    phone.take_photo("The wheel\n- of #oak\n- 1742", picture)
     phone.open_kept()
+    expect(page.locator(".cm-line")).to_contain_text(["of #oak", "1742"])
     expect(page.get_by_role("img", name="image.png")).to_have_js_property(
         "naturalWidth", 152
     )
@@ -223,6 +224,9 @@ def test_what_is_caught_in_flight_mode_arrives_once(home: PhoneHome) -> None:
     assert [
         x["to"] for x in desk.api.get("/v1/edges", **{"from": first["key"]})["items"]
     ] == ["tag:rye"]
+    second = node_called(desk.api, "The wheel")["key"]
+    assert home.text(second) == "- of #oak\n- 1742"
+    wait_until(lambda: "tag:oak" in str(desk.api.get("/v1/edges", **{"from": second})))
     assert photo_of(desk.api, "The wheel") == picture["buffer"]
 
 
@@ -343,7 +347,9 @@ def test_a_share_is_kept_once_the_person_has_seen_it(home: PhoneHome) -> None:
     phone.go_to(home.lab.home)
     phone.wait_until_it_says("Your computer has all")
 
-    assert home.labels() == ["Water wheels https://example.org/w"]
+    assert home.labels() == ["Water wheels"]
+    key = node_called(home.desk.api, "Water wheels")["key"]
+    assert home.text(key) == "https://example.org/w"
     assert photo_of(home.desk.api, home.labels()[0]) == picture["buffer"]
     assert phone.stored("shares") == []
 

@@ -70,6 +70,23 @@ def test_what_a_thought_names_is_shown_and_linked(browser: Browser, mill: Api) -
         expect(linked.get_by_role("link", name="#roof")).to_be_visible()
 
 
+def test_the_first_line_is_the_title(browser: Browser, mill: Api) -> None:
+    """The other lines are the text, and are linked with what they name."""
+    with signed_in(browser, mill, WIDE, color_scheme="light") as page:
+        page.keyboard.press("/")
+        page.keyboard.type("Bank meeting")
+        for line in ("- ask about the rate #money", "- bring the deed"):
+            page.keyboard.press("Shift+Enter")
+            page.keyboard.type(line)
+        page.keyboard.press("Control+Enter")
+
+        expect(page.locator(".sheet h1")).to_have_text("Bank meeting")
+        expect(page.locator(".cm-line")).to_contain_text(["the rate", "the deed"])
+        linked = page.get_by_role("region", name="Linked")
+        expect(linked.get_by_role("link", name="#money")).to_be_visible()
+        keep_picture(page, "say-lines-light")
+
+
 @pytest.fixture
 def thinking() -> Iterator[Api]:
     """Run a daemon that has a model, as circles need it."""

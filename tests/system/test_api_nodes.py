@@ -330,6 +330,25 @@ def test_a_text_names_nodes_by_their_labels(api: Api) -> None:
     assert answer.document["unknown"] == ["Soup", "Soup for"]
 
 
+def test_a_thought_comes_with_its_body(api: Api) -> None:
+    """It gives edges, too. A repeated request does not replace a later edit."""
+    api.put_node("deed", "The deed")
+    thought = {"text": "Bank\nmeeting", "body": "- bring [[the deed]] #money"}
+    once = {"Idempotency-Key": "bank"}
+
+    node = api.request("POST", "/v1/thoughts", thought, headers=once).document["node"]
+
+    key, body = node["key"], node_path(node["key"], "/body")
+    assert node["label"] == "Bank\nmeeting"
+    assert api.request("GET", body).content.decode() == thought["body"]
+    edges = api.get("/v1/edges", **{"from": key})["items"]
+    assert {each["to"] for each in edges} == {"deed", "tag:money"}
+    api.request("PUT", body, content=b"Done.")
+    assert api.request("POST", "/v1/thoughts", thought, headers=once).status == 201
+    assert api.request("POST", "/v1/thoughts", {**thought, "key": key}).status == 409
+    assert api.request("GET", body).content == b"Done."
+
+
 def test_a_thought_is_linked_with_what_it_names(api: Api) -> None:
     """What `named` tells of a text is what becomes of it, and is one step."""
     for key, label in (("bo", "Boat"), ("se", "Sea")):

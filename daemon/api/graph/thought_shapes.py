@@ -11,11 +11,14 @@ class ThoughtContent(Request, frozen=True):
     """A new thought, and optionally its parent and its circle."""
 
     text: str
+    """The label of the new node, also if it has several lines."""
     key: str | None = None
     """Key of the new node; by default it is made from the text."""
     parent: str | None = None
     circle: str | None = None
     publish: bool | Literal["always"] = False
+    body: str = ""
+    """The long text of the new node, in Markdown."""
 
 
 class WisdomDocument(msgspec.Struct, frozen=True):

@@ -12,10 +12,11 @@ from typing import Final
 from aiohttp import web
 
 from crdt.errors import ConflictError, InvalidError, RefusedError
-from crdt.graph.commands import AddNode, PutEdge
-from crdt.graph.limits import check_label
+from crdt.graph.commands import AddNode, PutBody, PutEdge
+from crdt.graph.limits import check_body, check_label
 from crdt.graph.records import DEFAULT_EDGE_TYPE
 from crdt.ids import NodeKey, check_key
+from crdt.index.graph_index import VISIBLE
 from crdt.replica.replica import Replica
 from daemon.api.graph import thought_shapes as shapes
 from daemon.api.graph.batch import REQUEST_BYTES
@@ -47,6 +48,7 @@ async def post_thought(call: Call, body: shapes.ThoughtContent) -> web.Response:
     if body.parent is not None:
         service.reader.node(body.parent)
     check_text(body.text)
+    check_body(body.body)
     key = body.key
     if key is None:
         key = new_key(body.text, _randomness(call))
@@ -68,17 +70,21 @@ async def post_thought(call: Call, body: shapes.ThoughtContent) -> web.Response:
 
 
 async def _add(call: Call, key: NodeKey, thought: shapes.ThoughtContent) -> None:
-    """Add the node and its links, which are undone together."""
+    """Add the node, its body and its links, which are undone together."""
     service = call.service
     node, now_ms = asked(call, AddNode(key, thought.text)), service.wall_ms()
-    named = await named_in(service, thought.text)
-    links = [*linking(key, named.items)]
+    in_label = await named_in(service, thought.text)
+    in_body = await named_in(service, thought.body)
+    links = [*linking(key, [*in_label.items, *in_body.items])]
     if thought.parent is not None:
         links.insert(0, PutEdge(thought.parent, key, DEFAULT_EDGE_TYPE))
     request = secrets.token_bytes(REQUEST_BYTES)
 
     def add(replica: Replica) -> None:
-        (outcome,) = replica.apply([node], now_ms, request)
+        # A repeated request, or a key in use, must not replace the text of a node.
+        is_there = replica.index.states[replica.index.keys.number(key)] == VISIBLE
+        body = [PutBody(key, thought.body)] if thought.body and not is_there else []
+        outcome, *_ = replica.apply([node, *body], now_ms, request)
         if isinstance(outcome, RefusedError):
             raise outcome
         if not outcome.is_created:

@@ -19,8 +19,9 @@ export async function carry(address: string, request: RequestInit): Promise<Resp
     return (await nextLink()).fetch(address, request);
   }
   if (method === "POST" && address === "/v1/thoughts") {
-    const { text } = JSON.parse(body as string);
-    return Response.json({ node: madeNode(await capture(text), text, new Date().toISOString()) }, { status: 201 });
+    const thought = JSON.parse(body as string);
+    const node = madeNode(await capture(thought), thought.text, new Date().toISOString());
+    return Response.json({ node: { ...node, body: Boolean(thought.body) } }, { status: 201 });
   }
   if (method === "POST" && key !== null && part === "/files") {
     const label = (await shownNotes()).get(key)?.node.label ?? key;

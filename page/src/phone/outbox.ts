@@ -6,6 +6,7 @@
 import { signal } from "@preact/signals";
 import { Problem } from "../api/client.ts";
 import { deliver } from "../api/events.ts";
+import type { ThoughtContent } from "../api/schema.ts";
 import { MOST_ON_PHONE } from "../thought/file.ts";
 import { noteTaken } from "./kept.ts";
 import type { Link } from "./link.ts";
@@ -76,10 +77,11 @@ export async function fileEntry(key: string, label: string, file: Blob, name: st
   return { kind: "file", key, label: label.slice(0, MOST_LETTERS), file: copy, name: name.slice(-MOST_LETTERS) };
 }
 
-/** Stores a new thought with its files, and returns its key. */
-export async function capture(label: string, files: readonly File[] = [], share?: number): Promise<string> {
+/** Stores a new thought with its files, and returns its key. Its text is an entry of its own, which every daemon takes. */
+export async function capture({ text: label, body }: ThoughtContent, files: readonly File[] = [], share?: number): Promise<string> {
   const key = newKey(label, crypto.getRandomValues(new Uint8Array(5)));
-  await add([{ kind: "thought", key, label }, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share);
+  const written: NewEntry[] = body ? [{ kind: "text", key, label, read: "", text: body }] : [];
+  await add([{ kind: "thought", key, label }, ...written, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share);
   return key;
 }
 

@@ -1,6 +1,7 @@
 // What a phone adds to the screens of the page.
 
 import { useEffect, useRef, useState } from "preact/hooks";
+import { newThought } from "../say/new_thought.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
@@ -57,7 +58,7 @@ export function Photo({ text, onKept }: { text: string; onKept: (key: string) =>
     const files = [...(currentTarget.files ?? [])];
     currentTarget.value = ""; // the next photo may have the same name
     const label = text || words.photoOf(new Date().toLocaleString(texts.language, { dateStyle: "medium", timeStyle: "short" }));
-    void attempt(async () => files.length > 0 && onKept(await capture(label, files)));
+    void attempt(async () => files.length > 0 && onKept(await capture(newThought(label), files)));
   };
   return (
     <>
@@ -81,7 +82,7 @@ function Shared() {
   const [number, { text, files }] = next;
   const names = files.map(({ name }) => name).join(", ");
   const answer = async (isKept: boolean) => {
-    const key = isKept && (await capture(text || names, files, number));
+    const key = isKept && (await capture(newThought(text || names), files, number));
     await (await opening).delete("shares", number);
     await look();
     return key && tellKept(key);

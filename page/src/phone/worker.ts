@@ -44,7 +44,7 @@ async function keepShare(request: Request): Promise<Response> {
   const form = await request.formData();
   const parts = ["title", "text", "url"].map((name) => String(form.get(name) ?? "").replaceAll("\r\n", "\n").trim());
   // Apps often give the same words twice.
-  const text = [...new Set(parts)].filter((part, _, all) => !all.some((other) => other !== part && other.includes(part))).join(" ");
+  const text = [...new Set(parts)].filter((part, _, all) => !all.some((other) => other !== part && other.includes(part))).join("\n");
   const files = form.getAll("files").filter((each): each is File => each instanceof File && each.name !== "");
   if (text !== "" || files.length > 0) {
     const transaction = (await opening).transaction("shares", "readwrite", DURABLE);

@@ -19,6 +19,7 @@ import { FilterFields } from "./filters.tsx";
 import { HitList, idOfHit, isUnwritten, placeOfHit } from "./hit_list.tsx";
 import { type Filters, type Worded, useMeant, useWorded } from "./hits.ts";
 import { isSameTitle } from "./marks.ts";
+import { newThought } from "./new_thought.ts";
 import { finding } from "./texts.ts";
 
 const MOST_MEANT = 4;
@@ -66,7 +67,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       setPicked(NEW);
       return null;
     }
-    const { node } = await ask("POST /v1/thoughts", { body: { text: words } });
+    const { node } = await ask("POST /v1/thoughts", { body: newThought(words) });
     keepDraft("");
     return node;
   };

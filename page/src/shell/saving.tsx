@@ -5,6 +5,7 @@
 import { signal } from "@preact/signals";
 import { render } from "preact";
 import { Problem, ask, isReachable } from "../api/client.ts";
+import { newThought } from "../say/new_thought.ts";
 import { inLanguage, texts } from "../texts/texts.ts";
 import { Button } from "./pieces.tsx";
 import { readable } from "./reading.ts";
@@ -144,7 +145,7 @@ function Entry({ what, onDone }: { what: Unsaved; onDone: () => void }) {
   // The usual notice is not seen while the daemon is away, so the button says it.
   const copy = () => navigator.clipboard.writeText(text).then(() => (copied.value = what), () => undefined);
   const asNew = async () => {
-    const { node } = await ask("POST /v1/thoughts", { body: { text } });
+    const { node } = await ask("POST /v1/thoughts", { body: newThought(text) });
     onDone();
     go("thought", node.key);
   };
