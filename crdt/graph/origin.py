@@ -38,8 +38,13 @@ _MOST_FORMER: Final = 16
 _FIRST_REPLACED: Final = 8
 _MOST_REPLACED: Final = 32
 _DIGITS: Final = 8
-DELETED_BY_SOMEBODY: Final = f"instr(coalesce(metadata, ''), '\"{_UNUSED}\":') = 0"
+NOT_SET_ASIDE: Final = f"instr(coalesce(metadata, ''), '\"{_UNUSED}\":') = 0"
 """The condition of SQL for all other nodes in the trash: their JSON lacks this name."""
+UNMARKED: Final = (
+    f"{NOT_SET_ASIDE} AND instr(coalesce(metadata, ''), '\"{_BECAME}\":') = 0"
+)
+"""The same for nodes that have not become other ones, either."""
+_STAND_IN_TYPES: Final = ("placeholder", "tag")
 
 
 class Origin(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -189,6 +194,16 @@ def file_time(node: Node, digest: bytes) -> int:
 def is_unused(node: Node) -> bool:
     """Whether a node is in the trash only until something links to it again."""
     return node.deleted_ms is not None and _UNUSED in node.metadata
+
+
+def is_marked(node: Node) -> bool:
+    """Whether a node in the trash says that no person has deleted it."""
+    return node.deleted_ms is not None and as_used(node.metadata) != node.metadata
+
+
+def is_stand_in(kind: str, metadata: Metadata) -> bool:
+    """Whether these are the type and metadata of a node that was made for a link."""
+    return kind in _STAND_IN_TYPES and not as_used(metadata)
 
 
 def as_unused(metadata: Metadata) -> Metadata:

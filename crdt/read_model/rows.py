@@ -12,7 +12,7 @@ import apsw
 import msgspec
 
 from crdt.errors import NotFoundError
-from crdt.graph.origin import DELETED_BY_SOMEBODY
+from crdt.graph.origin import NOT_SET_ASIDE
 from crdt.graph.records import UNLISTED, Edge, Metadata, Node
 from crdt.ids import NodeKey, edge_id
 from crdt.index.adjacency import PRESENT, REMOVED
@@ -41,7 +41,7 @@ EDGE_CHANGE: Final = 1
 """Kinds of rows in table index_change."""
 _READ_NODE: Final = f"SELECT {NODE_COLUMNS} FROM node WHERE id = ? AND state > 0"
 _IN_TRASH: Final = (
-    f"SELECT 1 FROM node WHERE id = ? AND state = {TRASHED} AND {DELETED_BY_SOMEBODY}"
+    f"SELECT 1 FROM node WHERE id = ? AND state = {TRASHED} AND {NOT_SET_ASIDE}"
 )
 _READ_EDGE: Final = f"SELECT {EDGE_COLUMNS} FROM edge WHERE id = ?"
 _decode_metadata = msgspec.json.Decoder(dict[str, Any]).decode

@@ -34,6 +34,7 @@ from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.merge import check_past, merge_changes
 from crdt.replica.staging.joined_texts import JoinedText
 from crdt.replica.staging.mass_deletions import Deletion, MassDeletions
+from crdt.replica.staging.real_deletions import real_deletions
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.roster.membership import Membership
 from crdt.roster.roster import Roster
@@ -217,8 +218,8 @@ class Inbox:
                 for each in accepted:
                     first = len(batch.deletions)
                     self._merge(each, batch)
-                    deletions.append((each.member.device, batch.deletions[first:]))
-                    if batch.deletions[first:]:
+                    if deleted := real_deletions(batch, batch.deletions[first:]):
+                        deletions.append((each.member.device, deleted))
                         self._check_deletions(each, batch, deletions)
                 self._chains.write(accepted, forks, now_ms)
                 to_restore = self._write_wanted(deletions, now_ms)

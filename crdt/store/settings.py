@@ -84,6 +84,8 @@ class PeerNotes(msgspec.Struct, frozen=True, array_like=True):
     unknown_relays: dict[DeviceId, int] = {}
     """The relays added here that it may not know, and how many envelopes it had written
     by then."""
+    held_back: int = 0
+    """The last envelope of this device that it held back; it may have it by now."""
 
 
 _NOTES: Final = "notes of "

@@ -56,6 +56,10 @@ class Overview(msgspec.Struct, frozen=True):
             return SpaceState.ALONE
         return space_state([self._status(each) for each in self._others()])
 
+    def stalled(self) -> list[DeviceReport]:
+        """Return the devices and relays because of which the state is `STALLED`."""
+        return [self._report(e) for e in self._others() if self._status(e).is_stuck]
+
     def is_in_step(self) -> bool:
         """Whether this device holds and shows the same as another one."""
         return any(self._status(each).is_synced for each in self._others())

@@ -24,6 +24,7 @@ from daemon.devices.status import (
     DigestsDiffer,
     DiskFull,
     Forked,
+    HeldBack,
     KeyMissing,
     MassDeletion,
     Misbehaved,
@@ -131,12 +132,16 @@ class PeerRecord(msgspec.Struct, eq=False):
     """The same, if its confirmation showed the graph of `in_step_at`."""
     unknown_relays: dict[DeviceId, int] = {}
     """See `PeerNotes`."""
+    held_back: int = 0
+    """See `PeerNotes`."""
 
     @property
     def notes(self) -> PeerNotes:
         """What is stored of it beside its acknowledgements."""
         in_step_at = None if self.in_step_at is None else dict(self.in_step_at)
-        return PeerNotes(in_step_at, self.through, dict(self.unknown_relays))
+        return PeerNotes(
+            in_step_at, self.through, dict(self.unknown_relays), self.held_back
+        )
 
     def confirm(
         self, said: Confirmation, held: VersionVector, place: str, now_ms: int
@@ -198,6 +203,14 @@ class PeerRecord(msgspec.Struct, eq=False):
             case Moving():
                 self.stalled = None
                 self.lacks_key_there = False
+
+    def note_gap(self, me: DeviceId, sequence: int) -> None:
+        """Note that it refused an envelope of this device with the code `GAP`.
+
+        If it has all earlier ones, there is no gap: it holds this one back.
+        """
+        if sequence == self.vector.get(me, 0) + 1:
+            self.held_back = sequence
 
     def _progressed(self, now: Progress) -> None:
         """Note what both sides lack; a fault is over once one of them lacks less."""
@@ -297,6 +310,8 @@ class PeerRecord(msgspec.Struct, eq=False):
         if member.device in here.held_deletions:
             held = here.held_deletions[member.device]
             found.append(MassDeletion(held.nodes, held.all_nodes))
+        if self.held_back > self.vector.get(here.device, 0):
+            found.append(HeldBack())
         return found
 
     def _unlinked_troubles(

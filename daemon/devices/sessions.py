@@ -225,11 +225,18 @@ class Sessions:
         match news:
             case Greeted():
                 self._peer_greeted(peer)
-            case NotAccepted(refusal=refusal, is_here=True):
+            case NotAccepted(device, refusal=refusal, is_here=True):
                 self._view.lacks_key |= refusal is RefusalCode.NO_KEY
-                logger.warning("an envelope was not taken: %s", refusal.name.lower())
+                is_held = device in self._view.holding.held_deletions
+                cause = "it deletes many nodes" if is_held else refusal.name.lower()
+                logger.warning("an envelope was not taken: %s", cause)
             case NotAccepted(refusal=RefusalCode.NO_KEY):
                 self._key_missing(peer)
+            case NotAccepted(device, sequence, RefusalCode.GAP):
+                if device == self._view.identity.device and not self._view.is_relay(
+                    peer
+                ):
+                    self._view.record(peer).note_gap(device, sequence)
             case Progress() | CheckpointProgress():
                 self._tell("sync.progress", peer)
                 return

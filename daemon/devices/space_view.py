@@ -63,6 +63,7 @@ class StartState(msgspec.Struct, frozen=True):
                 in_step_at=notes.in_step_at,
                 through=notes.through,
                 unknown_relays=dict(notes.unknown_relays),
+                held_back=notes.held_back,
             )
         return found
 

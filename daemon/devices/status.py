@@ -79,6 +79,10 @@ class MassDeletion(msgspec.Struct, frozen=True):
     all_nodes: int
 
 
+class HeldBack(msgspec.Struct, frozen=True):
+    """The device does not take the next envelope of this one, though it lacks none."""
+
+
 class DigestsDiffer(msgspec.Struct, frozen=True):
     """Both hold the same envelopes and show different graphs: a bug in Fractality."""
 
@@ -146,6 +150,7 @@ Trouble: TypeAlias = (
     | Forked
     | Misbehaved
     | MassDeletion
+    | HeldBack
     | DigestsDiffer
     | NewerVersion
     | Stopped
@@ -162,6 +167,7 @@ _ORDER: Final = (
     Forked,
     Misbehaved,
     MassDeletion,
+    HeldBack,
     DigestsDiffer,
     KeyMissing,
     NewerVersion,
@@ -188,7 +194,6 @@ _HIDING: Final = (
     Removed,
     Forked,
     Misbehaved,
-    MassDeletion,
     KeyMissing,
     NewerVersion,
     DiskFull,
@@ -220,6 +225,11 @@ class PeerStatus(msgspec.Struct, frozen=True):
         return self.last_ack_ms is not None and self.pending_out == 0
 
     @property
+    def is_stuck(self) -> bool:
+        """Whether changes do not get through, although there is or could be a link."""
+        return self.is_stalled or _is_alarming(self.trouble)
+
+    @property
     def is_synced(self) -> bool:
         """Whether the two devices hold and show the same."""
         return self.is_safe and self.pending_in == 0 and self.is_digest_equal
@@ -230,7 +240,7 @@ def space_state(peers: Iterable[PeerStatus]) -> SpaceState:
     peers = list(peers)
     if not peers:
         return SpaceState.ALONE
-    if any(peer.is_stalled or _is_alarming(peer.trouble) for peer in peers):
+    if any(peer.is_stuck for peer in peers):
         return SpaceState.STALLED
     behind = [
         peer
@@ -248,7 +258,9 @@ def _is_alarming(trouble: Trouble | None) -> bool:
     """Whether the trouble stays although there is or could be a link."""
     if trouble in _PASSING:
         return False
-    return isinstance(trouble, Stuck | DigestsDiffer | BrokenOff)
+    return isinstance(
+        trouble, Stuck | DigestsDiffer | BrokenOff | MassDeletion | HeldBack
+    )
 
 
 def foremost(troubles: Iterable[Trouble]) -> Trouble | None:
@@ -281,7 +293,7 @@ def explain(trouble: Trouble) -> tuple[str, str | None]:
                     " the newest version; 'fractality doctor' looks for faults."
                 ),
             )
-        case Misbehaved() | MassDeletion() | DigestsDiffer():
+        case Misbehaved() | MassDeletion() | HeldBack() | DigestsDiffer():
             return _of_strange_changes(trouble)
         case NewerVersion():
             return (
@@ -325,7 +337,7 @@ def _of_relay(
 
 
 def _of_strange_changes(
-    trouble: Misbehaved | MassDeletion | DigestsDiffer,
+    trouble: Misbehaved | MassDeletion | HeldBack | DigestsDiffer,
 ) -> tuple[str, str]:
     match trouble:
         case Misbehaved():
@@ -337,6 +349,11 @@ def _of_strange_changes(
             return (
                 f"it deleted {nodes:,} of {all_nodes:,} nodes at once; here they stay",
                 "Say whether that was meant: fractality deletions",
+            )
+        case HeldBack():
+            return (
+                "it holds back the changes of this device, as after a mass deletion",
+                "Nothing is lost. Answer the question there: fractality deletions",
             )
         case DigestsDiffer():
             return (

@@ -21,7 +21,7 @@ import apsw
 import msgspec
 
 from crdt.graph.commands import text_tag
-from crdt.graph.origin import DELETED_BY_SOMEBODY
+from crdt.graph.origin import UNMARKED
 from crdt.graph.records import Metadata, Node, has_same
 from crdt.read_model.past.past_blocks import (
     MANY_ROWS,
@@ -41,6 +41,12 @@ WEEK_MS: Final = 7 * DAY_MS
 MONTH_MS: Final = 30 * DAY_MS
 TRASH_MS: Final = MONTH_MS
 """How long a node can be restored after this device heard of its deletion."""
+_FALSE_MARK: Final = "false mark of "
+DELETED_BY_SOMEBODY: Final = (
+    f"(({UNMARKED}) OR EXISTS"
+    f" (SELECT 1 FROM setting WHERE name = '{_FALSE_MARK}' || node.key))"
+)
+"""The condition of SQL for nodes in the trash that took something with them."""
 IN_TRASH_SINCE: Final = (
     "(deleted_ms >= ? OR EXISTS (SELECT 1 FROM node_past WHERE node_past.node = node.id"
     f" AND time_ms >= ?)) AND {DELETED_BY_SOMEBODY}"
@@ -175,6 +181,16 @@ def edge_made_in(connection: apsw.Connection, edge: int) -> int | None:
         "SELECT device FROM step WHERE first_edge <= ?1 AND ?1 < end_edge", (edge,)
     ).fetchone()
     return None if row is None else int(row[0])
+
+
+def write_false_mark(connection: apsw.Connection, key: str, *, is_false: bool) -> None:
+    """Note whether a node was deleted, although it says that it was not."""
+    connection.execute(
+        "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
+        if is_false
+        else "DELETE FROM setting WHERE name = ?",
+        (_FALSE_MARK + key,),
+    )
 
 
 def last_heard_ms(connection: apsw.Connection, node: int) -> int:

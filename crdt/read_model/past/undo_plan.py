@@ -6,7 +6,9 @@ Rules of this file:
 2. A step is passed over if nobody would see its undo: other devices have replaced or
    deleted what it did. What is in the trash and stays there is left alone. After
    `MAX_PASSED` such steps there is nothing to undo, as an answer must not take long.
-3. `crdt.replica.commands.undo` writes what is planned here, and decides nothing itself.
+3. Placeholders and tags follow their edges. That one was set aside, or came back, is
+   nothing that a person did or undoes.
+4. `crdt.replica.commands.undo` writes what is planned here, and decides nothing itself.
 """
 
 import sys
@@ -18,7 +20,7 @@ from typing import Final, Literal, Protocol, TypeAlias
 import apsw
 import msgspec
 
-from crdt.graph.origin import program_metadata, shown_metadata
+from crdt.graph.origin import as_unused, is_unused, program_metadata, shown_metadata
 from crdt.graph.records import Edge, Metadata, Node, has_same, is_same
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE, GraphIndex
@@ -287,6 +289,8 @@ class _Then(msgspec.Struct, frozen=True):
             return None
         present = fields_of(node)
         fields = former.fields or present
+        if is_unused(node) or _is_set_aside(fields):
+            return None
         if fields.is_deleted:
             return "remove"
         if present.is_deleted:
@@ -310,7 +314,14 @@ class _Then(msgspec.Struct, frozen=True):
         fields = self.reverted.get(number, FormerNode()).fields
         if fields is not None:
             return not fields.is_deleted
-        return number not in self.removed and self.graph.is_visible(number)
+        if self.graph.is_visible(number):
+            return number not in self.removed
+        node = self.graph.node(number)
+        return node is not None and is_unused(node)
+
+
+def _is_set_aside(fields: FieldsBefore) -> bool:
+    return fields.is_deleted and as_unused(fields.metadata) == fields.metadata
 
 
 def _shown(fields: FieldsBefore) -> FieldsBefore:

@@ -1,6 +1,7 @@
 """Stages commands that make, change, delete and restore one node."""
 
-from typing import Any
+import zlib
+from typing import Any, Final
 
 import msgspec
 
@@ -42,6 +43,8 @@ from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.text_merging import forget_given_text
 from crdt.replica.staging.write_batch import WriteBatch
 
+_SPREAD_MS: Final = 3600 * 1000
+
 
 def put_node(
     batch: WriteBatch, command: PutNode | AddNode, own: Metadata | None = None
@@ -53,7 +56,7 @@ def put_node(
             return Outcome(command.key, is_changed=False)
         present = batch.node(number)
         if present is not None and is_unused(present):
-            return _from_trash(batch, number, present)
+            return from_trash(batch, number, present)
     key = checked_node(command)
     before = _emptied(batch, number)
     if before is None:
@@ -123,10 +126,22 @@ def patch_node(batch: WriteBatch, command: PatchNode) -> Outcome:
 def delete_node(batch: WriteBatch, command: DeleteNode | SetAside) -> Outcome:
     """Stage that a visible node goes to the trash."""
     number, before = visible_node(batch, command.key)
+    if isinstance(command, SetAside):
+        return set_aside(batch, number, before)
     # One that was set aside can be visible again by an edit of another device.
-    is_unlinked = isinstance(command, SetAside)
-    metadata = (as_unused if is_unlinked else as_used)(before.metadata)
-    return to_trash(batch, number, before, metadata)
+    return to_trash(batch, number, before, as_used(before.metadata))
+
+
+def set_aside(batch: WriteBatch, number: int, before: Node) -> Outcome:
+    """Stage that a placeholder or tag goes to the trash until something links to it.
+
+    Devices up to 0.5.0 count this as a deletion, and hold back all that follows many
+    within a minute. Nobody sees these times, so they are spread over the past hour.
+    """
+    earlier_ms = zlib.crc32(before.key.encode()) % _SPREAD_MS if batch.has_others else 0
+    deleted_ms = max(batch.now_ms - earlier_ms, 0)
+    metadata = as_unused(before.metadata)
+    return replace_node(batch, number, before, deleted_ms=deleted_ms, metadata=metadata)
 
 
 def restore_node(batch: WriteBatch, command: RestoreNode) -> Outcome:
@@ -140,7 +155,7 @@ def restore_node(batch: WriteBatch, command: RestoreNode) -> Outcome:
     if batch.now_ms - max(before.deleted_ms, heard_ms) > TRASH_MS:
         message = f"The node '{command.key}' was deleted more than 30 days ago."
         raise NotFoundError(message)
-    return _from_trash(batch, number, before)
+    return from_trash(batch, number, before)
 
 
 def put_unlisted(batch: WriteBatch, command: PutUnlisted) -> Outcome:
@@ -248,7 +263,7 @@ def made_node(
     )
 
 
-def _from_trash(batch: WriteBatch, number: int, before: Node) -> Outcome:
+def from_trash(batch: WriteBatch, number: int, before: Node) -> Outcome:
     """Restore a node, with those that were set aside as it did not link to them."""
     outcome = replace_node(batch, number, before, metadata=as_used(before.metadata))
     edges = batch.index.edges

@@ -6,6 +6,7 @@ Rule: both are new changes. Other devices get them like any others.
 import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
+from crdt.graph.origin import is_stand_in, is_unused
 from crdt.graph.records import Edge, Node, is_same
 from crdt.graph.schema import next_version
 from crdt.ids import NodeKey, edge_id
@@ -16,6 +17,7 @@ from crdt.read_model.past.node_past import (
     replaced_since,
 )
 from crdt.read_model.past.undo_plan import FormerNode, UndoPlan, former_node
+from crdt.replica.commands.nodes import from_trash, set_aside
 from crdt.replica.staging.write_batch import WriteBatch
 
 
@@ -27,7 +29,11 @@ def undo(batch: WriteBatch, plan: UndoPlan) -> None:
             _set_edge(batch, number, edge, is_present=False)
     for number in plan.removed:
         node = batch.node(number)
-        if node is not None:
+        if node is None:
+            continue
+        if is_stand_in(node.type, node.metadata) and not batch.written(number):
+            set_aside(batch, number, node)
+        else:
             _set_node(batch, number, node, deleted_ms=batch.now_ms)
     for number, former in plan.reverted.items():
         _revert(batch, number, former)
@@ -102,7 +108,9 @@ def _revert_edge(batch: WriteBatch, source: NodeKey, before: EdgeBefore) -> None
     target = NodeKey(before.target)
     ends = batch.index.keys.number(source), batch.index.keys.number(target)
     number = batch.index.find_edge(ends[0], before.type, ends[1])
-    edge = batch.edge(number)
+    edge, end = batch.edge(number), batch.node(ends[1])
+    if before.is_present and end and is_unused(end) and batch.is_visible(ends[0]):
+        from_trash(batch, ends[1], end)
     if edge is not None:
         _set_edge(
             batch,

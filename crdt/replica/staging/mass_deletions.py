@@ -10,6 +10,7 @@ follows it. Rules of this file:
 3. What other devices have accepted is accepted, as everybody builds on it.
 4. Questions, answers and what is still to be restored are stored, so that a restart
    changes nothing.
+5. Only what a person deleted counts, see `real_deletions`.
 """
 
 from collections import deque
@@ -21,6 +22,7 @@ import msgspec
 
 from crdt.ids import DeviceId, NodeKey
 from crdt.index.graph_index import TRASHED
+from crdt.read_model.past.node_past import DELETED_BY_SOMEBODY
 
 SHARE: Final = 4
 """More than one in so many nodes"""
@@ -213,7 +215,8 @@ class MassDeletions:
         """
         rows = self._connection.execute(
             "SELECT deleted_ms, key FROM node WHERE state = ?1 AND updated_ms >= ?2"
-            " AND deleted_ms >= ?2 AND changed_by = ?3 ORDER BY deleted_ms",
+            f" AND deleted_ms >= ?2 AND changed_by = ?3 AND {DELETED_BY_SOMEBODY}"
+            " ORDER BY deleted_ms",
             (TRASHED, since_ms, number),
         )
         found = (Deletion(time_ms, NodeKey(key)) for time_ms, key in rows)

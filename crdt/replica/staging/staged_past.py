@@ -154,6 +154,11 @@ class StagedPast(msgspec.Struct, eq=False):
             if change.before.fields is not None:
                 yield change.device, change.before.fields
 
+    def replaced_now(self, number: int) -> tuple[FieldsBefore | None, str | None]:
+        """Return fields and text of a node, if the present step replaced them."""
+        replaced = self._step().nodes.get(number) or _Replaced()
+        return replaced.fields, replaced.text
+
     def edge_author(self, source: int, number: int, edge: Edge) -> int | None:
         """Return the device that made the last change of an edge, if it is known.
 

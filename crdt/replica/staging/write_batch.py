@@ -19,7 +19,7 @@ from crdt.envelope_log.authorship import Beginning
 from crdt.envelopes.payload import BodyChange, Change, ShardChange, energy_change
 from crdt.graph import digest, energy
 from crdt.graph.events import Event, with_origin
-from crdt.graph.origin import as_unused, is_unused
+from crdt.graph.origin import as_unused, became, is_marked, is_unused
 from crdt.graph.records import UNLISTED, Edge, Node, is_same
 from crdt.graph.schema import (
     SEPARATOR,
@@ -115,7 +115,7 @@ class WriteBatch:
     _has_bodies: bool | None = None
     """Whether any node has a body; None if not known yet."""
     deletions: list[Deletion] = field(default_factory=list)
-    """The nodes that it deletes."""
+    """The nodes that it moves to the trash, or marks there as not deleted."""
     joined: list[JoinedText] = field(default_factory=list)
     """Texts in which words or lines met that belong apart."""
     joined_characters: int = 0
@@ -149,6 +149,18 @@ class WriteBatch:
             return self.rows.nodes[number]
         is_ghost = self.index.states[number] == GHOST
         return None if is_ghost else read_node(self.connection, number)
+
+    def heir(self, node: Node) -> int:
+        """Return the visible node that one in the trash has become in the end, or 0."""
+        passed = set[NodeKey]()
+        present: Node | None = node
+        while present and (key := became(present)) and key not in passed:
+            passed.add(key)
+            number = self.index.keys.number(key)
+            if self.is_visible(number):
+                return number
+            present = self.node(number)
+        return 0
 
     def has_body(self, number: int) -> bool:
         """Whether a node has a text, with the changes of the batch."""
@@ -309,8 +321,10 @@ class WriteBatch:
         self._note_change(number)
         self.energy.change_node(number, before, after, is_new=is_new)
         self.counts.count_node(number, before, after)
-        if was_visible and after.deleted_ms is not None:
-            self.deletions.append(Deletion(after.deleted_ms, after.key))
+        is_hidden = before is not None and is_marked(after) and not is_marked(before)
+        if after.deleted_ms is not None and (was_visible or is_hidden):
+            time_ms = after.updated_ms if is_marked(after) else after.deleted_ms
+            self.deletions.append(Deletion(time_ms, after.key))
         kind = "node.changed" if is_visible else "node.deleted"
         self.events.append(Event(kind, after.key))
 

@@ -1,7 +1,7 @@
 """A device that deletes much at once: the others ask before they follow."""
 
-from collections.abc import Sequence
-from itertools import permutations
+from collections.abc import Callable, Sequence
+from itertools import chain, permutations
 from random import Random
 
 import apsw
@@ -10,13 +10,19 @@ import pytest
 from crdt.envelopes.validation import EnvelopeFault
 from crdt.errors import DiskFullError
 from crdt.graph.commands import (
+    DeleteEdge,
     DeleteNode,
+    Executable,
+    MergeNode,
     PutBody,
     PutEdge,
     PutNode,
+    RenameNode,
     RestoreNode,
+    SetAside,
     Undo,
 )
+from crdt.ids import edge_id
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.past.node_past import DAY_MS
 from crdt.replica.staging.mass_deletions import AT_LEAST, WITHIN_MS
@@ -155,7 +161,7 @@ def test_what_two_devices_deleted_comes_back_whole(
 def listed(device: Device, *, in_trash: bool = False) -> list[str]:
     """Return the keys of all nodes that a device shows, or of those in the trash."""
     with GraphReader(device.database, device.replica.index) as reader:
-        return [node.key for node in reader.nodes(limit=NODES, in_trash=in_trash)]
+        return [node.key for node in reader.nodes(limit=4 * NODES, in_trash=in_trash)]
 
 
 def test_a_kill_between_deletion_and_restoration_loses_nothing() -> None:
@@ -290,3 +296,143 @@ def test_what_was_deleted_long_before_stays_deleted() -> None:
         settle((here, there))
         check_equal((here, there))
         assert content(here).counts == (NODES - 2, 0)
+
+
+def placeholders(count: int) -> list[PutNode]:
+    return [
+        PutNode(f"p{number}", f"p{number}", "placeholder") for number in range(count)
+    ]
+
+
+def thoughts(*, with_texts: bool) -> list[PutNode | PutBody]:
+    found: list[PutNode | PutBody] = []
+    for number in range(NODES):
+        found.append(PutNode(f"n{number}", f"Thought {number}"))
+        if with_texts:
+            found.append(PutBody(f"n{number}", f"Note w{number}\nx{number}\n"))
+    return found
+
+
+@pytest.mark.parametrize("with_texts", [False, True])
+def test_what_no_person_deleted_raises_no_question(*, with_texts: bool) -> None:
+    """Placeholders that go and keys that change are in nobody's trash."""
+    with running(2) as (here, there):
+        nodes = [*thoughts(with_texts=with_texts), *placeholders(NODES)]
+        there.replica.apply(nodes, there.now_ms)
+        settle((here, there))
+        for number in range(NODES):
+            steps = (
+                SetAside(f"p{number}"),
+                RenameNode(f"n{number}", f"m{number}"),
+                RenameNode(f"m{number}", f"k{number}"),
+            )
+            there.replica.apply(steps, there.now_ms)
+        there.replica.apply([DeleteNode("k0")], there.now_ms)
+
+        assert not give(there, here)
+        check_equal((here, there))
+        assert listed(there, in_trash=True) == ["k0"]
+        assert {*listed(here, in_trash=True)} <= {"k0", "n0", "m0"}
+
+
+def test_an_answer_brings_back_no_placeholder() -> None:
+    """Only what was deleted is counted and kept."""
+    with running(2) as (here, there):
+        nodes = [*thoughts(with_texts=False), *placeholders(AT_LEAST)]
+        there.replica.apply(nodes, there.now_ms)
+        settle((here, there))
+        there.replica.apply(map(SetAside, (e.key for e in nodes[NODES:])), there.now_ms)
+        delete(there, 0, NODES // 2)
+        give(there, here)
+        (held,) = here.replica.state.held_deletions.values()
+        assert held.all_nodes == NODES
+
+        here.replica.answer_deletion(there.identity.device, here.now_ms, is_kept=True)
+        settle((here, there))
+        assert content(here).counts == (NODES, 0)
+
+
+def marked(key: str) -> list[list[Executable]]:
+    return [[SetAside(key)]]
+
+
+def disguised(key: str) -> list[list[Executable]]:
+    return [[PutBody(key, ""), PutNode(key, key, "placeholder")], [SetAside(key)]]
+
+
+def emptied_and_renamed(key: str) -> list[list[Executable]]:
+    return [[PutBody(key, ""), PutNode(key, "a"), RenameNode(key, f"new {key}")]]
+
+
+def renamed_and_deleted(key: str) -> list[list[Executable]]:
+    return [[RenameNode(key, f"new {key}"), DeleteNode(f"new {key}")]]
+
+
+@pytest.mark.parametrize("with_texts", [False, True])
+@pytest.mark.parametrize(
+    "trick", [marked, disguised, emptied_and_renamed, renamed_and_deleted]
+)
+def test_a_false_mark_hides_no_deletion(
+    trick: Callable[[str], list[list[Executable]]], *, with_texts: bool
+) -> None:
+    """What the receiver held decides: it asks, and its trash lists the thoughts."""
+    with running(2) as (here, there):
+        here.replica.apply(thoughts(with_texts=with_texts), here.now_ms)
+        settle((here, there))
+        keys = [f"n{number}" for number in range(NODES)]
+        for steps in zip(*map(trick, keys), strict=True):
+            there.replica.apply(chain(*steps), there.now_ms)
+            give(there, here)
+        assert here.replica.state.held_deletions
+
+        here.replica.answer_deletion(there.identity.device, here.now_ms, is_kept=False)
+        give(there, here)
+        assert {*keys} <= {*listed(here, in_trash=True)}
+
+
+def test_merging_many_nodes_into_one_raises_the_question() -> None:
+    """Else one more deletion would remove them all."""
+    with running(2) as (here, there):
+        here.replica.apply(thoughts(with_texts=True), here.now_ms)
+        settle((here, there))
+        merges = [MergeNode(f"n{number}", "n0") for number in range(1, NODES)]
+        there.replica.apply(merges, there.now_ms)
+        give(there, here)
+        assert here.replica.state.held_deletions
+
+
+def test_former_releases_see_no_mass_deletion_in_placeholders() -> None:
+    """They count all that goes to the trash within a minute."""
+    with running(2) as (here, there):
+        nodes = placeholders(NODES)
+        there.replica.apply(nodes, there.now_ms)
+        settle((here, there))
+        there.replica.apply([SetAside(each.key) for each in nodes], there.now_ms)
+        give(there, here)
+        query = "SELECT deleted_ms FROM node WHERE deleted_ms ORDER BY 1"
+        times = [time for (time,) in here.database.writer.execute(query)]
+        assert len(times) == NODES
+        spans = zip(times, times[AT_LEAST - 1 :], strict=False)
+        assert all(last - first > WITHIN_MS for first, last in spans)
+
+
+def test_an_undo_deals_with_links_and_their_placeholders_follow() -> None:
+    """That a placeholder was set aside is no step, and an undo deletes none."""
+    with running(1) as (here,):
+
+        def undo() -> None:
+            plan = next_undo(here)
+            assert plan is not None
+            here.replica.apply([Undo(step=plan.step)], here.now_ms)
+
+        here.replica.apply([PutNode("n0", "a")], here.now_ms)
+        link = [*placeholders(1), PutEdge("n0", "p0")]
+        here.replica.apply(link, here.now_ms, b"link")
+        (edge,) = content(here).edges
+        here.replica.apply([DeleteEdge(edge_id(*edge)), SetAside("p0")], here.now_ms)
+
+        undo()
+        assert content(here).counts == (2, 1)
+        undo()
+        assert content(here).counts == (1, 0)
+        assert listed(here, in_trash=True) == []

@@ -1,0 +1,66 @@
+"""Tells what a person deleted from what went to the trash and took nothing with it.
+
+Placeholders and tags are set aside when nothing links to them, and a renamed or merged
+node has passed on its content. The author of an envelope marks such nodes, but may lie.
+So a mark counts only if what this device held of the node bears it out.
+"""
+
+from collections import Counter
+from collections.abc import Iterable
+from itertools import chain
+
+from crdt.graph.origin import is_marked, is_stand_in
+from crdt.graph.records import Node
+from crdt.read_model.past.node_past import fields_of, write_false_mark
+from crdt.replica.staging.mass_deletions import Deletion
+from crdt.replica.staging.write_batch import WriteBatch
+
+
+def real_deletions(batch: WriteBatch, trashed: Iterable[Deletion]) -> list[Deletion]:
+    """Return which of the nodes that the last envelope moved to the trash are deleted.
+
+    Those with a false mark are noted, so that the trash lists them.
+    """
+    return [each for each in trashed if _is_deleted(batch, each)]
+
+
+def _is_deleted(batch: WriteBatch, deletion: Deletion) -> bool:
+    number = batch.index.keys.number(deletion.key)
+    node = batch.node(number)
+    if node is None or not is_marked(node):
+        return True
+    if _was_stand_in(batch, number, node):
+        return False
+    fields, text = batch.past.replaced_now(number)
+    held = _content(
+        batch.text(number) if text is None else text, (fields or node).label
+    )
+    taker = batch.heir(node)
+    heir = batch.node(taker)
+    if heir is None:
+        write_false_mark(batch.connection, node.key, is_false=True)
+        return True
+    taken = _content(batch.text(taker), heir.label)
+    is_taken = _is_mostly_in(held, taken + _content("", heir.label))
+    write_false_mark(batch.connection, node.key, is_false=not is_taken)
+    # Else a device could merge all nodes into one, and then delete only that one.
+    return not (is_taken and _is_mostly_in(taken, held))
+
+
+def _was_stand_in(batch: WriteBatch, number: int, node: Node) -> bool:
+    """Whether a node never held anything, as far as this device remembers."""
+    former = (fields for _, fields in batch.past.fields_before(number))
+    return not batch.written(number) and all(
+        is_stand_in(each.type, each.metadata)
+        for each in chain([fields_of(node)], former)
+    )
+
+
+def _content(text: str, label: str) -> Counter[str]:
+    """Return the words of a node: those of its text, or else those of its label."""
+    return Counter(text.split() or label.split())
+
+
+def _is_mostly_in(words: Counter[str], others: Counter[str]) -> bool:
+    """Not all words need be there: links may have followed other new keys meanwhile."""
+    return 4 * (words - others).total() <= words.total()
