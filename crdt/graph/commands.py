@@ -73,7 +73,7 @@ class RestoreNode(Command, frozen=True, tag="restore_node"):
 class RenameNode(Command, frozen=True, tag="rename_node"):
     """Give a node the key `to`. Its text, edges and energy go along.
 
-    What it was stays in the trash under the old key.
+    What it was can be restored under the old key, but the trash does not list it.
     """
 
     key: str

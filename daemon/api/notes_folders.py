@@ -2,7 +2,7 @@
 
 import asyncio
 import os
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from http import HTTPStatus
 
 import msgspec
@@ -34,6 +34,9 @@ class NotesFolderDocument(msgspec.Struct, frozen=True):
     """The reason why it is not in step, for people."""
     fix: str | None
     """What a person can do about it."""
+    stalled_with: Sequence[str] = ()
+    """Devices and relays with which synchronising is stalled. `in_step` compares the
+    folder with this device only, so its changes may not get any further."""
 
 
 class NotesFolderList(msgspec.Struct, frozen=True):
@@ -67,7 +70,7 @@ class NotesFolderResumption(shapes.Request, frozen=True):
     """Whether files that are gone were deleted on purpose; null if none are."""
 
 
-def notes_folder_document(report: NotesFolderReport) -> NotesFolderDocument:
+def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderDocument:
     """Return a folder as a document."""
     return NotesFolderDocument(
         path=report.path,
@@ -81,6 +84,7 @@ def notes_folder_document(report: NotesFolderReport) -> NotesFolderDocument:
         remarks=report.remarks,
         cause=report.cause,
         fix=report.fix,
+        stalled_with=[each.name for each in call.service.devices.stalled()],
     )
 
 
@@ -92,7 +96,9 @@ def notes_folder_document(report: NotesFolderReport) -> NotesFolderDocument:
 async def list_notes_folders(call: Call) -> web.Response:
     """Return the folders that this device keeps in step."""
     reports = call.service.notes_folders.reports()
-    return json_response(NotesFolderList([*map(notes_folder_document, reports)]))
+    return json_response(
+        NotesFolderList([notes_folder_document(call, e) for e in reports])
+    )
 
 
 @route(
@@ -106,7 +112,7 @@ async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
     report = await call.service.notes_folders.add(
         path, body.source, has_new_thoughts=body.new_thoughts
     )
-    return json_response(notes_folder_document(report), HTTPStatus.CREATED)
+    return json_response(notes_folder_document(call, report), HTTPStatus.CREATED)
 
 
 @route(
@@ -128,7 +134,7 @@ async def delete_notes_folder(call: Call, query: NotesFolderPlace) -> web.Respon
 async def pause_notes_folder(call: Call, body: NotesFolderPlace) -> web.Response:
     """Leave a folder alone until it is resumed."""
     report = await call.service.notes_folders.pause(body.path, is_paused=True)
-    return json_response(notes_folder_document(report))
+    return json_response(notes_folder_document(call, report))
 
 
 @route(
@@ -142,4 +148,4 @@ async def resume_notes_folder(call: Call, body: NotesFolderResumption) -> web.Re
     report = await folders.pause(body.path, is_paused=False)
     if body.deleted is not None:
         report = await folders.answer(body.path, are_deleted=body.deleted)
-    return json_response(notes_folder_document(report))
+    return json_response(notes_folder_document(call, report))

@@ -146,7 +146,8 @@ async def get_status(call: Call) -> web.Response:
                 folder_document(each) for each in service.peering.folders.reports()
             ],
             notes_folders=[
-                notes_folder_document(each) for each in service.notes_folders.reports()
+                notes_folder_document(call, each)
+                for each in service.notes_folders.reports()
             ],
             backed_up_at=None if backed_up is None else format_time(backed_up),
             relay=_relay_status(service.devices.relays()),

@@ -1,11 +1,13 @@
 """Texts that two devices change apart, the past of nodes, undo, and mass deletions."""
 
 from collections.abc import Iterator
+from pathlib import Path
 
 import pytest
 
+from daemon.cli.commands.notes_folders import notes_folder_row
 from tests.support.daemons.daemons import Api, Daemon, node_path, wait_until
-from tests.support.daemons.device_groups import devices, wait_in_step
+from tests.support.daemons.device_groups import devices, standing, start, wait_in_step
 from tests.support.replicas.replicas import scratch_folder
 
 ROWS = "".join(f"Row {number}.\n" for number in range(1, 8))
@@ -130,8 +132,10 @@ def test_a_text_read_before_is_merged_by_its_tag(two: tuple[Daemon, Daemon]) -> 
     assert text_of(api, "e") == merged
 
 
-def test_a_mass_deletion_is_asked_about(two: tuple[Daemon, Daemon]) -> None:
-    """The laptop keeps what the phone deletes at once, until somebody answers."""
+def test_a_mass_deletion_is_asked_about(
+    two: tuple[Daemon, Daemon], tmp_path: Path
+) -> None:
+    """The laptop keeps what the phone deletes until somebody answers; both say so."""
     laptop, phone = two
     for number in range(60):
         laptop.api.put_node(f"n{number}", "a")
@@ -148,6 +152,17 @@ def test_a_mass_deletion_is_asked_about(two: tuple[Daemon, Daemon]) -> None:
     wait_until(lambda: bool(held()))
     (item,) = held()
     assert item["name"] == "phone"
+    wait_until(lambda: "holds back" in (standing(phone, laptop)["cause"] or ""))
+    phone.api.request("POST", "/v1/notes-folders", {"path": str(tmp_path)})
+    (folder,) = phone.api.get("/v1/notes-folders")["items"]
+    assert folder["stalled_with"] == ["laptop"]
+    assert "sync with laptop is stalled" in notes_folder_row(folder)[-1]
+    phone.api.request("DELETE", "/v1/notes-folders", query={"path": str(tmp_path)})
+
+    assert laptop.stop() == phone.stop() == 0
+    assert "holds back" in standing(start(phone), laptop)["cause"]
+    assert phone.api.space()["state"] == start(laptop).api.space()["state"] == "stalled"
+
     laptop.api.request("POST", f"/v1/deletions/{item['device']}", {"keep": True})
     wait_in_step(*two)
     for daemon in two:

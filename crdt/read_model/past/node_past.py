@@ -41,10 +41,10 @@ WEEK_MS: Final = 7 * DAY_MS
 MONTH_MS: Final = 30 * DAY_MS
 TRASH_MS: Final = MONTH_MS
 """How long a node can be restored after this device heard of its deletion."""
-_FALSE_MARK: Final = "false mark of "
+_DELETED: Final = "deleted node "
 DELETED_BY_SOMEBODY: Final = (
     f"(({UNMARKED}) OR EXISTS"
-    f" (SELECT 1 FROM setting WHERE name = '{_FALSE_MARK}' || node.key))"
+    f" (SELECT 1 FROM setting WHERE name = '{_DELETED}' || node.key))"
 )
 """The condition of SQL for nodes in the trash that took something with them."""
 IN_TRASH_SINCE: Final = (
@@ -183,13 +183,13 @@ def edge_made_in(connection: apsw.Connection, edge: int) -> int | None:
     return None if row is None else int(row[0])
 
 
-def write_false_mark(connection: apsw.Connection, key: str, *, is_false: bool) -> None:
-    """Note whether a node was deleted, although it says that it was not."""
+def write_deleted(connection: apsw.Connection, key: str, *, is_deleted: bool) -> None:
+    """Note whether a node counts as deleted, although it is marked otherwise."""
     connection.execute(
         "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
-        if is_false
+        if is_deleted
         else "DELETE FROM setting WHERE name = ?",
-        (_FALSE_MARK + key,),
+        (_DELETED + key,),
     )
 
 

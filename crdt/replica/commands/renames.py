@@ -32,6 +32,7 @@ from crdt.replica.commands.nodes import (
     visible_node,
 )
 from crdt.replica.commands.outcome import Outcome
+from crdt.replica.staging.real_deletions import real_deletions
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.circles.circle_notes import move_published
 
@@ -78,6 +79,8 @@ def merge_node(batch: WriteBatch, command: MergeNode) -> Outcome:
         metadata=both.fields.metadata | own,
     )
     _hand_over(batch, number, into, both.text, is_again=both.is_again)
+    if not both.is_again:
+        real_deletions(batch, batch.deletions[-1:])  # the trash lists what it finds
     return Outcome(kept.key)
 
 

@@ -1,8 +1,8 @@
 """Tells what a person deleted from what went to the trash and took nothing with it.
 
-Placeholders and tags are set aside when nothing links to them, and a renamed or merged
-node has passed on its content. The author of an envelope marks such nodes, but may lie.
-So a mark counts only if what this device held of the node bears it out.
+Placeholders and tags are set aside when nothing links to them, and a renamed node or a
+duplicate lives on in another one. The author of an envelope marks such nodes, but may
+lie. So a mark counts only if what this device held of the node bears it out.
 """
 
 from collections import Counter
@@ -11,15 +11,15 @@ from itertools import chain
 
 from crdt.graph.origin import is_marked, is_stand_in
 from crdt.graph.records import Node
-from crdt.read_model.past.node_past import fields_of, write_false_mark
+from crdt.read_model.past.node_past import fields_of, write_deleted
 from crdt.replica.staging.mass_deletions import Deletion
 from crdt.replica.staging.write_batch import WriteBatch
 
 
 def real_deletions(batch: WriteBatch, trashed: Iterable[Deletion]) -> list[Deletion]:
-    """Return which of the nodes that the last envelope moved to the trash are deleted.
+    """Return which of the nodes that the present step moved to the trash are deleted.
 
-    Those with a false mark are noted, so that the trash lists them.
+    Those that are deleted in spite of a mark are noted, so that the trash lists them.
     """
     return [each for each in trashed if _is_deleted(batch, each)]
 
@@ -31,20 +31,25 @@ def _is_deleted(batch: WriteBatch, deletion: Deletion) -> bool:
         return True
     if _was_stand_in(batch, number, node):
         return False
-    fields, text = batch.past.replaced_now(number)
-    held = _content(
-        batch.text(number) if text is None else text, (fields or node).label
-    )
+    is_deleted = not _lives_on(batch, number, node)
+    write_deleted(batch.connection, node.key, is_deleted=is_deleted)
+    return is_deleted
+
+
+def _lives_on(batch: WriteBatch, number: int, node: Node) -> bool:
+    """Whether a node has become one that is like what it was before this step.
+
+    To be a part of it is not enough: a device could merge all nodes into one, and then
+    delete only that one.
+    """
     taker = batch.heir(node)
     heir = batch.node(taker)
     if heir is None:
-        write_false_mark(batch.connection, node.key, is_false=True)
-        return True
-    taken = _content(batch.text(taker), heir.label)
-    is_taken = _is_mostly_in(held, taken + _content("", heir.label))
-    write_false_mark(batch.connection, node.key, is_false=not is_taken)
-    # Else a device could merge all nodes into one, and then delete only that one.
-    return not (is_taken and _is_mostly_in(taken, held))
+        return False
+    fields, text = batch.past.replaced_now(number)
+    held = _words(batch.text(number) if text is None else text, (fields or node).label)
+    taken = _words(batch.text(taker), heir.label)
+    return _is_mostly_in(held, taken) and _is_mostly_in(taken, held)
 
 
 def _was_stand_in(batch: WriteBatch, number: int, node: Node) -> bool:
@@ -56,7 +61,7 @@ def _was_stand_in(batch: WriteBatch, number: int, node: Node) -> bool:
     )
 
 
-def _content(text: str, label: str) -> Counter[str]:
+def _words(text: str, label: str) -> Counter[str]:
     """Return the words of a node: those of its text, or else those of its label."""
     return Counter(text.split() or label.split())
 

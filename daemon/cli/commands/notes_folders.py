@@ -143,6 +143,8 @@ def notes_folder_row(found: Document) -> tuple[str, ...]:
     state = "in step" if found["in_step"] else "being compared"
     if found["left_out"] and not found["in_step"]:
         state = f"{many(len(found['left_out']), 'file')} left out"
+    if stalled := _stall(found):
+        state = f"{state} on this device; {stalled}"
     return (
         safe_line(found["path"]),
         safe_line(found["source"]),
@@ -151,10 +153,18 @@ def notes_folder_row(found: Document) -> tuple[str, ...]:
     )
 
 
+def _stall(found: Document) -> str:
+    """Return with whom the device of a folder cannot synchronise, if there is any."""
+    names = ", ".join(map(safe_line, found.get("stalled_with", ())))
+    return names and f"sync with {names} is stalled"
+
+
 def print_why_notes_folder(found: Document) -> None:
     """Print what keeps a folder from being in step, and what a person can do."""
     click.echo(f"notes in {click.style(safe_line(found['path']), bold=True)}")
     fields = [("in step", "yes" if found["in_step"] else "not yet")]
+    if stalled := _stall(found):
+        fields.append(("but", f"{stalled}: see 'fractality why'"))
     if found["cause"]:
         fields.append(("cause", safe_line(found["cause"])))
     if found["fix"]:

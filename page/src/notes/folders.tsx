@@ -63,6 +63,11 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
   return (
     <Entry name={path} ways={ways}>
       {cause === null && <p>{folder.in_step ? words.folders.inStep(notes) : words.folders.busy}</p>}
+      {folder.stalled_with?.map((name) => (
+        <p key={name} class="device-behind">
+          {words.folders.stalled(name)}
+        </p>
+      ))}
       {/* Here are buttons for what the fix says in commands. */}
       {cause !== null && <p class="device-behind">{explained([cause, paused || gone > 0 ? null : fix], texts)}</p>}
       {gone > 0 && (

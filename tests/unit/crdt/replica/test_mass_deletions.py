@@ -397,6 +397,7 @@ def test_merging_many_nodes_into_one_raises_the_question() -> None:
         settle((here, there))
         merges = [MergeNode(f"n{number}", "n0") for number in range(1, NODES)]
         there.replica.apply(merges, there.now_ms)
+        assert len(listed(there, in_trash=True)) == len(merges)
         give(there, here)
         assert here.replica.state.held_deletions
 
