@@ -57,6 +57,8 @@ from transport.links.switchboard import steady_ms
 logger = logging.getLogger(__name__)
 
 STOPPED: Final = 0
+_STOP_SECONDS: Final = 60
+"""More than a stop waits for notes folders, relays and shared folders."""
 _SWITCH_SECONDS: Final = 0.0003
 """How long a thread keeps the interpreter while others wait. The event loop gives it up
 for each packet that it receives or sends. So while another thread works on something
@@ -188,6 +190,7 @@ async def _serve_until(
             with run_record_kept(home, record):
                 await _run(service, url, stop)
         # No client can write any more, so all that one was told is handed over.
+        notify(os.environ, patience(_STOP_SECONDS))
         await service.peering.handover.before_stop()
     if not service.peering.joiner.has_joined.is_set():
         return None

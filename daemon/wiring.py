@@ -170,7 +170,9 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
         circles = await _connect_circles(store, mesh, meaning)
         files = await _open_files(store, mesh)
         notes = await _open_notes_folders(store, files)
-        peering = await _serve_peers(store, mesh, notices, circles.circles, files)
+        peering = await _serve_peers(
+            store, mesh, notices, circles.circles, files, notes=notes
+        )
         graph = access, live, meaning, land, files, notes, links, peering
         yield _service(store, graph, circles)
 
@@ -400,7 +402,13 @@ async def _open_notes_folders(store: _Store, files: Attachments) -> NotesFolders
 
 
 async def _serve_peers(
-    store: _Store, mesh: Mesh, notices: Notices, circles: Circles, files: Attachments
+    store: _Store,
+    mesh: Mesh,
+    notices: Notices,
+    circles: Circles,
+    files: Attachments,
+    *,
+    notes: NotesFolders,
 ) -> Peering:
     """Begin to exchange with other devices: by links, relays and folders."""
     home, owner, clocks = store.home, store.owner, store.clocks
@@ -415,16 +423,7 @@ async def _serve_peers(
     discovery = _discovery(store) if store.config.discovery else None
     at_relays = await enter(WaitingAtRelays(mesh.relays.meetings))
     pairing = _pairing(store, mesh, discovery, at_relays)
-
-    def link(offer: bytes) -> Stream | None:
-        return link_stream((mesh.switchboard, *circles.switchboards()), offer)
-
-    async def recover(asked: bytes, _source: str) -> bytes | None:
-        return answer_recovery(identity, mesh.view.holding.roster, asked)
-
-    own = {HANDLER_NAME: pairing.answer, RECOVER: recover, **mesh.handlers}
-    streams = {"files": files.exchange.pipe_of, LINK: link}
-    await enter(Endpoint(store.for_peers, circles.handlers(own), streams=streams))
+    await enter(_endpoint(store, mesh, circles, files, pairing))
     overview = Overview(mesh, owner, clocks.wall_ms, clocks.randomness)
     carrying = CarryingOver(home, store.key, owner, overview.is_in_step, clocks)
     await run_with(
@@ -434,8 +433,24 @@ async def _serve_peers(
         await enter(discovery)
         await run_with(store.parts, mesh.whereabouts.follow_discovery(discovery))
     joiner = HomeJoiner(home, store.key, owner, nearby_deps(), clocks.wall_ms)
-    handover = Handover(overview, folders, clocks.awake_ms)
+    handover = Handover(overview, folders, notes, clocks.awake_ms)
     return Peering(mesh, overview, pairing, joiner, folders, handover)
+
+
+def _endpoint(
+    store: _Store, mesh: Mesh, circles: Circles, files: Attachments, pairing: Pairing
+) -> Endpoint:
+    """Return what answers other devices at the port for peers."""
+
+    def link(offer: bytes) -> Stream | None:
+        return link_stream((mesh.switchboard, *circles.switchboards()), offer)
+
+    async def recover(asked: bytes, _source: str) -> bytes | None:
+        return answer_recovery(store.held.identity, mesh.view.holding.roster, asked)
+
+    own = {HANDLER_NAME: pairing.answer, RECOVER: recover, **mesh.handlers}
+    streams = {"files": files.exchange.pipe_of, LINK: link}
+    return Endpoint(store.for_peers, circles.handlers(own), streams=streams)
 
 
 def _relayed_deps(store: _Store, mesh: Mesh) -> RelayedDeps:

@@ -147,7 +147,7 @@ def _file_errors() -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        if error.errno == errno.ENOSPC:
+        if error.errno in {errno.ENOSPC, errno.EDQUOT}:
             message = (
                 "There is no room on the disk for the backup, so none was written."
                 " Free some space and try again."

@@ -218,7 +218,7 @@ class GraphWriter:
         """Commit what the block writes and its changes of the totals, or roll back."""
         totals = msgspec.structs.replace(self.totals)
         self.shards.begin()
-        with store_errors():
+        with store_errors(self._database.home):
             self.connection.execute("BEGIN IMMEDIATE")
             try:
                 yield totals

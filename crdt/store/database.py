@@ -32,7 +32,7 @@ from crdt.errors import (
     StoreError,
     WrongKeyError,
 )
-from crdt.store.private_files import NO_ROOM, write_private
+from crdt.store.private_files import NO_ROOM, is_disk_full, write_private
 from fractality_client import platform
 
 Connection: TypeAlias = apsw.Connection
@@ -64,8 +64,12 @@ _RESTORE: Final = (
 
 
 @contextmanager
-def store_errors() -> Iterator[None]:
-    """Turn errors of SQLite into errors that say what a person can do."""
+def store_errors(folder: Path | None = None) -> Iterator[None]:
+    """Turn errors of SQLite into errors that say what a person can do.
+
+    Who opens or writes a file names its `folder`. SQLite reports a full disk as such
+    only when it appends: not when it makes a file, and not at a quota.
+    """
     try:
         yield
     except apsw.FullError as error:
@@ -76,6 +80,8 @@ def store_errors() -> Iterator[None]:
         )
         raise DamagedError(message) from error
     except (apsw.IOError, apsw.CantOpenError) as error:
+        if folder is not None and is_disk_full(folder):
+            raise DiskFullError(NO_ROOM) from error
         message = (
             "The store's file cannot be read or written. Check that its disk is"
             " connected and that you may write to the folder, then try again."
@@ -105,7 +111,7 @@ class Database:
             write_key_check(self.home, self._key)
         else:
             verify_store(self.home, self._key)
-        with store_errors():
+        with store_errors(self.home):
             self.writer = self._connect(_WRITER_CACHE_KIB)
             try:
                 # If the end of the log does not verify, the log is the only copy of
@@ -136,7 +142,7 @@ class Database:
 
     def reader(self) -> Connection:
         """Return a new connection that sees committed states and cannot write."""
-        with store_errors():
+        with store_errors(self.home):
             connection = self._connect(_READER_CACHE_KIB)
             connection.pragma("query_only", 1)
         return connection
@@ -277,10 +283,12 @@ def write_copy(connection: Connection, target: Path, key: bytes) -> None:
     # SQLite takes the key of a copy only as a part of its URI. The one error that would
     # repeat the URI is replaced, so that the key does not get into a message or log.
     address = f"{target.absolute().as_uri()}?cipher=aegis&key=raw:{key.hex()}"
-    with store_errors():
+    with store_errors(target.parent):
         try:
             connection.execute("VACUUM INTO ?", (address,))
         except apsw.CantOpenError:
+            if is_disk_full(target.parent):
+                raise DiskFullError(NO_ROOM) from None
             message = (
                 f"The file {target} cannot be written. Check that its disk is connected"
                 " and that you may write to the folder, then try again."
@@ -329,7 +337,10 @@ def is_outdated(home: Path, key: bytes) -> bool:
     if not path.exists():
         return False
     verify_store(home, key)
-    with store_errors(), closing(connect(path, key, is_read_only=True)) as connection:
+    with (
+        store_errors(home),
+        closing(connect(path, key, is_read_only=True)) as connection,
+    ):
         version: int = connection.pragma("user_version")
         return 0 < version < newest_schema() or is_legacy(connection)
 

@@ -2,6 +2,7 @@
 
 import errno
 import os
+import tempfile
 from pathlib import Path
 from typing import Final
 
@@ -13,6 +14,20 @@ NO_ROOM: Final = (
     " before is safe. Free some space and try again."
 )
 _MAX_BYTES: Final = 4096
+_PROBE_BYTES: Final = 64 * 1024
+"""More than the files that SQLite makes when it opens a store."""
+
+
+def is_disk_full(folder: Path) -> bool:
+    """Whether a folder has no room for a small file: no blocks, inodes or quota."""
+    try:
+        with tempfile.TemporaryFile(dir=folder) as file:
+            file.write(os.urandom(_PROBE_BYTES))  # some disks compress
+            file.flush()
+            platform.flush(file.fileno())
+    except OSError as error:
+        return error.errno in {errno.ENOSPC, errno.EDQUOT}
+    return False
 
 
 def read_small(path: Path, *, is_secret: bool) -> bytes:

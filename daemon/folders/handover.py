@@ -6,12 +6,14 @@ Rules of this file:
    wait longer.
 2. Who waits is told of each place whether it has everything, and if not, why.
 3. A stop does not wait for a place that has everything, is not there, or is silent.
+4. What was saved in notes folders is read first. Until then no place has everything.
 """
 
 import asyncio
-from collections.abc import Callable
+import logging
+from collections.abc import Callable, Sequence
 from contextlib import suppress
-from typing import Final, Literal
+from typing import Final, Literal, Protocol
 
 import msgspec
 
@@ -22,11 +24,18 @@ from daemon.devices.overview import Overview
 from daemon.devices.report import DeviceReport
 from daemon.folders.folders import Folders
 from daemon.folders.report import FolderProgress
+from daemon.store_and_forward.scan_report import ScanReport
 from transport.dialing.reasons import DialFailed
 from transport.space_sync.frames import Condition
 
+logger = logging.getLogger(__name__)
+
 STOP_MS: Final = 5_000
-"""A stop waits at most so long. systemd allows 15 s for all of it."""
+"""A stop waits at most so long for the places,"""
+STOP_READING_MS: Final = 30_000
+"""and so long for notes folders that are being read."""
+SILENT_NOTES_MS: Final = 15_000
+"""A person does not wait for a notes folder in which nothing goes on for so long."""
 SILENT_MS: Final = 2_000
 """A stop does not wait for a place that says nothing for so long."""
 DIAL_MS: Final = 1_000
@@ -49,6 +58,16 @@ class HandedPlace(msgspec.Struct, frozen=True):
     """The cause and the remedy, if it lacks something."""
 
 
+class Scanning(Protocol):
+    """The notes folders of this device, see `NotesFolders`."""
+
+    def scan(self) -> None:
+        """Begin to read all that was saved in them until now."""
+
+    async def scanned(self, most_ms: int, silent_ms: int) -> Sequence[ScanReport]:
+        """Return how far that is when none is busy, or after `most_ms`."""
+
+
 class _Wait(msgspec.Struct):
     """One wait for all places."""
 
@@ -65,16 +84,39 @@ class Handover(msgspec.Struct, frozen=True):
 
     overview: Overview
     folders: Folders
+    notes: Scanning
     awake_ms: Callable[[], int]
 
-    async def for_person(self) -> list[HandedPlace]:
-        """Return how each place is when none is busy, or after `ANSWER_MS`."""
-        return await self._hand_over(ANSWER_MS, is_stop=False)
+    async def for_person(
+        self, *, rescan: bool = True
+    ) -> tuple[list[HandedPlace], Sequence[ScanReport]]:
+        """Return how places and notes folders are when none is busy, or after a while.
+
+        That is `ANSWER_MS`. Without `rescan`, it goes on to wait for the last scan.
+        """
+        until_ms = self.awake_ms() + ANSWER_MS
+        if rescan:
+            self.notes.scan()
+        notes = await self.notes.scanned(ANSWER_MS, SILENT_NOTES_MS)
+        places = await self._hand_over(until_ms - self.awake_ms(), is_stop=False)
+        return [_with_notes(each, notes) for each in places], notes
 
     async def before_stop(self) -> None:
-        """Return when all that can be handed over soon is."""
+        """Return when all that can be read and handed over soon is."""
+        until_ms = self.awake_ms() + STOP_READING_MS
+        self.notes.scan()
         with suppress(StoreError):  # it has failed, or another device replaces this one
-            await self._hand_over(STOP_MS, is_stop=True)
+            while True:
+                # In turns, because a service manager may end this process early.
+                notes = await self.notes.scanned(STOP_MS, STOP_MS)
+                await self._hand_over(STOP_MS, is_stop=True)
+                if not any(e.is_busy for e in notes) or self.awake_ms() >= until_ms:
+                    break
+                logger.info("the stop waits for a notes folder that is being read")
+            for each in notes:
+                if not each.is_read:
+                    cause = each.trouble[0]
+                    logger.warning("a notes folder was not read to the end: %s", cause)
 
     async def _hand_over(self, most_ms: int, *, is_stop: bool) -> list[HandedPlace]:
         mesh = self.overview.mesh
@@ -139,3 +181,17 @@ class Handover(msgspec.Struct, frozen=True):
         trouble = (None, None) if has_all else (report.cause, report.fix)
         is_busy = is_busy and not view.is_paused
         return HandedPlace("folder", report.path, has_all, is_busy, trouble)
+
+
+def _with_notes(place: HandedPlace, notes: Sequence[ScanReport]) -> HandedPlace:
+    """Return how far a place is, counting what is only in notes folders."""
+    unread = [each for each in notes if not each.is_read]
+    if not unread:
+        return place
+    cause = f"it lacks what was not read from {unread[0].path}"
+    return msgspec.structs.replace(
+        place,
+        has_all=False,
+        is_busy=place.is_busy or any(each.is_busy for each in unread),
+        trouble=(cause, None) if place.has_all else place.trouble,
+    )

@@ -1,13 +1,15 @@
 """Checks a folder before it is kept in step, and finds the sources of the graph."""
 
+import errno
 from collections.abc import Sequence
 from pathlib import Path
 
 import msgspec
 
-from crdt.errors import InvalidError
+from crdt.errors import DiskFullError, InvalidError
 from crdt.read_model.origins import read_origins
 from crdt.replica.replica import Replica
+from crdt.store.private_files import NO_ROOM
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.notes_folders.note_paths import is_kept_note, item_at
 from daemon.notes_folders.notes_disk import NotesDisk
@@ -26,7 +28,7 @@ class FoundFolder(msgspec.Struct, frozen=True):
 def checked_folder(path: Path, home: Path, known: Sequence[NotesFolder]) -> FoundFolder:
     """Return what is in a folder, made if it is missing, or raise `InvalidError`."""
     if path.is_absolute() and path.parent.is_dir() and not path.exists():
-        path.mkdir()
+        _make(path)
     place = checked_place(path, home)
     found = Path(place.path)
     for each in known:
@@ -39,6 +41,15 @@ def checked_folder(path: Path, home: Path, known: Sequence[NotesFolder]) -> Foun
     return FoundFolder(
         place.path, place.mount, frozenset(map(item_at, filter(is_kept_note, items)))
     )
+
+
+def _make(folder: Path) -> None:
+    try:
+        folder.mkdir()
+    except OSError as error:
+        if error.errno in {errno.ENOSPC, errno.EDQUOT}:
+            raise DiskFullError(NO_ROOM) from error
+        raise InvalidError("path", f"cannot be made: {error.strerror}") from error
 
 
 def known_sources(replica: Replica) -> dict[str, set[str]]:

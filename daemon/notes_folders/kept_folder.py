@@ -3,13 +3,14 @@
 So no text waits for a large file.
 """
 
-from collections.abc import Collection, Mapping
+from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 from typing import Final
 
 import msgspec
 
 from crdt.ids import NodeKey, has_control_characters
+from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.clocks import Clocks
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
@@ -18,9 +19,9 @@ from daemon.notes_folders.attachments.attachment_mirror import (
     FileBytes,
 )
 from daemon.notes_folders.graph.notes_graph import NotesGraph
-from daemon.notes_folders.in_owner import InOwner
+from daemon.notes_folders.in_owner import Answer, InOwner
 from daemon.notes_folders.mirror import Mirror
-from daemon.notes_folders.mirror_thread import MirrorThread
+from daemon.notes_folders.mirror_thread import MirrorThread, Scan
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.watching import Watcher
 from daemon.sources.foreign_files import CONFLICT_COPY, is_conflict_copy
@@ -32,13 +33,28 @@ _END_LARGE_SECONDS: Final = 1.0
 """Nobody waits long for an attachment, as it may be a large one."""
 
 
+class Activity(msgspec.Struct):
+    """Grows while the threads of a folder work. If a disk hangs, it does not."""
+
+    count: int = 0
+
+    def advance(self) -> None:
+        """Note that something was done."""
+        self.count += 1
+
+
 class KeptFolder:
     """A folder that is kept in step until `end`."""
 
     def __init__(
-        self, root: Path, mirror: Mirror, attachments: AttachmentMirror
+        self,
+        root: Path,
+        mirror: Mirror,
+        attachments: AttachmentMirror,
+        progress: Activity,
     ) -> None:
         """Begin at once."""
+        self.progress: Final = progress
         self._mirror = mirror
         self._notes = MirrorThread("notes", mirror)
         self._attachments = MirrorThread("attachments", attachments)
@@ -83,6 +99,11 @@ class KeptFolder:
         return any(each.is_failing for each in self._threads)
 
     @property
+    def is_store_full(self) -> bool:
+        """Whether that is because the disk of its home is full."""
+        return any(each.is_store_full for each in self._threads)
+
+    @property
     def gone(self) -> GoneNotes | None:
         """Notes whose files are gone, if the person must say what that means."""
         return self._notes.gone or self._attachments.gone
@@ -96,6 +117,10 @@ class KeptFolder:
         """Look at some nodes again."""
         for each in self._threads:
             each.nodes_changed(keys)
+
+    def scan(self) -> list[Scan]:
+        """Read all notes and attachments that were saved until now."""
+        return [each.scan() for each in self._threads]
 
     def answer(self, *, are_deleted: bool) -> None:
         """Say what `gone` means: the notes were deleted, or they shall come back."""
@@ -128,13 +153,19 @@ def kept_folder(
     files: FileBytes,
 ) -> KeptFolder:
     """Begin to keep a folder in step; `number` is its number in the store."""
-    graph = NotesGraph(in_owner, number, folder, clocks.wall_ms)
+    progress = Activity()
+
+    def counted(task: Callable[[Replica], Answer]) -> Answer:
+        progress.advance()
+        return in_owner(task)
+
+    graph = NotesGraph(counted, number, folder, clocks.wall_ms)
     own_mark = msgspec.structs.replace(folder, mark=f"{folder.mark}a")
     attachments = AttachmentMirror(
-        NotesDisk(own_mark),
-        AttachmentGraph(in_owner, number, folder, clocks.wall_ms),
+        NotesDisk(own_mark, progress.advance),
+        AttachmentGraph(counted, number, folder, clocks.wall_ms),
         files,
         clocks.awake_ms,
     )
-    mirror = Mirror(NotesDisk(folder), graph, clocks.awake_ms)
-    return KeptFolder(Path(folder.path), mirror, attachments)
+    mirror = Mirror(NotesDisk(folder, progress.advance), graph, clocks.awake_ms)
+    return KeptFolder(Path(folder.path), mirror, attachments, progress)

@@ -15,6 +15,7 @@ from collections.abc import (
     Callable,
     Collection,
     Iterable,
+    KeysView,
     Mapping,
     Sequence,
 )
@@ -61,6 +62,7 @@ from daemon.notes_folders.planning import (
     plan,
 )
 from daemon.notes_folders.renamed_files import RenamedFiles
+from daemon.sources.foreign_files import CONFLICT_COPY, PLACEHOLDER
 from daemon.sources.vanishing import GoneNotes, Question
 
 _FREEING: Final = (MoveFile, NoteMoved, RemoveFile, Forget)
@@ -110,6 +112,16 @@ class Mirror:
     def gone(self) -> GoneNotes | None:
         """What is gone on one side, if the person must say what that means."""
         return self._question.gone
+
+    @property
+    def waiting(self) -> KeysView[str]:
+        """Files that may have changed, and are still to be read."""
+        return self._files.seen.keys()
+
+    def unread(self) -> list[str]:
+        """Return the files that are left out with what was saved in them."""
+        reasons = (self._passed | self._reads.refused).items()
+        return [at for at, why in reasons if why not in (CONFLICT_COPY, PLACEHOLDER)]
 
     def files_changed(self, paths: Iterable[str]) -> None:
         """Look at some files again; other paths than those of notes do not matter."""

@@ -8,10 +8,13 @@ import logging
 import queue
 import threading
 import time
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, KeysView, Mapping
 from contextlib import suppress
 from typing import Final, Protocol
 
+import msgspec
+
+from crdt.errors import DiskFullError
 from crdt.ids import NodeKey
 from daemon.faults import logged
 from daemon.sources.vanishing import GoneNotes
@@ -37,6 +40,13 @@ class AnyMirror(Protocol):
     def left_out(self) -> Mapping[str, str]:
         """Files that are not in step, with the reasons."""
 
+    @property
+    def waiting(self) -> KeysView[str]:
+        """Files that may have changed, and are still to be read."""
+
+    def unread(self) -> Collection[str]:
+        """Return the files that are left out with what was saved in them."""
+
     def files_changed(self, paths: Iterable[str]) -> None:
         """Look at some files in the next step."""
 
@@ -56,6 +66,18 @@ class AnyMirror(Protocol):
         """Store what is only in memory."""
 
 
+class Scan(msgspec.Struct, eq=False):
+    """One look at all files, and the reading of those that have changed."""
+
+    waiting: set[str] | None = None
+    """What it found and is not read yet. Later saves make nobody wait longer."""
+    unread: Collection[str] = ()
+    """Files that could not be read."""
+    has_failed: bool = False
+    """Whether the folder has a fault, or waits for an answer."""
+    is_over: bool = False
+
+
 class MirrorThread:
     """A mirror that works from `begin` until `end`."""
 
@@ -70,6 +92,9 @@ class MirrorThread:
         """Why the folder cannot be used now."""
         self.is_failing = False
         """Whether this device could not store what is in the folder."""
+        self.is_store_full = False
+        """Whether that is because the disk of its home is full."""
+        self._scans: list[Scan] = []
         self.gone: GoneNotes | None = None
         """Files that are gone, if the person must say what that means."""
         self.left_out: Mapping[str, str] = {}
@@ -96,6 +121,17 @@ class MirrorThread:
             self._work.put(self._mirror.look_again)
         else:
             self._work.put(lambda: self._mirror.files_changed(paths))
+
+    def scan(self) -> Scan:
+        """Read all that was saved until now, whether it was reported or not."""
+        scan = Scan()
+
+        def begin() -> None:
+            self._mirror.look_again()
+            self._scans.append(scan)
+
+        self._work.put(begin)
+        return scan
 
     def answer(self, *, are_deleted: bool) -> None:
         """Say what `gone` means: the files were deleted, or they shall come back."""
@@ -143,14 +179,30 @@ class MirrorThread:
         def step() -> None:
             nonlocal next_ms
             next_ms = self._mirror.step(self._ended.is_set)
+            if self._mirror.gone is None and not self._ended.is_set():
+                self._follow_scans()
 
         is_done = self._guarded(step)
         self.gone, self.left_out = self._mirror.gone, dict(self._mirror.left_out)
         self._is_idle = is_done and next_ms is None and self.gone is None
-        if not is_done or self.gone is not None:
+        has_failed = not is_done or self.gone is not None
+        for scan in self._scans:
+            scan.has_failed = has_failed
+            scan.is_over = has_failed or scan.waiting == set()
+        self._scans = [each for each in self._scans if not each.is_over]
+        if has_failed:
             self._mirror.look_again()
             return _RETRY_SECONDS
         return None if next_ms is None else next_ms / 1000
+
+    def _follow_scans(self) -> None:
+        for scan in self._scans:
+            waiting = self._mirror.waiting
+            scan.waiting = (
+                {*waiting} if scan.waiting is None else waiting & scan.waiting
+            )
+            if not scan.waiting:
+                scan.unread = self._mirror.unread()
 
     def _guarded(self, job: Callable[[], None]) -> bool:
         """Do a job, and keep the reason if it fails; return whether it was done."""
@@ -163,7 +215,8 @@ class MirrorThread:
             if not self.is_failing and not self._ended.is_set():
                 what = logged(error)
                 logger.warning("the %s of a folder were left: %s", self._name, what)
+            self.is_store_full = isinstance(error, DiskFullError)
             self.is_failing = True
             return False
-        self.fault, self.is_failing = None, False
+        self.fault, self.is_failing, self.is_store_full = None, False, False
         return True

@@ -85,8 +85,11 @@ class NameRefusedError(FractalityError):
 class NotesDisk:
     """The files of one folder. All methods block and raise `FolderFaultError`."""
 
-    def __init__(self, folder: NotesFolder) -> None:
-        """Touch nothing yet."""
+    def __init__(
+        self, folder: NotesFolder, advance: Callable[[], object] = bool
+    ) -> None:
+        """Touch nothing yet; `advance` is told whenever work goes on."""
+        self._advance = advance
         self._root = Path(folder.path)
         self._mount = folder.mount
         self._prefix = f".fractality-{folder.mark}-"
@@ -133,6 +136,7 @@ class NotesDisk:
         passed = {} if passed is None else passed
         with _faults():
             for path, entry in _files(self._root, passed):
+                self._advance()
                 if (meant := foreign_files.stands_for(path)) is not None:
                     passed[meant] = foreign_files.PLACEHOLDER
                 elif entry.name.startswith("."):
@@ -249,6 +253,7 @@ class NotesDisk:
             if self.mark(path) == mark:
                 with self._open(path) as file:
                     while chunk := file.read(_CHUNK_BYTES):
+                        self._advance()
                         yield chunk
         self._check_same(path, mark)
 
@@ -267,7 +272,9 @@ class NotesDisk:
             try:
                 with (self._root / temporary).open("xb") as file:
                     self._keep_rights(path, file.fileno())
-                    file.writelines(chunks)
+                    for chunk in chunks:
+                        self._advance()
+                        file.write(chunk)
                     file.flush()
                     platform.flush(file.fileno())
             except BaseException:
@@ -408,6 +415,7 @@ class NotesDisk:
     @contextmanager
     def _faults(self) -> Iterator[None]:
         """Raise errors for one file, unless the whole folder has the fault."""
+        self._advance()
         with _faults():
             try:
                 yield

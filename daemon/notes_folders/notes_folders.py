@@ -24,16 +24,19 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.clocks import Clocks
 from daemon.files.in_threads import AttachmentsInThreads
-from daemon.notes_folders.report import NotesFolderReport, report_of
+from daemon.notes_folders.report import NotesFolderReport, report_of, scan_report
 from daemon.owner.owner import Owner
+from daemon.store_and_forward.scan_report import ScanReport
 from transport.lifetime import RunningPart
 
 if TYPE_CHECKING:
     from daemon.notes_folders.kept_folder import KeptFolder
+    from daemon.notes_folders.mirror_thread import Scan
 
 Answer = TypeVar("Answer")
 _MARK_BYTES: Final = 4
 _MAX_NAME: Final = 100
+_LOOK_SECONDS: Final = 0.01
 
 
 class _Used(msgspec.Struct, eq=False):
@@ -42,6 +45,10 @@ class _Used(msgspec.Struct, eq=False):
     number: int
     folder: NotesFolder
     kept: "KeptFolder | None" = None
+    scans: "list[Scan]" = []
+    """The last ones that somebody asked for."""
+    progress: tuple[int, int] = (0, 0)
+    """How far it was when somebody last waited for them, and since when."""
 
 
 class NotesFolders(RunningPart):
@@ -85,6 +92,38 @@ class NotesFolders(RunningPart):
     def reports(self) -> list[NotesFolderReport]:
         """Return how each folder is."""
         return [report_of(each.folder, each.kept) for each in self._used.values()]
+
+    def scan(self) -> None:
+        """Begin to read all that was saved in the folders until now."""
+        for each in self._used.values():
+            each.scans = []
+            self._scan(each)
+
+    async def scanned(self, most_ms: int, silent_ms: int) -> list[ScanReport]:
+        """Return how far `scan` is when no folder is busy, or after `most_ms`.
+
+        A folder in which nothing goes on for `silent_ms` is not waited for.
+        """
+        until_ms = self._clocks.awake_ms() + most_ms
+        while True:
+            reports = [self._scanned(each, silent_ms) for each in self._used.values()]
+            is_late = self._clocks.awake_ms() >= until_ms
+            if is_late or not any(each.is_busy for each in reports):
+                return reports
+            await asyncio.sleep(_LOOK_SECONDS)
+
+    def _scan(self, used: _Used) -> None:
+        if used.kept is not None and not used.scans:
+            used.scans = used.kept.scan()
+            used.progress = used.kept.progress.count, self._clocks.awake_ms()
+
+    def _scanned(self, used: _Used, silent_ms: int) -> ScanReport:
+        self._scan(used)  # it may have been added or resumed since
+        now_ms = self._clocks.awake_ms()
+        if used.kept is not None and used.kept.progress.count != used.progress[0]:
+            used.progress = used.kept.progress.count, now_ms
+        is_silent = now_ms - used.progress[1] >= silent_ms
+        return scan_report(used.folder, used.kept, used.scans, is_silent=is_silent)
 
     async def add(
         self, text: str, source: str | None, *, has_new_thoughts: bool
@@ -181,7 +220,7 @@ class NotesFolders(RunningPart):
         )
 
     async def _end(self, used: _Used) -> None:
-        kept, used.kept = used.kept, None
+        kept, used.kept, used.scans = used.kept, None, []
         if kept is not None:
             await asyncio.to_thread(kept.end)
 

@@ -1,15 +1,17 @@
 """The report about a notes folder that the API shows, and what to do about trouble."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 
 import msgspec
 
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.store_and_forward.disk import FolderFault
+from daemon.store_and_forward.scan_report import ScanReport
 
 if TYPE_CHECKING:
     from daemon.notes_folders.kept_folder import KeptFolder
+    from daemon.notes_folders.mirror_thread import Scan
 
 _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
     FolderFault.ABSENT: (
@@ -35,6 +37,14 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
 _FAILING: Final = (
     "the disk of the folder reports errors",
     "Check it. What was read before is safe in the graph.",
+)
+_STORE_FULL: Final = (
+    "the disk of the store is full: changes wait in the folder",
+    "Free some space there; the rest follows by itself.",
+)
+_SILENT: Final = (
+    "a file is still being written, or the disk of the folder does not answer",
+    "Try again when that is over.",
 )
 _UNWATCHED: Final = (
     "the system does not report changes of the files; they are found seconds later",
@@ -65,6 +75,27 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     fix: str | None
 
 
+def scan_report(
+    folder: NotesFolder,
+    kept: "KeptFolder | None",
+    scans: "Sequence[Scan]",
+    *,
+    is_silent: bool,
+) -> ScanReport:
+    """Return how far the scans of a folder are; `is_silent` if nothing goes on."""
+    path = folder.path
+    if kept is None or any(each.has_failed for each in scans):
+        return ScanReport(path, is_read=False, trouble=_trouble(folder, kept))
+    if not all(each.is_over for each in scans):
+        trouble = _SILENT if is_silent else ("it is still being read", None)
+        return ScanReport(path, is_read=False, is_busy=not is_silent, trouble=trouble)
+    if count := sum(len(each.unread) for each in scans):
+        cause = f"{count} of its files could not be read"
+        fix = "'fractality folder list' names them, with the reasons."
+        return ScanReport(path, is_read=False, trouble=(cause, fix))
+    return ScanReport(path, is_read=True)
+
+
 def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderReport:
     """Return how a folder is; `kept` is None if it is paused."""
     cause, fix = _trouble(folder, kept)
@@ -91,6 +122,8 @@ def _trouble(
     fault = kept.fault
     if fault is not None:
         return _FAULTS.get(fault, _FAILING)
+    if kept.is_store_full:
+        return _STORE_FULL
     if kept.is_failing:
         return (
             "this device could not store what is in the folder",

@@ -8,7 +8,7 @@ from contextlib import closing
 from pathlib import Path
 from typing import Final
 
-from crdt.errors import DamagedError, NotAskableError, StoreError
+from crdt.errors import DamagedError, DiskFullError, NotAskableError, StoreError
 from crdt.read_model.stream_archive import archive_files, read_streams
 from crdt.store.database import (
     DATABASE_NAME,
@@ -86,8 +86,12 @@ def _examine_file(home: Path, key: bytes) -> Iterator[Finding]:
     # Read this before the store is opened: later commits must not count as missing.
     marked = marked_commit(home)
     try:
-        with store_errors():
+        with store_errors(home):
             connection = connect(home / DATABASE_NAME, key, is_read_only=True)
+    except DiskFullError:
+        detail = "it cannot be opened, because its disk is full"
+        yield Finding(ok=False, title="store", detail=detail, fix="Free some space.")
+        return
     except StoreError as error:
         yield Finding(ok=False, title="store", detail=str(error), fix=_RESTORE)
         return

@@ -1,5 +1,6 @@
 """A full disk refuses writes, loses nothing, and serves again when there is room."""
 
+import os
 import shutil
 import threading
 from collections.abc import Iterator
@@ -9,6 +10,7 @@ from typing import Any, Final
 
 import pytest
 
+from daemon.operations.store_examination import examine_store
 from tests.support.daemons.crashing import exported, part, recount, request_of
 from tests.support.daemons.daemons import (
     Api,
@@ -94,6 +96,44 @@ def test_a_full_disk_refuses_writes_and_answers_reads(
     disk.free()
     assert api.put_node("new", "x" * 4000).status == 201
     assert daemon.stop() == 0
+
+
+def test_a_full_disk_is_named_when_the_store_is_opened(
+    daemon: Daemon, disk: Disk
+) -> None:
+    """Nobody is told to check the disk or to restore a backup."""
+    assert daemon.stop() == 0
+    disk.fill()
+
+    with pytest.raises(NotServingError, match="no room left on the disk"):
+        daemon.start()
+    findings = [*examine_store(disk.seen(daemon.home), {}, None)]
+
+    assert (findings[-1].ok, findings[-1].fix) == (False, "Free some space.")
+    disk.free()
+    assert daemon.start().stop() == 0
+
+
+def test_a_notes_folder_names_the_full_disk_of_the_store(
+    daemon: Daemon, disk: Disk, tmp_path: Path
+) -> None:
+    """`sync` does not call it read before there is room again."""
+
+    def synced() -> Any:
+        answer = daemon.api.request("POST", "/v1/sync", {"wait": True}).document
+        return answer["notes_folders"][0]
+
+    daemon.api.request("POST", "/v1/notes-folders", {"path": str(tmp_path / "notes")})
+    assert synced()["complete"]
+    disk.fill()
+    (tmp_path / "notes/tea.md").write_text(os.urandom(200_000).hex())
+
+    failed = synced()
+    assert not failed["complete"]
+    assert "the disk of the store is full" in failed["cause"]
+    disk.free()
+    assert synced()["complete"]
+    assert daemon.api.request("GET", node_path("tea")).status == 200
 
 
 def test_access_is_given_and_taken_on_a_full_disk(daemon: Daemon, disk: Disk) -> None:

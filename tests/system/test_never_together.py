@@ -1,7 +1,10 @@
 """Devices that are never on together know how the other stands, and hand all over."""
 
+import hashlib
 import os
 import signal
+
+import pytest
 
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import Daemon, make_home, node_path, wait_until
@@ -112,6 +115,59 @@ def test_a_folder_alone_tells_the_state():
         laptop.kill()
         phone.start(*ALONE)
         wait_until(lambda: has(phone, "stone-19"))
+
+
+@pytest.mark.parametrize("way", ["sync", "stop"])
+def test_what_was_saved_in_a_notes_folder_is_handed_over(way):
+    """Also saves that the system does not report: these go through hard links."""
+    with scratch_folder() as folder, carried(folder, "laptop", "phone") as devices:
+        (laptop, phone), notes = devices, folder / "notes"
+        line, names = CommandLine(laptop.home), ["tea.md", "milk.md", "cup.png"]
+        assert phone.stop() == 0
+        notes.mkdir()
+        for name in names:
+            (folder / name).write_text("Monday")
+            (notes / name).hardlink_to(folder / name)
+        line.run("folder", "add", str(notes))
+        assert line.run("sync", "--check").exit_code == 0
+        assert has(laptop, "tea")
+        assert has(laptop, "cup.png")
+
+        for name in names:
+            (folder / name).write_text("Friday")
+        if way == "sync":
+            assert line.run("sync", "--check").exit_code == 0
+            laptop.kill()
+        else:
+            assert laptop.stop() == 0
+
+        phone.start(*ALONE)
+        wait_until(lambda: phone.api.export().count(b"Friday") == 2)
+        digest = hashlib.sha256(b"Friday").hexdigest()
+        wait_until(lambda: digest.encode() in phone.api.export())
+
+
+def test_sync_says_which_notes_folder_was_not_read():
+    """Then no place has all changes."""
+    with scratch_folder() as folder, carried(folder, "laptop") as (laptop,):
+        line, notes = CommandLine(laptop.home), folder / "notes"
+
+        def check(cause):
+            failed = line.run("sync", "--check")
+            assert (failed.exit_code, "has all changes" in failed.stdout) == (1, False)
+            assert f"notes in {notes}: not all were read\n  {cause}" in failed.stderr
+
+        line.run("folder", "add", str(notes))
+        (notes / "latin.md").write_bytes(b"caf\xe9")
+        check("1 of its files could not be read")
+        (notes / "latin.md").unlink()
+        notes.rename(folder / "away")
+        check("the folder is not there now")
+        (folder / "away").rename(notes)
+        line.run("folder", "pause")
+        check("paused on this device")
+        line.run("folder", "resume")
+        assert line.run("sync", "--check").exit_code == 0
 
 
 def test_a_relay_becomes_known_by_every_way():

@@ -102,8 +102,10 @@ class SyncWish(Request, frozen=True):
 
     paused: bool | None = None
     wait: bool = False
-    """Answer when relays and folders have everything, or cannot get it; at the latest
-    after 20 s."""
+    """Answer when notes folders are read and relays and folders have everything, or
+    cannot get it; at the latest after 20 s."""
+    rescan: bool = True
+    """With `wait`: false goes on to wait for the last scan of the notes folders."""
 
 
 class SyncPlan(msgspec.Struct, frozen=True):
@@ -128,12 +130,26 @@ class SyncPlace(msgspec.Struct, frozen=True):
     fix: str | None
 
 
+class SyncNotesFolder(msgspec.Struct, frozen=True):
+    """A notes folder, after all of its files were looked at."""
+
+    path: str
+    complete: bool
+    """Whether all that was saved there before the question is in the graph."""
+    busy: bool
+    """Whether it is still being read: ask again."""
+    cause: str | None
+    fix: str | None
+
+
 class SyncAnswer(msgspec.Struct, frozen=True):
     """Whether syncing is paused, and what happens next with each device."""
 
     paused: bool
     devices: list[SyncPlan]
     places: list[SyncPlace] = []
+    """Only with `wait`."""
+    notes_folders: list[SyncNotesFolder] = []
     """Only with `wait`."""
 
 
@@ -230,7 +246,11 @@ async def post_sync(call: Call, body: SyncWish) -> web.Response:
         devices.pause(is_paused=body.paused)
     devices.sync_now()
     call.service.peering.folders.sync_now()
-    handed = await call.service.peering.handover.for_person() if body.wait else []
+    handover = call.service.peering.handover
+    handed, read = (
+        await handover.for_person(rescan=body.rescan) if body.wait else ([], [])
+    )
+    notes = [SyncNotesFolder(e.path, e.is_read, e.is_busy, *e.trouble) for e in read]
     places = [
         SyncPlace(each.kind, each.name, each.has_all, each.is_busy, *each.trouble)
         for each in handed
@@ -239,7 +259,7 @@ async def post_sync(call: Call, body: SyncWish) -> web.Response:
         SyncPlan(format_id(each.device), each.name, each.plan)
         for each in devices.plans()
     ]
-    return json_response(SyncAnswer(devices.is_paused, plans, places))
+    return json_response(SyncAnswer(devices.is_paused, plans, places, notes))
 
 
 def device_of(call: Call) -> DeviceId:

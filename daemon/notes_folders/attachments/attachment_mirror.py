@@ -8,7 +8,7 @@ Rules of this file:
 """
 
 import hashlib
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, KeysView
 from contextlib import contextmanager, suppress
 from typing import Final, Protocol
 
@@ -100,6 +100,18 @@ class AttachmentMirror:
     def gone(self) -> GoneNotes | None:
         """What is gone on one side, if the person must say what that means."""
         return self._question.gone
+
+    @property
+    def waiting(self) -> KeysView[str]:
+        """Files that may have changed, and are still to be read."""
+        return self._files.seen.keys()
+
+    def unread(self) -> list[str]:
+        """Return the files that are left out with what was saved in them."""
+        marks = ((path, self._disk.mark(path)) for path in self.left_out)
+        return [
+            path for path, mark in marks if mark and mark != self._agreed_mark(path)
+        ]
 
     def files_changed(self, paths: Iterable[str]) -> None:
         """Look at some files again; notes and hidden files do not matter."""

@@ -366,28 +366,36 @@ def _peer_row(peer: Document) -> tuple[str, ...]:
     "--resume", "change", flag_value="resume", help="Sync again after a pause."
 )
 @click.option(
-    "--check", is_flag=True, help="Exit with 1 if a relay or folder lacks changes."
+    "--check",
+    is_flag=True,
+    help="Exit with 1 if a relay or folder lacks changes, or notes were not read.",
 )
 @pass_session
 def sync(session: Session, *, change: str | None, check: bool) -> None:
     """Connect to all your devices now, and say what happens with each.
 
-    It returns when your relays and folders have everything, so that you can pull out
-    a stick. If one of them cannot get it, it says why.
+    It returns when your notes folders are read and your relays and folders have
+    everything, so that you can pull out a stick. If that cannot be done, it says why.
     """
     client = session.client()
     document = {"wait": True} if change is None else {"paused": change == "pause"}
     answer = client.call("POST", "/v1/sync", document)
-    while any(each["busy"] for each in answer.get("places", ())):
-        answer = client.call("POST", "/v1/sync", document)
-    places = answer.get("places", ())
+    while True:
+        places, notes = answer.get("places", []), answer.get("notes_folders", [])
+        if not any(each["busy"] for each in (*places, *notes)):
+            break
+        again = {"rescan": False} if notes else {}
+        answer = client.call("POST", "/v1/sync", document | again)
     if session.as_json:
         print_json(answer)
     elif answer["paused"]:
         click.echo(pasteable("Syncing is paused. To go on: fractality sync --resume"))
     else:
         _print_plans(answer["devices"], places)
-    if check and not all(each["complete"] for each in places):
+    for each in () if session.as_json else notes:
+        if not each["complete"]:
+            _print_lack(f"notes in {each['path']}: not all were read", each)
+    if check and not all(each["complete"] for each in (*places, *notes)):
         click.get_current_context().exit(Exit.FAILED)
 
 
@@ -402,7 +410,11 @@ def _print_plans(devices: Sequence[Document], places: Sequence[Document]) -> Non
         name = safe_line(f"{each['kind']} {each['name']}")
         if each["complete"]:
             click.echo(f"{name}: has all changes")
-            continue
-        click.echo(f"{name}: did not get all changes", err=True)
-        for text in filter(None, (each["cause"], each["fix"])):
-            click.echo(f"  {safe_line(text)}", err=True)
+        else:
+            _print_lack(f"{name}: did not get all changes", each)
+
+
+def _print_lack(line: str, found: Document) -> None:
+    click.echo(safe_line(line), err=True)
+    for text in filter(None, (found["cause"], found["fix"])):
+        click.echo(f"  {safe_line(text)}", err=True)
