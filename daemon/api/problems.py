@@ -23,6 +23,7 @@ from crdt.errors import (
 )
 from daemon.access.programs import NotGrantedError
 from daemon.faults import NotJsonError
+from daemon.sources.importing import UnclearSourceError
 
 CONTENT_TYPE: Final = "application/problem+json"
 _RETRY_SECONDS: Final = 5
@@ -37,6 +38,10 @@ class Problem(msgspec.Struct, frozen=True, omit_defaults=True):
     detail: str
     field: str | None = None
     """Name of the wrong field, or of the one that allows it, if there is one."""
+    sources: tuple[str, ...] = ()
+    """The sources to which a folder or file may belong, if the person must say."""
+    new_source: str | None = None
+    """The `source` that keeps it apart from them."""
 
 
 class ProblemError(FractalityError):
@@ -76,6 +81,12 @@ def problem_of(error: Exception) -> Problem:
             return problem(HTTPStatus.NOT_FOUND, str(error))
         case NotGrantedError():
             return problem(HTTPStatus.FORBIDDEN, str(error))
+        case UnclearSourceError():
+            return msgspec.structs.replace(
+                problem(HTTPStatus.CONFLICT, str(error)),
+                sources=tuple(error.sources),
+                new_source=error.new_source,
+            )
         case ConflictError():
             return problem(HTTPStatus.CONFLICT, str(error), error.field)
         case SearchBudgetError():

@@ -5,13 +5,18 @@ before, while a command was busy, is thrown away.
 """
 
 import sys
-from collections.abc import Collection
+from collections.abc import Callable, Collection
+from typing import TypeVar
 
 import click
 
 from crdt.errors import InvalidError
 from daemon.cli.output import hint
+from daemon.cli.text import safe_line
+from daemon.client import ProblemError
 from fractality_client import platform
+
+Result = TypeVar("Result")
 
 
 def confirm(question: str, *, err: bool = True) -> bool:
@@ -28,6 +33,29 @@ def choose(question: str, letters: Collection[str]) -> str | None:
         answer = sys.stdin.readline().strip().lower()[:1]
         if not answer or answer in letters:
             return answer or None
+
+
+def with_source(
+    send: Callable[[str | None], Result], source: str | None, *, may_ask: bool
+) -> Result:
+    """Send a folder or file. If its source is not clear, ask, and send it again."""
+    try:
+        return send(source)
+    except ProblemError as error:
+        sources = error.document.get("sources")
+        if not (sources and may_ask and sys.stdin.isatty()):
+            raise
+        names = [*sources, error.document["new_source"]]
+    lines = [f"It belongs to '{each}': bring the two together" for each in sources]
+    lines.append(f"It is something else: keep it apart, as '{names[-1]}'")
+    click.echo("It is not clear where this belongs. Nothing was changed yet.", err=True)
+    for number, line in enumerate(lines, start=1):
+        click.echo(f"  {number}  {safe_line(line)}", err=True)
+    _drop_typed()
+    chosen = click.prompt(
+        "Which is right", type=click.IntRange(1, len(names)), err=True
+    )
+    return send(names[chosen - 1])
 
 
 def ask_present_passphrase() -> str:

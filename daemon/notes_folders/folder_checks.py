@@ -1,4 +1,4 @@
-"""Checks a folder before it is kept in step, and finds the sources of the graph."""
+"""Checks a folder before it is kept in step."""
 
 import errno
 from collections.abc import Sequence
@@ -7,8 +7,6 @@ from pathlib import Path
 import msgspec
 
 from crdt.errors import DiskFullError, InvalidError
-from crdt.read_model.origins import read_origins
-from crdt.replica.replica import Replica
 from crdt.store.private_files import NO_ROOM
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.notes_folders.note_paths import is_kept_note, item_at
@@ -50,12 +48,3 @@ def _make(folder: Path) -> None:
         if error.errno in {errno.ENOSPC, errno.EDQUOT}:
             raise DiskFullError(NO_ROOM) from error
         raise InvalidError("path", f"cannot be made: {error.strerror}") from error
-
-
-def known_sources(replica: Replica) -> dict[str, set[str]]:
-    """Return the notes of each source in the graph."""
-    sources: dict[str, set[str]] = {}
-    for _, origin in replica.read_store(read_origins):
-        if is_kept_note(origin.item):
-            sources.setdefault(origin.source, set()).add(origin.item)
-    return sources

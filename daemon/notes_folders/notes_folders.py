@@ -132,16 +132,18 @@ class NotesFolders(RunningPart):
 
         Raises `InvalidError` or `ConflictError`.
         """
-        from daemon.notes_folders.folder_checks import checked_folder, known_sources
-        from daemon.notes_folders.sources import source_of
+        from daemon.notes_folders.folder_checks import checked_folder
+        from daemon.notes_folders.sources import sampled_notes, source_of
 
         if source is not None and not is_source_name(source):
             raise InvalidError("source", "must be a short name")
         known = [each.folder for each in self._used.values()]
         found = await asyncio.to_thread(checked_folder, Path(text), self._home, known)
+        self._check_new(found.path)
         if source is None:
-            sources = await self._owner.run(known_sources)
-            source = source_of(Path(found.path).name or "notes", found.items, sources)
+            items = await asyncio.to_thread(sampled_notes, found)
+            kept = [each.source for each in known]
+            source = await self._owner.run(lambda e: source_of(e, found, items, kept))
         folder = NotesFolder(
             path=found.path,
             source=source,
@@ -150,15 +152,18 @@ class NotesFolders(RunningPart):
             has_new_thoughts=has_new_thoughts,
             is_joining=True,
         )
-        if folder.path in self._used:
-            message = "This device keeps that folder in step already."
-            raise ConflictError(message)
+        self._check_new(found.path)  # another request may have added it meanwhile
         number = await self._owner.run(
             lambda each: each.write_store(lambda c: write_notes_folder(c, folder))
         )
         used = _Used(number, folder)
         self._begin(used)
         return report_of(folder, used.kept)
+
+    def _check_new(self, path: str) -> None:
+        if path in self._used:
+            message = "This device keeps that folder in step already."
+            raise ConflictError(message)
 
     async def remove(self, path: str) -> None:
         """Keep a folder in step no longer; its files stay. Raises `NotFoundError`."""

@@ -1,42 +1,75 @@
-"""Finds out which source a folder of this device holds."""
+"""Finds out which source a folder of this device holds, by a sample of its notes."""
 
-from collections.abc import Collection, Mapping
+import zlib
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import suppress
+from pathlib import Path
 from typing import Final
 
-from crdt.errors import ConflictError
+import msgspec
 
-_MOST: Final = 2
-"""One in so many notes must be the same, so that a folder counts as that source."""
+from crdt.errors import InvalidError
+from crdt.read_model.origins import note_sources, source_names
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import NotesFolder, content_digest
+from daemon.interchange.markdown import notes
+from daemon.interchange.records import Imported, NotePlace
+from daemon.interchange.tar import ArchivedFile
+from daemon.notes_folders.folder_checks import FoundFolder
+from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.sources.likeness import Sample
+from daemon.sources.naming import MANY, chosen_source, source_for_empty
+from daemon.sources.parts import ReadItem, parts
+
+_MOST_BYTES: Final = 32 * 1024 * 1024
+
+
+def sampled_notes(folder: FoundFolder) -> list[ReadItem]:
+    """Return some notes from all parts of a folder; this reads their files."""
+    return [each for each in parts(_sampled(folder)) if isinstance(each, ReadItem)]
+
+
+def _sampled(folder: FoundFolder) -> Iterator[Imported]:
+    disk = NotesDisk(NotesFolder(folder.path, "", "-", folder.mount))
+    items = sorted(folder.items, key=lambda e: zlib.crc32(e.encode(errors="replace")))
+    room = _MOST_BYTES
+    for item in items[:MANY]:
+        for content in disk.contents([disk.spelt(item)], notes.MAX_NOTE_BYTES).values():
+            room -= len(content)
+            with suppress(InvalidError):  # it is named when the folder is read
+                commands = notes.parse(ArchivedFile(item, content)).commands
+                yield NotePlace(item, "", "", content_digest(content))
+                yield from commands
+        if room < 0:
+            return
 
 
 def source_of(
-    name: str, items: Collection[str], sources: Mapping[str, Collection[str]]
+    replica: Replica,
+    folder: FoundFolder,
+    items: Sequence[ReadItem],
+    kept: Collection[str],
 ) -> str:
-    """Return the source of a folder called `name` that has the notes `items`.
+    """Return the source of a folder with these `sampled_notes`.
 
-    `sources` has the notes of each source in the graph. Raises `ConflictError` if only
-    the person can know.
+    `kept` has the sources of the other folders of this device, which may be empty yet.
+    Raises `UnclearSourceError` if only the person can know.
     """
-    found = set(items)
-    common = {each: len(found & set(notes)) for each, notes in sources.items()}
-    best = max(common, key=lambda each: (common[each], each == name), default=name)
-    if not found and (name in sources or not sources):
-        return name
-    if found and not common.get(best):
-        return _free_name(name, sources)
-    if found and common[best] * _MOST >= min(len(found), len(sources[best])):
-        return best
-    names = ", ".join(f"'{each}'" for each in sorted(sources))
-    message = (
-        f"Your graph has notes from {names}. Nothing was changed. Say with --source"
-        " which of them this folder shall hold, or give it a new name."
-    )
-    raise ConflictError(message)
-
-
-def _free_name(name: str, taken: Collection[str]) -> str:
-    number, free = 1, name
-    while free in taken:
-        number += 1
-        free = f"{name}-{number}"
-    return free
+    name = Path(folder.path).name or "notes"
+    sources = replica.read_store(note_sources)
+    taken = {*replica.read_store(source_names), *kept}
+    if not folder.items:
+        return source_for_empty(name, sources, taken)
+    if not items:
+        return chosen_source(name, {}, taken)
+    sample, factor = Sample(replica, name, items), len(folder.items) / len(items)
+    known = {}
+    for each in sources:
+        found = sample.likeness(each, is_kept=True)
+        size, _, equal, unsure = (
+            round(e * factor) for e in msgspec.structs.astuple(found)
+        )
+        known[each] = msgspec.structs.replace(
+            found, size=size, equal=equal, unsure=unsure
+        )
+    return chosen_source(name, known, taken)

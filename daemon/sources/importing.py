@@ -20,7 +20,7 @@ from typing import TYPE_CHECKING, Final, TypeAlias
 
 import msgspec
 
-from crdt.errors import NotFoundError, RefusedError
+from crdt.errors import ConflictError, NotFoundError, RefusedError
 from crdt.graph.commands import (
     AddNode,
     DeleteEdge,
@@ -62,6 +62,20 @@ class BrokenOffError(RefusedError):
 
 class PassedOverError(RefusedError):
     """A part of the input could not be read; it was skipped."""
+
+
+class UnclearSourceError(ConflictError):
+    """Only the person can know whether a folder or file belongs to a known source."""
+
+    def __init__(self, sources: Sequence[str], new_source: str) -> None:
+        """Take the sources that it may belong to, and the name that it gets else."""
+        names = ", ".join(f"'{each}'" for each in sources)
+        super().__init__(
+            f"It is not clear whether this belongs to {names}. Nothing was changed. If"
+            " it does, give that name with --source. To keep it apart, use --source"
+            f" '{new_source}'."
+        )
+        self.sources, self.new_source = sources, new_source
 
 
 class ItemRefusal(msgspec.Struct, frozen=True):

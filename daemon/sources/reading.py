@@ -20,6 +20,7 @@ from crdt.errors import ConflictError, RefusedError
 from crdt.graph.commands import (
     DropItem,
     MoveItem,
+    PutEdge,
     SourceCommand,
     TakeItem,
 )
@@ -53,6 +54,7 @@ from daemon.sources.importing import (
 )
 from daemon.sources.items import effect_of, taking
 from daemon.sources.known_notes import found_by_others, known_notes
+from daemon.sources.likeness import identify
 from daemon.sources.naming import source_name
 from daemon.sources.parts import Part, ReadItem, WholeDigest, parts
 from daemon.sources.renames import renamed
@@ -60,8 +62,6 @@ from daemon.sources.source_keys import (
     SourceIdentity,
     SourceKeys,
     body_text,
-    identify,
-    identify_by_most,
     visible_node,
 )
 from daemon.sources.source_links import SourceLinks
@@ -69,7 +69,7 @@ from daemon.sources.stand_ins import (
     needed_again,
     unneeded,
 )
-from daemon.sources.tables import other_table
+from daemon.sources.tables import SAMPLE, ReadTable, is_other_table, other_table
 from daemon.sources.vanishing import IN_IMPORTS
 
 _RULES: Final = 5
@@ -149,6 +149,7 @@ class SourceReading:
         self._unlinked: set[str] = set()
         """Nodes to which an item links no longer."""
         self._links = SourceLinks(self._nodes)
+        self._first_edges: list[tuple[str, str]] = []
 
     @property
     def unchanged(self) -> int:
@@ -209,6 +210,8 @@ class SourceReading:
                         self._options = replace(self._options, digest=digest)
                     case _:
                         self._links.hold(part)
+                if isinstance(part, PutEdge) and len(self._first_edges) < SAMPLE:
+                    self._first_edges.append((part.source, part.target))
                 if len(group) + len(refusals) >= self._group:
                     yield Meanwhile(partial(self._take, items=group, refusals=refusals))
                     group, refusals = [], []
@@ -268,8 +271,7 @@ class SourceReading:
         if not hasattr(self, "_keys"):
             self._begin(replica, items)
         if items and not self.items and not self._new:
-            found = other_table(replica, self.source, items)
-            self.other_table, self._keys.in_other_table = found
+            self._find_other_table(replica, items)
         now: list[ReadItem] = []
         for item in items:
             if item.is_only_named and self._is_there(item):
@@ -281,6 +283,19 @@ class SourceReading:
             else:
                 now.append(item)
         return self._taken(replica, now, refusals)
+
+    def _find_other_table(self, replica: Replica, items: Sequence[ReadItem]) -> None:
+        options = self._options
+        read = replica.read_store(partial(read_source_at, place=options.place))
+        table = ReadTable(
+            source_name(options.file_name or options.source),
+            options.source and source_name(options.source),
+            read is not None,
+            items,
+            self._first_edges[:],
+        )
+        found = other_table(replica, self._keys, table)
+        self.other_table, self._keys.in_other_table = found
 
     def _is_there(self, item: ReadItem) -> bool:
         """Whether what an edge names is a node already, which stays as it is."""
@@ -300,15 +315,14 @@ class SourceReading:
         """Find out which source it is, and what is known of it."""
         options = self._options
         known = replica.read_store(partial(read_source_at, place=options.place))
-        name = source_name(options.source or options.file_name)
-        if options.source:
-            identity = SourceIdentity(name)
+        wanted = options.source and source_name(options.source)
+        if wanted and not is_other_table(replica, wanted, items):
+            identity = SourceIdentity(wanted)
         elif known is not None:
             identity = SourceIdentity(known.source)
-        elif options.has_short_items:
-            identity = identify_by_most(replica, name, items)
         else:
-            identity = identify(replica, name, items)
+            name = source_name(options.file_name)
+            identity = identify(replica, name, items, is_short=options.has_short_items)
         self.source = identity.name
         self._keys = SourceKeys(replica, identity)
         self._given = replica.read_store(partial(given_names, source=self.source))

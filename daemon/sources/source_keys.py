@@ -3,8 +3,6 @@
 Only the thread that owns the replica uses it.
 """
 
-import hashlib
-from collections.abc import Iterable, Sequence
 from functools import partial
 
 import msgspec
@@ -13,13 +11,13 @@ from crdt.graph.origin import is_mixture, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import TRASHED, UNLISTED_STATE, VISIBLE
-from crdt.read_model.origins import item_keys, source_names
+from crdt.read_model.origins import item_keys
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
-from crdt.store.bodies import body_hash, load_body
-from daemon.interchange.markdown.attachments import FILE_TYPE, told_by
+from crdt.store.bodies import load_body
+from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, key_of
-from daemon.sources.naming import Likeness, chosen_source, free_key
+from daemon.sources.naming import free_key
 from daemon.sources.parts import ReadItem
 from daemon.sources.thought_names import thoughts_named
 
@@ -131,69 +129,3 @@ def body_text(replica: Replica, key: NodeKey) -> str:
     """Return the text of a node, empty if it has none."""
     number = replica.index.keys.number(key)
     return replica.read_store(lambda store: load_body(store, number, 1).text())
-
-
-def identify(replica: Replica, name: str, items: Sequence[ReadItem]) -> SourceIdentity:
-    """Find out which source a folder or file called `name` is, by some of its items."""
-    own = [item for item in items if not item.is_exported]
-    names = replica.read_store(source_names)
-    known = {
-        each: _likeness(
-            replica, own, replica.read_store(partial(item_keys, source=each))
-        )
-        for each in names
-    }
-    older = {
-        item.name: key
-        for item in own
-        if not item.is_only_named
-        and (key := key_of(item.node.key))
-        and _is_older(visible_node(replica, key))
-    }
-    likeness = _likeness(replica, own, older)
-    is_older = 0 < likeness.shared <= likeness.equal * 2
-    return SourceIdentity(chosen_source(name, known, names), is_older)
-
-
-def identify_by_most(
-    replica: Replica, name: str, items: Sequence[ReadItem]
-) -> SourceIdentity:
-    """Do the same for a table or a map, in which single items are equal by chance.
-
-    It is a known source only if it has its name, and half of all its items are there.
-    """
-    own = [item for item in items if not item.is_only_named]
-    names = replica.read_store(source_names)
-    known: dict[str, Likeness] = {}
-    for each in names:
-        if name in (each, each.rpartition("-")[0]):
-            keys = replica.read_store(partial(item_keys, source=each))
-            known[each] = Likeness(len(own), _likeness(replica, own, keys).equal)
-    return SourceIdentity(chosen_source(name, known, names))
-
-
-def _is_older(node: Node | None) -> bool:
-    return (
-        node is not None and origin_of(node) is None and node.type != PLACEHOLDER_TYPE
-    )
-
-
-def _likeness(
-    replica: Replica, items: Iterable[ReadItem], keys: dict[str, NodeKey]
-) -> Likeness:
-    shared = [(item, keys[item.name]) for item in items if item.name in keys]
-    equal = sum(_is_equal(replica, *each) for each in shared)
-    return Likeness(len(shared), equal)
-
-
-def _is_equal(replica: Replica, item: ReadItem, key: NodeKey) -> bool:
-    """Whether a node has the text of an item; without one, its label and type."""
-    number = replica.index.keys.number(key)
-    text_hash = replica.read_store(partial(body_hash, number=number))
-    if item.text or text_hash:
-        return text_hash == hashlib.sha256(item.text.encode()).digest()
-    node = visible_node(replica, key)
-    return node is not None and (told_by(node), node.type) == (
-        told_by(item.node),
-        item.node.type,
-    )

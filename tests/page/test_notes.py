@@ -130,6 +130,36 @@ def test_a_notes_folder_asks_on_the_page(
         assert (folder / "Sail.md").read_bytes() == b"Linen."
 
 
+def test_the_page_asks_where_notes_belong(
+    browser: Browser, api: Api, tmp_path: Path
+) -> None:
+    """Half of the notes are equal: one folder is imported, and one is kept in step."""
+    folders = [
+        written(tmp_path / name, {"Hive.md": b"Of straw.", f"{name}.md": name.encode()})
+        for name in ("bees", "honey", "wax")
+    ]
+    with signed_in(browser, api) as page:
+        open_notes(page, api)
+        choose(page, "Choose a folder", folders[0])
+        expect(report(page, "bees")).to_contain_text("2 new.")
+        choose(page, "Choose a folder", folders[1])
+        part = page.get_by_role("region", name="Notes folders")
+        expect(report(page, "honey")).to_contain_text("Nothing was changed yet.")
+        part.get_by_role("checkbox").uncheck()
+        part.get_by_role("textbox").fill(str(folders[2]))
+        page.keyboard.press("Enter")
+        expect(part).to_contain_text("Nothing was changed yet.")
+        keep_picture(page, "which-source")
+        assert barriers(page) == []
+
+        report(page, "honey").get_by_role("button", name="Keep it apart").click()
+        expect(report(page, "honey")).to_contain_text("2 new.")
+        part.get_by_role("button", name="It belongs to “bees”").click()
+
+        expect(part).to_contain_text("In step: 3 notes.")
+        assert (folders[2] / "bees.md").read_bytes() == b"bees"
+
+
 def test_backups_are_set_up(browser: Browser, api: Api, tmp_path: Path) -> None:
     """A folder that is not there is refused."""
     with signed_in(browser, api) as page:

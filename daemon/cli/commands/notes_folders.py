@@ -7,7 +7,7 @@ from typing import Final
 import click
 
 from crdt.errors import NotFoundError
-from daemon.cli.asking import confirm
+from daemon.cli.asking import confirm, with_source
 from daemon.cli.output import (
     Column,
     pasteable,
@@ -67,12 +67,13 @@ def add(
             click.echo("Nothing was changed.")
             return
         click.echo(f"{missing} It is made now.", err=True)
-    asked = {
-        "path": str(wanted),
-        "source": source,
-        "new_thoughts": with_new_thoughts,
-    }
-    answer = session.client().call("POST", "/v1/notes-folders", asked)
+
+    def send(name: str | None) -> Document:
+        asked = {"path": str(wanted), "source": name, "new_thoughts": with_new_thoughts}
+        added: Document = session.client().call("POST", "/v1/notes-folders", asked)
+        return added
+
+    answer = with_source(send, source, may_ask=not session.as_json)
     if session.as_json:
         print_json(answer)
         return

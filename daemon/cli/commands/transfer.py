@@ -8,15 +8,16 @@ import os
 import sys
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping
+from functools import partial
 from http import HTTPStatus
 from pathlib import Path
-from typing import IO, Final
+from typing import IO, Final, TypeAlias
 
 import click
 import msgspec
 
 from crdt.errors import ConflictError
-from daemon.cli.asking import confirm
+from daemon.cli.asking import confirm, with_source
 from daemon.cli.exits import Exit
 from daemon.cli.import_report import ImportReport, print_failures
 from daemon.cli.importable import Importable, open_importable
@@ -27,9 +28,10 @@ from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line, size
 from daemon.client import AnswerError, ApiAnswer, Client, ProblemError
 from daemon.interchange.chunks import gathered
-from daemon.packing.folder import unpack
+from daemon.packing.folder import Notes, unpack
 from fractality_client import platform
 
+_Query: TypeAlias = dict[str, str | bool]
 _CHUNK_BYTES: Final = 64 * 1024
 _SENT_BYTES: Final = 128 * 1024
 _UNFINISHED: Final = ".unfinished"
@@ -69,7 +71,8 @@ def _format_of(path: Path) -> str:
 @click.option(
     "--source",
     metavar="NAME",
-    help="Take it for the folder or file that you know by this name.",
+    help="Take it for the folder or file that you know by this name, or give it a new"
+    " name.",
 )
 @click.option(
     "--dry-run", is_flag=True, help="Change nothing, only say what would happen."
@@ -105,36 +108,46 @@ def import_file(
     here stays. If some items cannot be imported, they are listed, the others are
     imported, and the exit status is 1.
     """
-    given = open_importable(path, encoding)
-    options: dict[str, str | bool] = {
-        "format": given.file_format,
+    options: _Query = {
         "file": path.absolute().name,
         "place": str(path.absolute()),
-        "source": source or "",
         "dry_run": dry_run,
         "force_deletions": force_deletions,
         "encoding": encoding,
     }
-    query = {name: value for name, value in options.items() if value}
-    is_read_here = path.is_dir() and not dry_run
+    query: _Query = {name: value for name, value in options.items() if value}
+    send = partial(_import, session, path, query)
+    report, notes = with_source(send, source, may_ask=not session.as_json)
+    question = None if dry_run else report.question
+    if question and sys.stdin.isatty() and not session.as_json:
+        report.print(notes)
+        if confirm(f"{question} Move them to the trash?"):
+            given = open_importable(path, encoding)
+            report = _send(session, given, {**query, "force_deletions": True})
+            notes = given.notes
+            question = None
+    if not session.as_json:
+        report.print(notes, is_trial=dry_run)
+    if question:
+        click.echo(f"{question} {_HOW_TO_DELETE}", err=True)
+    if question or report.failed:
+        click.get_current_context().exit(Exit.FAILED)
+
+
+def _import(
+    session: Session, path: Path, query: _Query, source: str | None
+) -> tuple[ImportReport, Notes | None]:
+    """Import a file or folder. `query` gets all that a further request needs."""
+    encoding = str(query.get("encoding", ""))
+    given = open_importable(path, encoding)
+    query |= {"format": given.file_format} | ({"source": source} if source else {})
+    is_read_here = path.is_dir() and "dry_run" not in query
     report = _send_read(session, given, query) if is_read_here else None
     if report is None:
         query["digest"] = _digest(given)
         given = open_importable(path, encoding) if given.notes is None else given
         report = _send(session, given, query)
-    question = None if dry_run else report.question
-    if question and sys.stdin.isatty() and not session.as_json:
-        report.print(given.notes)
-        if confirm(f"{question} Move them to the trash?"):
-            given = open_importable(path, encoding)
-            report = _send(session, given, {**query, "force_deletions": True})
-            question = None
-    if not session.as_json:
-        report.print(given.notes, is_trial=dry_run)
-    if question:
-        click.echo(f"{question} {_HOW_TO_DELETE}", err=True)
-    if question or report.failed:
-        click.get_current_context().exit(Exit.FAILED)
+    return report, given.notes
 
 
 def _send(
@@ -159,7 +172,7 @@ def _send_read(
             lines = read_notes(given.notes, session.client(), bar.add_bytes)
             return _sent(session, lines, _CONTENT_TYPES["jsonl"], query, bar)
     except ProblemError as error:
-        if error.status != HTTPStatus.CONFLICT:
+        if error.status != HTTPStatus.CONFLICT or "sources" in error.document:
             raise
         return None
 
@@ -178,7 +191,10 @@ def _sent(
         "/v1/import", gathering, content_type=content_type, query=query
     ) as answer:
         for line in answer.lines():
-            report.add_line(json.loads(line))
+            said = json.loads(line)
+            if "sources" in said.get("problem", ()):
+                raise ProblemError(said["problem"])
+            report.add_line(said)
             bar.set_items(report.applied)
             if session.as_json:
                 click.echo(line)

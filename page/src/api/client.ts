@@ -24,6 +24,12 @@ interface AnyGiven extends Sending {
   body?: unknown;
 }
 
+/** The sources to which a folder or file may belong, and the name that keeps it apart from them. */
+export interface SourceChoice {
+  sources: string[];
+  new_source: string;
+}
+
 /** An answer that is an error. The message says what happened and what to do. */
 export class Problem extends Error {
   constructor(
@@ -32,6 +38,8 @@ export class Problem extends Error {
     readonly status: number,
     /** The name of the wrong field, if one is wrong. */
     readonly field: string | null = null,
+    /** What the person can choose from, if the source of a folder is not clear. */
+    readonly choice: SourceChoice | null = null,
   ) {
     super(message);
   }
@@ -110,7 +118,7 @@ async function problemOf(response: Response): Promise<Problem> {
   if (response.status === 401) {
     forgetSession();
   }
-  const { detail = "", field = null } = await response.json().catch(() => ({}));
+  const { detail = "", field = null, sources, new_source } = await response.json().catch(() => ({}));
   await texts.learn();
-  return new Problem(wholeSentence(texts.said(detail)), response.status, field);
+  return new Problem(wholeSentence(texts.said(detail)), response.status, field, sources ? { sources, new_source } : null);
 }

@@ -1,7 +1,7 @@
 // Folders with notes that are kept in step: how each is, and what it asks.
 
 import { useState } from "preact/hooks";
-import { ask } from "../api/client.ts";
+import { Problem, type SourceChoice, ask } from "../api/client.ts";
 import type { NotesFolderDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { AddField, Entry, Part } from "../devices/parts.tsx";
@@ -12,13 +12,23 @@ import { texts } from "../texts/texts.ts";
 import { usePolling } from "./polling.ts";
 import { Reasons } from "./reasons.tsx";
 import { words } from "./texts.ts";
+import { WhichSource } from "./which_source.tsx";
 
 export function NotesFolders() {
   const { value, refresh } = useAnswer("GET /v1/notes-folders", {});
   const [takesNew, setTakesNew] = useState(true);
+  const [unclear, setUnclear] = useState<{ path: string; choice: SourceChoice } | null>(null);
   usePolling(refresh);
-  const add = async (path: string) => {
-    await ask("POST /v1/notes-folders", { body: { path: unquoted(path), new_thoughts: takesNew } });
+  const add = async (path: string, source: string | null = null) => {
+    try {
+      await ask("POST /v1/notes-folders", { body: { path: unquoted(path), source, new_thoughts: takesNew } });
+      setUnclear(null);
+    } catch (error) {
+      if (!(error instanceof Problem && error.choice)) {
+        throw error;
+      }
+      setUnclear({ path, choice: error.choice });
+    }
     refresh();
   };
   return (
@@ -27,6 +37,11 @@ export function NotesFolders() {
         {value?.items.map((folder) => (
           <Folder key={folder.path} folder={folder} onChange={refresh} />
         ))}
+        {unclear && (
+          <Entry name={unclear.path} ways={<Button onClick={() => setUnclear(null)}>{texts.common.cancel}</Button>}>
+            <WhichSource choice={unclear.choice} onChoose={(source) => add(unclear.path, source)} />
+          </Entry>
+        )}
       </ul>
       <AddField name={words.folders.field} like={words.folders.like} action={words.folders.add} onAdd={add} />
       <label class="notes-choice">

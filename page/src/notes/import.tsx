@@ -10,6 +10,7 @@ import { texts } from "../texts/texts.ts";
 import { type Report, begin, importChosen, reports } from "./importing.ts";
 import { Reasons } from "./reasons.tsx";
 import { words } from "./texts.ts";
+import { WhichSource } from "./which_source.tsx";
 
 export function Import() {
   return (
@@ -58,13 +59,16 @@ function Progress({ report: { sent } }: { report: Report }) {
 }
 
 function Outcome({ report }: { report: Report }) {
-  const { parcel, effects, applied, skipped, remarks, failures, vanished, step } = report;
+  const { parcel, effects, applied, skipped, remarks, failures, vanished, choice, source, step } = report;
   const told = Object.entries(words.import.effects).flatMap(([name, say]) => (effects[name] ? say(effects[name]) : []));
   const undo = async () => {
     await ask("POST /v1/undo", { body: { step: step ?? 0 } });
     reports.value = reports.value.filter((each) => each !== report);
     tell(texts.undo.done);
   };
+  if (choice) {
+    return <WhichSource choice={choice} onChoose={(chosen) => begin(parcel, false, chosen)} />;
+  }
   return (
     <>
       {told.length > 0 && <p>{`${told.join(", ")}.`}</p>}
@@ -78,7 +82,7 @@ function Outcome({ report }: { report: Report }) {
       <Reasons title={words.import.failed(failures.length)} lines={failures} />
       {vanished && <p class="device-behind">{words.import.vanished(vanished.gone, vanished.known)}</p>}
       <div class="notes-ways">
-        {vanished && <Button onClick={() => begin(parcel, true)}>{words.import.delete}</Button>}
+        {vanished && <Button onClick={() => begin(parcel, true, source)}>{words.import.delete}</Button>}
         {step !== null && <Button onClick={() => (hasTree.value = true)}>{words.import.show}</Button>}
         {step !== null && <Button onClick={undo}>{texts.common.undo}</Button>}
       </div>

@@ -1,7 +1,7 @@
 // Imports files, one parcel after another. It goes on while the person is on another screen.
 
 import { signal } from "@preact/signals";
-import { Problem, addressOf, ask } from "../api/client.ts";
+import { Problem, type SourceChoice, addressOf, ask } from "../api/client.ts";
 import { session } from "../api/session.ts";
 import { texts } from "../texts/texts.ts";
 import { wholeSentence } from "../texts/words.ts";
@@ -26,6 +26,10 @@ export interface Report {
   failures: string[];
   /** Set if so much is gone that the person must say what that means. */
   vanished: { gone: number; known: number } | null;
+  /** Set if the person must say to which source it belongs. */
+  choice: SourceChoice | null;
+  /** What the person has said, or an empty text. */
+  source: string;
   /** By this it is undone. */
   step: number | null;
 }
@@ -59,8 +63,8 @@ export async function importDropped(dropped: readonly (FileSystemEntry | File)[]
 }
 
 /** Imports a parcel when its turn comes. With `deletes`, all that is gone there goes to the trash. */
-export function begin(parcel: Parcel, deletes = false): void {
-  let report = waiting(parcel);
+export function begin(parcel: Parcel, deletes = false, source = ""): void {
+  let report = { ...waiting(parcel), source };
   reports.value = [report, ...reports.value.filter((each) => each.parcel !== parcel)];
   const change = (more: Partial<Report>) => {
     report = { ...report, ...more };
@@ -69,7 +73,7 @@ export function begin(parcel: Parcel, deletes = false): void {
   last = last.then(async () => {
     try {
       await texts.learn();
-      change(await imported(parcel, deletes, change));
+      change(await imported(parcel, deletes, source, change));
     } catch (error) {
       change({ failures: [(error instanceof Problem && error.message) || words.import.broken] });
     }
@@ -79,15 +83,15 @@ export function begin(parcel: Parcel, deletes = false): void {
 
 function waiting(parcel: Parcel): Report {
   const nothing = { sent: 0, applied: 0, skipped: 0, effects: {}, remarks: [], failures: [], vanished: null, step: null };
-  return { parcel, isOver: false, ...nothing };
+  return { parcel, isOver: false, choice: null, source: "", ...nothing };
 }
 
-async function imported(parcel: Parcel, deletes: boolean, change: (more: Partial<Report>) => void) {
+async function imported(parcel: Parcel, deletes: boolean, source: string, change: (more: Partial<Report>) => void) {
   if (parcel.kind === "unknown") {
     throw new Problem(words.import.unknown, 422);
   }
   const format = parcel.kind === "file" ? parcel.format : "markdown";
-  const query = { format, file: parcel.name, partial: parcel.kind === "some", force_deletions: deletes };
+  const query = { format, file: parcel.name, source, partial: parcel.kind === "some", force_deletions: deletes };
   const body = await bodyOf(parcel, change);
   const before = await lastStep();
   const report = reportOf(await upload(addressOf("/v1/import", {}, query), body, (sent) => change({ sent })));
@@ -142,6 +146,10 @@ function reportOf(answer: string): Partial<Report> {
   const { done, applied, effects = {}, unchanged = 0, vanished = null } = lines.at(-1);
   if (done === undefined) {
     throw new Problem(words.import.broken, 503);
+  }
+  const choice = lines.find(({ problem }) => problem?.sources)?.problem;
+  if (choice) {
+    return { choice };
   }
   return {
     applied,

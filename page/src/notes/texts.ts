@@ -37,6 +37,11 @@ const en = {
     broken:
       "The import broke off: a file is damaged or could not be read, or the daemon has stopped. What was imported stays. You can import again: nothing is added twice.",
   },
+  source: {
+    unclear: "Does this belong to something that you have here already? Then the two become one. Nothing was changed yet.",
+    join: (name: string) => `It belongs to “${name}”`,
+    apart: (name: string) => `Keep it apart, as “${name}”`,
+  },
   folders: {
     title: "Notes folders",
     about: "A folder on this machine stays in step with your thoughts, both ways. So you can go on with Obsidian or any editor. Its files are not encrypted.",
@@ -106,6 +111,11 @@ export const words = inLanguage(en, {
     unread: "Der Browser konnte das nicht lesen. Nichts davon wurde importiert.",
     broken:
       "Der Import brach ab: Eine Datei ist beschädigt oder nicht lesbar, oder der Daemon läuft nicht mehr. Was importiert wurde, bleibt. Du kannst noch einmal importieren: Nichts wird doppelt angelegt.",
+  },
+  source: {
+    unclear: "Gehört das zu etwas, das du hier schon hast? Dann wird aus beiden eins. Noch wurde nichts geändert.",
+    join: (name) => `Es gehört zu „${name}“`,
+    apart: (name) => `Getrennt halten, als „${name}“`,
   },
   folders: {
     title: "Notizordner",

@@ -16,7 +16,8 @@ from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from daemon.files.described import describe_unkept
 from daemon.interchange import tar
-from daemon.interchange.formats import FORMATS
+from daemon.interchange.foreign.whole_file import ReadOptions
+from daemon.interchange.formats import reader_of
 from daemon.interchange.tar import ArchivedFile
 from daemon.sources.reading import ReadingOptions, SourceReading
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
@@ -53,7 +54,8 @@ class Readings:
         )
         request = b"import %d" % next(self._requests)
         reading = SourceReading(wanted, lambda: START_MS, request)
-        imported = FORMATS[name].read_again([content], reading.known, describe_unkept)
+        reader = reader_of(name, ReadOptions("", []))
+        imported = reader.read_again([content], reading.known, describe_unkept)
         for step in reading.steps(imported):
             self.refusals += step(self.replica).refusals
         return reading
