@@ -7,12 +7,9 @@ from crdt.errors import InvalidError
 from crdt.store.sources.notes_folders import FileMark, content_digest
 from daemon.interchange.markdown.note_text import check_whole
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
+from daemon.notes_folders.disk.errors import BlockedFileError, NoteChangedError
 from daemon.notes_folders.graph.file_intake import ReadNote
-from daemon.notes_folders.notes_disk import (
-    BlockedFileError,
-    NoteChangedError,
-    NotesDisk,
-)
+from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import FileNow
 from daemon.notes_folders.settled_files import SettlingFiles
 

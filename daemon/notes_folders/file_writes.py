@@ -19,14 +19,14 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
-from daemon.notes_folders.graph.notes_graph import NodeAsNote, NotesGraph
-from daemon.notes_folders.note_paths import item_at
-from daemon.notes_folders.notes_disk import (
+from daemon.notes_folders.disk.errors import (
     BlockedFileError,
     NameRefusedError,
     NoteChangedError,
-    NotesDisk,
 )
+from daemon.notes_folders.graph.notes_graph import NodeAsNote, NotesGraph
+from daemon.notes_folders.note_paths import item_at
+from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import MoveFile, NodeNow, WriteFile
 
 

@@ -13,6 +13,7 @@ from crdt.ids import NodeKey, has_control_characters
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.clocks import Clocks
+from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
 from daemon.notes_folders.attachments.attachment_mirror import (
     AttachmentMirror,
@@ -89,7 +90,7 @@ class KeptFolder:
         return self._watcher.is_refused
 
     @property
-    def fault(self) -> FolderFault | None:
+    def fault(self) -> FolderFault | IgnoreFileError | None:
         """Why the folder cannot be used now."""
         return self._notes.fault or self._attachments.fault
 

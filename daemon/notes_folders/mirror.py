@@ -15,9 +15,9 @@ from collections.abc import (
     Callable,
     Collection,
     Iterable,
-    KeysView,
     Mapping,
     Sequence,
+    Set,
 )
 from typing import Final
 
@@ -31,19 +31,18 @@ from crdt.store.sources.notes_folders import (
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
+from daemon.notes_folders.disk.errors import HELD, HELD_MS
+from daemon.notes_folders.disk.ignore_file import SETTLED_MS
 from daemon.notes_folders.file_reads import FileReads
 from daemon.notes_folders.file_writes import FileWrites
 from daemon.notes_folders.graph.notes_graph import NotesGraph
+from daemon.notes_folders.ignored_notes import IgnoredNotes
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.note_paths import (
     follow_case,
     is_kept_note,
 )
-from daemon.notes_folders.notes_disk import (
-    HELD,
-    HELD_MS,
-    NotesDisk,
-)
+from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import (
     FileNow,
     Forget,
@@ -88,6 +87,7 @@ class Mirror:
         self._files = ChangedFiles(disk, self._agreed.mark_at, awake_ms)
         self._writes = FileWrites(disk, graph, self._agreed, self._files)
         self._reads = FileReads(disk, graph, self._agreed, self._files)
+        self._ignored = IgnoredNotes(disk, self._agreed, self._files)
         self._renames = RenamedFiles(disk, graph)
         self._question = Question(awake_ms)
         self._passed: dict[str, str] = {}
@@ -113,10 +113,9 @@ class Mirror:
         """What is gone on one side, if the person must say what that means."""
         return self._question.gone
 
-    @property
-    def waiting(self) -> KeysView[str]:
-        """Files that may have changed, and are still to be read."""
-        return self._files.seen.keys()
+    def waiting(self) -> Set[str] | None:
+        """Return the files that are still to be read, None if that is not known yet."""
+        return None if self._disk.ignore.is_outdated() else self._files.seen.keys()
 
     def unread(self) -> list[str]:
         """Return the files that are left out with what was saved in them."""
@@ -141,12 +140,14 @@ class Mirror:
         """Bring both sides into step, as far as they have settled.
 
         Returns in how many milliseconds the next file will have, None if none waits.
-        Raises `FolderFaultError` or a `StoreError`; the next call begins anew.
+        Raises `FolderFaultError`, `IgnoreFileError` or a `StoreError`; the next call
+        begins anew.
         """
         is_complete = False
         try:
             self._disk.check()
-            if not self._is_begun:
+            if self._disk.ignore.follow(self._awake_ms()) or not self._is_begun:
+                self.save()
                 self._begin()
             self._try_held_files()
             for _ in range(_ROUNDS):
@@ -190,6 +191,7 @@ class Mirror:
             known = self._writes.after_kill(each)
             if known is not None:
                 self._agreed.agree(known)
+        self._ignored.mark()
         self._disk.remove_leftovers()
         self._is_folding = self._disk.is_folding()
         self._nodes = {each.key: each for each in self._graph.all_nodes()}
@@ -202,6 +204,7 @@ class Mirror:
         marks = {
             path: self._agreed.notes[key].file
             for path, key in self._agreed.paths.items()
+            if path not in self._ignored
         }
         paths = [
             path
@@ -225,12 +228,15 @@ class Mirror:
 
     def _is_kept(self, path: str) -> bool:
         """Whether a file is a note; one stays so if other rules have made it one."""
-        return path in self._agreed.paths or is_kept_note(path)
+        is_note = path in self._agreed.paths or is_kept_note(path)
+        return is_note and path not in self._ignored
 
     def _round(self) -> bool:
         """Do the next thing for each note; return whether there was anything to do."""
         if self._must_look or self._writes.is_surprised:
             self._look_at_all()
+        if self._disk.ignore.is_outdated():
+            return False
         touched, self._agreed.touched = self._agreed.touched, set()
         self._learn(touched)
         files = self._files.take(self._agreed.paths)
@@ -249,6 +255,7 @@ class Mirror:
             return True
         actions = plan(self._known(files), files, touched)
         renamed = [e for e in actions if isinstance(e, NodeRenamed | GiveItem)]
+        actions = [] if renamed else self._ignored.allowed(actions, files, self._nodes)
         emptied = self._emptied(actions, files)
         if renamed or not self._may_remove(actions, emptied):
             self._nodes_renamed(renamed)
@@ -390,6 +397,8 @@ class Mirror:
 
     def _next_ms(self) -> int | None:
         """Return when the first file that waits will have settled."""
+        if self._disk.ignore.is_outdated():
+            return SETTLED_MS
         if self.gone is not None:
             return None
         next_ms = self._files.next_ms()

@@ -8,7 +8,7 @@ import logging
 import queue
 import threading
 import time
-from collections.abc import Callable, Collection, Iterable, KeysView, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping, Set
 from contextlib import suppress
 from typing import Final, Protocol
 
@@ -17,6 +17,7 @@ import msgspec
 from crdt.errors import DiskFullError
 from crdt.ids import NodeKey
 from daemon.faults import logged
+from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.sources.vanishing import GoneNotes
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 
@@ -40,9 +41,8 @@ class AnyMirror(Protocol):
     def left_out(self) -> Mapping[str, str]:
         """Files that are not in step, with the reasons."""
 
-    @property
-    def waiting(self) -> KeysView[str]:
-        """Files that may have changed, and are still to be read."""
+    def waiting(self) -> Set[str] | None:
+        """Return the files that are still to be read, None if that is not known yet."""
 
     def unread(self) -> Collection[str]:
         """Return the files that are left out with what was saved in them."""
@@ -88,7 +88,7 @@ class MirrorThread:
         self._work: queue.SimpleQueue[Callable[[], None]] = queue.SimpleQueue()
         self._ended, self._stopped = threading.Event(), threading.Event()
         self._is_idle = False
-        self.fault: FolderFault | None = None
+        self.fault: FolderFault | IgnoreFileError | None = None
         """Why the folder cannot be used now."""
         self.is_failing = False
         """Whether this device could not store what is in the folder."""
@@ -196,11 +196,13 @@ class MirrorThread:
         return None if next_ms is None else next_ms / 1000
 
     def _follow_scans(self) -> None:
+        waiting = self._mirror.waiting() if self._scans else None
         for scan in self._scans:
-            waiting = self._mirror.waiting
-            scan.waiting = (
-                {*waiting} if scan.waiting is None else waiting & scan.waiting
-            )
+            if waiting is None:
+                scan.waiting = None
+                continue
+            before = waiting if scan.waiting is None else scan.waiting
+            scan.waiting = {path for path in before if path in waiting}
             if not scan.waiting:
                 scan.unread = self._mirror.unread()
 
@@ -210,6 +212,9 @@ class MirrorThread:
             job()
         except FolderFaultError as error:
             self.fault = error.fault
+            return False
+        except IgnoreFileError as error:
+            self.fault = error
             return False
         except Exception as error:  # noqa: BLE001  # it is tried again
             if not self.is_failing and not self._ended.is_set():

@@ -11,7 +11,6 @@ Rules of this file:
 4. What is wrong with one file or subfolder is no fault of the folder.
 """
 
-import errno
 import os
 import secrets
 import stat
@@ -22,8 +21,6 @@ from contextlib import contextmanager, suppress
 from pathlib import Path, PurePosixPath
 from typing import BinaryIO, Final
 
-from crdt.errors import FractalityError
-from crdt.ids import has_control_characters
 from crdt.store.sources.notes_folders import (
     YOUNG,
     FileMark,
@@ -32,6 +29,23 @@ from crdt.store.sources.notes_folders import (
     content_digest,
 )
 from daemon.interchange.markdown.notes import is_note
+from daemon.notes_folders.disk.errors import (
+    BLOCKS,
+    CHANGED,
+    FAULTS,
+    HELD,
+    LINKED,
+    REFUSED,
+    REFUSED_NAMES,
+    UNREADABLE,
+    BlockedFileError,
+    NameRefusedError,
+    NoteChangedError,
+    changes,
+    folder_faults,
+)
+from daemon.notes_folders.disk.ignore_file import IgnoreFile
+from daemon.notes_folders.disk.walk import files_below
 from daemon.notes_folders.note_paths import folded, item_at, second_version
 from daemon.sources import foreign_files
 from daemon.store_and_forward.careful_renames import exchange, rename_if_free
@@ -40,46 +54,8 @@ from fractality_client import platform
 
 MAX_NOTES: Final = 200_000
 _CHUNK_BYTES: Final = 1024 * 1024
-HELD: Final = "another program holds it"
-HELD_MS: Final = 1_000
-"""After this time such a file is tried again."""
 _TICK_NS: Final = 2_100_000_000
 """Disks with FAT note times only to two seconds."""
-_CHANGED: Final = "A note was changed since it was read. It is read again."
-_REFUSED_NAMES: Final = (errno.EINVAL, errno.EILSEQ, errno.ENAMETOOLONG)
-_REFUSED: Final = "The disk does not allow the name of a note."
-_UNREADABLE: Final = "this device may not read it"
-_LINKED: Final = "a symbolic link is in its place, or in that of its folder"
-_BLOCKS: Final = {
-    errno.EACCES: "this device may not write there",
-    errno.EPERM: "this device may not write there",
-    errno.EROFS: "this device may not write there",
-    errno.EFBIG: "it is too large for the disk",
-    errno.EIO: "the disk reports an error for it",
-    errno.EBUSY: HELD,
-    errno.ETXTBSY: HELD,
-}
-_FAULTS: Final = {
-    errno.ENODEV: FolderFault.ABSENT,
-    errno.ENOTCONN: FolderFault.ABSENT,
-    errno.ENOSPC: FolderFault.FULL,
-    errno.EDQUOT: FolderFault.FULL,
-    errno.EROFS: FolderFault.READ_ONLY,
-    errno.EACCES: FolderFault.READ_ONLY,
-    errno.EPERM: FolderFault.READ_ONLY,
-}
-
-
-class NoteChangedError(FractalityError):
-    """A file is not as it was read; nothing was done to it."""
-
-
-class BlockedFileError(NoteChangedError):
-    """One file cannot be read or written now; the text says why, for the person."""
-
-
-class NameRefusedError(FractalityError):
-    """The disk does not allow the name of a note."""
 
 
 class NotesDisk:
@@ -93,6 +69,7 @@ class NotesDisk:
         self._root = Path(folder.path)
         self._mount = folder.mount
         self._prefix = f".fractality-{folder.mark}-"
+        self.ignore: Final = IgnoreFile(self._root)
 
     @property
     def name(self) -> str:
@@ -134,11 +111,12 @@ class NotesDisk:
         """
         found: dict[str, FileMark] = {}
         passed = {} if passed is None else passed
-        with _faults():
-            for path, entry in _files(self._root, passed):
+        with folder_faults():
+            for path, entry in files_below(self._root, passed, self.ignore.rules):
                 self._advance()
                 if (meant := foreign_files.stands_for(path)) is not None:
-                    passed[meant] = foreign_files.PLACEHOLDER
+                    if not self.ignore.rules.ignores(meant):
+                        passed[meant] = foreign_files.PLACEHOLDER
                 elif entry.name.startswith("."):
                     continue
                 elif is_wanted(path):
@@ -150,7 +128,7 @@ class NotesDisk:
                     except FileNotFoundError:
                         continue
                     except OSError:
-                        passed[path] = _UNREADABLE
+                        passed[path] = UNREADABLE
                 elif foreign_files.is_conflict_copy(path):
                     passed[path] = foreign_files.CONFLICT_COPY
         return found
@@ -162,7 +140,7 @@ class NotesDisk:
         try:
             found = os.lstat(f"{self._root}/{path}")
         except OSError as error:
-            if _FAULTS.get(error.errno or 0) is FolderFault.ABSENT:
+            if FAULTS.get(error.errno or 0) is FolderFault.ABSENT:
                 raise FolderFaultError(FolderFault.ABSENT) from error
             return None
         is_file = stat.S_ISREG(found.st_mode)
@@ -177,15 +155,15 @@ class NotesDisk:
             return
         whole = f"{self._root}/{path}"
         if not is_new and (self._meets_link(path) or os.path.islink(whole)):
-            raise BlockedFileError(_LINKED)
+            raise BlockedFileError(LINKED)
         try:
             os.lstat(whole)
         except (FileNotFoundError, NotADirectoryError):
             if any(map(self.has, foreign_files.placeholders_of(path))):
                 raise BlockedFileError(foreign_files.PLACEHOLDER) from None
         except OSError as error:
-            if error.errno not in _REFUSED_NAMES:
-                raise BlockedFileError(_UNREADABLE) from error
+            if error.errno not in REFUSED_NAMES:
+                raise BlockedFileError(UNREADABLE) from error
 
     def spelt(self, path: str) -> str:
         """Return a path in the Unicode form that its folders and its file have here."""
@@ -297,7 +275,7 @@ class NotesDisk:
             message = "A note is gone since it was written. The folder is read again."
             raise NoteChangedError(message)
         here, there = f"{self._root}/{temporary}", f"{self._root}/{path}"
-        with self._faults(), _changes():
+        with self._faults(), changes():
             if before is None:
                 _rename_to_new(here, there)
             elif not exchange(here, there):
@@ -308,7 +286,7 @@ class NotesDisk:
                 exchange(here, there)
                 if not found.is_renamed(self.mark(temporary)):  # saved once more
                     exchange(here, there)
-                raise NoteChangedError(_CHANGED)
+                raise NoteChangedError(CHANGED)
         placed = self.mark(path)
         return placed if placed and found.is_renamed(placed) else found
 
@@ -364,7 +342,7 @@ class NotesDisk:
         before, after = f"{self._root}/{path}", f"{self._root}/{to}"
         with self._faults():
             self._make_folder(PurePosixPath(to).parent)
-            with _changes():
+            with changes():
                 is_same = folded(to) == folded(path) and (
                     _are_one(before, after) or (self.has(to) and not self.is_listed(to))
                 )
@@ -382,19 +360,19 @@ class NotesDisk:
         if not self.has(path):
             return
         before, leaving = self._check_same(path, expected), leaving or self.aside(path)
-        with self._faults(), _changes():
+        with self._faults(), changes():
             os.rename(self._root / path, self._root / leaving)
             if before is None or not before.is_renamed(self.mark(leaving)):
                 with suppress(FileExistsError):  # it was saved once more meanwhile
                     rename_if_free(f"{self._root}/{leaving}", f"{self._root}/{path}")
-                raise NoteChangedError(_CHANGED)
+                raise NoteChangedError(CHANGED)
             self.discard(leaving)
             self._tidy(path)
 
     def remove_leftovers(self) -> None:
         """Remove temporary files that a kill left."""
-        with _faults():
-            for path, entry in _files(self._root, {}):
+        with folder_faults():
+            for path, entry in files_below(self._root, {}, self.ignore.rules):
                 if entry.name.startswith(self._prefix):
                     self.discard(path)
 
@@ -403,25 +381,25 @@ class NotesDisk:
         try:
             return open(platform.open_file(f"{self._root}/{path}", flags), "rb")
         except PermissionError as error:
-            reason = HELD if platform.means_held(error) else _UNREADABLE
+            reason = HELD if platform.means_held(error) else UNREADABLE
             raise BlockedFileError(reason) from error
 
     def _make_folder(self, folder: PurePosixPath) -> None:
         try:
             (self._root / folder).mkdir(parents=True, exist_ok=True)
         except FileNotFoundError as error:  # see `_rename_to_new`
-            raise NameRefusedError(_REFUSED) from error
+            raise NameRefusedError(REFUSED) from error
 
     @contextmanager
     def _faults(self) -> Iterator[None]:
         """Raise errors for one file, unless the whole folder has the fault."""
         self._advance()
-        with _faults():
+        with folder_faults():
             try:
                 yield
             except OSError as error:
                 is_held = platform.means_held(error)
-                reason = HELD if is_held else _BLOCKS.get(error.errno or 0)
+                reason = HELD if is_held else BLOCKS.get(error.errno or 0)
                 if reason and platform.may_change(self._root):
                     raise BlockedFileError(reason) from error
                 raise
@@ -457,7 +435,7 @@ class NotesDisk:
             mark, content = self.read(path, 1 << 30) or (None, b"")
             is_same = mark is not None and content_digest(content) == expected
         if not is_same:
-            raise NoteChangedError(_CHANGED)
+            raise NoteChangedError(CHANGED)
         return mark
 
     def _tidy(self, path: str) -> None:
@@ -474,7 +452,7 @@ class NotesDisk:
         There may be a folder or a link, or a file in place of the folder around it.
         """
         if not platform.allows_path(path):
-            raise NameRefusedError(_REFUSED)
+            raise NameRefusedError(REFUSED)
         folders = list(PurePosixPath(path).parents)[:-1]
         kinds = {path: stat.S_ISREG, **{str(each): stat.S_ISDIR for each in folders}}
         for each, is_right in kinds.items():
@@ -493,44 +471,13 @@ class NotesDisk:
         return False
 
 
-def _files(
-    root: Path, passed: dict[str, str]
-) -> Iterator[tuple[str, os.DirEntry[str]]]:
-    """Yield the files below a folder, but none in hidden folders.
-
-    `passed` gets what cannot be read. Nothing counts as gone because of that: each
-    known file is looked at by its path.
-    """
-    waiting = [""]
-    while waiting:
-        folder = waiting.pop()
-        try:
-            with os.scandir(root / folder) as listing:
-                entries = list(listing)
-        except OSError as error:
-            if not folder:
-                raise
-            if not isinstance(error, FileNotFoundError) and folder != "lost+found/":
-                passed[folder] = _UNREADABLE
-            continue
-        for entry in entries:
-            path, is_hidden = f"{folder}{entry.name}", entry.name.startswith(".")
-            if has_control_characters(entry.name):
-                if not is_hidden and entry.name != "Icon\r":  # that is Finder's
-                    passed[foreign_files.shown_name(path)] = foreign_files.ODD_NAME
-            elif entry.is_file(follow_symlinks=False):
-                yield path, entry
-            elif not is_hidden and entry.is_dir(follow_symlinks=False):
-                waiting.append(f"{path}/")
-
-
 def _rename_to_new(path: str, to: str) -> None:
     """Give a file a free name. exfat-fuse refuses one by saying "no such file"."""
     try:
         rename_if_free(path, to)
     except FileNotFoundError as error:
         if os.path.lexists(path) and os.path.isdir(os.path.dirname(to)):
-            raise NameRefusedError(_REFUSED) from error
+            raise NameRefusedError(REFUSED) from error
         raise
 
 
@@ -544,24 +491,3 @@ def _mark(file: str, found: os.stat_result) -> FileMark:
     is_young = not changed_ns % 10**9 and abs(time.time_ns() - changed_ns) < _TICK_NS
     touched_ns = YOUNG if is_young else platform.touched_ns(file, found)
     return FileMark(found.st_size, changed_ns, found.st_ino % 2**64, touched_ns)
-
-
-@contextmanager
-def _changes() -> Iterator[None]:
-    """Raise `NoteChangedError` if a file has just appeared or gone."""
-    try:
-        yield
-    except (FileExistsError, FileNotFoundError) as error:
-        raise NoteChangedError(_CHANGED) from error
-
-
-@contextmanager
-def _faults() -> Iterator[None]:
-    """Raise errors of this room for those of the operating system."""
-    try:
-        yield
-    except OSError as error:
-        if error.errno in _REFUSED_NAMES:
-            raise NameRefusedError(_REFUSED) from error
-        fault = _FAULTS.get(error.errno or 0, FolderFault.FAILING)
-        raise FolderFaultError(fault) from error

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from crdt.store.sources.notes_folders import NotesFolder
+from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.store_and_forward.disk import FolderFault
 from daemon.store_and_forward.scan_report import ScanReport
 
@@ -120,6 +121,8 @@ def _trouble(
     if kept is None:
         return "paused on this device", "'fractality folder resume' goes on."
     fault = kept.fault
+    if isinstance(fault, IgnoreFileError):
+        return str(fault), "Mend or remove that file; the rest follows by itself."
     if fault is not None:
         return _FAULTS.get(fault, _FAILING)
     if kept.is_store_full:

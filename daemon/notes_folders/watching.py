@@ -17,6 +17,13 @@ from typing import Final
 from watchfiles import Change, watch
 
 from crdt.ids import has_control_characters
+from daemon.interchange.ignore_rules import (
+    IGNORE_FILE,
+    IgnoreFileError,
+    IgnoreRules,
+    read_rules,
+)
+from daemon.notes_folders.disk.ignore_file import ignore_stamp
 from daemon.sources.foreign_files import stands_for
 from fractality_client import platform
 
@@ -52,6 +59,7 @@ class Watcher:
         self._tell = tell
         self._begun, self._ended = threading.Event(), threading.Event()
         self._is_late = False
+        self._rules, self._rules_stamp = IgnoreRules(), tuple[int, ...]()
         self._folders: dict[str, tuple[int, int]] = {}
         self._have_mounts_changed: Callable[[], bool] = bool
         self._asked = self._checked = 0.0
@@ -72,7 +80,7 @@ class Watcher:
     def is_set(self) -> bool:
         """Whether to stop. The library asks this again and again while it watches."""
         if not self.is_watching:
-            if self._folders != dict(_folders(self._root)):
+            if self._folders != dict(_folders(self._root, self._rules)):
                 return True
             if self._is_late or self._begun.is_set():
                 self._tell(None)
@@ -93,13 +101,17 @@ class Watcher:
             return False
         self._checked = self._asked
         is_same = _identity(self._root) == self._folders.get(self._root)
+        is_same = is_same and ignore_stamp(Path(self._root)) == self._rules_stamp
         return not is_same or self._have_mounts_changed()
 
     def _run(self) -> None:
         with platform.mount_watch() as self._have_mounts_changed:
             while not self._ended.is_set():
                 began = time.monotonic()
-                self._folders = dict(_folders(self._root))
+                self._rules_stamp = ignore_stamp(Path(self._root))
+                with suppress(IgnoreFileError):  # the mirrors say so
+                    self._rules = read_rules(Path(self._root))
+                self._folders = dict(_folders(self._root, self._rules))
                 if not self._folders:
                     self._look_instead(1, _CHECK_SECONDS)
                 elif not self._watch():
@@ -135,7 +147,9 @@ class Watcher:
                 if files:
                     self._tell(files)
         except Exception as error:  # noqa: BLE001  # it begins anew, or files are looked at
-            if not self.is_watching and self._folders == dict(_folders(self._root)):
+            if not self.is_watching and self._folders == dict(
+                _folders(self._root, self._rules)
+            ):
                 if not self.is_refused:
                     kind = type(error).__name__
                     logger.warning("a notes folder cannot be watched: %s", kind)
@@ -155,13 +169,21 @@ class Watcher:
                 if platform.WATCHES_TREES and change is Change.modified:
                     continue  # a file in it, which is told, too
                 return None
-            path = os.path.relpath(text, self._root).replace(os.sep, "/")
+            path = _inner(text, self._root)
             path = stands_for(path) or path
-            if "/." not in f"/{path}":
-                if os.path.isdir(text):
-                    return None
+            if path == IGNORE_FILE:
+                return None
+            if "/." in f"/{path}":
+                continue
+            if os.path.isdir(text) and not self._rules.ignores_folder(path):
+                return None
+            if not self._rules.ignores(path):
                 files.add(path)
         return sorted(files)
+
+
+def _inner(path: str, root: str) -> str:
+    return os.path.relpath(path, root).replace(os.sep, "/")
 
 
 def _identity(path: str) -> tuple[int, int] | None:
@@ -172,7 +194,7 @@ def _identity(path: str) -> tuple[int, int] | None:
     return found.st_dev, found.st_ino
 
 
-def _folders(root: str) -> Iterator[tuple[str, tuple[int, int]]]:
+def _folders(root: str, rules: IgnoreRules) -> Iterator[tuple[str, tuple[int, int]]]:
     """Yield a folder and those in it whose files are read, each with its identity."""
     waiting = [root]
     while waiting:
@@ -184,6 +206,7 @@ def _folders(root: str) -> Iterator[tuple[str, tuple[int, int]]]:
                 if each.is_dir(follow_symlinks=False)
                 and not each.name.startswith(".")
                 and not has_control_characters(each.name)
+                and not rules.ignores_folder(_inner(each.path, root))
             ]
             if (identity := _identity(folder)) is not None:
                 yield folder, identity

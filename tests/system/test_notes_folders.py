@@ -120,6 +120,28 @@ def test_an_emptied_folder_is_no_deletion(daemon: Daemon, tmp_path: Path) -> Non
     assert read(notes) == {}
 
 
+def test_the_ignore_file_takes_effect_while_the_daemon_runs(
+    daemon: Daemon, tmp_path: Path
+) -> None:
+    """What it names no longer is watched; if it cannot be read, nothing is read."""
+    notes, ignore = tmp_path / "notes", tmp_path / "notes/.fractalityignore"
+    (notes / "diary").mkdir(parents=True)
+    (notes / "diary/monday.md").write_text("Rain.\n")
+    ignore.write_bytes(b"diary/\ncaf\xe9\n")
+    add(daemon, notes)
+    wait_until(lambda: "it is not UTF-8" in str(told(daemon)["cause"]))
+
+    ignore.write_text("diary/\n")
+    (notes / "tea.md").write_text("Green.\n")
+    wait_until(lambda: told(daemon)["in_step"] and told(daemon)["notes"])
+    assert b"Rain" not in daemon.api.export()
+
+    ignore.unlink()
+    wait_until(lambda: told(daemon)["in_step"] and told(daemon)["notes"] == 2)
+    (notes / "diary/monday.md").write_text("Sun.\n")
+    wait_until(lambda: b"Sun" in daemon.api.export())
+
+
 @pytest.fixture
 def disk(tmp_path: Path) -> Iterator[Disk]:
     """Mount a disk of 2 MiB."""

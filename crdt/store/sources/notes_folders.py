@@ -63,6 +63,8 @@ class FileMark(msgspec.Struct, frozen=True, array_like=True):
 
 UNMARKED: Final = FileMark(-1, 0, 0)
 """Differs from every file, so that it is read."""
+IGNORED: Final = FileMark(-2, 0, 0)
+"""The same for a file that was ignored since it was last read."""
 
 
 class PlannedWrite(msgspec.Struct, frozen=True, array_like=True):

@@ -5,10 +5,11 @@ Rules of this file:
 1. A file is looked at when it has settled, and read only if its mark has changed.
 2. It appears under its name only when all of its bytes are here and checked.
 3. If many files are gone or empty at once, none is passed on before the person answers.
+4. Ignored files are treated as `ignored_notes` says of notes.
 """
 
 import hashlib
-from collections.abc import Callable, Iterable, Iterator, KeysView
+from collections.abc import Callable, Iterable, Iterator, Set
 from contextlib import contextmanager, suppress
 from typing import Final, Protocol
 
@@ -18,7 +19,7 @@ from crdt.errors import InvalidError, NotFoundError, RefusedError
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.store.sources.agreed_files import AgreedFile
-from crdt.store.sources.notes_folders import UNMARKED, FileMark
+from crdt.store.sources.notes_folders import IGNORED, UNMARKED, FileMark
 from daemon.interchange.markdown.attachments import media_type_of
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph, NodeFile
 from daemon.notes_folders.attachments.attachment_planning import (
@@ -27,19 +28,20 @@ from daemon.notes_folders.attachments.attachment_planning import (
     other_path,
     todo,
 )
+from daemon.notes_folders.disk import ignore_file
+from daemon.notes_folders.disk.errors import (
+    HELD,
+    BlockedFileError,
+    NameRefusedError,
+    NoteChangedError,
+)
 from daemon.notes_folders.note_paths import (
     folded,
     is_kept_attachment,
     item_at,
     local_path,
 )
-from daemon.notes_folders.notes_disk import (
-    HELD,
-    BlockedFileError,
-    NameRefusedError,
-    NoteChangedError,
-    NotesDisk,
-)
+from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.settled_files import SettlingFiles
 from daemon.sources.vanishing import GoneNotes, Question
 
@@ -101,10 +103,9 @@ class AttachmentMirror:
         """What is gone on one side, if the person must say what that means."""
         return self._question.gone
 
-    @property
-    def waiting(self) -> KeysView[str]:
-        """Files that may have changed, and are still to be read."""
-        return self._files.seen.keys()
+    def waiting(self) -> Set[str] | None:
+        """Return the files that are still to be read, None if that is not known yet."""
+        return None if self._disk.ignore.is_outdated() else self._files.seen.keys()
 
     def unread(self) -> list[str]:
         """Return the files that are left out with what was saved in them."""
@@ -150,7 +151,7 @@ class AttachmentMirror:
         is_complete = False
         try:
             self._disk.check()
-            if not self._is_begun:
+            if self._disk.ignore.follow(self._awake_ms()) or not self._is_begun:
                 self._begin()
             if self._must_look:
                 self._look_at_all()
@@ -160,7 +161,7 @@ class AttachmentMirror:
                 if reason in _PASSING:
                     self._files.add([path])
             for path in self._settled():
-                if is_ended():
+                if is_ended() or self._disk.ignore.is_outdated():
                     break
                 del self._files.seen[path]
                 self._compare(path)
@@ -176,10 +177,13 @@ class AttachmentMirror:
         self._disk.remove_leftovers()
         self._agreed, self._paths, self._unsaved = {}, {}, {}
         self._nodes, self._items, self._files.seen = {}, {}, {}
-        self._is_folding = self._disk.is_folding()
+        self._is_folding, self.left_out = self._disk.is_folding(), {}
         for each in self._graph.agreed():
             self._agreed[each.node] = each
             self._paths[each.path] = each.node
+            if self._is_ignored(each.path) and each.mark != IGNORED:
+                self._agree(replace(each, mark=IGNORED))
+        self.save()
         if not self._agreed:
             self._join()
         self._graph.joined()
@@ -223,13 +227,25 @@ class AttachmentMirror:
                 name = local_path(now.item)
                 self._items[name] = min(key, self._items.get(name, key))
             agreed = self._agreed.get(key)
+            if agreed and now and self._has_left_ignored(agreed, now):
+                self._forget(agreed)
+                agreed = None
             if agreed is not None and (now is None or _differ(agreed, now)):
                 self._files.add([agreed.path])
             elif agreed is None and now is not None:
                 self._files.add([self._disk.spelt(local_path(now.item))])
 
+    def _is_ignored(self, path: str) -> bool:
+        return self._disk.ignore.rules.ignores(path)
+
+    def _has_left_ignored(self, agreed: AgreedFile, node: NodeFile) -> bool:
+        names = node.item, local_path(node.item)
+        return self._is_ignored(agreed.path) and not any(map(self._is_ignored, names))
+
     def _settled(self) -> list[str]:
-        """Return the files that nobody writes any more."""
+        """Return the files that nobody writes any more, and that are not ignored."""
+        for path in [*filter(self._is_ignored, self._files.seen)]:
+            del self._files.seen[path]
         now_ms = self._awake_ms()
         found = {path: self._files.look(path, now_ms) for path in [*self._files.seen]}
         gone = (self._paths.get(path) for path, (mark, _) in found.items() if not mark)
@@ -247,6 +263,8 @@ class AttachmentMirror:
         return None if key is None else self._agreed[key].mark
 
     def _next_ms(self) -> int | None:
+        if self._disk.ignore.is_outdated():
+            return ignore_file.SETTLED_MS
         if self.gone is not None:
             return _RETRY_MS
         if self._touched:
@@ -281,7 +299,7 @@ class AttachmentMirror:
             elif mark is not None:
                 self._do(*self._follow_item(agreed, node, mark), agreed, node)
             elif (to := self._disk.spelt(local_path(node.item))) in self._paths or (
-                self._disk.mark(to) is None
+                self._is_ignored(to) or self._disk.mark(to) is None
             ):
                 self._do(path, None, agreed, node)
             else:
@@ -346,6 +364,11 @@ class AttachmentMirror:
                 self._agree(AgreedFile(node.key, path, mark, node.hash))
             case Todo.FORGET if agreed:
                 self._forget(agreed)
+            case Todo.REMOVE_FILE | Todo.REMOVE_NODE if (
+                agreed and agreed.mark == IGNORED
+            ):
+                self._forget(agreed)  # the side that is gone comes back
+                self._files.seen[path] = None
             case Todo.TAKE if mark and agreed and node and mark.size == 0:
                 self._removals.append((Todo.TAKE, agreed))
             case Todo.TAKE if mark:
@@ -425,6 +448,8 @@ class AttachmentMirror:
         """Give a file the name that its node has now; return where it is."""
         path, name = agreed.path, local_path(node.item)
         if item_at(path) == name or self._items.get(name) != node.key:
+            return path, mark
+        if self._is_ignored(name):
             return path, mark
         to = self._disk.spelt(name)
         if self._disk.has(to) and folded(to) != folded(path):

@@ -12,7 +12,7 @@ from crdt.errors import InvalidError
 from crdt.graph.origin import shown_metadata
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
-from crdt.store.sources.notes_folders import AgreedNote
+from crdt.store.sources.notes_folders import IGNORED, AgreedNote
 from daemon.interchange.markdown import note_text, notes
 from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph.folder_source import FolderSource
@@ -42,7 +42,11 @@ class Remarks:
         self._faults = {k: e for k, e in self._faults.items() if e and k in agreed}
         for key in self._checked.keys() - agreed.keys():
             del self._checked[key]
-        self.by_path = {agreed[key].path: each for key, each in self._faults.items()}
+        self.by_path = {
+            agreed[key].path: each
+            for key, each in self._faults.items()
+            if agreed[key].file != IGNORED
+        }
 
     def _without_metadata(
         self, agreed: Sequence[AgreedNote], replica: Replica

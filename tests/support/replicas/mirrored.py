@@ -20,9 +20,10 @@ from crdt.store.sources.notes_folders import FileMark, NotesFolder
 from daemon.files.described import file_metadata
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
 from daemon.notes_folders.attachments.attachment_mirror import AttachmentMirror
+from daemon.notes_folders.disk.errors import NameRefusedError
 from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.mirror import Mirror
-from daemon.notes_folders.notes_disk import NameRefusedError, NotesDisk
+from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.settled_files import EMPTIED_MS
 from tests.support.replicas.exchanging import give, running
 from tests.support.replicas.replicas import Device

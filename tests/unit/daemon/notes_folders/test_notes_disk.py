@@ -17,7 +17,8 @@ from crdt.store.sources.notes_folders import (
     content_digest,
 )
 from daemon.notes_folders.changed_files import ChangedFiles
-from daemon.notes_folders.notes_disk import NoteChangedError, NotesDisk
+from daemon.notes_folders.disk.errors import NoteChangedError
+from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.sources.foreign_files import is_conflict_copy
 from daemon.store_and_forward.careful_renames import exchange
 from tests.support.replicas.mirrored import unprivileged

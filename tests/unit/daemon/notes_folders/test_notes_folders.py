@@ -11,9 +11,7 @@ from daemon.notes_folders.notes_folders import NotesFolders, _Used
 
 
 def mirror(step, waiting=dict):
-    made = Mock(gone=None, left_out={}, step=step, unread=list)
-    type(made).waiting = property(lambda _: waiting().keys())
-    return made
+    return Mock(gone=None, left_out={}, step=step, unread=list, waiting=waiting)
 
 
 def folders_with(root: Path, kept: KeptFolder) -> NotesFolders:

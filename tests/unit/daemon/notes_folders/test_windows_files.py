@@ -8,8 +8,8 @@ from msgspec.structs import replace
 
 from crdt.graph.commands import PatchNode, SetOrigin
 from crdt.graph.origin import origin_of
+from daemon.notes_folders.disk.errors import HELD
 from daemon.notes_folders.note_paths import portable_path
-from daemon.notes_folders.notes_disk import HELD
 from daemon.sources.source_keys import visible_node
 from fractality_client import platform
 from tests.support.replicas.exchanging import give

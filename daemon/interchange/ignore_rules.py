@@ -1,0 +1,186 @@
+"""Reads `.fractalityignore`, which has the syntax of gitignore(5).
+
+An import and a folder that is kept in step both ask here, so they judge alike.
+"""
+
+import codecs
+import os
+import re
+import stat
+import unicodedata
+from collections.abc import Iterable
+from pathlib import Path
+from typing import Final
+
+from crdt.errors import InvalidError, RefusedError
+from crdt.ids import has_control_characters
+
+IGNORE_FILE: Final = ".fractalityignore"
+MAX_IGNORE_BYTES: Final = 256 * 1024
+_TRAILING: Final = re.compile(r"((?:\\.|[^\\])*?) *")
+_BRACKETS: Final = re.compile(r"\\.|\[([!^]?)(\]?(?:\[:\w+:\]|\\.|[^\]\\])*)\]")
+_IN_BRACKETS: Final = re.compile(r"\[:(\w+):\]|\\(.)")
+_NEGATED: Final = re.compile(r"(?<!\\)\[\^(?!/)")
+"""The library lets `[!a]` match a slash."""
+_STARS: Final = re.compile(r"(?<![^/])\*{3,}(?![^/])")
+_CLASSES: Final = {
+    "alnum": "a-zA-Z0-9",
+    "alpha": "a-zA-Z",
+    "blank": " ",
+    "digit": "0-9",
+    "lower": "a-z",
+    "space": " ",
+    "upper": "A-Z",
+    "xdigit": "0-9a-fA-F",
+}
+
+
+class IgnoreFileError(RefusedError):
+    """The ignore file cannot be used. Nothing is read then: it may be private."""
+
+    def __init__(self, reason: str) -> None:
+        super().__init__(f"{IGNORE_FILE} cannot be read: {reason}")
+        self.reason = reason
+
+
+class IgnoreRules:
+    """The patterns of one ignore file. Paths are relative, and separated by `/`."""
+
+    def __init__(self, text: str = "", *, is_folding: bool = False) -> None:
+        """With `is_folding`, case does not matter. Raises `IgnoreFileError`."""
+        self.text: Final = text
+        lines = unicodedata.normalize("NFC", text).removeprefix("\ufeff").splitlines()
+        flags = re.IGNORECASE if is_folding else re.NOFLAG
+        rules = (_rule(line, flags) for line in reversed(lines))
+        self._rules = [each for each in rules if each is not None]
+        self._folders: dict[str, bool] = {"": False}
+
+    def ignores(self, path: str) -> bool:
+        """Whether a file is ignored, by its own path or by that of a folder."""
+        if not self._rules:
+            return False
+        folder = path.rpartition("/")[0]
+        return self.ignores_folder(folder) or self._matches(path, is_folder=False)
+
+    def ignores_folder(self, path: str) -> bool:
+        """Whether a folder is ignored. No pattern brings back what is in it."""
+        if not self._rules:
+            return False
+        if path not in self._folders:
+            parts = path.split("/")
+            ways = ("/".join(parts[: end + 1]) for end in range(len(parts)))
+            self._folders[path] = any(self._matches(e, is_folder=True) for e in ways)
+        return self._folders[path]
+
+    def _matches(self, path: str, *, is_folder: bool) -> bool:
+        path = unicodedata.normalize("NFC", path)
+        for regex, is_ignored, is_for_folders in self._rules:
+            # The library's own matching would also take a folder above for a match.
+            if (is_folder or not is_for_folders) and regex.fullmatch(path):
+                return is_ignored
+        return False
+
+
+def _rule(line: str, flags: re.RegexFlag) -> tuple[re.Pattern[str], bool, bool] | None:
+    """Return (regex, whether it ignores, whether only folders), None for no pattern.
+
+    As in git, a pattern that is not well-formed matches nothing.
+    """
+    from pathspec.patterns.gitignore.spec import GitIgnoreSpecPattern
+
+    stripped = _TRAILING.fullmatch(line)
+    if stripped is None or line.startswith("#"):
+        return None
+    is_ignored, is_for_folders = not line.startswith("!"), stripped[1].endswith("/")
+    glob = _STARS.sub("**", stripped[1].removeprefix("!").removesuffix("/"))
+    start, _, name = _BRACKETS.sub(_plain_brackets, glob).rpartition("/")
+    if not name:
+        return None
+    # For stars alone the library gives a regex that matches only the start of a path.
+    name = "**/?*" if name == "**" else "?*" if name == "*" else name
+    try:
+        above = start if "/" in glob else "**"
+        pattern = GitIgnoreSpecPattern(f"{above}/{name}")
+    except (ValueError, re.error):
+        return None
+    if pattern.regex is None:
+        return None
+    regex = _NEGATED.sub(r"(?!/)\g<0>", pattern.regex.pattern)
+    return re.compile(regex, flags), is_ignored, is_for_folders
+
+
+def _plain_brackets(found: re.Match[str]) -> str:
+    """Return brackets without what the library misreads: classes, escapes, slashes."""
+
+    def plain(inner: re.Match[str]) -> str:
+        if (inner[2] and inner[2] not in "]^!-") or inner[1] in _CLASSES:
+            return inner[2] or _CLASSES[inner[1]]
+        reason = f"{inner[0]} is not supported inside brackets"
+        raise IgnoreFileError(reason)
+
+    if found[2] is None:
+        return found[0]
+    listed = _IN_BRACKETS.sub(plain, found[2]).replace("/", "")
+    return f"[{found[1]}{listed}]" if listed else "?" if found[1] else "[\0]"
+
+
+def decoded(content: bytes) -> str:
+    """Return the text of an ignore file, or raise `IgnoreFileError`."""
+    reason = "it is not UTF-8 text"
+    if len(content) > MAX_IGNORE_BYTES:
+        reason = f"it is larger than {MAX_IGNORE_BYTES // 1024} KiB"
+        raise IgnoreFileError(reason)
+    try:
+        text = content.decode(_encoding(content))
+    except UnicodeDecodeError:
+        raise IgnoreFileError(reason) from None
+    if "\0" in text:
+        raise IgnoreFileError(reason)
+    return text.removeprefix("\ufeff")
+
+
+def read_rules(folder: Path) -> IgnoreRules:
+    """Return the rules of a folder, none without a file. Raises `IgnoreFileError`."""
+    text = decoded(_content(folder))
+    # As git does, where the disk takes `Tea` and `tea` for one name.
+    is_folding = bool(text) and os.path.exists(folder / IGNORE_FILE.upper())
+    return IgnoreRules(text, is_folding=is_folding)
+
+
+def add_patterns(folder: Path, patterns: Iterable[str]) -> None:
+    """Append the patterns that the ignore file of a folder lacks.
+
+    Raises `InvalidError`, `IgnoreFileError` or `OSError`.
+    """
+    wanted = [*dict.fromkeys(patterns)]
+    for each in wanted:
+        if has_control_characters(each) or _rule(each, re.NOFLAG) is None:
+            raise InvalidError("ignore", "must be patterns as in a .gitignore file")
+    content = _content(folder)
+    text = decoded(content)
+    lines, end = text.splitlines(), "\r\n" if "\r\n" in text else "\n"
+    added = "".join(f"{each}{end}" for each in wanted if each not in lines)
+    if added:
+        start = end if text and not text.endswith("\n") else ""
+        with (folder / IGNORE_FILE).open("ab") as file:
+            file.write(f"{start}{added}".encode(_encoding(content)))
+
+
+def _encoding(content: bytes) -> str:
+    """Windows PowerShell writes UTF-16."""
+    marks = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
+    return marks.get(content[:2], "utf-8")
+
+
+def _content(folder: Path) -> bytes:
+    path = folder / IGNORE_FILE
+    if not os.path.lexists(path):
+        return b""
+    try:
+        if not stat.S_ISREG(path.stat().st_mode):
+            reason = "it is not a file"
+            raise IgnoreFileError(reason)
+        with path.open("rb") as file:
+            return file.read(MAX_IGNORE_BYTES + 1)
+    except OSError as error:
+        raise IgnoreFileError(error.strerror or "its disk reports an error") from error

@@ -1,0 +1,69 @@
+"""Tells what is wrong with one file from what is wrong with the whole folder."""
+
+import errno
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Final
+
+from crdt.errors import FractalityError
+from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+
+HELD: Final = "another program holds it"
+HELD_MS: Final = 1_000
+"""After this time such a file is tried again."""
+CHANGED: Final = "A note was changed since it was read. It is read again."
+REFUSED_NAMES: Final = (errno.EINVAL, errno.EILSEQ, errno.ENAMETOOLONG)
+REFUSED: Final = "The disk does not allow the name of a note."
+UNREADABLE: Final = "this device may not read it"
+LINKED: Final = "a symbolic link is in its place, or in that of its folder"
+BLOCKS: Final = {
+    errno.EACCES: "this device may not write there",
+    errno.EPERM: "this device may not write there",
+    errno.EROFS: "this device may not write there",
+    errno.EFBIG: "it is too large for the disk",
+    errno.EIO: "the disk reports an error for it",
+    errno.EBUSY: HELD,
+    errno.ETXTBSY: HELD,
+}
+FAULTS: Final = {
+    errno.ENODEV: FolderFault.ABSENT,
+    errno.ENOTCONN: FolderFault.ABSENT,
+    errno.ENOSPC: FolderFault.FULL,
+    errno.EDQUOT: FolderFault.FULL,
+    errno.EROFS: FolderFault.READ_ONLY,
+    errno.EACCES: FolderFault.READ_ONLY,
+    errno.EPERM: FolderFault.READ_ONLY,
+}
+
+
+class NoteChangedError(FractalityError):
+    """A file is not as it was read; nothing was done to it."""
+
+
+class BlockedFileError(NoteChangedError):
+    """One file cannot be read or written now; the text says why, for the person."""
+
+
+class NameRefusedError(FractalityError):
+    """The disk does not allow the name of a note."""
+
+
+@contextmanager
+def changes() -> Iterator[None]:
+    """Raise `NoteChangedError` if a file has just appeared or gone."""
+    try:
+        yield
+    except (FileExistsError, FileNotFoundError) as error:
+        raise NoteChangedError(CHANGED) from error
+
+
+@contextmanager
+def folder_faults() -> Iterator[None]:
+    """Raise errors of this room for those of the operating system."""
+    try:
+        yield
+    except OSError as error:
+        if error.errno in REFUSED_NAMES:
+            raise NameRefusedError(REFUSED) from error
+        fault = FAULTS.get(error.errno or 0, FolderFault.FAILING)
+        raise FolderFaultError(fault) from error

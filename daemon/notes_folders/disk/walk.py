@@ -1,0 +1,48 @@
+"""Lists the files of a folder."""
+
+import os
+from collections.abc import Iterator
+from pathlib import Path
+
+from crdt.ids import has_control_characters
+from daemon.interchange.ignore_rules import IgnoreRules
+from daemon.notes_folders.disk.errors import UNREADABLE
+from daemon.sources import foreign_files
+
+
+def files_below(
+    root: Path, passed: dict[str, str], rules: IgnoreRules
+) -> Iterator[tuple[str, os.DirEntry[str]]]:
+    """Yield the files below a folder, but none in hidden or ignored folders.
+
+    `passed` gets what cannot be read. Nothing counts as gone because of that: each
+    known file is looked at by its path.
+    """
+    waiting = [""]
+    while waiting:
+        folder = waiting.pop()
+        try:
+            with os.scandir(root / folder) as listing:
+                entries = list(listing)
+        except OSError as error:
+            if not folder:
+                raise
+            if not isinstance(error, FileNotFoundError) and folder != "lost+found/":
+                passed[folder] = UNREADABLE
+            continue
+        for entry in entries:
+            path, is_hidden = f"{folder}{entry.name}", entry.name.startswith(".")
+            is_folder = entry.is_dir(follow_symlinks=False)
+            if (
+                rules.ignores_folder(path)
+                if is_folder
+                else not is_hidden and rules.ignores(path)
+            ):
+                continue
+            if has_control_characters(entry.name):
+                if not is_hidden and entry.name != "Icon\r":  # that is Finder's
+                    passed[foreign_files.shown_name(path)] = foreign_files.ODD_NAME
+            elif entry.is_file(follow_symlinks=False):
+                yield path, entry
+            elif not is_hidden and is_folder:
+                waiting.append(f"{path}/")
