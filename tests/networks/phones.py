@@ -37,6 +37,20 @@ ANDROID: Final = (
     " Chrome/156.0.0.0 Mobile Safari/537.36"
 )
 
+_STANDS_STILL: Final = """([store, method]) => {
+    const begin = IDBDatabase.prototype.transaction;
+    const act = IDBObjectStore.prototype[method];
+    IDBDatabase.prototype.transaction = function (...given) {
+        const made = begin.apply(this, given);
+        made.addEventListener("complete", () => made.isLast && alert());
+        return made;
+    };
+    IDBObjectStore.prototype[method] = function (...given) {
+        this.transaction.isLast ||= this.name === store;
+        return act.apply(this, given);
+    };
+}"""
+
 
 class _Quiet(SimpleHTTPRequestHandler):
     def log_message(self, *_: Any) -> None:
@@ -104,6 +118,15 @@ class Phone:
             int((self._folder / f"{self.machine.name}.pid").read_text()), signal.SIGKILL
         )
         self.close()
+
+    @contextmanager
+    def killed_after(self, store: str, method: str) -> Iterator[None]:
+        """Kill the browser when it has ended the next transaction that does this."""
+        self.page.evaluate(_STANDS_STILL, [store, method])
+        self.page.on("dialog", lambda _: None)  # so that it stays open
+        with self.page.expect_event("dialog", timeout=60_000):
+            yield
+        self.kill()
 
     def fly(self) -> None:
         """Turn flight mode on."""

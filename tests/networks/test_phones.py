@@ -273,6 +273,29 @@ def test_a_note_is_found_offline_and_edited_on_both_sides(home: PhoneHome) -> No
     assert desk.api.get(node_path("bread"))["label"] == "Rye bread"
 
 
+def test_what_it_says_is_true_whenever_it_was_closed(home: PhoneHome) -> None:
+    """It is killed when it has stored its first note, and when it has been ended."""
+    api, phone = home.desk.api, home.phone()
+    home.write("bread", "Bread", LIST)
+    phone.open().evaluate("navigator.serviceWorker.ready.then(() => undefined)")
+    made = api.request("POST", "/v1/phones/invitation", {"app": APP}).document
+    phone.type_code(f"{made['address']} {made['code']}")
+    with phone.killed_after("notes", "put"):
+        api.request("POST", "/v1/phones", {"check": phone.check()})
+    phone.fly()
+
+    expect(phone.open().locator(".phone-line")).to_contain_text("Offline. Notes as of")
+    expect(phone.read("yeast")).to_contain_text("The oven is hot")
+
+    (listed,) = api.get("/v1/sessions")["items"]
+    home.desk.command("sessions", "end", listed["id"])
+    with phone.killed_after("pairing", "clear"):
+        phone.go_to(home.lab.home)
+
+    expect(phone.open().get_by_label("Address and code")).to_be_visible()
+    assert phone.stored("notes") == phone.stored("answers") == []
+
+
 def test_an_open_note_follows_the_desk_and_gets_its_links(home: PhoneHome) -> None:
     """Both write in it while they are linked."""
     desk, phone = home.desk, home.paired_phone()

@@ -1,21 +1,27 @@
 // The notes and answers that a phone keeps, up to the size that the person has set.
 
 import { signal } from "@preact/signals";
+import type { IDBPTransaction } from "idb";
 import { paced } from "../api/pace.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import type { Link } from "./link.ts";
-import { type Entry, type Note, opening } from "./storage.ts";
+import { DURABLE, type Entry, type Note, type Stores, opening } from "./storage.ts";
 
 /** Of the size, notes may take this part; the land, pictures and other answers get the rest. */
 const FOR_NOTES = 0.75;
 const MOST_LISTED = 1000;
 const ALIVE = 100;
 export const READ = "/v1/nodes/read";
+const FROM_DAEMON = ["pairing", "notes", "answers", "numbers"] as const;
 const store = await opening;
+
+type Writing = IDBPTransaction<Stores, typeof FROM_DAEMON, "readwrite">;
 
 export const megabytes = signal((await store.get("numbers", "megabytes")) ?? 50);
 /** When the notes were last the same as on the daemon. */
 export const keptAt = signal(await store.get("numbers", "keptAt"));
+/** When the first note was stored. The app may be closed before it has all of them. */
+export const firstKeptAt = signal(await store.get("numbers", "firstKeptAt"));
 export const keptCount = signal(0);
 
 let loading: Promise<Map<string, Note>> | undefined;
@@ -55,7 +61,8 @@ export async function noteTaken(entry: Entry): Promise<void> {
 export async function keep(address: string, response: Response, key: string | null): Promise<void> {
   const note = key === null ? undefined : (await keptNotes()).get(key);
   if (key === null) {
-    await store.put("answers", { address, body: await response.blob(), time: Date.now() });
+    const answer = { address, body: await response.blob(), time: Date.now() };
+    await whilePaired((transaction) => transaction.objectStore("answers").put(answer));
   } else if (!/^\/v1\/nodes\/[^/]+\/body$/.test(address)) {
     await put({ ...note, node: await response.json(), rank: Date.now() });
   } else if (note) {
@@ -125,7 +132,7 @@ async function fill(link: Link, wanted: Note[]): Promise<void> {
 }
 
 export async function noteFresh(time: number): Promise<void> {
-  await store.put("numbers", (keptAt.value = time), "keptAt");
+  await whilePaired((transaction) => transaction.objectStore("numbers").put((keptAt.value = time), "keptAt"));
 }
 
 export async function setSize(size: number): Promise<void> {
@@ -133,11 +140,27 @@ export async function setSize(size: number): Promise<void> {
   await trim();
 }
 
-/** Erases all that came from the daemon. */
+/** Erases the pairing and all that came from the daemon, at once: without a pairing, nothing would erase the rest. */
 export async function erase(): Promise<void> {
-  await drop([...(await keptNotes()).values()]);
-  await Promise.all([store.clear("notes"), store.clear("answers"), store.delete("numbers", "keptAt")]);
-  keptAt.value = undefined;
+  const transaction = store.transaction(FROM_DAEMON, "readwrite", DURABLE);
+  await Promise.all([
+    ...(["pairing", "notes", "answers"] as const).map((name) => transaction.objectStore(name).clear()),
+    ...(["keptAt", "firstKeptAt"] as const).map((name) => transaction.objectStore("numbers").delete(name)),
+    transaction.done,
+  ]);
+}
+
+/** Forgets what this tab has read of it. */
+export async function forget(): Promise<void> {
+  (await keptNotes()).clear();
+  [keptAt.value, firstKeptAt.value, keptCount.value] = [undefined, undefined, 0];
+}
+
+/** Stores something in one transaction, unless it comes after `erase`, perhaps of another tab. */
+async function whilePaired(write: (transaction: Writing) => Promise<unknown>): Promise<void> {
+  const transaction = store.transaction(FROM_DAEMON, "readwrite");
+  const written = transaction.objectStore("pairing").count().then((count) => count > 0 && write(transaction));
+  await Promise.all([written, transaction.done]);
 }
 
 async function trim(): Promise<void> {
@@ -151,7 +174,13 @@ async function trim(): Promise<void> {
 
 async function put(note: Note): Promise<void> {
   keptCount.value = (await keptNotes()).set(note.node.key, note).size;
-  await store.put("notes", note).catch(() => undefined); // a full phone keeps fewer notes
+  await whilePaired(async (transaction) => {
+    await transaction.objectStore("notes").put(note);
+    const numbers = transaction.objectStore("numbers");
+    const first = await numbers.get("firstKeptAt");
+    firstKeptAt.value = first ?? Date.now();
+    await (first ?? numbers.put(firstKeptAt.value, "firstKeptAt"));
+  }).catch(() => undefined); // a full phone keeps fewer notes
 }
 
 async function drop(gone: Note[]): Promise<void> {

@@ -5,7 +5,7 @@ import { isReachable } from "../api/client.ts";
 import { afterEvents, deliver } from "../api/events.ts";
 import { session } from "../api/session.ts";
 import { changesNodes } from "../api/use_answer.ts";
-import { erase, noteFresh, refresh } from "./kept.ts";
+import { erase, forget, noteFresh, refresh } from "./kept.ts";
 import { Link, type Standing } from "./link.ts";
 import { handIn, inTurn, leaveAtRelay, waiting } from "./outbox.ts";
 import { type Pairing, opening } from "./storage.ts";
@@ -74,9 +74,9 @@ export function send(): Promise<void> {
 /** Forgets the daemon and its notes. The outbox stays, for the next daemon. */
 export async function unpair(): Promise<void> {
   link.value?.close();
-  await inTurn(() => store.clear("pairing"));
+  await inTurn(erase);
   session.value = null;
-  await erase();
+  await forget();
 }
 
 /** Returns the first link that is proved. A relay that answers proves nothing. */

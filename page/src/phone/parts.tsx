@@ -7,7 +7,7 @@ import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressTo, go } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
-import { keptAt } from "./kept.ts";
+import { firstKeptAt, keptAt } from "./kept.ts";
 import { way } from "./linking.ts";
 import { capture, waiting } from "./outbox.ts";
 import { type Share, opening } from "./storage.ts";
@@ -28,7 +28,8 @@ export function useAge(): string {
     const timer = setInterval(() => tick(Date.now()), TICK_MS);
     return () => clearInterval(timer);
   }, []);
-  return keptAt.value === undefined ? words.noNotes : words.age(ago(new Date(keptAt.value).toISOString()));
+  const time = keptAt.value ?? firstKeptAt.value;
+  return time === undefined ? words.noNotes : words.age(ago(new Date(time).toISOString()));
 }
 
 export function tellKept(key: string): void {
