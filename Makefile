@@ -4,7 +4,8 @@
 SHELL := bash
 VENV := .venv
 PYTHON_HERE := $(VENV)/bin/python
-PIP := $(PYTHON_HERE) -m pip install --quiet --quiet --constraint constraints.txt
+# `make page` builds the page, so pip need not fetch Node.js for it.
+PIP := WITHOUT_PAGE=1 $(PYTHON_HERE) -m pip install --quiet --quiet --constraint constraints.txt
 RUNNING := $(VENV)/.installed-for-running
 RELAYING := $(VENV)/.installed-for-relaying
 DEVELOPING := $(VENV)/.installed-for-developing

@@ -68,7 +68,7 @@ def missing_page(site: Path = SITE) -> str | None:
     return (
         "This installation has no page for the browser: it was not built. Everything"
         " else works: the command line, the API and your other devices. To get it,"
-        f" install Node.js 18 or newer with npm, and run: {install_command()}"
+        f" run: {install_command()}"
     )
 
 

@@ -89,7 +89,8 @@ def shop(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def wheel(shop):
-    return shop.wheel("with-page")[0]
+    """A wheel that was built where no Node.js is."""
+    return shop.wheel("with-page", PATH=str(shop.place / "nothing"))[0]
 
 
 @pytest.fixture
@@ -133,12 +134,13 @@ def test_from_git_and_then_from_a_wheel(shop, wheel, home, installer):
         wait_until(lambda: daemon.api.get("/v1/search", q="leaking ceiling")["items"])
 
 
-def test_without_npm_it_says_at_once_why_there_is_no_page(shop, home):
+def test_if_npm_fails_it_says_at_once_why_there_is_no_page(shop, home):
     """The build fails, unless the person does without; then each start says so."""
     bare = str(home / "nothing")
-    built, told = shop.wheel("no-npm", is_right=False, PATH=bare)
+    offline = {"npm_config_offline": "true", "npm_config_cache": bare}
+    built, told = shop.wheel("no-registry", is_right=False, **offline)
     assert built is None
-    assert "npm is missing" in told
+    assert "The page of Fractality cannot be built" in told
     assert "WITHOUT_PAGE=1" in told
 
     built, _ = shop.wheel("no-page", PATH=bare, WITHOUT_PAGE="1")

@@ -18,7 +18,7 @@ async def test_without_files_it_says_how_to_build_them(tmp_path: Path) -> None:
         text = await answer.text()
 
     assert answer.status == 503
-    assert "install Node.js 18 or newer with npm, and run: make -C" in text
+    assert "To get it, run: make -C" in text
     assert "Everything else works" in text
 
 
