@@ -1,5 +1,7 @@
 """Holds what is agreed on the notes of a folder, and which ones need a look."""
 
+from collections.abc import Iterable
+
 import msgspec
 
 from crdt.ids import NodeKey
@@ -31,6 +33,10 @@ class Agreements:
         """Return which mark a file had when it was agreed on."""
         key = self.paths.get(path)
         return None if key is None else self.notes[key].file
+
+    def keys_at(self, paths: Iterable[str]) -> set[NodeKey]:
+        """Return the nodes of those of some files that are known."""
+        return {self.paths[path] for path in paths if path in self.paths}
 
     def save(self) -> None:
         """Store what is only in memory."""

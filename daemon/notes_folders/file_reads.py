@@ -56,7 +56,7 @@ class FileReads:
     def _take(self, actions: Sequence[TakeFile], nodes: dict[NodeKey, NodeNow]) -> None:
         read: list[ReadNote] = []
         for each in actions:
-            found = self._files.read(each.path)
+            found = self._read(each.path)
             if found is not None:
                 agreed = (
                     None if each.node is None else self._agreed.notes.get(each.node)
@@ -90,6 +90,15 @@ class FileReads:
             self._agreed.touched.add(taken.node)
         self._graph.follow_names(new, self._agreed.notes)
 
+    def _read(self, path: str) -> ReadNote | None:
+        found = self._files.read(path)
+        if found is None:
+            return None
+        if (mode := self._disk.mode(path, found.mark)) is None:
+            self._files.add([path])  # it has just changed again
+            return None
+        return msgspec.structs.replace(found, mode=mode)
+
     def _item(self, action: TakeFile, nodes: Mapping[NodeKey, NodeNow]) -> str:
         """Return the item for a file if it becomes a new node."""
         others = {k: e for k, e in self._agreed.notes.items() if k != action.node}
@@ -104,7 +113,7 @@ class FileReads:
 
         def files() -> Iterator[ReadNote]:
             for each in actions:
-                found = self._files.read(each.path)
+                found = self._read(each.path)
                 if found is not None:
                     digests[each.path] = content_digest(found.content)
                     if len(found.content) < _SMALL and len(held) < _MOST_HELD:

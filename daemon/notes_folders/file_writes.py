@@ -8,7 +8,8 @@ Rules of this file:
    look at all files.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
+from typing import Final
 
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import (
@@ -24,9 +25,11 @@ from daemon.notes_folders.disk.errors import (
     NameRefusedError,
     NoteChangedError,
 )
+from daemon.notes_folders.graph.node_modes import NEW_FILE
 from daemon.notes_folders.graph.notes_graph import NodeAsNote, NotesGraph
 from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.notes_folders.permissions import KnownFile, Permissions
 from daemon.notes_folders.planning import MoveFile, NodeNow, WriteFile
 
 
@@ -45,6 +48,7 @@ class FileWrites:
         self._graph = graph
         self._agreed = agreed
         self._files = files
+        self.permissions: Final = Permissions(disk, graph.intake.modes)
         self.refused: dict[str, NodeKey] = {}
         """Paths that the disk does not allow."""
         self.blocked: dict[NodeKey, tuple[str, str]] = {}
@@ -55,6 +59,7 @@ class FileWrites:
     def try_again(self) -> None:
         """Forget what could not be done: what was in its way may be gone."""
         self._agreed.touched.update(self.refused.values(), self.blocked)
+        self._agreed.touched |= self._agreed.keys_at(self.permissions.failed)
         self.refused, self.blocked = {}, {}
         self.is_surprised = False
 
@@ -127,7 +132,9 @@ class FileWrites:
         """Write nodes into their files."""
         asked = {each.node: each for each in actions}
         placing: list[tuple[AgreedNote, NodeAsNote]] = []
-        for written in self._graph.written(list(asked), self._agreed.notes):
+        notes = self._graph.written(list(asked), self._agreed.notes)
+        shared = self._graph.intake.modes.read(asked)  # not older than the texts
+        for written in notes:
             key = written.now.key
             known = self._agreed.notes.get(key)
             path = known.path if known else self._disk.spelt(asked[key].path)
@@ -142,10 +149,13 @@ class FileWrites:
                 continue
             try:
                 self._disk.check_reachable(path, is_new=known is None)
-                temporary = self._disk.prepare(path, written.content)
+                temporary = self._disk.prepare(path, written.content, shared[key])
             except (NameRefusedError, BlockedFileError) as error:
                 self._failed(error, key, path)
                 continue
+            if not agreed.digest:
+                modes = self.permissions.written(temporary, shared[key])
+                agreed = changed(agreed, modes=modes)
             self._disk.date(temporary, path, written.time_ms)
             planned = PlannedWrite(temporary, digest, written.now.state)
             placing.append((changed(agreed, planned=planned), written))
@@ -155,6 +165,18 @@ class FileWrites:
         )
         for agreed, _ in placing:
             self._place(agreed)
+
+    def follow_modes(self, keys: Iterable[NodeKey]) -> None:
+        """Let the modes of some files and their nodes follow each other."""
+        notes = self._agreed.notes
+        known = (notes[key] for key in keys if key in notes)
+        files = [KnownFile(e.node, e.path, e.file, e.modes) for e in known]
+        is_urgent = False
+        for key, modes in self.permissions.compare(files).items():
+            is_urgent |= modes != (notes[key].modes or NEW_FILE)
+            self._agreed.note(changed(notes[key], modes=modes))
+        if is_urgent:  # else after a kill nobody knows which side has changed since
+            self._agreed.save()
 
     def _place(self, agreed: AgreedNote) -> None:
         """Give a temporary file its name, unless the file there was changed."""

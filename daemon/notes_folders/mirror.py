@@ -96,7 +96,10 @@ class Mirror:
     @property
     def left_out(self) -> dict[str, str]:
         """Files that are not in step, with the reasons."""
-        return self._passed | dict(self._writes.blocked.values()) | self._reads.refused
+        unwritten = self._writes.permissions.failed | dict(
+            self._writes.blocked.values()
+        )
+        return self._passed | unwritten | self._reads.refused
 
     @property
     def remarks(self) -> Mapping[str, str]:
@@ -194,6 +197,7 @@ class Mirror:
         self._ignored.mark()
         self._disk.remove_leftovers()
         self._is_folding = self._disk.is_folding()
+        self._writes.permissions.begin()
         self._nodes = {each.key: each for each in self._graph.all_nodes()}
         # A kill may have left open which nodes are still as their files.
         for notes in in_groups([e for e in self._agreed.notes.values() if not e.state]):
@@ -265,12 +269,7 @@ class Mirror:
         self._reads.refused = {
             at: e for at, e in self._reads.refused.items() if at not in files
         }
-        for key in (
-            *touched,
-            *(self._agreed.paths[at] for at in files if at in self._agreed.paths),
-        ):
-            self._writes.blocked.pop(key, None)
-        self._carry_out(actions)
+        self._carry_out(actions, touched, files)
         return True
 
     def _known(self, files: Mapping[str, FileNow | None]) -> Known:
@@ -414,7 +413,15 @@ class Mirror:
             [at for at, why in self._reads.refused.items() if why == HELD]
         )
 
-    def _carry_out(self, actions: Sequence[NoteAction]) -> None:
+    def _carry_out(
+        self,
+        actions: Sequence[NoteAction],
+        touched: set[NodeKey],
+        files: Collection[str],
+    ) -> None:
+        """Do what was planned for some nodes and files."""
+        for key in touched | self._agreed.keys_at(files):
+            self._writes.blocked.pop(key, None)
         for each in actions:
             if isinstance(each, NoteSame):
                 self._agreed.note(
@@ -440,6 +447,7 @@ class Mirror:
         self._reads.take([e for e in actions if isinstance(e, TakeFile)], self._nodes)
         for written in in_groups([e for e in actions if isinstance(e, WriteFile)]):
             self._writes.write(written)
+        self._writes.follow_modes(touched | self._agreed.keys_at(files))
 
     def _files_moved(self, actions: Sequence[NoteMoved]) -> None:
         """Note new names of files; what their nodes follow is durable at once."""

@@ -9,6 +9,7 @@ Rules of this file:
 3. Nothing is read or written through a symbolic link, or by a name that the system
    misreads, as Windows does with a backslash, `a:b` and `NUL`.
 4. What is wrong with one file or subfolder is no fault of the folder.
+5. A temporary file is at no moment open to more people than the note will be.
 """
 
 import os
@@ -21,6 +22,7 @@ from contextlib import contextmanager, suppress
 from pathlib import Path, PurePosixPath
 from typing import BinaryIO, Final
 
+from crdt.graph.file_modes import READABLE
 from crdt.store.sources.notes_folders import (
     YOUNG,
     FileMark,
@@ -45,6 +47,7 @@ from daemon.notes_folders.disk.errors import (
     folder_faults,
 )
 from daemon.notes_folders.disk.ignore_file import IgnoreFile
+from daemon.notes_folders.disk.modes import PERMISSIONS, first_mode
 from daemon.notes_folders.disk.walk import files_below
 from daemon.notes_folders.note_paths import folded, item_at, second_version
 from daemon.sources import foreign_files
@@ -54,6 +57,7 @@ from fractality_client import platform
 
 MAX_NOTES: Final = 200_000
 _CHUNK_BYTES: Final = 1024 * 1024
+_NEW_FILE: Final = os.O_WRONLY | os.O_CREAT | os.O_EXCL
 _TICK_NS: Final = 2_100_000_000
 """Disks with FAT note times only to two seconds."""
 
@@ -99,6 +103,41 @@ class NotesDisk:
             return self.has(temporary.upper())
         finally:
             self.discard(temporary)
+
+    def allowed_mode(self) -> int | None:
+        """Return the bits that the umask leaves, None if the disk keeps no modes."""
+        probe = self._root / self.aside("probe")
+        with folder_faults():
+            file = platform.open_file(probe, _NEW_FILE, PERMISSIONS)
+        try:
+            allowed = os.fstat(file).st_mode & PERMISSIONS
+            for mode in (0o600, 0o744):
+                platform.set_mode(file, mode)
+                if os.fstat(file).st_mode & PERMISSIONS != mode:
+                    return None
+        except OSError:
+            return None
+        finally:
+            os.close(file)
+            self.discard(probe.name)
+        return allowed
+
+    def mode(self, path: str, mark: FileMark | None = None) -> int | None:
+        """Return the mode of a file; None if there is none, or not the marked one."""
+        try:
+            found = os.lstat(f"{self._root}/{path}")
+        except OSError:
+            return None
+        is_meant = stat.S_ISREG(found.st_mode) and (not mark or _is_marked(found, mark))
+        return found.st_mode & PERMISSIONS if is_meant else None
+
+    def set_mode(self, path: str, mark: FileMark, mode: int) -> None:
+        """Give the marked file a mode, or raise `NoteChangedError`."""
+        self.check_reachable(path)
+        with self._faults(), changes(), self._open(path) as file:
+            if not _is_marked(os.fstat(file.fileno()), mark):
+                raise NoteChangedError(CHANGED)
+            platform.set_mode(file.fileno(), mode)
 
     def scan(
         self,
@@ -235,11 +274,16 @@ class NotesDisk:
                         yield chunk
         self._check_same(path, mark)
 
-    def prepare(self, path: str, content: bytes) -> str:
-        """Write a temporary file beside a path, flushed; return its path."""
-        return self.prepare_large(path, [content])
+    def prepare(self, path: str, content: bytes, shared: int = READABLE) -> str:
+        """Write a temporary file beside a path, flushed; return its path.
 
-    def prepare_large(self, path: str, chunks: Iterable[bytes]) -> str:
+        It has the mode of the file there, as far as the `shared` mode allows.
+        """
+        return self.prepare_large(path, [content], shared)
+
+    def prepare_large(
+        self, path: str, chunks: Iterable[bytes], shared: int = READABLE
+    ) -> str:
         """Write a temporary file like `prepare`, never whole in memory."""
         temporary, folder = self.aside(path), PurePosixPath(path).parent
         self._check_way(path)
@@ -248,8 +292,7 @@ class NotesDisk:
         with self._faults():
             self._make_folder(folder)
             try:
-                with (self._root / temporary).open("xb") as file:
-                    self._keep_rights(path, file.fileno())
+                with self._create(temporary, self.mode(path), shared) as file:
                     for chunk in chunks:
                         self._advance()
                         file.write(chunk)
@@ -269,6 +312,8 @@ class NotesDisk:
         is none.
         """
         before = self._check_same(path, expected)
+        if before is not None:
+            self._narrow(temporary, path)
         # Not afterwards: somebody may have written another file there by then.
         found = self.mark(temporary)
         if found is None:
@@ -409,10 +454,19 @@ class NotesDisk:
         found = self.read(path, 1 << 30)
         return b"" if found is None else content_digest(found[1])
 
-    def _keep_rights(self, path: str, file: int) -> None:
-        """Let a new file be read by those who may read the one that it replaces."""
-        with suppress(OSError):  # there is none, or the disk knows no rights
-            platform.copy_rights(self._root / path, file)
+    def _create(self, path: str, replaced: int | None, shared: int) -> BinaryIO:
+        mode = first_mode(replaced, shared)
+        file = platform.open_file(self._root / path, _NEW_FILE, mode)
+        if replaced is not None:  # it may have more than the umask leaves
+            with suppress(OSError):  # not all disks keep modes
+                platform.set_mode(file, mode)
+        return open(file, "wb")
+
+    def _narrow(self, temporary: str, path: str) -> None:
+        """Keep a `chmod` that took something away since a file was prepared."""
+        own, other = self.mode(temporary), self.mode(path)
+        if own and other and own & ~other and (mark := self.mark(temporary)):
+            self.set_mode(temporary, mark, own & other)
 
     def aside(self, path: str) -> str:
         """Return a path for a temporary file beside another file.
@@ -484,6 +538,12 @@ def _rename_to_new(path: str, to: str) -> None:
 def _are_one(path: str, other: str) -> bool:
     """Whether the disk takes two names for that of one file."""
     return os.path.lexists(other) and os.path.samestat(os.lstat(path), os.lstat(other))
+
+
+def _is_marked(found: os.stat_result, mark: FileMark) -> bool:
+    """Whether a file is the marked one, whatever its name and its mode are now."""
+    now = FileMark(found.st_size, found.st_mtime_ns, found.st_ino % 2**64)
+    return mark.is_renamed(now)
 
 
 def _mark(file: str, found: os.stat_result) -> FileMark:

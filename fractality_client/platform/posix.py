@@ -73,9 +73,9 @@ def is_private(file: int | Path) -> bool:
     return not os.stat(file).st_mode & (stat.S_IRWXG | stat.S_IRWXO)
 
 
-def copy_rights(source: Path, file: int) -> None:
-    """Let those use a new file who may use the one that it will replace."""
-    os.fchmod(file, os.lstat(source).st_mode & 0o777)
+def set_mode(file: int, mode: int) -> None:
+    """Give an open file these permission bits, where the system has them."""
+    os.fchmod(file, mode)
 
 
 def give_to_owner(top: Path) -> None:

@@ -210,7 +210,7 @@ def means_held(error: OSError) -> bool:
     return is_open or error.winerror in {_SHARED, _LOCKED}
 
 
-def copy_rights(source: Path, file: int) -> None:
+def set_mode(file: int, mode: int) -> None:
     pass  # a new file inherits those of its folder
 
 

@@ -160,7 +160,7 @@ def restore_node(batch: WriteBatch, command: RestoreNode) -> Outcome:
 
 def put_unlisted(batch: WriteBatch, command: PutUnlisted) -> Outcome:
     """Stage metadata of a node that belongs to the program; None removes a name."""
-    limits.check_metadata(command.metadata)
+    limits.check_metadata(shown_metadata(command.metadata))
     batch.past.begin(UNDO_REQUEST)  # a person did not do it, and shall not undo it
     key, now = command.key, batch.now_ms
     number = batch.index.keys.number(key)

@@ -6,7 +6,7 @@ import apsw
 import msgspec
 
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import FileMark
+from crdt.store.sources.notes_folders import AgreedModes, FileMark
 
 
 class AgreedFile(msgspec.Struct, frozen=True, array_like=True):
@@ -18,6 +18,8 @@ class AgreedFile(msgspec.Struct, frozen=True, array_like=True):
     mark: FileMark
     hash: str
     """SHA-256 of the bytes that both had, as the node says it."""
+    modes: AgreedModes | None = None
+    """None if they were never compared."""
 
 
 def read_agreed_files(connection: apsw.Connection, folder: int) -> list[AgreedFile]:

@@ -77,6 +77,13 @@ class PlannedWrite(msgspec.Struct, frozen=True, array_like=True):
     node: bytes
 
 
+class AgreedModes(msgspec.Struct, frozen=True, array_like=True):
+    """The shared modes that a file and its node had last; a umask makes them differ."""
+
+    file: int
+    node: int
+
+
 class AgreedNote(msgspec.Struct, frozen=True, array_like=True):
     """What a file and its node were when they agreed last."""
 
@@ -91,6 +98,8 @@ class AgreedNote(msgspec.Struct, frozen=True, array_like=True):
     state: bytes
     """The digest of all of the node that the file shows; empty if it is not known."""
     planned: PlannedWrite | None = None
+    modes: AgreedModes | None = None
+    """None if they were never compared."""
 
 
 def content_digest(content: bytes) -> bytes:

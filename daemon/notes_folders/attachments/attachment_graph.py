@@ -7,6 +7,7 @@ are equal, and that is noted then.
 import posixpath
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import partial
+from typing import Final
 
 import msgspec
 
@@ -21,6 +22,7 @@ from crdt.graph.commands import (
     SetOrigin,
     TakeItem,
 )
+from crdt.graph.file_modes import READABLE, shared_mode
 from crdt.graph.origin import Origin, as_dated, file_time, origin_of, shown_metadata
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
@@ -31,7 +33,7 @@ from crdt.store.sources.agreed_files import (
     read_agreed_files,
     write_agreed_files,
 )
-from crdt.store.sources.notes_folders import FileMark, NotesFolder
+from crdt.store.sources.notes_folders import AgreedModes, FileMark, NotesFolder
 from daemon.files.described import FILE_FIELD, described_file
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import FILE_TYPE
@@ -39,6 +41,7 @@ from daemon.notes_folders.attachments.attachment_planning import (
     with_replaced,
 )
 from daemon.notes_folders.graph import first_meetings, old_copies
+from daemon.notes_folders.graph.node_modes import NodeModes
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import is_kept_attachment
 from daemon.sources.known_notes import found_by_others, moved_attachment
@@ -61,6 +64,7 @@ class NodeFile(msgspec.Struct, frozen=True):
     """See `attachment_planning.todo`."""
     time_ms: int = 0
     """When the file became like this."""
+    shared_mode: int = READABLE
 
 
 class AttachmentGraph:
@@ -79,6 +83,7 @@ class AttachmentGraph:
         self._settings = settings
         self._source = settings.source
         self._wall_ms = wall_ms
+        self.modes: Final = NodeModes(in_owner, settings, wall_ms)
         self._left: dict[str, NodeKey] = {}
         """The mixture that the file of an item has left."""
 
@@ -156,9 +161,17 @@ class AttachmentGraph:
             )
 
     def take(
-        self, item: str, key: NodeKey | None, metadata: Metadata, mark: FileMark
+        self,
+        item: str,
+        key: NodeKey | None,
+        metadata: Metadata,
+        mark: FileMark,
+        modes: tuple[int | None, AgreedModes | None],
     ) -> NodeKey:
-        """Let a node describe a file, a new one without a key; return its key."""
+        """Let a node describe a file, a new one without a key; return its key.
+
+        `modes` has the mode of the file, and what was agreed on it.
+        """
 
         def take(replica: Replica) -> NodeKey:
             put = PutNode(item, _label(item), FILE_TYPE, metadata)
@@ -172,6 +185,7 @@ class AttachmentGraph:
             digest = bytes.fromhex(metadata[FILE_FIELD]["hash"])
             own = as_dated(digest, mark.time_ns // 1_000_000)
             own |= first_meetings.birth_marks(replica, self._settings, node, item)
+            own |= self.modes.marks(replica, node, *modes)
             taking = list(self._taking(replica, item, put, own))
             if (left := self._left.pop(item, None)) is not None:
                 taking += moved_attachment(replica, left, node)
@@ -222,7 +236,8 @@ class AttachmentGraph:
         if file is None or not is_kept_attachment(origin.item):
             return None
         time_ms = file_time(node, bytes.fromhex(file.hash))
-        return NodeFile(node.key, origin.item, file.hash, file.before, time_ms)
+        mode = shared_mode(node.metadata)
+        return NodeFile(node.key, origin.item, file.hash, file.before, time_ms, mode)
 
     def _taking(
         self, replica: Replica, item: str, put: PutNode, own: Metadata

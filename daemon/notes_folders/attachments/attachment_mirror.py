@@ -21,6 +21,7 @@ from crdt.ids import NodeKey
 from crdt.store.sources.agreed_files import AgreedFile
 from crdt.store.sources.notes_folders import IGNORED, UNMARKED, FileMark
 from daemon.interchange.markdown.attachments import media_type_of
+from daemon.notes_folders.attachments.agreed_attachments import AgreedAttachments
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph, NodeFile
 from daemon.notes_folders.attachments.attachment_planning import (
     Todo,
@@ -35,6 +36,7 @@ from daemon.notes_folders.disk.errors import (
     NameRefusedError,
     NoteChangedError,
 )
+from daemon.notes_folders.graph.node_modes import NEW_FILE
 from daemon.notes_folders.note_paths import (
     folded,
     is_kept_attachment,
@@ -42,6 +44,7 @@ from daemon.notes_folders.note_paths import (
     local_path,
 )
 from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.notes_folders.permissions import Permissions
 from daemon.notes_folders.settled_files import SettlingFiles
 from daemon.sources.vanishing import GoneNotes, Question
 
@@ -82,21 +85,24 @@ class AttachmentMirror:
         self._awake_ms = awake_ms
         self._is_begun = self._must_look = False
         self._is_folding = False
-        self._agreed: dict[NodeKey, AgreedFile] = {}
-        self._paths: dict[str, NodeKey] = {}
+        self._agreed = AgreedAttachments(graph)
         self._nodes: dict[NodeKey, NodeFile] = {}
         self._items: dict[str, NodeKey] = {}
         """By the paths that their items have on this system."""
-        self._touched: set[NodeKey] = set()
-        self._files = SettlingFiles(disk, self._agreed_mark, awake_ms, SETTLED_MS)
-        self._unsaved: dict[NodeKey, AgreedFile | None] = {}
+        self._files = SettlingFiles(disk, self._agreed.mark_at, awake_ms, SETTLED_MS)
         self._leaving: dict[str, AgreedFile] = {}
         """Files that are not there any more, by their hashes."""
         self._removals: list[tuple[Todo, AgreedFile]] = []
         """What is gone on one side; with `Todo.TAKE`, files that are empty now."""
         self._question = Question(awake_ms)
-        self.left_out: dict[str, str] = {}
+        self._permissions = Permissions(disk, graph.modes)
+        self._named: dict[str, str] = {}
         """Files that are only on one side, with the reasons."""
+
+    @property
+    def left_out(self) -> dict[str, str]:
+        """Files that are not in step, with the reasons."""
+        return self._permissions.failed | self._named
 
     @property
     def gone(self) -> GoneNotes | None:
@@ -109,9 +115,9 @@ class AttachmentMirror:
 
     def unread(self) -> list[str]:
         """Return the files that are left out with what was saved in them."""
-        marks = ((path, self._disk.mark(path)) for path in self.left_out)
+        marks = ((path, self._disk.mark(path)) for path in self._named)
         return [
-            path for path, mark in marks if mark and mark != self._agreed_mark(path)
+            path for path, mark in marks if mark and mark != self._agreed.mark_at(path)
         ]
 
     def files_changed(self, paths: Iterable[str]) -> None:
@@ -120,7 +126,7 @@ class AttachmentMirror:
 
     def nodes_changed(self, keys: Iterable[NodeKey]) -> None:
         """Look at some nodes again."""
-        self._touched.update(keys)
+        self._agreed.touched.update(keys)
 
     def answer(self, *, are_deleted: bool) -> None:
         """Say what `gone` means: the files were deleted, or they shall come back."""
@@ -132,7 +138,7 @@ class AttachmentMirror:
 
     def _look_at_all(self) -> None:
         self._must_look = False
-        marks = {each.path: each.mark for each in self._agreed.values()}
+        marks = {each.path: each.mark for each in self._agreed.files.values()}
         found = self._disk.scan(is_kept_attachment)
         self.files_changed(
             path
@@ -155,17 +161,21 @@ class AttachmentMirror:
                 self._begin()
             if self._must_look:
                 self._look_at_all()
-            self._follow_nodes()
+            touched = self._follow_nodes()
             self._removals = []
-            for path, reason in self.left_out.items():
+            for path, reason in self._named.items():
                 if reason in _PASSING:
                     self._files.add([path])
-            for path in self._settled():
+            settled = self._settled()
+            for path in settled:
                 if is_ended() or self._disk.ignore.is_outdated():
                     break
                 del self._files.seen[path]
                 self._compare(path)
             self._remove()
+            self._agreed.follow_modes(
+                self._permissions, {*touched, *map(self._agreed.paths.get, settled)}
+            )
             self.save()
             is_complete = True
         finally:
@@ -175,19 +185,17 @@ class AttachmentMirror:
     def _begin(self) -> None:
         """Learn what was agreed, and compare everything with it."""
         self._disk.remove_leftovers()
-        self._agreed, self._paths, self._unsaved = {}, {}, {}
         self._nodes, self._items, self._files.seen = {}, {}, {}
-        self._is_folding, self.left_out = self._disk.is_folding(), {}
-        for each in self._graph.agreed():
-            self._agreed[each.node] = each
-            self._paths[each.path] = each.node
+        self._is_folding, self._named = self._disk.is_folding(), {}
+        self._permissions.begin()
+        for each in self._agreed.load():
             if self._is_ignored(each.path) and each.mark != IGNORED:
-                self._agree(replace(each, mark=IGNORED))
+                self._agreed.agree(replace(each, mark=IGNORED))
         self.save()
-        if not self._agreed:
+        if not self._agreed.files:
             self._join()
         self._graph.joined()
-        self._touched = {*self._graph.all_keys(), *self._agreed}
+        self._agreed.touched = {*self._graph.all_keys(), *self._agreed.files}
         self._must_look = True
 
     def _join(self) -> None:
@@ -198,42 +206,43 @@ class AttachmentMirror:
                 if (mark := self._disk.mark(path)) is not None:
                     file = self._hash(path, mark, None)
                     for key, had in nodes.items():
-                        if key not in self._agreed and is_known(file, had):
-                            self._agree(AgreedFile(key, path, mark, file))
+                        if key not in self._agreed.files and is_known(file, had):
+                            self._agreed.agree(AgreedFile(key, path, mark, file))
                             break
         self.save()
 
-    def _follow_nodes(self) -> None:
-        """Learn how the nodes are that may have changed, and look at their files."""
-        touched, self._touched = self._touched, set()
+    def _follow_nodes(self) -> set[NodeKey]:
+        """Return the nodes that may have changed, and look at their files."""
+        touched, self._agreed.touched = self._agreed.touched, set()
         found = self._graph.nodes(touched) if touched else {}
-        lost = (touched - found.keys()) & self._agreed.keys()
+        lost = (touched - found.keys()) & self._agreed.files.keys()
         for key in self._graph.mixtures(
-            {e: item_at(self._agreed[e].path) for e in lost}
+            {e: item_at(self._agreed.files[e].path) for e in lost}
         ):
-            self._files.add([self._agreed[key].path])
-            self._forget(self._agreed[key])
+            self._files.add([self._agreed.files[key].path])
+            self._agreed.forget(self._agreed.files[key])
         for key in touched:
             before, now = self._nodes.pop(key, None), found.get(key)
             if before is not None and self._items.get(local_path(before.item)) == key:
                 del self._items[local_path(before.item)]
-            if before is not None and self.left_out:
+            if before is not None and self._named:
                 self.files_changed(
-                    self.left_out.keys() & {self._disk.spelt(local_path(before.item))}
+                    self._named.keys() & {self._disk.spelt(local_path(before.item))}
                 )
             if now is not None:
                 self._nodes[key] = now
                 # Two devices may have given an item to two nodes while apart.
                 name = local_path(now.item)
                 self._items[name] = min(key, self._items.get(name, key))
-            agreed = self._agreed.get(key)
+            agreed = self._agreed.files.get(key)
             if agreed and now and self._has_left_ignored(agreed, now):
-                self._forget(agreed)
+                self._agreed.forget(agreed)
                 agreed = None
             if agreed is not None and (now is None or _differ(agreed, now)):
                 self._files.add([agreed.path])
             elif agreed is None and now is not None:
                 self._files.add([self._disk.spelt(local_path(now.item))])
+        return touched
 
     def _is_ignored(self, path: str) -> bool:
         return self._disk.ignore.rules.ignores(path)
@@ -248,38 +257,40 @@ class AttachmentMirror:
             del self._files.seen[path]
         now_ms = self._awake_ms()
         found = {path: self._files.look(path, now_ms) for path in [*self._files.seen]}
-        gone = (self._paths.get(path) for path, (mark, _) in found.items() if not mark)
-        self._leaving = {self._agreed[e].hash: self._agreed[e] for e in gone if e}
+        gone = (
+            self._agreed.paths.get(path)
+            for path, (mark, _) in found.items()
+            if not mark
+        )
+        self._leaving = {
+            self._agreed.files[e].hash: self._agreed.files[e] for e in gone if e
+        }
         # A disk may spell a name in another way than the graph.
         coming = {item_at(path) for path, (mark, _) in found.items() if mark}
         return [
             path
             for path, (mark, is_settled) in found.items()
-            if is_settled and (mark or path in self._paths or path not in coming)
+            if is_settled and (mark or path in self._agreed.paths or path not in coming)
         ]
-
-    def _agreed_mark(self, path: str) -> FileMark | None:
-        key = self._paths.get(path)
-        return None if key is None else self._agreed[key].mark
 
     def _next_ms(self) -> int | None:
         if self._disk.ignore.is_outdated():
             return ignore_file.SETTLED_MS
         if self.gone is not None:
             return _RETRY_MS
-        if self._touched:
+        if self._agreed.touched:
             return 1
         next_ms = self._files.next_ms()
         return next_ms or (
-            None if _PASSING.isdisjoint(self.left_out.values()) else _RETRY_MS
+            None if _PASSING.isdisjoint(self._named.values()) else _RETRY_MS
         )
 
     def _compare(self, path: str) -> None:
         """Do what follows from the three states of a file."""
-        self.left_out.pop(path, None)
+        self._named.pop(path, None)
         mark = self._disk.mark(path)
-        key = self._paths.get(path)
-        agreed = None if key is None else self._agreed[key]
+        key = self._agreed.paths.get(path)
+        agreed = None if key is None else self._agreed.files[key]
         if key is None or key not in self._nodes:
             key = self._items.get(item_at(path))
         node = None if key is None else self._nodes[key]
@@ -287,18 +298,20 @@ class AttachmentMirror:
             if mark is None and (agreed or node):
                 self._disk.check_reachable(path, is_new=agreed is None)
             if mark is None and (agreed or node) and self._disk.has(path):
-                self.left_out[path] = _TAKEN
-            elif agreed is None and key in self._agreed:
-                self._meet(path, mark, self._agreed[key])
+                self._named[path] = _TAKEN
+            elif agreed is None and key in self._agreed.files:
+                self._meet(path, mark, self._agreed.files[key])
             elif agreed is None and node is None and mark is not None:
                 self._take_new(path, mark)
             elif agreed is None and node is not None and self._spelt_else(path):
-                self.left_out[path] = _TAKEN
+                self._named[path] = _TAKEN
             elif agreed is None or node is None:
                 self._do(path, mark, agreed, node)
             elif mark is not None:
                 self._do(*self._follow_item(agreed, node, mark), agreed, node)
-            elif (to := self._disk.spelt(local_path(node.item))) in self._paths or (
+            elif (
+                to := self._disk.spelt(local_path(node.item))
+            ) in self._agreed.paths or (
                 self._is_ignored(to) or self._disk.mark(to) is None
             ):
                 self._do(path, None, agreed, node)
@@ -311,19 +324,19 @@ class AttachmentMirror:
         try:
             yield
         except BlockedFileError as error:
-            self.left_out[path] = str(error)
+            self._named[path] = str(error)
         except NoteChangedError:
             self._files.seen[path] = None
         except NameRefusedError:
-            self.left_out[path] = _REFUSED
+            self._named[path] = _REFUSED
         except NotFoundError:
-            self.left_out[path] = _ELSEWHERE
+            self._named[path] = _ELSEWHERE
         except RefusedError as error:
-            self.left_out[path] = str(error)
+            self._named[path] = str(error)
 
     def _spelt_else(self, path: str) -> str | None:
         """Return the known file for whose name the disk takes this one, if any."""
-        same, known = folded(path), self._paths if self._is_folding else ()
+        same, known = folded(path), self._agreed.paths if self._is_folding else ()
         return next((each for each in known if folded(each) == same), None)
 
     def _meet(self, path: str, mark: FileMark | None, known: AgreedFile) -> None:
@@ -337,7 +350,7 @@ class AttachmentMirror:
             self._keep_both(path, mark, file)
             self.files_changed([known.path])
             return
-        self._agree(replace(known, path=path, mark=UNMARKED))
+        self._agreed.agree(replace(known, path=path, mark=UNMARKED))
         self._files.seen[path] = None
 
     def _hash(self, path: str, mark: FileMark, agreed: AgreedFile | None) -> str:
@@ -361,13 +374,13 @@ class AttachmentMirror:
         has_node = None if node is None else node.hash
         match todo(known, file, has_node, () if node is None else node.before):
             case Todo.AGREE if node and mark:
-                self._agree(AgreedFile(node.key, path, mark, node.hash))
+                self._agreed.agree(AgreedFile(node.key, path, mark, node.hash))
             case Todo.FORGET if agreed:
-                self._forget(agreed)
+                self._agreed.forget(agreed)
             case Todo.REMOVE_FILE | Todo.REMOVE_NODE if (
                 agreed and agreed.mark == IGNORED
             ):
-                self._forget(agreed)  # the side that is gone comes back
+                self._agreed.forget(agreed)  # the side that is gone comes back
                 self._files.seen[path] = None
             case Todo.TAKE if mark and agreed and node and mark.size == 0:
                 self._removals.append((Todo.TAKE, agreed))
@@ -378,34 +391,42 @@ class AttachmentMirror:
             case Todo.KEEP_BOTH if mark and file:
                 self._keep_both(path, mark, file)
             case Todo.REMOVE_FILE if agreed and mark:
-                self._agree(replace(agreed, path=path, mark=mark))
-                self._removals.append((Todo.REMOVE_FILE, self._agreed[agreed.node]))
+                self._agreed.agree(replace(agreed, path=path, mark=mark))
+                self._removals.append(
+                    (Todo.REMOVE_FILE, self._agreed.files[agreed.node])
+                )
             case Todo.REMOVE_NODE if agreed:
                 self._removals.append((Todo.REMOVE_NODE, agreed))
             case _:
                 pass
 
     def _take(self, path: str, mark: FileMark, node: NodeFile | None) -> None:
+        mode = self._disk.mode(path)  # `chunks` fails if it is another one by then
         metadata = self._bytes.add(self._disk.chunks(path, mark), media_type_of(path))
         item = item_at(path) if node is None else node.item
-        key = self._graph.take(item, None if node is None else node.key, metadata, mark)
-        self._touched.add(key)
-        self._agree(AgreedFile(key, path, mark, metadata["file"]["hash"]))
+        known = None if node is None else node.key
+        agreed = (
+            self._agreed.files[known].modes if known in self._agreed.files else NEW_FILE
+        )
+        key = self._graph.take(item, known, metadata, mark, (mode, agreed))
+        self._agreed.touched.add(key)
+        self._agreed.agree(AgreedFile(key, path, mark, metadata["file"]["hash"]))
 
     def _write(self, path: str, mark: FileMark | None, node: NodeFile) -> None:
         hashed = hashlib.sha256()
         chunks = _hashing(self._bytes.read(node.hash), hashed)
-        temporary = self._disk.prepare_large(path, chunks)
+        temporary = self._disk.prepare_large(path, chunks, node.shared_mode)
         if hashed.hexdigest() != node.hash:  # any program may write such a node
             self._disk.discard(temporary)
             raise InvalidError("file", "its thought does not describe it rightly")
+        modes = None if mark else self._permissions.written(temporary, node.shared_mode)
         self._disk.date(temporary, path, node.time_ms)
         try:
             placed = self._disk.place(temporary, path, mark)
         except BaseException:
             self._disk.discard(temporary)
             raise
-        self._agree(AgreedFile(node.key, path, placed, node.hash))
+        self._agreed.agree(AgreedFile(node.key, path, placed, node.hash, modes))
 
     def _keep_both(self, path: str, mark: FileMark, file: str) -> None:
         """Give a file another name. It is a new one then, and the other one is written.
@@ -419,11 +440,11 @@ class AttachmentMirror:
         elif self._hash(other, there, None) == file:
             self._disk.remove(path, mark)
         else:
-            self.left_out[path] = _TAKEN
+            self._named[path] = _TAKEN
             return
-        key = self._paths.get(path)
+        key = self._agreed.paths.get(path)
         if key is not None:
-            self._forget(self._agreed[key])
+            self._agreed.forget(self._agreed.files[key])
         self.files_changed([path, other])
 
     def _take_new(self, path: str, mark: FileMark) -> None:
@@ -432,15 +453,15 @@ class AttachmentMirror:
         if (other := self._spelt_else(path)) is not None:
             if not self._disk.is_listed(path):
                 return  # that is a former name of the other one
-            known = self._agreed[self._paths[other]]
+            known = self._agreed.files[self._agreed.paths[other]]
             self._files.add([path])
         node = None if known is None else self._nodes.get(known.node)
         if known is None or node is None or (not other and self._disk.has(known.path)):
             self._take(path, mark, None)
             return
         self._graph.rename(node.key, item_at(path))
-        self._touched.add(node.key)
-        self._agree(replace(known, path=path, mark=UNMARKED if other else mark))
+        self._agreed.touched.add(node.key)
+        self._agreed.agree(replace(known, path=path, mark=UNMARKED if other else mark))
 
     def _follow_item(
         self, agreed: AgreedFile, node: NodeFile, mark: FileMark
@@ -453,25 +474,25 @@ class AttachmentMirror:
             return path, mark
         to = self._disk.spelt(name)
         if self._disk.has(to) and folded(to) != folded(path):
-            self.left_out[path] = _TAKEN
+            self._named[path] = _TAKEN
             return path, mark
         try:
             self._disk.move(path, to, mark)
         except BlockedFileError:
             raise
         except (NameRefusedError, NoteChangedError):
-            self.left_out[path] = _TAKEN
+            self._named[path] = _TAKEN
             return path, mark
         moved = self._disk.mark(to) or mark
         known = moved if agreed.mark == mark and mark.is_renamed(moved) else UNMARKED
-        self._agree(AgreedFile(node.key, to, known, agreed.hash))
+        self._agreed.agree(AgreedFile(node.key, to, known, agreed.hash))
         return to, moved
 
     def _remove(self) -> None:
         """Remove what is gone on the other side, unless it may be an accident."""
         self._removals = self._certain_removals()
         is_in_graph = any(what is Todo.REMOVE_FILE for what, _ in self._removals[:1])
-        gone = GoneNotes(len(self._removals), len(self._agreed), is_in_graph)
+        gone = GoneNotes(len(self._removals), len(self._agreed.files), is_in_graph)
         are_deleted = self._question.are_deleted(gone)
         if are_deleted is False:
             self._bring_back()
@@ -490,7 +511,7 @@ class AttachmentMirror:
         removals = [
             (what, each)
             for what, each in self._removals
-            if self._agreed.get(each.node) is each
+            if self._agreed.files.get(each.node) is each
         ]
         nodes = [each.node for what, each in removals if what is Todo.REMOVE_FILE]
         deleted = self._graph.deleted(nodes)
@@ -500,9 +521,9 @@ class AttachmentMirror:
             if what is not Todo.REMOVE_FILE:
                 certain.append((what, each))
             elif each.node not in deleted:
-                self.left_out[each.path] = _NO_FILE
+                self._named[each.path] = _NO_FILE
             elif had and not is_known(each.hash, had):
-                self._forget(each)
+                self._agreed.forget(each)
                 self._files.seen[each.path] = None
             else:
                 certain.append((what, each))
@@ -517,23 +538,23 @@ class AttachmentMirror:
             with self._alone(agreed.path):
                 if what is Todo.REMOVE_FILE:
                     self._disk.remove(agreed.path, agreed.mark)
-                    self._forget(agreed)
+                    self._agreed.forget(agreed)
                 elif (mark := self._empty(agreed.path)) is not None:
                     self._take(agreed.path, mark, self._nodes[agreed.node])
         if nodes:
             self._graph.remove(nodes)
-            self._touched.update(nodes)
+            self._agreed.touched.update(nodes)
             for key in nodes:
-                self._forget(self._agreed[key])
+                self._agreed.forget(self._agreed.files[key])
 
     def _bring_back(self) -> None:
         """Let files that are gone on one side come back from the other one."""
         keys = [each.node for what, each in self._removals if what is Todo.REMOVE_FILE]
         self._graph.restore(keys)
-        self._touched.update(keys)
+        self._agreed.touched.update(keys)
         for what, agreed in self._removals:
             if what is Todo.REMOVE_NODE:
-                self._forget(agreed)
+                self._agreed.forget(agreed)
                 self._files.seen[agreed.path] = None
             elif what is Todo.TAKE and (mark := self._empty(agreed.path)) is not None:
                 with self._alone(agreed.path):
@@ -547,25 +568,9 @@ class AttachmentMirror:
         self._files.seen[path] = None
         return None
 
-    def _agree(self, agreed: AgreedFile) -> None:
-        other = self._paths.get(agreed.path, agreed.node)
-        if other != agreed.node:
-            self._forget(self._agreed[other])
-            self._touched.add(other)
-        if agreed.node in self._agreed:
-            self._forget(self._agreed[agreed.node])
-        self._agreed[agreed.node] = self._unsaved[agreed.node] = agreed
-        self._paths[agreed.path] = agreed.node
-
-    def _forget(self, agreed: AgreedFile) -> None:
-        del self._agreed[agreed.node], self._paths[agreed.path]
-        self._unsaved[agreed.node] = None
-
     def save(self) -> None:
         """Store what is only in memory."""
-        unsaved, self._unsaved = self._unsaved, {}
-        files = [each for each in unsaved.values() if each is not None]
-        self._graph.save(files, [key for key, each in unsaved.items() if each is None])
+        self._agreed.save()
 
 
 def _hashing(chunks: Iterable[bytes], hashed: "hashlib._Hash") -> Iterator[bytes]:

@@ -16,6 +16,7 @@ from crdt.graph.commands import (
     RestoreNode,
     SaidItem,
 )
+from crdt.graph.file_modes import SHARED, as_mode
 from crdt.graph.origin import as_dated, origin_of
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
@@ -32,6 +33,7 @@ from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph import first_meetings
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.graph.former_texts import text_before
+from daemon.notes_folders.graph.node_modes import NEW_FILE, NodeModes
 from daemon.notes_folders.graph.remarks import Remarks
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import item_at
@@ -58,6 +60,7 @@ class ReadNote(msgspec.Struct, frozen=True):
     """What was agreed on before, None for a new file."""
     item: str = ""
     """The item of a new file, if it is not what its path says."""
+    mode: int | None = None
 
 
 class FileIntake:
@@ -77,6 +80,7 @@ class FileIntake:
         self._wall_ms = wall_ms
         self._pulsed_ms: dict[NodeKey, int] = {}
         self.remarks: Final = Remarks(in_owner, source)
+        self.modes: Final = NodeModes(in_owner, settings, wall_ms)
 
     def take(
         self, read: Sequence[ReadNote]
@@ -120,7 +124,10 @@ class FileIntake:
 
         def files() -> Iterator[ArchivedFile]:
             for each in read:
-                reading.own[item_at(each.path)] = _dated(each)
+                own = _dated(each)
+                if each.mode is not None and self.modes.allowed is not None:
+                    own |= as_mode({}, each.mode & SHARED)
+                reading.own[item_at(each.path)] = own
                 yield ArchivedFile(item_at(each.path), each.content)
 
         for step in reading.steps(reader.commands(files(), reading.known)):
@@ -172,8 +179,7 @@ class FileIntake:
         said, is_alone = self._said(replica, item, read.content, agreed)
         own = partial(self._own, replica, read, item, is_new=agreed is None)
         taken = notes.take(ArchivedFile(item, read.content), own)
-        digest = content_digest(read.content)
-        found = AgreedNote(taken.key, item, read.path, read.mark, digest, b"")
+        found = _agreement(read, taken.key, item, agreed)
         contents = [(taken.key, read.content)]
         gone = [] if read.agreed is None else [read.agreed.node]
         commands = [notes.with_former_links(said, taken), *taken.commands]
@@ -213,9 +219,14 @@ class FileIntake:
         """Return what the node of a file learns about it, beside what it says."""
         if is_new or read.agreed is None:
             made = first_meetings.birth_marks(replica, self._settings, key, item)
-            return _dated(read) | made
+            return (
+                _dated(read)
+                | made
+                | self.modes.marks(replica, key, read.mode, NEW_FILE)
+            )
         is_late = abs(self._wall_ms() - read.mark.time_ns // 1_000_000) > _LATE_MS
         edited = first_meetings.edit_marks(replica, read.agreed, read.mark)
+        edited |= self.modes.marks(replica, key, read.mode, read.agreed.modes)
         return edited | (_dated(read) if is_late else {})
 
     def _said(
@@ -257,6 +268,14 @@ class FileIntake:
         )
         digest = content_digest(read.content)
         return item in keys and given is not None and given.content == digest
+
+
+def _agreement(
+    read: ReadNote, key: NodeKey, item: str, before: AgreedNote | None
+) -> AgreedNote:
+    """Return the agreement on a file whose node may have other changes, too."""
+    digest, modes = content_digest(read.content), before.modes if before else None
+    return AgreedNote(key, item, read.path, read.mark, digest, b"", modes=modes)
 
 
 def _item_of(replica: Replica, read: ReadNote) -> str:

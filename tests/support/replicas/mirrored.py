@@ -10,6 +10,7 @@ from typing import TypeVar
 
 from crdt.errors import NotFoundError
 from crdt.graph.commands import Executable
+from crdt.graph.file_modes import READABLE
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
@@ -55,10 +56,10 @@ class MortalDisk(NotesDisk):
             self._tick()
         return super().mark(path)
 
-    def prepare(self, path: str, content: bytes) -> str:
+    def prepare(self, path: str, content: bytes, shared: int = READABLE) -> str:
         if set(path) & set(self._refused):
             raise NameRefusedError(path)
-        temporary = super().prepare(path, content)
+        temporary = super().prepare(path, content, shared)
         try:
             self._tick()
         except KilledError:

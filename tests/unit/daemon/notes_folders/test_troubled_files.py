@@ -91,7 +91,7 @@ def test_a_troubled_folder_costs_only_itself(
     """It is named, nothing is deleted, all else goes on, and it follows later."""
     (laptop, phone), dice = two, random.Random(seed)
     for path in (laptop.folder.parent, laptop.folder, *laptop.folder.rglob("*")):
-        path.chmod(0o777)
+        path.chmod(0o777 if path.is_dir() else 0o666)
     mend = trouble(laptop.folder / "a")
     phone.write("a/tea.md", "Green.\n")
     for number, path in enumerate(dice.sample(FILES[1:], 4)):

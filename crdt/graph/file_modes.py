@@ -1,0 +1,37 @@
+"""Says in the metadata of a node who may read its file, and whether it can be run.
+
+A *shared mode* is the part of a file's mode that all devices share: whether its group
+and others may read it, and whether its owner may execute it. Devices that know nothing
+of this keep these metadata, as they do all of the program.
+"""
+
+import stat
+from typing import Final
+
+from crdt.graph.origin import PROGRAM
+from crdt.graph.records import Metadata
+
+READABLE: Final = stat.S_IRGRP | stat.S_IROTH
+"""The shared mode of a file whose node says nothing."""
+SHARED: Final = READABLE | stat.S_IXUSR
+_PRIVATE: Final = f"{PROGRAM}private"
+"""The bits of `READABLE` that the file lacks."""
+_EXECUTABLE: Final = f"{PROGRAM}executable"
+"""A name of its own, so that two changes on devices that are apart both count."""
+
+
+def shared_mode(metadata: Metadata) -> int:
+    """Return the shared mode of a node; no other bit can come from another device."""
+    private = metadata.get(_PRIVATE, 0)
+    readable = READABLE & ~private if isinstance(private, int) else 0
+    return readable | (stat.S_IXUSR if metadata.get(_EXECUTABLE) is True else 0)
+
+
+def as_mode(before: Metadata, mode: int) -> Metadata:
+    """Return the metadata that give a node this shared mode; none if it has it."""
+    changed, marks = shared_mode(before) ^ mode, dict[str, object]()
+    if changed & READABLE:
+        marks[_PRIVATE] = READABLE & ~mode
+    if changed & stat.S_IXUSR:
+        marks[_EXECUTABLE] = bool(mode & stat.S_IXUSR)
+    return marks

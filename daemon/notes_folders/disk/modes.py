@@ -1,0 +1,39 @@
+"""Computes the modes of files from the shared modes of their nodes."""
+
+import stat
+from typing import Final
+
+from crdt.graph.file_modes import READABLE
+
+PERMISSIONS: Final = 0o777
+"""Setuid, setgid and the sticky bit are never set."""
+_EXECUTE: Final = 0o111
+_CLASSES: Final = {stat.S_IRGRP: stat.S_IRWXG, stat.S_IROTH: stat.S_IRWXO}
+
+
+def first_mode(replaced: int | None, shared: int) -> int:
+    """Return the mode for a new file; the system takes the umask from it.
+
+    `replaced` is the mode of the file whose place it takes, if there is one.
+    """
+    usual = PERMISSIONS if shared & stat.S_IXUSR else PERMISSIONS & ~_EXECUTE
+    mode = usual if replaced is None else replaced & PERMISSIONS
+    return mode & ~_classes(READABLE & ~shared)
+
+
+def changed_mode(mode: int, changed: int, shared: int, allowed: int) -> int:
+    """Return a mode in which the `changed` bits follow a shared mode.
+
+    It gets no bit that is not `allowed` by the umask.
+    """
+    mode &= PERMISSIONS & ~_classes(changed & ~shared)
+    if changed & stat.S_IXUSR:
+        readers = (mode & 0o444) >> 2
+        mode = mode | (readers & allowed) if shared & stat.S_IXUSR else mode & ~_EXECUTE
+    as_owner = (mode >> 6) * _EXECUTE
+    return mode | (_classes(changed & shared) & as_owner & allowed)
+
+
+def _classes(readable: int) -> int:
+    """Return all bits of the group, or of others, if their bit to read is given."""
+    return sum(bits for read, bits in _CLASSES.items() if readable & read)

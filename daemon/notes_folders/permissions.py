@@ -1,0 +1,76 @@
+"""Keeps the modes of files in step with their nodes, for notes and attachments."""
+
+from collections.abc import Sequence
+
+import msgspec
+
+from crdt.graph.file_modes import SHARED
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import AgreedModes, FileMark
+from daemon.notes_folders.disk.errors import BlockedFileError, NoteChangedError
+from daemon.notes_folders.disk.modes import changed_mode
+from daemon.notes_folders.graph.node_modes import NodeModes
+from daemon.notes_folders.in_owner import in_groups
+from daemon.notes_folders.notes_disk import NotesDisk
+
+
+class KnownFile(msgspec.Struct, frozen=True):
+    """A note or an attachment, as it was agreed on."""
+
+    node: NodeKey
+    path: str
+    mark: FileMark
+    modes: AgreedModes | None
+
+
+class Permissions:
+    """The modes of the files of one mirror. All methods block."""
+
+    def __init__(self, disk: NotesDisk, nodes: NodeModes) -> None:
+        """Compare nothing before `begin`."""
+        self._disk = disk
+        self._nodes = nodes
+        self.failed: dict[str, str] = {}
+        """Files that cannot get their modes, with the reasons."""
+
+    def begin(self) -> None:
+        """Find out whether the disk keeps modes."""
+        self._nodes.allowed, self.failed = self._disk.allowed_mode(), {}
+
+    def written(self, temporary: str, shared: int) -> AgreedModes | None:
+        """Return what is agreed on a file that replaces none, and has `shared`."""
+        mode = None if self._nodes.allowed is None else self._disk.mode(temporary)
+        return None if mode is None else AgreedModes(mode & SHARED, shared)
+
+    def compare(self, files: Sequence[KnownFile]) -> dict[NodeKey, AgreedModes]:
+        """Let files and nodes follow each other; return the agreements that changed.
+
+        A file that was edited or replaced since must be read first: it may be another
+        note, and have the mode of that one.
+        """
+        allowed, agreed = self._nodes.allowed, dict[NodeKey, AgreedModes]()
+        if allowed is None:
+            return agreed
+        for group in in_groups(files):
+            found = ((each, self._disk.mode(each.path, each.mark)) for each in group)
+            known = {e.node: (e, mode) for e, mode in found if mode is not None}
+            asked = {key: (mode, each.modes) for key, (each, mode) in known.items()}
+            for key, (changed, shared) in self._nodes.merge(asked).items():
+                file, mode = known[key]
+                wanted = changed_mode(mode, changed, shared, allowed)
+                self.failed.pop(file.path, None)
+                if wanted == mode or self._set(file, wanted):
+                    modes = AgreedModes(wanted & SHARED, shared)
+                    agreed |= {} if modes == file.modes else {key: modes}
+        self.failed = {at: why for at, why in self.failed.items() if self._disk.has(at)}
+        return agreed
+
+    def _set(self, file: KnownFile, mode: int) -> bool:
+        try:
+            self._disk.set_mode(file.path, file.mark, mode)
+        except BlockedFileError:
+            self.failed[file.path] = "this device may not change its permissions"
+            return False
+        except NoteChangedError:
+            return False  # it is compared when it has been read
+        return True
