@@ -54,6 +54,8 @@ class NewNotesFolder(shapes.Request, frozen=True):
     source: str | None = None
     """The name of its notes on all devices; without it, it follows from the notes."""
     new_thoughts: bool = False
+    ignore: tuple[str, ...] = ()
+    """Patterns as in gitignore, which are added to its `.fractalityignore`."""
 
 
 class NotesFolderPlace(shapes.Request, frozen=True):
@@ -110,7 +112,7 @@ async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
     """Keep a folder in step from now on."""
     path = await asyncio.to_thread(os.path.expanduser, body.path)
     report = await call.service.notes_folders.add(
-        path, body.source, has_new_thoughts=body.new_thoughts
+        path, body.source, has_new_thoughts=body.new_thoughts, ignore=body.ignore
     )
     return json_response(notes_folder_document(call, report), HTTPStatus.CREATED)
 

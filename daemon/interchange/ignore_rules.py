@@ -139,12 +139,15 @@ def decoded(content: bytes) -> str:
     return text.removeprefix("\ufeff")
 
 
-def read_rules(folder: Path) -> IgnoreRules:
-    """Return the rules of a folder, none without a file. Raises `IgnoreFileError`."""
+def read_rules(folder: Path, more: Iterable[str] = ()) -> IgnoreRules:
+    """Return the rules of a folder, as they will be after `add_patterns` with `more`.
+
+    Raises `InvalidError` or `IgnoreFileError`.
+    """
     text = decoded(_content(folder))
     # As git does, where the disk takes `Tea` and `tea` for one name.
     is_folding = bool(text) and os.path.exists(folder / IGNORE_FILE.upper())
-    return IgnoreRules(text, is_folding=is_folding)
+    return IgnoreRules(text + _addition(text, more), is_folding=is_folding)
 
 
 def add_patterns(folder: Path, patterns: Iterable[str]) -> None:
@@ -152,18 +155,20 @@ def add_patterns(folder: Path, patterns: Iterable[str]) -> None:
 
     Raises `InvalidError`, `IgnoreFileError` or `OSError`.
     """
-    wanted = [*dict.fromkeys(patterns)]
-    for each in wanted:
+    content = _content(folder)
+    if added := _addition(decoded(content), patterns):
+        with (folder / IGNORE_FILE).open("ab") as file:
+            file.write(added.encode(_encoding(content)))
+
+
+def _addition(text: str, patterns: Iterable[str]) -> str:
+    lines, end = text.splitlines(), "\r\n" if "\r\n" in text else "\n"
+    added = ""
+    for each in dict.fromkeys(patterns):
         if has_control_characters(each) or _rule(each, re.NOFLAG) is None:
             raise InvalidError("ignore", "must be patterns as in a .gitignore file")
-    content = _content(folder)
-    text = decoded(content)
-    lines, end = text.splitlines(), "\r\n" if "\r\n" in text else "\n"
-    added = "".join(f"{each}{end}" for each in wanted if each not in lines)
-    if added:
-        start = end if text and not text.endswith("\n") else ""
-        with (folder / IGNORE_FILE).open("ab") as file:
-            file.write(f"{start}{added}".encode(_encoding(content)))
+        added += "" if each in lines else f"{each}{end}"
+    return end + added if added and text and not text.endswith("\n") else added
 
 
 def _encoding(content: bytes) -> str:

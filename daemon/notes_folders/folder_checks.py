@@ -1,7 +1,8 @@
 """Checks a folder before it is kept in step."""
 
 import errno
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 
 import msgspec
@@ -9,6 +10,7 @@ import msgspec
 from crdt.errors import DiskFullError, InvalidError
 from crdt.store.private_files import NO_ROOM
 from crdt.store.sources.notes_folders import NotesFolder
+from daemon.interchange.ignore_rules import IGNORE_FILE, add_patterns, read_rules
 from daemon.notes_folders.note_paths import is_kept_note, item_at
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.store_and_forward.disk import checked_folder as checked_place
@@ -23,10 +25,16 @@ class FoundFolder(msgspec.Struct, frozen=True):
     """The notes that are in it."""
 
 
-def checked_folder(path: Path, home: Path, known: Sequence[NotesFolder]) -> FoundFolder:
-    """Return what is in a folder, made if it is missing, or raise `InvalidError`."""
+def checked_folder(
+    path: Path, home: Path, known: Sequence[NotesFolder], patterns: Sequence[str] = ()
+) -> FoundFolder:
+    """Return what is in a folder, made if it is missing, but for what is ignored.
+
+    `patterns` are ignored, too. Raises `InvalidError` or `IgnoreFileError`.
+    """
     if path.is_absolute() and path.parent.is_dir() and not path.exists():
-        _make(path)
+        with _writing("path", "cannot be made"):
+            path.mkdir()
     place = checked_place(path, home)
     found = Path(place.path)
     for each in known:
@@ -35,16 +43,25 @@ def checked_folder(path: Path, home: Path, known: Sequence[NotesFolder]) -> Foun
             raise InvalidError(
                 "path", "must not contain another notes folder, or be in one"
             )
-    items = NotesDisk(NotesFolder(place.path, "", "-", place.mount)).scan()
+    disk = NotesDisk(NotesFolder(place.path, "", "-", place.mount))
+    disk.ignore.rules = read_rules(found, patterns)
+    items = disk.scan()
     return FoundFolder(
         place.path, place.mount, frozenset(map(item_at, filter(is_kept_note, items)))
     )
 
 
-def _make(folder: Path) -> None:
+def write_patterns(folder: FoundFolder, patterns: Sequence[str]) -> None:
+    """Add patterns to the ignore file of a folder, or raise a `FractalityError`."""
+    with _writing("ignore", f"cannot be written to {IGNORE_FILE}"):
+        add_patterns(Path(folder.path), patterns)
+
+
+@contextmanager
+def _writing(field: str, failure: str) -> Iterator[None]:
     try:
-        folder.mkdir()
+        yield
     except OSError as error:
         if error.errno in {errno.ENOSPC, errno.EDQUOT}:
             raise DiskFullError(NO_ROOM) from error
-        raise InvalidError("path", f"cannot be made: {error.strerror}") from error
+        raise InvalidError(field, f"{failure}: {error.strerror}") from error

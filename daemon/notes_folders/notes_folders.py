@@ -5,7 +5,7 @@ parts that read files are imported when there is a folder.
 """
 
 import asyncio
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import AsyncExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, TypeVar
@@ -126,24 +126,32 @@ class NotesFolders(RunningPart):
         return scan_report(used.folder, used.kept, used.scans, is_silent=is_silent)
 
     async def add(
-        self, text: str, source: str | None, *, has_new_thoughts: bool
+        self,
+        text: str,
+        source: str | None,
+        *,
+        has_new_thoughts: bool,
+        ignore: Sequence[str] = (),
     ) -> NotesFolderReport:
-        """Keep a folder in step from now on.
+        """Keep a folder in step from now on; `ignore` is added to its ignore file.
 
         Raises `InvalidError` or `ConflictError`.
         """
-        from daemon.notes_folders.folder_checks import checked_folder
+        from daemon.notes_folders.folder_checks import checked_folder, write_patterns
         from daemon.notes_folders.sources import sampled_notes, source_of
 
         if source is not None and not is_source_name(source):
             raise InvalidError("source", "must be a short name")
         known = [each.folder for each in self._used.values()]
-        found = await asyncio.to_thread(checked_folder, Path(text), self._home, known)
+        found = await asyncio.to_thread(
+            checked_folder, Path(text), self._home, known, ignore
+        )
         self._check_new(found.path)
         if source is None:
             items = await asyncio.to_thread(sampled_notes, found)
             kept = [each.source for each in known]
             source = await self._owner.run(lambda e: source_of(e, found, items, kept))
+        await asyncio.to_thread(write_patterns, found, ignore)
         folder = NotesFolder(
             path=found.path,
             source=source,

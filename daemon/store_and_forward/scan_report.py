@@ -1,4 +1,4 @@
-"""What a notes folder tells those who wait to hand its changes over."""
+"""Tells those who wait to hand changes over how far a notes folder was read."""
 
 import msgspec
 

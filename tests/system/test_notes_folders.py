@@ -12,6 +12,7 @@ from typing import Any, Final
 
 import pytest
 
+from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import (
     Daemon,
     make_home,
@@ -120,6 +121,23 @@ def test_an_emptied_folder_is_no_deletion(daemon: Daemon, tmp_path: Path) -> Non
     assert read(notes) == {}
 
 
+def test_a_folder_is_added_with_patterns(daemon: Daemon, tmp_path: Path) -> None:
+    """They hold from the first reading on; a request that is refused writes none."""
+    notes, line = tmp_path / "notes", CommandLine(daemon.home)
+    (notes / "node_modules").mkdir(parents=True)
+    for name in ("tea.md", "node_modules/pad.md", "build.log"):
+        (notes / name).write_text(name)
+    adding = "folder", "add", str(notes), "--ignore", "node_modules/", "--ignore"
+
+    assert "must be patterns" in line.run(*adding, "[").stderr
+    assert line.run(*adding, "*.log").exit_code == 0
+    assert line.run(*adding, "*.md").exit_code != 0
+
+    assert (notes / ".fractalityignore").read_text() == "node_modules/\n*.log\n"
+    assert line.run("sync", "--check").exit_code == 0
+    assert [each["key"] for each in daemon.api.get("/v1/nodes")["items"]] == ["tea"]
+
+
 def test_the_ignore_file_takes_effect_while_the_daemon_runs(
     daemon: Daemon, tmp_path: Path
 ) -> None:
@@ -127,8 +145,8 @@ def test_the_ignore_file_takes_effect_while_the_daemon_runs(
     notes, ignore = tmp_path / "notes", tmp_path / "notes/.fractalityignore"
     (notes / "diary").mkdir(parents=True)
     (notes / "diary/monday.md").write_text("Rain.\n")
+    add(daemon, notes, ignore=["diary/"])
     ignore.write_bytes(b"diary/\ncaf\xe9\n")
-    add(daemon, notes)
     wait_until(lambda: "it is not UTF-8" in str(told(daemon)["cause"]))
 
     ignore.write_text("diary/\n")

@@ -51,9 +51,21 @@ def folder() -> None:
     help="Also write thoughts there that did not come from a file. Whoever can read the"
     " folder can read them then.",
 )
+@click.option(
+    "--ignore",
+    metavar="PATTERN",
+    multiple=True,
+    help="Leave out what this matches, as in .gitignore. It is added to the file"
+    " .fractalityignore in the folder, which you can edit later. Can be repeated.",
+)
 @pass_session
 def add(
-    session: Session, path: Path, source: str | None, *, with_new_thoughts: bool
+    session: Session,
+    path: Path,
+    source: str | None,
+    ignore: tuple[str, ...] = (),
+    *,
+    with_new_thoughts: bool,
 ) -> None:
     """Keep the folder PATH in step with your thoughts from now on.
 
@@ -70,7 +82,10 @@ def add(
 
     def send(name: str | None) -> Document:
         asked = {"path": str(wanted), "source": name, "new_thoughts": with_new_thoughts}
-        added: Document = session.client().call("POST", "/v1/notes-folders", asked)
+        more = {"ignore": ignore} if ignore else {}  # an older daemon may be running
+        added: Document = session.client().call(
+            "POST", "/v1/notes-folders", asked | more
+        )
         return added
 
     answer = with_source(send, source, may_ask=not session.as_json)
