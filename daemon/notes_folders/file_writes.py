@@ -27,7 +27,7 @@ from daemon.notes_folders.disk.errors import (
 )
 from daemon.notes_folders.graph.node_modes import NEW_FILE
 from daemon.notes_folders.graph.notes_graph import NodeAsNote, NotesGraph
-from daemon.notes_folders.note_paths import item_at
+from daemon.notes_folders.note_paths import item_at, next_path
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.permissions import KnownFile, Permissions
 from daemon.notes_folders.planning import MoveFile, NodeNow, WriteFile
@@ -90,7 +90,8 @@ class FileWrites:
             self._agreed.agree(changed(agreed, item=item))
         self._graph.save([notes[each.node] for each in actions])
         for each in actions:
-            agreed, to = notes[each.node], self._disk.spelt(each.path)
+            agreed = notes[each.node]
+            to = next_path(agreed.path, self._disk.spelt(each.path))
             try:
                 self._disk.check_reachable(agreed.path)
                 self._disk.move(agreed.path, to, agreed.digest)

@@ -18,6 +18,7 @@ from crdt.errors import DiskFullError
 from crdt.ids import NodeKey
 from daemon.faults import logged
 from daemon.interchange.ignore_rules import IgnoreFileError
+from daemon.notes_folders.note_paths import is_any_below
 from daemon.sources.vanishing import GoneNotes
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 
@@ -120,7 +121,7 @@ class MirrorThread:
         if paths is None:
             self._work.put(self._mirror.look_again)
         else:
-            self._work.put(lambda: self._mirror.files_changed(paths))
+            self._work.put(lambda: self._files_changed(paths))
 
     def scan(self) -> Scan:
         """Read all that was saved until now, whether it was reported or not."""
@@ -142,6 +143,11 @@ class MirrorThread:
         self._ended.set()
         self._work.put(lambda: None)
         self._stopped.wait(seconds)
+
+    def _files_changed(self, paths: Collection[str]) -> None:
+        self._mirror.files_changed(paths)
+        if is_any_below(self.left_out, {*paths}):
+            self._mirror.look_again()  # a file may have made way for a folder
 
     def _run(self, wait: Callable[[], None]) -> None:
         wait()

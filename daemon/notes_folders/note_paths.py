@@ -7,7 +7,8 @@ the folder, or to a hidden file.
 import hashlib
 import re
 import unicodedata
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Container, Iterable
+from pathlib import PurePosixPath
 from posixpath import splitext
 from typing import Final, TypeVar
 
@@ -105,6 +106,20 @@ def portable_path(path: str) -> str:
     ]
     parts[-1] += f"~{hashlib.sha256(path.encode()).hexdigest()[:6]}{ending}"
     return "/".join(_MISREAD.sub(r"_\g<0>_", part) for part in parts)
+
+
+def next_path(path: str, to: str) -> str:
+    """Return where a file goes on its way to another path.
+
+    If it is in its own way, as from `tea` to `tea/tea` or back, it first steps aside.
+    """
+    outer, inner = sorted((path, to), key=len)
+    return portable_path(outer) if is_any_below([inner], {outer}) else to
+
+
+def is_any_below(paths: Iterable[str], others: Container[str]) -> bool:
+    """Whether one of the `others` is the name of a folder of one of these paths."""
+    return any(str(e) in others for path in paths for e in PurePosixPath(path).parents)
 
 
 def local_path(item: str) -> str:

@@ -42,6 +42,7 @@ from daemon.notes_folders.disk.errors import (
     UNREADABLE,
     BlockedFileError,
     NameRefusedError,
+    NameTakenError,
     NoteChangedError,
     changes,
     folder_faults,
@@ -513,7 +514,7 @@ class NotesDisk:
             with self._faults(), suppress(FileNotFoundError, NotADirectoryError):
                 if not is_right(os.lstat(self._root / each).st_mode):
                     message = "Something else has the name of a note, or of its folder."
-                    raise NameRefusedError(message)
+                    raise NameTakenError(message)
 
     def _meets_link(self, path: str) -> bool:
         """Whether a folder on the way to a file is a symbolic link."""

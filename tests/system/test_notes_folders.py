@@ -121,6 +121,29 @@ def test_an_emptied_folder_is_no_deletion(daemon: Daemon, tmp_path: Path) -> Non
     assert read(notes) == {}
 
 
+def test_a_file_that_makes_way_for_a_folder_is_noticed(
+    daemon: Daemon, tmp_path: Path
+) -> None:
+    """What waited for that is written at once, not at the next look at all files."""
+    first, second = tmp_path / "first", tmp_path / "second"
+    (first / "recipes").mkdir(parents=True)
+    (first / "recipes/rye.md").write_text("Rye needs time.\n")
+    (first / "recipes/rye.png").write_text("A loaf.\n")
+    second.mkdir()
+    (second / "recipes").write_text("Flour, water.\n")
+    (second / "stays.png").write_text("A cup.\n")
+    add(daemon, first, source="notes")
+    add(daemon, second, source="notes")
+    wanted = {path: text for path, text in read(first).items() if "rye" in path}
+    wait_until(
+        lambda: len(daemon.api.get("/v1/notes-folders")["items"][1]["left_out"]) == 2
+    )
+
+    (second / "recipes").unlink()
+
+    wait_until(lambda: read(second).items() >= wanted.items())
+
+
 def test_a_folder_is_added_with_patterns(daemon: Daemon, tmp_path: Path) -> None:
     """They hold from the first reading on; a request that is refused writes none."""
     notes, line = tmp_path / "notes", CommandLine(daemon.home)

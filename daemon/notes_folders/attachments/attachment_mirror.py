@@ -34,6 +34,7 @@ from daemon.notes_folders.disk.errors import (
     HELD,
     BlockedFileError,
     NameRefusedError,
+    NameTakenError,
     NoteChangedError,
 )
 from daemon.notes_folders.graph.node_modes import NEW_FILE
@@ -42,6 +43,7 @@ from daemon.notes_folders.note_paths import (
     is_kept_attachment,
     item_at,
     local_path,
+    next_path,
 )
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.permissions import Permissions
@@ -55,7 +57,7 @@ _ELSEWHERE: Final = "no device that is connected now has this file; it follows l
 _REFUSED: Final = "the disk does not allow its name"
 _PASSING: Final = frozenset({_ELSEWHERE, HELD})
 _NO_FILE: Final = "its thought describes no file any more"
-_TAKEN: Final = "another file has its name here; rename one of them"
+_TAKEN: Final = "another file or folder is in its way here; rename one of them"
 
 
 class FileBytes(Protocol):
@@ -297,7 +299,7 @@ class AttachmentMirror:
         with self._alone(path):
             if mark is None and (agreed or node):
                 self._disk.check_reachable(path, is_new=agreed is None)
-            if mark is None and (agreed or node) and self._disk.has(path):
+            if mark is None and agreed is None and node and self._disk.has(path):
                 self._named[path] = _TAKEN
             elif agreed is None and key in self._agreed.files:
                 self._meet(path, mark, self._agreed.files[key])
@@ -327,8 +329,10 @@ class AttachmentMirror:
             self._named[path] = str(error)
         except NoteChangedError:
             self._files.seen[path] = None
-        except NameRefusedError:
-            self._named[path] = _REFUSED
+        except NameRefusedError as error:
+            self._named[path] = (
+                _TAKEN if isinstance(error, NameTakenError) else _REFUSED
+            )
         except NotFoundError:
             self._named[path] = _ELSEWHERE
         except RefusedError as error:
@@ -344,12 +348,12 @@ class AttachmentMirror:
         if mark is None:
             return
         file = self._hash(path, mark, None)
-        if file == known.hash:
+        if self._disk.mark(known.path) is not None:
+            if file != known.hash:
+                self._keep_both(path, mark, file)
+                self.files_changed([known.path])
+                return
             self._disk.remove(known.path, known.mark)
-        elif self._disk.has(known.path):
-            self._keep_both(path, mark, file)
-            self.files_changed([known.path])
-            return
         self._agreed.agree(replace(known, path=path, mark=UNMARKED))
         self._files.seen[path] = None
 
@@ -456,7 +460,7 @@ class AttachmentMirror:
             known = self._agreed.files[self._agreed.paths[other]]
             self._files.add([path])
         node = None if known is None else self._nodes.get(known.node)
-        if known is None or node is None or (not other and self._disk.has(known.path)):
+        if known is None or node is None or (not other and self._disk.mark(known.path)):
             self._take(path, mark, None)
             return
         self._graph.rename(node.key, item_at(path))
@@ -472,7 +476,7 @@ class AttachmentMirror:
             return path, mark
         if self._is_ignored(name):
             return path, mark
-        to = self._disk.spelt(name)
+        to = next_path(path, self._disk.spelt(name))
         if self._disk.has(to) and folded(to) != folded(path):
             self._named[path] = _TAKEN
             return path, mark
@@ -486,6 +490,7 @@ class AttachmentMirror:
         moved = self._disk.mark(to) or mark
         known = moved if agreed.mark == mark and mark.is_renamed(moved) else UNMARKED
         self._agreed.agree(AgreedFile(node.key, to, known, agreed.hash))
+        self._agreed.touched.add(node.key)  # it may only have stepped aside
         return to, moved
 
     def _remove(self) -> None:

@@ -48,6 +48,10 @@ class NameRefusedError(FractalityError):
     """The disk does not allow the name of a note."""
 
 
+class NameTakenError(NameRefusedError):
+    """A folder has the name of a file, or a file that of its folder."""
+
+
 @contextmanager
 def changes() -> Iterator[None]:
     """Raise `NoteChangedError` if a file has just appeared or gone."""
