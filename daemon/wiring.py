@@ -163,7 +163,7 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
         access = await _open_access(store)
         notices = Notices(store.events.is_awaited)
         mesh = _make_mesh(store, notices)
-        links = await _open_text_links(store)
+        links = await _open_text_links(store, mesh)
         live = await _open_live(store, mesh)
         meaning = await _open_meaning(store)
         land = await _open_land(store, meaning)
@@ -265,10 +265,11 @@ def _outer_address(store: _Store) -> OuterAddress:
     return OuterAddress(wish, store.peer_port, store.held.identity.signing_seed, keep)
 
 
-async def _open_text_links(store: _Store) -> TextLinks:
+async def _open_text_links(store: _Store, mesh: Mesh) -> TextLinks:
     """Start to give the links in texts their edges."""
     links = TextLinks(store.owner, store.clocks)
     store.listeners.append(links.committed)
+    mesh.register(links.upgrade)
     return await store.parts.enter_async_context(links)
 
 

@@ -258,11 +258,20 @@ class Client(Confidential, frozen=True):
             with _connection_errors(self.home):
                 return response.read(), response.headers.get("ETag", "")
 
-    def batch(self, operations: Iterable[Document]) -> list[Document]:
-        """Carry out `operations` in order; return the failures (`line`, `problem`)."""
+    def batch(
+        self, operations: Iterable[Document], *, links: str | None = None
+    ) -> list[Document]:
+        """Carry out `operations` in order; return the failures (`line`, `problem`).
+
+        With `links`, `all` or `existing`, the texts that they write get their edges.
+        """
         lines = b"\n".join(json.dumps(each).encode() for each in operations)
         answer = self.send(
-            "POST", "/v1/batch", lines, content_type="application/x-ndjson"
+            "POST",
+            "/v1/batch",
+            lines,
+            content_type="application/x-ndjson",
+            query=None if links is None else {"links": links},
         )
         with _connection_errors(self.home):
             told = [json.loads(line) for line in answer.splitlines()]

@@ -6,11 +6,12 @@ every command reaches it.
 """
 
 import hashlib
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from typing import Any, Final, TypeAlias
 
 import msgspec
 
+from crdt.graph.items import LinkPlace
 from crdt.graph.origin import Origin
 from crdt.graph.records import DEFAULT_EDGE_TYPE, DEFAULT_NETWORK, DEFAULT_NODE_TYPE
 from crdt.ids import NodeKey
@@ -236,6 +237,38 @@ class SetAside(Command, frozen=True, tag="set_aside"):
     key: str
 
 
+class DeriveEdges(Command, frozen=True, tag="derive_edges", kw_only=True):
+    """Make the derived edges of a node those of its text, see `crdt.graph.derived`.
+
+    This command never comes from JSON.
+    """
+
+    key: str
+    links: Sequence[PutEdge | ImportEdge]
+    missing: Sequence[AddNode] = ()
+    """Nodes that are made if an edge needs them."""
+    beyond: Sequence[PutEdge] = ()
+    """Edges between these nodes, which are made with the first one."""
+    new: Collection[LinkPlace] = ()
+    """Edges that are made also if somebody has deleted them."""
+    gone: Collection[LinkPlace] = ()
+    """Edges that go also without the mark: the text has lost their links."""
+    may_mark: bool = False
+    """Whether edges without the mark get it if they are as a link gives them. This
+    needs the text of the node: its file also shows edges that were set on purpose."""
+
+
+class DeriveLabel(Command, frozen=True, tag="derive_label", kw_only=True):
+    """Replace the label `former` of a note by the one that its text gives.
+
+    The node keeps its time of change. This command never comes from JSON.
+    """
+
+    key: str
+    label: str
+    former: str
+
+
 class ItemCommand(Command, frozen=True, kw_only=True):
     """The base of commands for an item of a source, see `source_items`.
 
@@ -277,6 +310,8 @@ class TakeLinks(ItemCommand, frozen=True, tag="take_links", kw_only=True):
     """Edges between these nodes, which are made with the first one."""
     written: Sequence[ImportEdge] = ()
     """The edges that an export gave, see `TakeItem.written`."""
+    is_note: bool = False
+    """Whether the edges follow from the text of the node."""
 
 
 class SaidItem(ItemCommand, frozen=True, tag="said_item", kw_only=True):
@@ -329,11 +364,12 @@ PlainCommand: TypeAlias = (
     | RestoreVersion
     | SetOrigin
     | SetAside
+    | DeriveEdges
     | Once
 )
 """All that knows nothing of items."""
 
 SourceCommand: TypeAlias = TakeItem | TakeLinks | SaidItem | DropItem | MoveItem
 
-Executable: TypeAlias = PlainCommand | SourceCommand
+Executable: TypeAlias = PlainCommand | SourceCommand | DeriveLabel
 """All that the replica can carry out. Only `AnyCommand` may come from outside."""

@@ -4,7 +4,7 @@ Rules of this file:
 1. Lists and texts of several lines merge as lines do. Mappings merge name by name.
 2. A value wins against an empty one, and against its removal.
 3. Of two times at which a program says that the note changed, the later one counts.
-4. Of two links, the first stays: each is an edge as well, and a note shows all edges.
+4. Two links become a list of both.
 5. Two other values conflict: the first one stays, and the caller keeps the second.
 """
 
@@ -124,7 +124,7 @@ def _merged_scalar(name: str, base: Any, one: Any, two: Any) -> MergedValue:
     if are_times and _CREATED.search(name):
         return MergedValue(min(one, two, key=str))
     if all(_LINK.fullmatch(str(each)) for each in (one, two)):
-        return MergedValue(one)
+        return MergedValue([one, two])
     are_texts = all(isinstance(each, str) for each in (base, one, two))
     clean = merged_cleanly(base, one, two) if are_texts else None
     return MergedValue(one, has_conflict=True) if clean is None else MergedValue(clean)

@@ -98,6 +98,28 @@ class GraphIndex:
                 ):
                     yield edge, other
 
+    def targets(self, key: str) -> set[tuple[str, NodeKey]]:
+        """Return (type, target) of a node's present edges, also to hidden nodes."""
+        edges = self.edges
+        return {
+            (self.edge_types[edges.types[at]], self.keys.key(edges.targets[at]))
+            for at in edges.outgoing(self.keys.number(key))
+            if edges.states[at] == PRESENT
+        }
+
+    def sources(self, key: str) -> set[tuple[str, NodeKey]]:
+        """Return (type, source) of the present edges from visible nodes to a node."""
+        edges = self.edges
+        return {
+            (self.edge_types[edges.types[at]], self.keys.key(edges.sources[at]))
+            for at in edges.incoming(self.keys.number(key))
+            if edges.states[at] == PRESENT and self.states[edges.sources[at]] == VISIBLE
+        }
+
+    def is_visible(self, key: str) -> bool:
+        """Whether there is such a node, and it is not in the trash."""
+        return self.states[self.keys.number(key)] == VISIBLE
+
     def find_edge(self, source: int, edge_type: str, target: int) -> int:
         """Return the number of an edge, in any state, or 0; ends are by number."""
         kind = self._edge_type_numbers.get(edge_type)

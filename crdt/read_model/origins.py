@@ -1,12 +1,15 @@
 """Finds the nodes that come from a folder or file, by an index of the store."""
 
+from collections.abc import Iterator
 from typing import Final
 
 import apsw
 
 from crdt.graph.origin import Origin, origin_of
+from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.rows import NODE_COLUMNS, to_node
+from crdt.store.devices import OWN_DEVICE
 
 _HAS_ORIGIN: Final = """instr(metadata, '".fractality/origin"') > 0"""
 _SOURCE: Final = """json_extract(metadata, '$.".fractality/origin".source')"""
@@ -28,6 +31,41 @@ def read_origins(
     )
     found = ((node.key, origin_of(node)) for node in map(to_node, rows))
     return [(key, origin) for key, origin in found if origin is not None]
+
+
+def read_source_nodes(connection: apsw.Connection, source: str) -> Iterator[Node]:
+    """Yield the visible nodes from one source."""
+    rows = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE {_HAS_ORIGIN} AND state = 1"
+        f" AND {_SOURCE} = ?",
+        (source,),
+    )
+    return map(to_node, rows)
+
+
+def written_here(connection: apsw.Connection, source: str) -> set[NodeKey]:
+    """Return the visible nodes of a source that this device has changed last."""
+    rows = connection.execute(
+        f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND state = 1 AND {_SOURCE} = ?"
+        " AND changed_by = ?",
+        (source, OWN_DEVICE),
+    )
+    return {NodeKey(str(key)) for (key,) in rows}
+
+
+def note_keys(connection: apsw.Connection, limit: int = -1) -> list[NodeKey]:
+    """Return the visible notes of all sources, or some of them."""
+    rows = connection.execute(
+        f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND state = 1"
+        f" AND {_ITEM} LIKE '%.md' LIMIT ?",
+        (limit,),
+    )
+    return [NodeKey(str(key)) for (key,) in rows]
+
+
+def has_notes(connection: apsw.Connection) -> bool:
+    """Whether a visible node is a note of a source."""
+    return bool(note_keys(connection, 1))
 
 
 def item_keys(connection: apsw.Connection, source: str) -> dict[str, NodeKey]:

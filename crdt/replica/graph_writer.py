@@ -89,6 +89,8 @@ class GraphWriter:
         self._has_merged = True
         """Whether something of others may have come since the last envelope."""
         self._unreported: UnreportedCommits | None = None
+        self.observers: list[Callable[[Sequence[Event]], None]] = []
+        """Each gets the events of a batch at once, in the thread that writes."""
         self._freezing: _Freezing | None = None
         if self._unsealed:
             self._schedule.add(len(self._unsealed), monotonic_ms())
@@ -276,6 +278,8 @@ class GraphWriter:
         self._unsealed, self._schedule = unsealed, schedule
         self.report(batch.events, sealed, batch.edits)
         batch.rows.show(self.index)
+        for observer in self.observers:
+            observer(batch.events)
         self.index.fold()
         self.awaited.limit(len(self.index.edges) + 1)
 

@@ -211,6 +211,10 @@ class Replica:
             self._writer.report(events)
         return found
 
+    def observe(self, observer: Callable[[Sequence[Event]], None]) -> None:
+        """Call `observer` after each change of the graph, in the thread that writes."""
+        self._writer.observers.append(observer)
+
     def note_events(self, events: Sequence[Event]) -> None:
         """Number events from outside the graph durably, and report them like others."""
         self.write_store(lambda _: None, events)
@@ -371,7 +375,7 @@ class Replica:
         self._follow_splits(now_ms)
         with store_errors():
             installed = self._installer.install_all(parts, self.roster, now_ms)
-        self._follow_ups.merge_versions(now_ms, may_write=self._may_write)
+        self._follow_ups.merge_versions(now_ms, may_write=self.may_write)
         return installed
 
     def note_acknowledged(
@@ -432,7 +436,7 @@ class Replica:
 
     def prune(self, now_ms: int) -> bool:
         """Delete some envelopes that every reader has; return whether more are left."""
-        self._follow_ups.merge_versions(now_ms, may_write=self._may_write)
+        self._follow_ups.merge_versions(now_ms, may_write=self.may_write)
         with store_errors():
             return self._pruning.step(self.vector, self._membership.keepers, now_ms)
 
@@ -462,12 +466,13 @@ class Replica:
         return ChainHead(totals.chain_sequence, totals.chain_hash)
 
     @property
-    def _may_write(self) -> bool:
+    def may_write(self) -> bool:
+        """Whether other devices accept changes of this one."""
         own = self.roster.member(self.identity.device)
         return own is not None and own.may_write
 
     def _follow_up(self, now_ms: int) -> None:
-        self._follow_ups.write(now_ms, may_write=self._may_write)
+        self._follow_ups.write(now_ms, may_write=self.may_write)
 
     def _follow_splits(self, now_ms: int) -> None:
         """Give other ids to what devices wrote that signed several histories.

@@ -9,6 +9,7 @@ from typing import Annotated, Any, Literal
 import msgspec
 
 from crdt.confidential import Confidential
+from crdt.graph.derived import without_mark
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import (
     DEFAULT_EDGE_TYPE,
@@ -83,12 +84,23 @@ class NoQuery(Request, frozen=True):
     space: str | None = None
 
 
+class LinksQuery(msgspec.Struct, frozen=True):
+    """Whether texts get their edges. Unknown parameters are ignored."""
+
+    links: Literal["all", "existing"] | None = None
+    """Gives the links and tags of the nodes that are written their edges; `all` also
+    makes placeholders."""
+
+
 class BodyQuery(Request, frozen=True):
     """Where a text comes from."""
 
     source: str = ""
     """A name for the file, such as its path. The text is compared with the last one
     that came from there."""
+    links: Literal["all", "existing"] | None = None
+    """Gives the links and tags of a thought their edges; `all` also makes placeholders.
+    Those of a note always get them."""
     space: str | None = None
 
 
@@ -383,6 +395,6 @@ def edge_document(edge: Edge) -> EdgeDocument:
         edge.target,
         edge.type,
         edge.weight,
-        edge.metadata,
+        without_mark(edge.metadata),
         format_time(edge.created_ms),
     )

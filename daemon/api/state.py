@@ -151,9 +151,10 @@ async def get_status(call: Call) -> web.Response:
             ],
             backed_up_at=None if backed_up is None else format_time(backed_up),
             relay=_relay_status(service.devices.relays()),
-            after_upgrade=service.devices.steps_after_upgrade(
-                [c.name for c in circles]
-            ),
+            after_upgrade=[
+                *service.devices.steps_after_upgrade([c.name for c in circles]),
+                *service.text_links.upgrade.advice,
+            ],
             other_versions=[node.key for node in others],
         )
     )

@@ -426,9 +426,9 @@ class Mesh(RunningPart):
         return await self._signals.forward_offer(peer, offer)
 
     def _receive(self, peer: DeviceId, frame: SideFrame) -> None:
+        if isinstance(frame, ProgramVersion):
+            self.view.record(peer).version = frame.version
         match frame:
-            case ProgramVersion(version):
-                self.view.record(peer).version = version
             case Addresses():
                 self.whereabouts.receive(peer, frame)
             case Confirmed() | KeepsConfirmations():

@@ -65,7 +65,6 @@ class FileReads:
                     "" if agreed and agreed.node in nodes else self._item(each, nodes)
                 )
                 read.append(msgspec.structs.replace(found, agreed=agreed, item=item))
-        new: list[NodeKey] = []
         for file, taken in zip(read, self._graph.intake.take(read), strict=True):
             if isinstance(taken, RefusedError):
                 self.refused[file.path] = str(taken)
@@ -81,14 +80,11 @@ class FileReads:
                 continue
             if file.agreed is not None and file.agreed.node != taken.node:
                 self._agreed.forget(file.agreed.node)
-            if taken.node not in self._agreed.notes:
-                new.append(taken.node)
             self._agreed.unsaved.pop(taken.node, None)
             self._agreed.agree(taken)
             if taken.state:
                 self._agreed.unsaved[taken.node] = taken
             self._agreed.touched.add(taken.node)
-        self._graph.follow_names(new, self._agreed.notes)
 
     def _read(self, path: str) -> ReadNote | None:
         found = self._files.read(path)

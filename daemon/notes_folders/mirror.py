@@ -35,6 +35,7 @@ from daemon.notes_folders.disk.errors import HELD, HELD_MS
 from daemon.notes_folders.disk.ignore_file import SETTLED_MS
 from daemon.notes_folders.file_reads import FileReads
 from daemon.notes_folders.file_writes import FileWrites
+from daemon.notes_folders.graph.new_files import NewFiles
 from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.ignored_notes import IgnoredNotes
 from daemon.notes_folders.in_owner import in_groups
@@ -88,6 +89,7 @@ class Mirror:
         self._writes = FileWrites(disk, graph, self._agreed, self._files)
         self._reads = FileReads(disk, graph, self._agreed, self._files)
         self._ignored = IgnoredNotes(disk, self._agreed, self._files)
+        self._new = NewFiles(disk, graph)
         self._renames = RenamedFiles(disk, graph)
         self._question = Question(awake_ms)
         self._passed: dict[str, str] = {}
@@ -127,6 +129,8 @@ class Mirror:
 
     def files_changed(self, paths: Iterable[str]) -> None:
         """Look at some files again; other paths than those of notes do not matter."""
+        paths = [*paths]
+        self._new.report(paths)
         for path in filter(self._is_kept, paths):
             self._reads.refused.pop(path, None)  # if it is still so, it is found again
             self._files.add([path])
@@ -223,7 +227,14 @@ class Mirror:
         """Return the marks of all notes; name second versions of other programs."""
         self._writes.try_again()
         passed: dict[str, str] = {}
-        found = self._disk.scan(self._is_kept, passed)
+        paths: list[str] = []
+
+        def is_kept(path: str) -> bool:
+            paths.append(path)
+            return self._is_kept(path)
+
+        found = self._disk.scan(is_kept, passed)
+        self._new.scanned(paths, self._agreed.paths)
         self._passed = {at: why for at, why in passed.items() if at not in found}
         self._reads.refused = {
             at: why for at, why in self._reads.refused.items() if at in found
@@ -241,6 +252,7 @@ class Mirror:
             self._look_at_all()
         if self._disk.ignore.is_outdated():
             return False
+        self._new.pass_on(self._agreed.paths, self._files)
         touched, self._agreed.touched = self._agreed.touched, set()
         self._learn(touched)
         files = self._files.take(self._agreed.paths)
@@ -452,7 +464,6 @@ class Mirror:
     def _files_moved(self, actions: Sequence[NoteMoved]) -> None:
         """Note new names of files; what their nodes follow is durable at once."""
         followed: list[AgreedNote] = []
-        left = {self._agreed.notes[each.node].item: each.node for each in actions}
         for each in actions:
             agreed = changed(
                 self._agreed.notes[each.node], path=each.path, file=UNMARKED
@@ -466,8 +477,7 @@ class Mirror:
             self._files.add_settled({each.path: self._disk.mark(each.path)})
             self._agreed.touched.add(each.node)
         if followed:
-            self._graph.rename(followed, left)
-            self._graph.follow_names([e.node for e in followed], self._agreed.notes)
+            self._graph.rename(followed)
 
     def _nodes_renamed(self, actions: Sequence[NodeRenamed | GiveItem]) -> None:
         given = [each for each in actions if isinstance(each, GiveItem)]

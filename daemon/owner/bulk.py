@@ -11,8 +11,9 @@ from typing import Final
 import msgspec
 
 from crdt.errors import RefusedError
-from crdt.graph.commands import AnyCommand
+from crdt.graph.commands import AddNode, AnyCommand, PatchNode, PutBody, PutNode
 from crdt.graph.limits import check_asked
+from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
 from daemon.faults import decoding_fault
 from daemon.memory import uncollected
@@ -69,6 +70,13 @@ def apply_lines(
         if isinstance(answer, RefusedError)
     ]
     return Applied(len(answers) - len(refusals), refusals)
+
+
+def written_keys(lines: Sequence[bytes]) -> list[NodeKey]:
+    """Return the nodes whose label, metadata or text some lines write."""
+    commands = (_decoded(line) for line in lines if line.strip())
+    writing = PutNode | AddNode | PatchNode | PutBody
+    return [*{NodeKey(e.key): None for e in commands if isinstance(e, writing)}]
 
 
 def _decoded(line: bytes) -> AnyCommand | RefusedError:

@@ -12,10 +12,9 @@ from crdt.graph.origin import Origin
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.replica.commands.outcome import Outcome
-from daemon.interchange.fitting import EdgeCommand
 from daemon.sources.importing import ItemRefusal, fitting_node
+from daemon.sources.linking.targets import TextEdges
 from daemon.sources.parts import ReadItem
-from daemon.sources.stand_ins import LinkNeeds
 
 
 def taking(
@@ -43,17 +42,17 @@ def taking(
 
 
 def link_taking(
-    source: str, item: str, key: NodeKey, links: Sequence[EdgeCommand], needs: LinkNeeds
+    source: str, item: str, key: NodeKey, edges: TextEdges, *, is_note: bool
 ) -> TakeLinks:
     """Return what gives an item's node its links, and the nodes that they need."""
-    missing = [*needs.missing.values()]
     return TakeLinks(
         source=source,
         item=item,
         key=key,
-        links=links,
-        missing=missing,
-        beyond=needs.beyond,
+        links=edges.links,
+        missing=[*edges.missing.values()],
+        beyond=edges.beyond,
+        is_note=is_note,
     )
 
 

@@ -7,7 +7,10 @@ import msgspec
 
 from crdt.graph.commands import ImportEdge, ImportNode, PutBody, PutEdge, PutNode
 from daemon.interchange.markdown.attachments import FILE_TYPE
+from daemon.interchange.markdown.notes import is_note
 from daemon.interchange.records import (
+    END_FORM,
+    ROW_FORM,
     GoneEdge,
     IfAbsent,
     Imported,
@@ -39,6 +42,13 @@ class ReadItem(msgspec.Struct, frozen=True):
         """The key that its node gets in the graph, if it is free."""
         is_file = self.node.type == FILE_TYPE and self.place is not None
         return self.name if is_file else self.node.key
+
+    @property
+    def is_note(self) -> bool:
+        """Whether it is a note, whose edges follow from its text."""
+        place = self.place
+        is_file = place is not None and place.form not in (ROW_FORM, END_FORM)
+        return is_file and not self.is_exported and is_note(self.name)
 
     @property
     def is_exported(self) -> bool:

@@ -26,6 +26,7 @@ from crdt.graph.commands import (
 )
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
+from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import (
@@ -53,8 +54,10 @@ from daemon.sources.importing import (
     Vanished,
 )
 from daemon.sources.items import effect_of, taking
-from daemon.sources.known_notes import found_by_others, known_notes
 from daemon.sources.likeness import identify
+from daemon.sources.linking.linker import Linker, linker_of
+from daemon.sources.linking.placeholders import needed_again, unneeded
+from daemon.sources.linking.upgrade import uses_legacy_rules
 from daemon.sources.naming import source_name
 from daemon.sources.parts import Part, ReadItem, WholeDigest, parts
 from daemon.sources.renames import renamed
@@ -65,14 +68,10 @@ from daemon.sources.source_keys import (
     visible_node,
 )
 from daemon.sources.source_links import SourceLinks
-from daemon.sources.stand_ins import (
-    needed_again,
-    unneeded,
-)
 from daemon.sources.tables import SAMPLE, ReadTable, is_other_table, other_table
 from daemon.sources.vanishing import IN_IMPORTS
 
-_RULES: Final = 5
+_RULES: Final = 6
 """Grows when files are understood in another way, so that all are read again."""
 _GROUP: Final = 1_000
 """So many items are written together; the first ones tell which source it is."""
@@ -109,6 +108,8 @@ class SourceReading:
 
     other_table = ""
     """The source with the nodes for these edges, or the edges for these nodes."""
+    _linker: Linker | None = None
+    _has_more_to_link = False
 
     def __init__(
         self,
@@ -132,7 +133,6 @@ class SourceReading:
         """Metadata of the program for the nodes of some items, see `TakeItem.own`."""
         self._files: list[NodeKey] = []
         self._affected: set[str] = set()
-        self._added: list[str] = []
         self._given: dict[str, int] = {}
         self._seen: set[str] = set()
         self._unread: set[str] = set()
@@ -175,12 +175,18 @@ class SourceReading:
         return self.items > 0  # a table of edges may have none of its own
 
     def check_new(self, replica: Replica) -> None:
-        """Raise `ConflictError` if the place was read before."""
+        """Raise `ConflictError` if the daemon must read the files itself."""
         place = self._options.place
         if replica.read_store(partial(read_source_at, place=place)) is not None:
             message = (
                 "This folder was read before. Nothing was changed. Send its files, so"
                 " that only those are read which changed."
+            )
+            raise ConflictError(message)
+        if uses_legacy_rules(replica):
+            message = (
+                "Another device may run 0.5.0, which reads notes by other rules."
+                " Nothing was changed. Send the files of this folder."
             )
             raise ConflictError(message)
 
@@ -194,6 +200,16 @@ class SourceReading:
 
     def steps_of(self, found: Iterable[Part]) -> Iterator[ImportStep]:
         """Yield the steps for the parts of a file, as `steps` does."""
+        try:
+            yield from self._reading_steps(found)
+        finally:
+            if self._linker is not None:
+                self._linker.readings.discard(self)
+        yield self._finish
+        while self._has_more_to_link:
+            yield self._link_others
+
+    def _reading_steps(self, found: Iterable[Part]) -> Iterator[ImportStep]:
         yield self._look_up
         group: list[ReadItem] = []
         refusals: list[ItemRefusal] = []
@@ -222,15 +238,17 @@ class SourceReading:
         yield self._take_new
         for links in self._links.groups(self._taken_keys):
             yield Meanwhile(partial(self._take_links, links=links))
-        yield self._link_others
+        yield self._end_links
         if fault is not None:
             raise fault
-        yield self._finish
 
     def _look_up(self, replica: Replica) -> ImportProgress:
         """Find out which notes need not be read again, and which files are known."""
         options = self._options
         self._group = _GROUP if replica.totals.nodes else _FIRST_GROUP
+        self._linker = linker_of(replica)
+        self._linker.readings.add(self)
+        self.known.is_legacy = uses_legacy_rules(replica)
         if options.has_only_notes:
             self._begin(replica, ())
             self.known.files = [i for i in self._keys.by_item if not is_note(i)]
@@ -257,7 +275,8 @@ class SourceReading:
 
     def _know_notes(self, replica: Replica) -> None:
         """Let links lead to notes that are not read now."""
-        notes = {key_of(each.path): each for each in known_notes(replica, self.source)}
+        known = linker_of(replica).names.source(self.source).notes()
+        notes = {key_of(each.path): each for each in known}
         self.known.notes = [replace(e, key=k) for k, e in notes.items()]
         if self._options.has_only_notes:
             self._nodes |= {k: (e.path + SUFFIX, e.key) for k, e in notes.items()}
@@ -343,6 +362,8 @@ class SourceReading:
             self._seen.add(item.name)
             if item.node.type == FILE_TYPE:
                 self._files.append(key)
+            elif item.is_note:
+                self._links.notes.add(key)
             own, is_trial = self.own.pop(item.name, {}), self._options.is_trial
             take, odd = taking(self.source, item, key, own, is_trial=is_trial)
             commands.append(take)
@@ -402,7 +423,7 @@ class SourceReading:
         self, replica: Replica, links: dict[str, list[EdgeCommand]]
     ) -> ImportProgress:
         takes, others, refusals = self._links.commands(
-            self.source, self._keys, links, self._exported
+            linker_of(replica), self._keys, links, self._exported
         )
         is_trial = self._options.is_trial
         commands = [replace(each, is_trial=is_trial) for each in takes]
@@ -424,14 +445,18 @@ class SourceReading:
         outcomes = replica.apply(links, self._wall_ms(), self._request)
         return sum(isinstance(each, Outcome) and each.is_changed for each in outcomes)
 
+    def _end_links(self, replica: Replica) -> ImportProgress:
+        """Tell the linker which notes have their edges."""
+        if not self._options.is_trial:
+            notes = self._links.notes - self._links.merged
+            linker_of(replica).note_derived([*notes, *self._files], together=True)
+            self._has_more_to_link = bool(self._links.notes or self._files)
+        return ImportProgress(0, 0)
+
     def _link_others(self, replica: Replica) -> ImportProgress:
-        """Let notes that were skipped link to new ones that they named before."""
-        is_part = self._options.has_only_notes and self.known.notes
-        if (self.known.unchanged or is_part) and not self._options.is_trial:
-            for item in self._added:
-                commands = [*found_by_others(replica, item, self._keys.by_item[item])]
-                if commands:
-                    replica.apply(commands, self._wall_ms(), self._request)
+        """Let texts that were not read now link to what is new."""
+        linker, request = linker_of(replica), self._request or UNDO_REQUEST
+        self._has_more_to_link = linker.settle(self._wall_ms(), request)
         return ImportProgress(0, 0)
 
     def _finish(self, replica: Replica) -> ImportProgress:
@@ -484,6 +509,8 @@ class SourceReading:
                 continue
             changed += outcome.is_changed
             self._unlinked.update(outcome.unlinked)
+            if outcome.is_merged:
+                self._links.merged.add(outcome.key)
             is_exported = isinstance(command, TakeItem) and command.written is not None
             if is_exported and not outcome.is_created:
                 self._exported.add(outcome.key)
@@ -492,8 +519,6 @@ class SourceReading:
             if effect and name not in self._affected:
                 self._affected.add(name)
                 self.effects[effect] += 1
-                if name not in self._given:
-                    self._added.append(name)
                 effects.append(ItemEffect(name, effect))
         return ImportProgress(len(commands) - len(refusals), changed, refusals, effects)
 

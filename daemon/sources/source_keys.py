@@ -15,11 +15,9 @@ from crdt.read_model.origins import item_keys
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
-from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, key_of
 from daemon.sources.naming import free_key
 from daemon.sources.parts import ReadItem
-from daemon.sources.thought_names import thoughts_named
 
 
 class SourceIdentity(msgspec.Struct, frozen=True):
@@ -70,23 +68,9 @@ class SourceKeys:
                 return each
         return None
 
-    def for_missing(self, key: str) -> NodeKey:
-        """Return the key of a node that stands for what a link names.
-
-        That is the thought with this name, if there is one that has no file.
-        """
-        found = self.of_other(key)
-        if found is None and len(named := thoughts_named(self._replica, key)) == 1:
-            found = None if named[0].type == FILE_TYPE else named[0].key
-        return free_key(self.source, key, self._is_unused) if found is None else found
-
     def _is_foreign(self, node: Node) -> bool:
         origin = origin_of(node)
         return origin is not None and origin.source != self.source
-
-    def _is_unused(self, key: NodeKey) -> bool:
-        is_free = key not in self._made and self._node(key) is None
-        return is_free and not self._is_mixture(key)
 
     def _is_mixture(self, key: NodeKey) -> bool:
         """Whether a key must stay in the trash: other devices learn of it there."""

@@ -6,30 +6,19 @@ from typing import Final
 
 import msgspec
 
-from crdt.graph.commands import (
-    ImportEdge,
-    TakeLinks,
-)
+from crdt.graph.commands import ImportEdge, TakeLinks
 from crdt.ids import NodeKey
 from daemon.interchange.fitting import EdgeCommand
-from daemon.interchange.records import (
-    GoneEdge,
-    IfAbsent,
-)
+from daemon.interchange.markdown.notes import SUFFIX
+from daemon.interchange.records import GoneEdge, IfAbsent
 from daemon.sources.held_links import HeldLinks
-from daemon.sources.importing import (
-    ItemRefusal,
-    PassedOverError,
-)
+from daemon.sources.importing import ItemRefusal, PassedOverError
 from daemon.sources.items import link_taking
+from daemon.sources.linking.linker import Linker
+from daemon.sources.linking.names import LinkScope
+from daemon.sources.linking.targets import AddedNodes, LinkTargets, TextEdges, summed
 from daemon.sources.parts import ItemLinks
-from daemon.sources.source_keys import (
-    SourceKeys,
-)
-from daemon.sources.stand_ins import (
-    LinkNeeds,
-    StandIns,
-)
+from daemon.sources.source_keys import SourceKeys
 
 _LINKS: Final = 5_000
 """So many links are written together."""
@@ -42,19 +31,24 @@ class SourceLinks:
         """`nodes` gets the name and the node of each item, by its key in the file."""
         self._nodes = nodes
         self._gone_links = defaultdict[str, list[ImportEdge]](list)
-        self._stand_ins = StandIns()
+        self._added = AddedNodes()
+        self.notes: set[NodeKey] = set()
+        """The nodes of the items that are notes."""
+        self.merged: set[str] = set()
+        """Nodes that have another text than their item."""
         self._links = HeldLinks()
 
     def hold(self, part: IfAbsent | GoneEdge | EdgeCommand | ItemLinks) -> None:
         """Keep what waits until all items are read."""
         match part:
             case IfAbsent(node=node):
-                self._stand_ins.add(node)
+                self._added.nodes[node.key] = node
             case GoneEdge(edge=gone):
                 self._gone_links[gone.source].append(gone)
             case _:
-                if part.source in self._stand_ins:
-                    self._stand_ins.add_edges(part)
+                if part.source in self._added.nodes:
+                    edges = part.edges() if isinstance(part, ItemLinks) else (part,)
+                    self._added.add_edges(edges)
                 else:
                     self._links.add(part)
 
@@ -76,12 +70,12 @@ class SourceLinks:
 
     def commands(
         self,
-        name: str,
+        linker: Linker,
         keys: SourceKeys,
         links: Mapping[str, Sequence[EdgeCommand]],
         exported: Collection[str],
     ) -> tuple[list[TakeLinks], list[EdgeCommand], list[ItemRefusal]]:
-        """Return what a group of links gives in the source `name`.
+        """Return what a group of links gives in the source of `keys`.
 
         These are the links of items, those that begin at other nodes, and refusals.
         `exported` are nodes that were there before notes of an export were read.
@@ -89,55 +83,46 @@ class SourceLinks:
         takes: list[TakeLinks] = []
         others: list[EdgeCommand] = []
         refusals: list[ItemRefusal] = []
+        targets = LinkTargets(linker.names, linker.expected, self._added)
         for source, group in links.items():
             item, key = self._nodes.get(source, ("", None))
-            needs = LinkNeeds()
-            mapped, unknown = self._mapped(keys, source, key, group, needs)
-            refusals += unknown
+            start = key or keys.of_other(source) or ""
+            scope = LinkScope(start, keys.source, item.removesuffix(SUFFIX))
+            found = TextEdges()
+            for link in group:
+                refusals += self._lead(link, scope, keys, targets, found)
             if key is None:
-                others += mapped
+                others += found.links
                 continue
-            kept = [each for each in mapped if isinstance(each, ImportEdge)]
+            is_note = key in self.notes
+            found.links = summed(found.links) if is_note else found.links
+            kept = [each for each in found.links if isinstance(each, ImportEdge)]
             written = [*kept, *self._gone_links[source]] if key in exported else ()
-            take = link_taking(name, item, key, mapped, needs)
+            take = link_taking(keys.source, item, key, found, is_note=is_note)
             takes.append(msgspec.structs.replace(take, written=written))
         return takes, others, refusals
 
-    def _mapped(
+    def _lead(
         self,
+        link: EdgeCommand,
+        scope: LinkScope,
         keys: SourceKeys,
-        source: str,
-        key: NodeKey | None,
-        links: Sequence[EdgeCommand],
-        needs: LinkNeeds,
-    ) -> tuple[list[EdgeCommand], list[ItemRefusal]]:
-        """Return links between nodes of the graph, and those to or from no node.
-
-        `key` is the node at which they begin, None if it is no item.
-        """
-        found = keys.of_other(source) if key is None else key
-        mapped: list[EdgeCommand] = []
-        refusals: list[ItemRefusal] = []
-        for link in links:
-            target = self._target(keys, link.target, needs)
-            if target is None or found is None:
-                what = f"edge from '{link.source}' to '{link.target}'"
-                end = f"'{source}' (from)" if found is None else f"'{link.target}' (to)"
-                detail = f"There is no node {end}."
-                refusals.append(ItemRefusal(what, PassedOverError(detail)))
-            elif target != found or link.target == link.source:
-                is_same = link.source == found and link.target == target
-                mapped.append(
-                    link
-                    if is_same
-                    else msgspec.structs.replace(link, source=found, target=target)
-                )
-        return mapped, refusals
-
-    def _target(self, keys: SourceKeys, key: str, needs: LinkNeeds) -> NodeKey | None:
-        """Return the node that a link means; add it to `needs` if it may lack."""
-        if key in self._nodes:
-            return self._nodes[key][1]
-        if key in self._stand_ins:
-            return self._stand_ins.need(key, keys, needs)
-        return keys.of_other(key)
+        targets: LinkTargets,
+        found: TextEdges,
+    ) -> list[ItemRefusal]:
+        """Add a link between nodes of the graph to `found`, or say why it is none."""
+        known = self._nodes.get(link.target)
+        if scope.key and known is None and link.target in self._added.nodes:
+            targets.lead(link, scope, found)
+            return []
+        target = keys.of_other(link.target) if known is None else known[1]
+        if target is None or not scope.key:
+            what = f"edge from '{link.source}' to '{link.target}'"
+            end = f"'{link.target}' (to)" if scope.key else f"'{link.source}' (from)"
+            return [ItemRefusal(what, PassedOverError(f"There is no node {end}."))]
+        if (link.source, link.target) == (scope.key, target):
+            found.links.append(link)
+        elif target != scope.key or link.target == link.source:
+            moved = msgspec.structs.replace(link, source=scope.key, target=target)
+            found.links.append(moved)
+        return []

@@ -1,7 +1,7 @@
 """Keeps the links in texts that are written here in step with the edges of the graph.
 
-`names` says which node a link means, `edges` what follows from that for the graph.
-`relabelling` and `mentions` change and show the texts that name a node. `text_links`
-follows the commits and the editors.
+`text_links` follows the commits and the editors, and lets `daemon.sources.linking`
+derive the edges. `relabelling` and `mentions` change and show the texts that name a
+node. `note_upgrade` reads all notes again after an upgrade.
 Read first: `text_links`.
 """

@@ -3,25 +3,21 @@
 import re
 from collections.abc import Callable, Iterator
 from functools import cache
-from typing import Any, Final, TypeAlias
+from typing import Final
 
-from crdt.graph.commands import Executable, PatchNode, PutBody, text_tag
-from crdt.graph.origin import origin_of, shown_metadata
+from crdt.graph.commands import DeleteEdge
 from crdt.graph.records import Node
-from crdt.ids import NodeKey
+from crdt.ids import NodeKey, edge_id
 from crdt.read_model.words.plain_text import lines_around, plain_text
-from daemon.interchange.markdown.links import (
-    MarkdownLink,
-    PlacedLink,
-    link_places,
-    replaced,
-)
+from daemon.interchange.markdown.attachments import ATTACHED
+from daemon.interchange.markdown.links import MarkdownLink, PlacedLink, link_places
+from daemon.interchange.markdown.notes import LINK, TAGGED
+from daemon.sources.linking.names import GraphNames, scope_of
+from daemon.sources.linking.placeholders import unneeded
+from daemon.sources.linking.rewriting import dialect_in, rewritten
 from daemon.sources.source_keys import body_text
-from daemon.text_links.edges import TextEdges
-from daemon.text_links.names import GraphNames
+from daemon.text_links.requests import LinkRequest
 
-Rewriting: TypeAlias = Callable[[str, PlacedLink], Iterator[tuple[int, int, str]]]
-"""Yields (start, end, new text) for a link in a text."""
 _REACH: Final = 600
 _SHOWN: Final = 120
 """Characters of a sentence on each side of a link."""
@@ -36,7 +32,7 @@ def meaning(
 
     @cache
     def is_meant(link: MarkdownLink) -> bool:
-        found = names.meant(link, writer)
+        found = names.meant(link, scope_of(writer))
         return found is not None and found.key == key
 
     return is_meant
@@ -49,7 +45,7 @@ def first_mention(names: GraphNames, writer: Node, key: NodeKey) -> list[str] | 
     written. None if the text has no such link.
     """
     text = body_text(names.replica, writer.key)
-    places = link_places(text, meaning(names, writer, key))
+    places = link_places(text, meaning(names, writer, key), dialect_in(writer))
     if not places:
         return None
     start, end = places[0].whole
@@ -65,37 +61,7 @@ def first_mention(names: GraphNames, writer: Node, key: NodeKey) -> list[str] | 
     return [before, plain_text(text[start:end]), after, text[start:end]]
 
 
-def rewritten(
-    names: GraphNames,
-    writer: Node,
-    is_meant: Callable[[MarkdownLink], bool],
-    rewrite: Rewriting,
-) -> list[Executable]:
-    """Return what changes some links in the text, label and properties of a node."""
-
-    def changed(value: Any) -> Any:
-        if isinstance(value, list):
-            return [changed(each) for each in value]
-        if not isinstance(value, str) or "[" not in value:
-            return value
-        places = link_places(value, is_meant)
-        return replaced(value, (e for place in places for e in rewrite(value, place)))
-
-    commands: list[Executable] = []
-    text = body_text(names.replica, writer.key)
-    if (new := changed(text)) != text:
-        commands.append(PutBody(writer.key, new, text_tag(text)))
-    if origin_of(writer) is None and (new := changed(writer.label)) != writer.label:
-        commands.append(PatchNode(writer.key, label=new))
-    fields = {
-        name: new
-        for name, value in shown_metadata(writer.metadata).items()
-        if (new := changed(value)) != value
-    }
-    return [*commands, PatchNode(writer.key, metadata=fields)] if fields else commands
-
-
-def unlink(edges: TextEdges, writer: Node, key: NodeKey) -> bool:
+def unlink(request: LinkRequest, writer: Node, key: NodeKey) -> bool:
     """Turn the links of a node to another one into their words, and remove the edge.
 
     Returns whether a text has changed.
@@ -106,8 +72,13 @@ def unlink(edges: TextEdges, writer: Node, key: NodeKey) -> bool:
         start, end = place.name if is_embed else place.shown or place.name
         yield *place.whole, text[start:end]
 
-    names = edges.names
-    commands = rewritten(names, writer, meaning(names, writer, key), as_words)
-    edges.apply(commands)
-    edges.unlink(writer.key, {key})
+    names, replica = request.names, request.names.replica
+    commands = rewritten(replica, writer, meaning(names, writer, key), as_words)
+    edges = [
+        DeleteEdge(edge_id(writer.key, kind, target))
+        for kind, target in sorted(replica.index.targets(writer.key))
+        if target == key and kind in (LINK, ATTACHED, TAGGED)
+    ]
+    request.apply([*commands, *edges])
+    request.apply(unneeded(replica, [key]))
     return bool(commands)

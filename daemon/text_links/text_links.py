@@ -6,15 +6,15 @@ What reads notes is slow to load, so it is loaded when it is first needed.
 import asyncio
 import logging
 from collections import Counter
-from collections.abc import AsyncIterator, Callable
+from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from functools import partial
-from operator import methodcaller
 from typing import TYPE_CHECKING, Final, TypeVar
 
 from crdt.errors import FractalityError
-from crdt.graph.events import LOCAL
 from crdt.ids import NodeKey
+from crdt.read_model.origins import has_notes
+from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.rows import read_node
 from crdt.read_model.words.names import awaited_names, labels_with_links
 from crdt.replica.replica import Replica
@@ -22,21 +22,22 @@ from crdt.replica.results import Committed
 from daemon.clocks import Clocks
 from daemon.faults import logged
 from daemon.owner.owner import Owner
+from daemon.text_links.note_upgrade import NoteUpgrade
 from transport.lifetime import RunningPart, run_apart
 
 if TYPE_CHECKING:
-    from daemon.text_links.edges import TextEdges
+    from crdt.graph.events import Event
     from daemon.text_links.edited_text import EditedText
-    from daemon.text_links.names import GraphNames
+    from daemon.text_links.requests import LinkRequest
 
 logger = logging.getLogger(__name__)
 Result = TypeVar("Result")
 
 _REST_SECONDS: Final = 1.0
 _GATHER_SECONDS: Final = 0.2
-_MOST_FOLLOWED: Final = 2_000
-"""If more nodes have changed, all names are read anew."""
-_MOST_NAMED: Final = 200
+_MANY: Final = 200
+"""So many changes at once are an import or a first sync, whose end is awaited."""
+_FOLLOWED: Final = "node.", "edge.deleted"
 _REQUEST_BYTES: Final = 16
 
 
@@ -61,13 +62,14 @@ class _Editing:
         self.changed.clear()
         return has_changed
 
-    def look(self, edges: "TextEdges", *, has_rested: bool) -> None:
+    def look(self, request: "LinkRequest", *, has_rested: bool) -> None:
         from daemon.text_links.edited_text import EditedText
 
         self._text = self._text or EditedText(self.key, self._first)
-        self._text.changed(edges)
         if has_rested:
-            self._text.rested(edges)
+            self._text.rested(request)
+        else:
+            self._text.changed(request)
 
 
 class TextLinks(RunningPart):
@@ -77,65 +79,74 @@ class TextLinks(RunningPart):
         """Read nothing yet."""
         self._owner = owner
         self._clocks = clocks
-        self._names: GraphNames | None = None
-        """Only the owner's thread uses it."""
-        self._unfollowed: set[NodeKey] | None = None
-        """Nodes of whose changes `_names` was not told; None if there are too many."""
-        self._named: dict[NodeKey, bool] = {}
-        """Nodes that may have a new name, and whether this device changed them."""
-        self._has_named = asyncio.Event()
+        self.upgrade: Final = NoteUpgrade(owner, clocks)
+        self._is_loaded = False
+        """Whether the linker is, which then follows all changes by itself."""
+        self._events: list[Event] = []
+        """Changes that were not looked at yet, up to one more than `_MANY`."""
+        self._has_events = asyncio.Event()
+        self._typing: set[NodeKey] = set()
         self._editing: dict[NodeKey, _Editing] = {}
         self._editors = Counter[NodeKey]()
         self._tasks: set[asyncio.Task[None]] = set()
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        run_apart(parts, self._follow_names())
+        await parts.enter_async_context(self.upgrade)
+        run_apart(parts, self._follow_changes())
         parts.push_async_callback(lambda: asyncio.gather(*self._tasks))
 
     def committed(self, committed: Committed) -> None:
         """Note which nodes a commit has changed."""
-        written = {each.node for each in committed.bodies} if self._editing else ()
+        self.upgrade.committed(committed)
+        for each in committed.bodies if self._editing else ():
+            if (editing := self._editing.get(each.node)) is not None:
+                self._typing.add(editing.key)
+                editing.is_written = True
+                editing.changed.set()
         for event in committed.events:
-            if not event.type.startswith("node."):
-                continue
-            key, is_own = NodeKey(event.key), event.origin == LOCAL
-            if self._unfollowed is not None:
-                self._unfollowed.add(key)
-                if len(self._unfollowed) > _MOST_FOLLOWED:
-                    self._unfollowed = None
-            if key in written and key in self._editing:
-                self._editing[key].is_written = True
-                self._editing[key].changed.set()
-            elif len(self._named) <= _MOST_NAMED and event.type == "node.changed":
-                self._named[key] = is_own
-                self._has_named.set()
+            if event.type.startswith(_FOLLOWED) and event.key not in self._typing:
+                self._has_events.set()
+                if len(self._events) > _MANY:
+                    break
+                self._events.append(event)
 
     async def run(
-        self, work: Callable[["TextEdges"], Result], request: bytes | None = None
+        self, work: Callable[["LinkRequest"], Result], request: bytes | None = None
     ) -> Result:
         """Do something with links in the owner's thread, as a part of a request."""
-        changed, self._unfollowed = self._unfollowed, set()
         request = request or self._clocks.randomness(_REQUEST_BYTES)
 
         def begin(replica: Replica) -> Result:
-            from daemon.text_links.edges import TextEdges
-            from daemon.text_links.names import GraphNames
+            from daemon.sources.linking.linker import linker_of
+            from daemon.text_links.requests import LinkRequest
 
-            if self._names is None or changed is None:
-                self._names = GraphNames(replica)
-            self._names.follow(changed or ())
-            return work(TextEdges(self._names, self._clocks.wall_ms(), request))
+            events = [] if self._is_loaded else [*self._events]
+            linker = linker_of(replica, events, has_more=len(events) > _MANY)
+            linker.typing, self._is_loaded = self._typing, True
+            return work(LinkRequest(linker, self._clocks.wall_ms(), request))
 
-        try:
-            return await self._owner.run(begin)
-        except asyncio.CancelledError:
-            self._unfollowed = None  # the work may not have begun
-            raise
+        return await self._owner.run(begin)
 
-    async def follow_name(self, key: NodeKey, request: bytes) -> None:
-        """Give a new node the links that waited for it, as a part of its request."""
-        if await self._owner.run(partial(_awaited, named={key: True})):
-            await self.run(lambda edges: edges.follow_names([key]), request)
+    async def link_new(
+        self, key: NodeKey, text: str, request: bytes, *, placeholders: bool
+    ) -> None:
+        """Give a new thought its edges, and the links that waited for its name."""
+
+        def link(each: "LinkRequest") -> None:
+            each.derive([key], placeholders=placeholders)
+            each.follow_name(key)
+
+        has_signs = "[" in text or "#" in text
+        if has_signs or await self._owner.run(partial(_may_be_meant, keys=[key])):
+            await self.run(link, request)
+
+    async def link_edited(
+        self, key: NodeKey, former: str | None, *, placeholders: bool
+    ) -> None:
+        """Give a text its edges after an edit; `former` is what it was before."""
+        await self._attempt(
+            lambda each: each.derive([key], placeholders=placeholders, former=former)
+        )
 
     @asynccontextmanager
     async def edited(self, key: NodeKey, text: str) -> AsyncIterator[None]:
@@ -157,52 +168,58 @@ class TextLinks(RunningPart):
                 editing.changed.set()
 
     async def _follow_text(self, editing: _Editing) -> None:
+        await self._attempt(lambda _: None)  # so the linker knows who is typing
         while editing.is_written or not editing.is_left:
             has_rested = editing.is_left or not await editing.next_change()
             if editing.is_written:
                 editing.is_written = not has_rested
                 await self._attempt(partial(editing.look, has_rested=has_rested))
+            if not editing.is_written:
+                self._typing.discard(editing.key)
 
-    async def _follow_names(self) -> None:
+    async def _follow_changes(self) -> None:
         while True:
-            await self._has_named.wait()
+            await self._has_events.wait()
             await asyncio.sleep(_GATHER_SECONDS)
-            if len(self._named) > _MOST_NAMED and self._owner.is_busy():
-                continue  # an import, or a first sync
-            self._has_named.clear()
-            named, self._named = self._named, {}
-            try:
-                keys = await self._owner.run(partial(_awaited, named=named))
-            except FractalityError:
-                continue  # the store takes no work now
-            if keys and len(named) > _MOST_NAMED:
-                await self._attempt(lambda edges: edges.follow_all_names())
-            elif keys:
-                await self._attempt(methodcaller("follow_names", keys))
+            if len(self._events) > _MANY and self._owner.is_busy():
+                continue
+            self._has_events.clear()
+            keys = [NodeKey(each.key) for each in self._events]
+            with suppress(FractalityError):  # the store takes no work now
+                if self._is_loaded or await self._owner.run(
+                    partial(_is_needed, keys=keys)
+                ):
+                    await self._settle()
+            del self._events[: len(keys)]
 
-    async def _attempt(self, work: Callable[["TextEdges"], None]) -> None:
+    async def _settle(self) -> None:
+        while await self._attempt(lambda each: each.linker.settle(each.now_ms)):
+            pass
+        if await self._attempt(lambda each: each.linker.is_paused):
+            self._has_events.set()
+
+    async def _attempt(self, work: Callable[["LinkRequest"], Result]) -> Result | None:
+        """Do work that a person did not ask for, and shall not undo."""
         try:
-            await self.run(work)
+            return await self.run(work, UNDO_REQUEST)
         except Exception as error:  # noqa: BLE001  # the next text must be followed
             logger.warning("links got no edges: %s", logged(error))
+            return None
 
 
-def _awaited(replica: Replica, named: dict[NodeKey, bool]) -> list[NodeKey]:
-    """Return those of some changed nodes for whose names links may wait.
+def _is_needed(replica: Replica, keys: Sequence[NodeKey]) -> bool:
+    """Whether changes of some nodes may change an edge."""
+    return replica.read_store(has_notes) or _may_be_meant(replica, keys[:_MANY])
 
-    A placeholder counts only if it came from another device, which may not have known
-    its node. Here it may have come back by an undo, which must last.
-    """
-    has_awaited = bool(replica.read_store(awaited_names))
-    found: list[NodeKey] = []
-    for key, is_own in named.items():
-        number = replica.index.keys.number(key)
-        node = replica.read_store(partial(read_node, number=number))
-        if node is None or (is_own and node.type == "placeholder"):
-            continue
-        if has_awaited or (
-            len(named) <= _MOST_NAMED
-            and replica.read_store(partial(labels_with_links, name=node.label))
-        ):
-            found.append(key)
-    return found
+
+def _may_be_meant(replica: Replica, keys: Sequence[NodeKey]) -> bool:
+    """Whether a link may wait for the name of one of some nodes."""
+    if replica.read_store(awaited_names):
+        return True
+    numbers = map(replica.index.keys.number, keys)
+    nodes = (replica.read_store(partial(read_node, number=each)) for each in numbers)
+    return any(
+        replica.read_store(partial(labels_with_links, name=node.label))
+        for node in nodes
+        if node is not None
+    )

@@ -12,7 +12,7 @@ from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
 from crdt.read_model.rows import read_node
 from crdt.read_model.words.plain_text import lines_around, plain_text
-from crdt.read_model.words.text_index import properties
+from crdt.read_model.words.text_index import file_name, properties
 from crdt.read_model.words.text_search import (
     Fit,
     SoughtWord,
@@ -92,7 +92,8 @@ def _excerpt(
         return found, "text"
     if in_label:
         return in_label, "label"
-    excerpts = (highlight(line, wanted) for line in properties(node))
+    lines = [*properties(node), file_name(node)]
+    excerpts = (highlight(line, wanted) for line in lines)
     return next(((each, "properties") for each in excerpts if each), None)
 
 

@@ -34,6 +34,19 @@ def labels_with_links(connection: apsw.Connection, name: str) -> list[Node]:
     return _labelled(connection, name, f"instr(node.label, '[[') AND {_HAS_NO_FILE}")
 
 
+def mentioning(connection: apsw.Connection, name: str) -> list[NodeKey]:
+    """Return the nodes with the words of a name in their text or their properties."""
+    terms = " ".join(term for word in words(name) for term in word.terms)
+    if not terms:
+        return []
+    rows = connection.execute(
+        "SELECT node.key FROM node_text JOIN node ON node.id = node_text.rowid"
+        " WHERE node_text MATCH ?",
+        (f'{{body properties}} : "{terms}"',),
+    )
+    return [NodeKey(str(key)) for (key,) in rows]
+
+
 def _labelled(connection: apsw.Connection, name: str, condition: str) -> list[Node]:
     every = " AND ".join(f'"{" ".join(word.terms)}"' for word in words(name))
     if not every:

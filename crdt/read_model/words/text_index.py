@@ -8,7 +8,7 @@ from typing import Any, Final
 
 import apsw
 
-from crdt.graph.origin import shown_metadata
+from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE, Node
 from crdt.read_model.rows import read_node
 from crdt.read_model.words.terms import index_text
@@ -16,6 +16,7 @@ from crdt.store.bodies import load_body
 
 ALL_INDEXED: Final = "DELETE FROM setting WHERE name = 'unindexed texts'"
 """Notes that the index has every node."""
+NOTE_SUFFIX: Final = ".md"
 _MERGE: Final = "INSERT INTO node_text (node_text, rank) VALUES ('merge', ?)"
 _MERGED_PAGES: Final = 32
 """Written at once, in about 2 ms."""
@@ -50,6 +51,17 @@ def replace_texts(
     )
 
 
+def index_again(connection: apsw.Connection, numbers: Iterable[int]) -> None:
+    """Index some nodes anew, in the caller's transaction."""
+    nodes = [(number, read_node(connection, number)) for number in numbers]
+    texts = [
+        (number, node, load_body(connection, number, 1).text() if node.has_body else "")
+        for number, node in nodes
+        if node is not None
+    ]
+    replace_texts(connection, texts, are_new=False)
+
+
 def index_older_texts(connection: apsw.Connection, count: int) -> bool:
     """Index the newest nodes that an older version indexed otherwise, up to `count`.
 
@@ -59,14 +71,7 @@ def index_older_texts(connection: apsw.Connection, count: int) -> bool:
     if row is None:
         return False
     last = int(row[0])
-    numbers = range(last, max(0, last - count), -1)
-    nodes = [(number, read_node(connection, number)) for number in numbers]
-    texts = [
-        (number, node, load_body(connection, number, 1).text() if node.has_body else "")
-        for number, node in nodes
-        if node is not None
-    ]
-    replace_texts(connection, texts, are_new=False)
+    index_again(connection, range(last, max(0, last - count), -1))
     if last <= count:
         connection.execute(ALL_INDEXED)
     else:
@@ -108,10 +113,19 @@ def properties(node: Node) -> list[str]:
     return lines
 
 
+def file_name(node: Node) -> str:
+    """Return the name of the file of a note, with `.md`; empty for other nodes."""
+    origin = origin_of(node)
+    name = "" if origin is None else origin.item.rpartition("/")[2]
+    return name if name.lower().endswith(NOTE_SUFFIX) else ""
+
+
 def _indexed_properties(node: Node) -> str:
     lines = properties(node)
     if node.key.casefold() in node.label.casefold():
         del lines[0]  # so it is with most notes that were imported
+    if name := file_name(node):
+        lines.insert(0, name)  # first, so that a search can ask for its beginning
     return "\n".join(lines)
 
 

@@ -27,7 +27,9 @@ import msgspec
 from crdt.graph.records import MINOR_TYPES
 from crdt.graph.scope import NodeScope
 from crdt.read_model.node_lists import scope_conditions
+from crdt.read_model.rows import read_node
 from crdt.read_model.words.terms import Term, find_terms, is_sign, is_word, term_forms
+from crdt.read_model.words.text_index import NOTE_SUFFIX, file_name
 from crdt.unicode_forms import normalized
 
 MAX_WORDS: Final = 16
@@ -61,6 +63,7 @@ class Fit(IntEnum):
     BEGINS = 5
     """Its label begins with them."""
     KEY = 6
+    """They are its key, or the name of its file."""
 
 
 class SoughtWord(msgspec.Struct, frozen=True):
@@ -217,7 +220,8 @@ def find_matches(
     `all_words`, one word is enough in the end. Nodes that were not ranked have no
     relevance; they come last, in order.
     """
-    found: dict[int, tuple[Fit, float]] = {}
+    found = _by_file_name(connection, wanted, scopes)
+    has_file = bool(found)
     unranked: list[tuple[Fit, str]] = []
     typed = " ".join(word.typed for word in wanted)
     for fit, expression, rows in _matches(connection, wanted, scopes, all_words):
@@ -225,7 +229,7 @@ def find_matches(
             if number in found:
                 continue
             if _plain(key) == typed and kind != MINOR_TYPES[0]:
-                found[number] = Fit.KEY, 1.0
+                found[number] = Fit.KEY, _OTHERWISE_TYPED**2 if has_file else 1.0
             else:
                 share = max(relevance(label, wanted), _BODY_RELEVANCE)
                 found[number] = _fit_of(kind, fit), share
@@ -236,6 +240,25 @@ def find_matches(
         if len(found) < enough:
             for number, *_, kind in _newest(connection, expression, scopes, enough):
                 found.setdefault(number, (_fit_of(kind, fit), 0.0))
+    return found
+
+
+def _by_file_name(
+    connection: apsw.Connection,
+    wanted: Sequence[SoughtWord],
+    scopes: Sequence[NodeScope],
+) -> dict[int, tuple[Fit, float]]:
+    """Return the notes whose file has the words for its name, and no others."""
+    typed = " ".join(word.typed for word in wanted).removesuffix(NOTE_SUFFIX)
+    terms = term_forms(typed + NOTE_SUFFIX)
+    expression = f'properties : ^"{" ".join(terms)}"'
+    found: dict[int, tuple[Fit, float]] = {}
+    for number, *_ in _newest(connection, expression, scopes, CANDIDATES):
+        node = read_node(connection, number)
+        name = "" if node is None else _plain(file_name(node))
+        if term_forms(name) == terms:
+            is_as_typed = name.removesuffix(NOTE_SUFFIX).split() == typed.split()
+            found[number] = Fit.KEY, 1.0 if is_as_typed else _OTHERWISE_TYPED
     return found
 
 

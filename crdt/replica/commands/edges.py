@@ -11,8 +11,10 @@ from crdt.graph.commands import (
     ImportEdge,
     PutEdge,
 )
+from crdt.graph.derived import is_derived, without_mark
 from crdt.graph.records import (
     Edge,
+    Metadata,
     is_same_edge,
 )
 from crdt.graph.schema import next_version
@@ -78,11 +80,26 @@ def delete_edge(batch: WriteBatch, command: DeleteEdge) -> Outcome:
     if before is None or before.is_deleted or not _is_edge_visible(batch, before):
         message = f"There is no edge '{command.id}'."
         raise NotFoundError(message)
-    after = msgspec.structs.replace(
-        before, version=next_version(before.version), is_deleted=True
-    )
-    batch.change_edge(number, before, after)
+    remove_edge(batch, number, before, without_mark(before.metadata))
     return Outcome(identity)
+
+
+def remove_edge(batch: WriteBatch, number: int, edge: Edge, metadata: Metadata) -> None:
+    """Stage a present edge as deleted, with these metadata."""
+    after = msgspec.structs.replace(
+        edge, metadata=metadata, version=next_version(edge.version), is_deleted=True
+    )
+    batch.change_edge(number, edge, after)
+
+
+def keep_edges(batch: WriteBatch, source: int) -> None:
+    """Stage the derived edges of a node as set on purpose."""
+    for number in batch.index.edges.outgoing(source):
+        edge = batch.edge(number)
+        if edge is not None and not edge.is_deleted and is_derived(edge):
+            metadata, version = without_mark(edge.metadata), next_version(edge.version)
+            after = msgspec.structs.replace(edge, metadata=metadata, version=version)
+            batch.change_edge(number, edge, after)
 
 
 def _is_edge_visible(batch: WriteBatch, edge: Edge) -> bool:

@@ -15,6 +15,7 @@ from crdt.graph.commands import (
     AddNode,
     DeleteEdge,
     DeleteNode,
+    DeriveEdges,
     EditBody,
     ImportEdge,
     ImportNode,
@@ -36,12 +37,14 @@ from crdt.graph.commands import (
     Undo,
 )
 from crdt.graph.origin import (
+    origin_of,
     with_origin,
 )
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.past.undo_plan import plan_undo
 from crdt.replica.commands.bodies import edit_body, put_body
-from crdt.replica.commands.edges import delete_edge, import_edge, put_edge
+from crdt.replica.commands.derived_edges import derive_edges
+from crdt.replica.commands.edges import delete_edge, import_edge, keep_edges, put_edge
 from crdt.replica.commands.nodes import (
     delete_node,
     import_node,
@@ -71,10 +74,10 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return put_edge(batch, command, batch.now_ms)
         case PatchNode():
             return patch_node(batch, command)
-        case SetOrigin(key=key, origin=origin):
-            number, before = visible_node(batch, key)
-            metadata = with_origin(before.metadata, origin)
-            return replace_node(batch, number, before, metadata=metadata)
+        case SetOrigin():
+            return _set_origin(batch, command)
+        case DeriveEdges():
+            return derive_edges(batch, command)
         case DeleteNode() | SetAside():
             return delete_node(batch, command)
         case RestoreNode():
@@ -101,6 +104,14 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return import_node(batch, command)
         case ImportEdge():
             return import_edge(batch, command)
+
+
+def _set_origin(batch: WriteBatch, command: SetOrigin) -> Outcome:
+    number, before = visible_node(batch, command.key)
+    if origin_of(before) is None:
+        keep_edges(batch, number)  # links count in a thought's label, not in a note's
+    metadata = with_origin(before.metadata, command.origin)
+    return replace_node(batch, number, before, metadata=metadata)
 
 
 def _once(batch: WriteBatch, command: Once) -> Outcome:

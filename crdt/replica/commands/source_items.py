@@ -6,23 +6,22 @@ Rules of this file:
 3. A refused command has staged nothing, as in `crdt.replica.commands.execution`.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Final
 
 import msgspec
 
 from crdt.graph import limits
 from crdt.graph.commands import (
-    AddNode,
     DeleteEdge,
     DeleteNode,
+    DeriveEdges,
+    DeriveLabel,
     DropItem,
     Executable,
-    ImportEdge,
     ImportNode,
     MoveItem,
     PutBody,
-    PutEdge,
     PutNode,
     RestoreNode,
     SaidItem,
@@ -31,18 +30,27 @@ from crdt.graph.commands import (
     TakeLinks,
     text_tag,
 )
+from crdt.graph.derived import is_derived
 from crdt.graph.items import (
     ItemFields,
     ItemLink,
+    LinkChanges,
     LinkPlace,
     link_changes,
     merged_fields,
 )
 from crdt.graph.origin import Origin, origin_of, shown_metadata, with_origin
-from crdt.graph.records import Metadata, Node, is_same
+from crdt.graph.records import Edge, Metadata, Node, is_same
+from crdt.graph.schema import next_version
 from crdt.ids import NodeKey, edge_id
+from crdt.replica.commands.derived_edges import add_target, derive_edges
 from crdt.replica.commands.execution import execute
-from crdt.replica.commands.nodes import checked_node, import_node, put_node
+from crdt.replica.commands.nodes import (
+    checked_node,
+    import_node,
+    put_node,
+    visible_node,
+)
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.text_merging import (
     forget_given_text,
@@ -79,6 +87,8 @@ def carry_out(batch: WriteBatch, command: Executable) -> Outcome:
             return _drop_item(batch, command)
         case MoveItem():
             return _move_item(batch, command)
+        case DeriveLabel():
+            return _derive_label(batch, command)
         case _:
             return execute(batch, command)
 
@@ -271,26 +281,54 @@ def _take_links(batch: WriteBatch, command: TakeLinks) -> Outcome:
         return Outcome(command.key, is_changed=False)
     before = given.links if given.packed_links else _written_links(command)
     now = _given_links(batch, command, number, before)
-    packed = pack_links(now)
-    if packed == given.packed_links:
-        return Outcome(command.key, is_changed=False)
-    changes = link_changes(before, now)
-    new = {at for at in changes.put if not now[at].is_shared}
-    if not command.is_trial:
-        missing = {each.key: each for each in command.missing}
-        for link in command.links:
-            if (link.type, link.target) in new:
-                _put_link(batch, link, missing, command.beyond)
-        for kind, target in changes.removed:
-            if _has_edge(batch, number, (kind, target)):
-                ends = NodeKey(command.key), kind, NodeKey(target)
-                execute(batch, DeleteEdge(edge_id(*ends)))
-        request = batch.past.request
-        if not write_given_links(store, place, packed, request):
-            known = msgspec.structs.replace(given, packed_links=packed)
-            write_given(store, place, known, given, request)
+    packed, changes = pack_links(now), link_changes(before, now)
+    new = [at for at in changes.put if not now[at].is_shared]
     left = tuple(target for _, target in changes.removed)
-    return Outcome(command.key, is_changed=bool(new or changes.removed), unlinked=left)
+    outcome = Outcome(command.key, is_changed=bool(new or left), unlinked=left)
+    if command.is_trial:
+        return outcome
+    changes = LinkChanges(new, changes.removed)
+    if command.is_note:
+        outcome = derive_edges(batch, _deriving(command, now, changes))
+    else:
+        _change_links(batch, command, changes)
+    request = batch.past.request
+    if packed != given.packed_links and not write_given_links(
+        store, place, packed, request
+    ):
+        known = msgspec.structs.replace(given, packed_links=packed)
+        write_given(store, place, known, given, request)
+    return outcome
+
+
+def _deriving(
+    command: TakeLinks, now: Mapping[LinkPlace, ItemLink], changes: LinkChanges
+) -> DeriveEdges:
+    """Return what gives a note its edges, but for those that were there before."""
+    shared = {at for at, link in now.items() if link.is_shared}
+    return DeriveEdges(
+        key=command.key,
+        links=[e for e in command.links if (e.type, e.target) not in shared],
+        missing=command.missing,
+        beyond=command.beyond,
+        new={*changes.put},
+        gone={*changes.removed},
+    )
+
+
+def _change_links(batch: WriteBatch, command: TakeLinks, changes: LinkChanges) -> None:
+    keys, new = batch.index.keys, {*changes.put}
+    missing = {each.key: each for each in command.missing}
+    for link in command.links:
+        if (link.type, link.target) in new:
+            if link.target in missing:
+                add_target(batch, missing[link.target], command.missing, command.beyond)
+            if batch.is_visible(keys.number(link.target)):
+                execute(batch, link)
+    for kind, target in changes.removed:
+        if _visible_edge(batch, keys.number(command.key), (kind, target)):
+            ends = NodeKey(command.key), kind, NodeKey(target)
+            execute(batch, DeleteEdge(edge_id(*ends)))
 
 
 def _given_links(
@@ -305,14 +343,16 @@ def _given_links(
     now: dict[LinkPlace, ItemLink] = {}
     for link in command.links:
         at = link.type, link.target
+        edge = _visible_edge(batch, number, at) if has_edges else None
+        is_set = edge is not None and not (command.is_note and is_derived(edge))
         if at in before:
-            is_shared = before[at].is_shared
+            is_shared = before[at].is_shared and (is_set or not command.is_note)
         elif (
             command.is_trial
             or link.target in missing
             or batch.is_visible(batch.index.keys.number(link.target))
         ):
-            is_shared = has_edges and _has_edge(batch, number, at)
+            is_shared = is_set
         else:
             continue
         now[at] = ItemLink(float(link.weight), link.metadata, is_shared)
@@ -326,28 +366,31 @@ def _written_links(command: TakeLinks) -> dict[LinkPlace, ItemLink]:
     }
 
 
-def _put_link(
-    batch: WriteBatch,
-    link: PutEdge | ImportEdge,
-    missing: Mapping[str, AddNode],
-    beyond: Sequence[PutEdge],
-) -> None:
-    """Stage an edge, after the nodes that it needs."""
-    needed = missing.get(link.target)
-    is_there = batch.is_visible(batch.index.keys.number(link.target))
-    if needed is not None and not is_there and execute(batch, needed).is_created:
-        for edge in beyond:
-            if edge.source == needed.key:
-                _put_link(batch, edge, missing, beyond)
-    if is_there or batch.is_visible(batch.index.keys.number(link.target)):
-        execute(batch, link)
-
-
-def _has_edge(batch: WriteBatch, number: int, at: LinkPlace) -> bool:
-    """Whether a visible edge begins at a node; `at` is its (type, target)."""
+def _visible_edge(batch: WriteBatch, number: int, at: LinkPlace) -> Edge | None:
+    """Return a visible edge that begins at a node; `at` is its (type, target)."""
     target = batch.index.keys.number(at[1])
     edge = batch.edge(batch.index.find_edge(number, at[0], target))
-    return edge is not None and not edge.is_deleted and batch.is_visible(target)
+    is_visible = edge is not None and not edge.is_deleted and batch.is_visible(target)
+    return edge if is_visible else None
+
+
+def _derive_label(batch: WriteBatch, command: DeriveLabel) -> Outcome:
+    number, node = visible_node(batch, command.key)
+    limits.check_label(command.label)
+    origin = origin_of(node)
+    place = (origin.source, origin.item) if origin else ("", "")
+    given = read_given(batch.connection, *place)
+    if given is not None and given.fields.label == command.former:
+        # Else the next import would take the new label for a change by a person.
+        fields = msgspec.structs.replace(given.fields, label=command.label)
+        known = msgspec.structs.replace(given, packed_fields=pack_fields(fields))
+        write_given(batch.connection, place, known, given, None)
+    if node.label != command.former:
+        return Outcome(node.key, is_changed=False)
+    version = next_version(node.version)
+    after = msgspec.structs.replace(node, label=command.label, version=version)
+    batch.change_node(number, node, after)
+    return Outcome(node.key)
 
 
 def _said_item(batch: WriteBatch, command: SaidItem) -> Outcome:

@@ -12,11 +12,9 @@ from aiohttp import web
 from crdt.confidential import Confidential
 from crdt.errors import ConflictError, InvalidError, PeerError
 from crdt.graph.commands import AddNode, Executable, PutEdge
-from crdt.ids import NodeKey
 from crdt.store.phones import Phone, read_taken
 from daemon.access.programs import NotGrantedError
 from daemon.api.files import key_of_file
-from daemon.api.graph.named import linking, named_in
 from daemon.api.phones.app_files import app_address, check_host
 from daemon.api.phones.entries import (
     MAX_ENTRY_BYTES,
@@ -158,19 +156,20 @@ async def post_outbox(call: Call) -> web.Response:
         entry, file = await asyncio.to_thread(read_entry, phone, signed)
     except PeerError as error:
         raise InvalidError("entry", str(error)) from None
-    named = (
-        (await named_in(service, entry.label)).items if entry.kind == "thought" else []
-    )
     files = [await _file(call, entry, file)] if entry.kind == "file" else []
 
     def further(key: str) -> Iterator[Executable]:
-        yield from linking(key, named)
         for node in files:
             yield from (node, PutEdge(key, node.key, ATTACHED))
 
     take = partial(take_entry, phone=phone, entry=entry, further=further)
-    async with service.text_links.edited(NodeKey(entry.key), entry.read):
-        await service.owner.run(partial(take, now_ms=service.wall_ms()))
+    taken = await service.owner.run(partial(take, now_ms=service.wall_ms()))
+    if taken is not None and entry.kind == "text":
+        await service.text_links.link_edited(taken.key, entry.read, placeholders=True)
+    elif taken is not None and entry.kind == "thought":
+        await service.text_links.link_new(
+            taken.key, entry.label, taken.request, placeholders=False
+        )
     return json_response(OutboxDocument(await _taken(call)))
 
 

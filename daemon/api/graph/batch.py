@@ -13,6 +13,7 @@ from aiohttp import web
 
 from crdt.errors import FractalityError
 from crdt.replica.replica import Replica
+from daemon.api import shapes
 from daemon.api.problems import Problem, ProblemError, problem_of
 from daemon.api.routing import Call, route
 from daemon.api.service import Service
@@ -23,6 +24,7 @@ from daemon.owner.bulk import (
     MAX_LINE_BYTES,
     Applied,
     apply_lines,
+    written_keys,
 )
 from daemon.owner.owner import Owner
 
@@ -105,7 +107,7 @@ class Answer:
 
 
 @route("POST /v1/batch", "Execute a stream of commands", {200: NDJSON}, stream=NDJSON)
-async def post_batch(call: Call) -> web.StreamResponse:
+async def post_batch(call: Call, query: shapes.LinksQuery) -> web.StreamResponse:
     """Execute commands in order; commands that are reported as applied are durable."""
     answer = Answer(call.request)
     applied = failed = 0
@@ -116,6 +118,10 @@ async def post_batch(call: Call) -> web.StreamResponse:
             if not call.request.content.at_eof():
                 await answer.start()  # the client may wait for answers to these lines
             result, problems = await _apply(call.service, lines, line, request)
+            if query.links is not None:
+                await _link(
+                    call.service, lines, request, placeholders=query.links == "all"
+                )
             line += len(lines)
             applied += result.count
             failed += len(result.refusals)
@@ -142,6 +148,16 @@ async def _apply(
         return applied, problems
 
     return await service.owner.run(apply)
+
+
+async def _link(
+    service: Service, lines: list[bytes], request: bytes, *, placeholders: bool
+) -> None:
+    """Give the nodes that some lines have written the edges of their texts."""
+    await service.text_links.run(
+        lambda each: each.derive(written_keys(lines), placeholders=placeholders),
+        request,
+    )
 
 
 async def _groups(request: web.Request, owner: Owner) -> AsyncIterator[list[bytes]]:

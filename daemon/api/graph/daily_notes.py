@@ -65,10 +65,7 @@ async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
     key, status = await service.owner.run(find_or_make)
     node = service.reader.node(key)
     if status is HTTPStatus.CREATED:
-        from daemon.text_links.edges import said_by
-
-        said = said_by(node, body.body)
-        await service.text_links.run(lambda edges: edges.add(node, said), request)
+        await service.text_links.run(lambda each: each.derive([key]), request)
     return json_response(document(call, node), status)
 
 

@@ -9,6 +9,7 @@ from aiohttp import web
 
 from crdt.errors import InvalidError, NotFoundError
 from crdt.graph.commands import RestoreVersion, Undo
+from crdt.graph.derived import without_mark
 from crdt.graph.origin import shown_metadata
 from crdt.ids import DeviceId, format_id, parse_id
 from crdt.read_model.past.history import HistoryEntry, TextExcerpt
@@ -194,7 +195,10 @@ async def get_version(call: Call) -> web.Response:
         lambda reader: reader.version(call.path["key"], change)
     )
     fields = version.fields
-    edges = [FormerEdge(e.target, e.type, e.weight, e.metadata) for e in version.edges]
+    edges = [
+        FormerEdge(each.target, each.type, each.weight, without_mark(each.metadata))
+        for each in version.edges
+    ]
     return json_response(
         VersionDocument(
             fields.label,

@@ -15,7 +15,7 @@ from daemon.api.graph.nodes import decode_cursor, documents, encode_cursor
 from daemon.api.routing import Call, json_response, route
 
 if TYPE_CHECKING:
-    from daemon.text_links.edges import TextEdges
+    from daemon.text_links.requests import LinkRequest
 
 
 class MeantQuery(shapes.Request, frozen=True):
@@ -123,11 +123,14 @@ async def get_meant(call: Call, query: MeantQuery) -> web.Response:
     """Return the node that a link in the text of a node means."""
     writer = call.service.reader.node(call.path["key"])
 
-    def find(edges: "TextEdges") -> str | None:
+    def find(request: "LinkRequest") -> str | None:
         from daemon.interchange.markdown.links import possible_links
-        from daemon.sources.stand_ins import only_stands
+        from daemon.sources.linking.names import scope_of
+        from daemon.sources.linking.placeholders import only_stands
+        from daemon.sources.linking.rewriting import dialect_in
 
-        found = (edges.names.meant(e, writer) for e in possible_links(query.name))
+        links = possible_links(query.name, dialect_in(writer))
+        found = (request.names.meant(each, scope_of(writer)) for each in links)
         return next((e.key for e in found if e and not only_stands(e)), None)
 
     return json_response(MeantDocument(await call.service.text_links.run(find)))
@@ -155,9 +158,13 @@ async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
         )
     )
     others = [node for node in nodes if node.key != writer.key and node.type != "tag"]
-    names = await service.text_links.run(
-        lambda edges: [edges.names.link_to(node, writer) for node in others]
-    )
+
+    def find(request: "LinkRequest") -> list[str | None]:
+        from daemon.sources.linking.names import scope_of
+
+        return [request.names.link_to(node, scope_of(writer)) for node in others]
+
+    names = await service.text_links.run(find)
     items = [
         LinkCompletion(node, name)
         for node, name in zip(documents(call, others), names, strict=True)
@@ -176,11 +183,15 @@ async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
     key = call.service.reader.node(call.path["key"]).key
     after = decode_cursor(query.cursor)
 
-    def find(edges: "TextEdges") -> tuple[list[tuple[Node, Mention | None]], int, bool]:
+    def find(
+        request: "LinkRequest",
+    ) -> tuple[list[tuple[Node, Mention | None]], int, bool]:
         from daemon.text_links.mentions import first_mention
 
-        names = edges.names
-        keys = names.writers(key, ("link",))
+        names = request.names
+        keys = sorted(
+            e for kind, e in names.replica.index.sources(key) if kind == "link"
+        )
         later = [each for each in keys if each > after]
         nodes = [*filter(None, map(names.node, later[: query.limit]))]
         found = [(node, first_mention(names, node, key)) for node in nodes]
@@ -203,10 +214,10 @@ async def relabel(call: Call, body: LabelContent) -> web.Response:
     """Change a label and the links in other texts; one undo takes all of it back."""
     node = call.service.reader.node(call.path["key"])
 
-    def change(edges: "TextEdges") -> RelabelDocument:
+    def change(request: "LinkRequest") -> RelabelDocument:
         from daemon.text_links.relabelling import NewLabel
 
-        new = NewLabel(edges, edges.names.node(node.key) or node, body.label)
+        new = NewLabel(request, request.names.node(node.key) or node, body.label)
         texts = new.texts() if body.dry_run else new.give(with_links=body.links)
         return RelabelDocument(texts, new.moves_file)
 
@@ -223,9 +234,9 @@ async def post_unlink(call: Call, body: UnlinkContent) -> web.Response:
     writer = call.service.reader.node(call.path["key"])
     target = call.service.reader.node(check_key(body.to, "to")).key
 
-    def change(edges: "TextEdges") -> bool:
+    def change(request: "LinkRequest") -> bool:
         from daemon.text_links.mentions import unlink
 
-        return unlink(edges, edges.names.node(writer.key) or writer, target)
+        return unlink(request, request.names.node(writer.key) or writer, target)
 
     return json_response(UnlinkDocument(await call.service.text_links.run(change)))

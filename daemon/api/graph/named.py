@@ -1,22 +1,18 @@
-"""Finds the nodes that a text names, by the same rules as in notes, and links them."""
+"""Finds the nodes that a text names, by the same rules as its edges follow."""
 
-from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import TYPE_CHECKING, Final
 
 import msgspec
 from aiohttp import web
 
-from crdt.graph.commands import AddNode, PutEdge
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from daemon.api.graph.nodes import read_text
 from daemon.api.routing import Call, json_response, route
-from daemon.api.service import Service
-from daemon.text_links.tags import TAG, tagging
 
 if TYPE_CHECKING:
-    from daemon.text_links.edges import TextEdges
+    from daemon.text_links.requests import LinkRequest
 
 _MOST: Final = 1000
 
@@ -69,44 +65,29 @@ async def post_named_by_new(call: Call) -> web.Response:
 async def _named(call: Call, key: str | None) -> web.Response:
     text = await read_text(call)
     writer = None if key is None else call.service.reader.node(key)
-    return json_response(await named_in(call.service, text, writer))
+    if "#" not in text and "[" not in text:
+        return json_response(NamedList([], [], None))
+    find = partial(_found, text=text, writer=writer)
+    return json_response(await call.service.text_links.run(find))
 
 
-async def named_in(
-    service: Service, text: str, writer: Node | None = None
-) -> NamedList:
-    """Return what a text names; with `writer` it is that of a node."""
-    if "#" not in text and "[[" not in text:
-        return NamedList([], [], None)
-    return await service.text_links.run(partial(_found, text=text, writer=writer))
-
-
-def _found(edges: "TextEdges", text: str, writer: Node | None) -> NamedList:
+def _found(request: "LinkRequest", text: str, writer: Node | None) -> NamedList:
     # These load what only notes need.
     from daemon.interchange.markdown.links import find, normal_tags
-    from daemon.interchange.markdown.notes import TAGGED
-    from daemon.text_links.edges import edge_type
+    from daemon.interchange.markdown.notes import Pointers
+    from daemon.sources.linking.names import scope_of
 
-    found = find(text)
-    sure = [each for each in found.links if not each.is_relative | each.is_tentative]
-    meant = {each.target: edges.names.meant(each, writer) for each in sure[:_MOST]}
-    named = [(each.key, each.label, edge_type(each)) for each in meant.values() if each]
-    named += [
-        (NodeKey(f"{TAG}{tag}"), f"#{tag}", TAGGED) for tag in normal_tags(found.tags)
-    ]
-    present = edges.names.targets(writer.key) if writer else set()
+    found, names, scope = find(text), request.names, scope_of(writer)
+    links = [(each, 1) for each in found.links if not each.is_relative][:_MOST]
+    tags = [*normal_tags(found.tags)][:_MOST]
+    said = Pointers(scope.path, NodeKey(scope.key), links, tags=tags)
+    edges = request.linker.edges_of(said, scope, placeholders=False)
+    present = names.replica.index.targets(scope.key)
     items = [
-        NamedNode(target, label, kind, (kind, target) in present)
-        for target, label, kind in dict.fromkeys(named[:_MOST])
-        if writer is None or target != writer.key
+        NamedNode(node.key, node.label, link.type, (link.type, node.key) in present)
+        for link in edges.links[:_MOST]
+        if (node := edges.missing.get(link.target) or names.node(link.target))
     ]
-    return NamedList(items, [name for name, node in meant.items() if not node], None)
-
-
-def linking(key: str, named: Iterable[NamedNode]) -> Iterator[AddNode | PutEdge]:
-    """Yield the commands that link a node with what its text names."""
-    for each in named:
-        if each.key.startswith(TAG) and each.type == "tagged":
-            yield from tagging(key, each.key.removeprefix(TAG))
-        else:
-            yield PutEdge(key, each.key, each.type)
+    sure = (link for link, _ in links if not link.is_tentative)
+    unknown = [link.target for link in sure if names.meant(link, scope) is None]
+    return NamedList(items, unknown, None)

@@ -31,6 +31,7 @@ from crdt.index.nearness import NearbyQuery
 from crdt.read_model.node_lists import RecentQuery, TimeOrder, TimePlace
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.read_model.streams import Point
+from crdt.read_model.words.text_index import file_name
 from crdt.replica.commands.outcome import Outcome
 from crdt.store.programs import Program
 from daemon.api import shapes
@@ -494,7 +495,16 @@ async def put_body(call: Call, query: shapes.BodyQuery) -> web.Response:
     """
     text = await read_text(call)
     base = call.request.headers.get("If-Match", "").removeprefix("W/").strip('"*')
-    await write(call, PutBody(call.path["key"], text, base, query.source))
+    service, node = call.service, call.service.reader.node(call.path["key"])
+    is_linked = query.links is not None or bool(file_name(node))
+    former = (
+        await service.read(lambda reader: reader.body(node.key)) if is_linked else None
+    )
+    await write(call, PutBody(node.key, text, base, query.source))
+    if is_linked:
+        await service.text_links.link_edited(
+            node.key, former, placeholders=query.links != "existing"
+        )
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 

@@ -20,7 +20,6 @@ from crdt.index.graph_index import VISIBLE
 from crdt.replica.replica import Replica
 from daemon.api.graph import thought_shapes as shapes
 from daemon.api.graph.batch import REQUEST_BYTES
-from daemon.api.graph.named import linking, named_in
 from daemon.api.graph.nodes import asked, document
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.publishing.bridge import Wisdom
@@ -73,11 +72,8 @@ async def _add(call: Call, key: NodeKey, thought: shapes.ThoughtContent) -> None
     """Add the node, its body and its links, which are undone together."""
     service = call.service
     node, now_ms = asked(call, AddNode(key, thought.text)), service.wall_ms()
-    in_label = await named_in(service, thought.text)
-    in_body = await named_in(service, thought.body)
-    links = [*linking(key, [*in_label.items, *in_body.items])]
-    if thought.parent is not None:
-        links.insert(0, PutEdge(thought.parent, key, DEFAULT_EDGE_TYPE))
+    parent = thought.parent
+    links = [] if parent is None else [PutEdge(parent, key, DEFAULT_EDGE_TYPE)]
     request = secrets.token_bytes(REQUEST_BYTES)
 
     def add(replica: Replica) -> None:
@@ -93,7 +89,10 @@ async def _add(call: Call, key: NodeKey, thought: shapes.ThoughtContent) -> None
         replica.apply(links, now_ms, request)
 
     await service.owner.run(add)
-    await service.text_links.follow_name(key, request)
+    text = f"{thought.text}\n{thought.body}"
+    await service.text_links.link_new(
+        key, text, request, placeholders=bool(thought.body)
+    )
 
 
 @route(

@@ -25,7 +25,7 @@ from crdt.graph.commands import (
 )
 from crdt.graph.origin import became
 from crdt.graph.records import Node
-from crdt.ids import MAX_LABEL_BYTES, check_key
+from crdt.ids import MAX_LABEL_BYTES, NodeKey, check_key
 from crdt.keys.crypto import SIGNATURE_BYTES, Domain, verify_signature
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
@@ -57,6 +57,14 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     name: Annotated[str, msgspec.Meta(max_length=255)] = ""
     type: str = ""
     """The media type of the file."""
+
+
+class TakenEntry(msgspec.Struct, frozen=True):
+    """What an entry has changed."""
+
+    key: NodeKey
+    request: bytes
+    """Names the changes that are undone together."""
 
 
 def read_entry(phone: Phone, signed: bytes) -> tuple[OutboxEntry, bytes]:
@@ -95,14 +103,14 @@ def take_entry(
     entry: OutboxEntry,
     further: Callable[[str], Iterable[Executable]],
     now_ms: int,
-) -> None:
+) -> TakenEntry | None:
     """Carry out an entry if it is the next one.
 
-    `further` gives the commands for its links or its file, by the key of its thought.
+    `further` gives the commands for its file, by the key of its thought.
     """
     ahead = entry.number - replica.read_store(partial(read_taken, phone=phone))
     if ahead != 1 and not (ahead > 1 and entry.is_first):
-        return
+        return None
     request = sha256(f"{phone.id} {entry.number}".encode()).digest()[:16]
     key, commands = _thought(replica, entry, now_ms)
     commands += _change(key, entry, commands)
@@ -121,6 +129,7 @@ def take_entry(
         if is_refused(done):  # that one is full, too
             last = [PutBody(key, entry.text)] if entry.kind == "text" else []
             replica.apply(last, now_ms, request, lambda store, _: note(store))
+    return TakenEntry(NodeKey(key), request)
 
 
 def _change(key: str, entry: OutboxEntry, before: list[Executable]) -> list[Executable]:

@@ -31,13 +31,12 @@ from daemon.interchange.markdown.graph_file import (
     digest_of,
 )
 from daemon.interchange.markdown.note_bytes import TAGS, TITLE
-from daemon.interchange.markdown.note_form import body_of, content_of
 from daemon.interchange.markdown.note_index import NoteIndex
 from daemon.interchange.markdown.note_names import Meant, folded, is_meant
 from daemon.interchange.markdown.note_paths import tag_of
-from daemon.interchange.markdown.note_text import NoteForm, part
+from daemon.interchange.markdown.note_text import NoteForm, body_of, content_of, part
 from daemon.interchange.markdown.notes import TAGGED, Note, Pointers
-from daemon.interchange.records import Imported, RecordFailure, WrittenNode
+from daemon.interchange.records import Imported, KnownNotes, RecordFailure, WrittenNode
 from daemon.interchange.tar import ArchivedFile
 
 _FILES: Final = msgspec.json.Decoder(list[ArchivedFile])
@@ -54,8 +53,9 @@ class _Edited(msgspec.Struct, frozen=True):
 class ExportedNotes:
     """The notes of an export, with what its hidden file says of them."""
 
-    def __init__(self) -> None:
+    def __init__(self, known: KnownNotes) -> None:
         """Begin without a hidden file: then all notes are somebody's own."""
+        self._known = known
         self._file = GraphFile()
         self._found: dict[NodeKey, _Edited | None] = {}
         """The nodes that are there; None if nobody edited their notes."""
@@ -112,7 +112,7 @@ class ExportedNotes:
         Raises `InvalidError` if it cannot be read.
         """
         if not self._file.notes:
-            return legacy_export.parse(file) or notes.parse(file)
+            return legacy_export.parse(file) or self._own_note(file)
         line = self._file.notes.get(folded(file.path))
         if line is None:
             self._unknown.add(file)
@@ -134,7 +134,10 @@ class ExportedNotes:
         for line in filter(None, map(self._renamed.get, digests)):
             if line.key not in self._found:
                 return self._note(file, line)
-        return notes.parse(file)
+        return self._own_note(file)
+
+    def _own_note(self, file: ArchivedFile) -> Note:
+        return notes.parse(file, is_legacy=self._known.is_legacy)
 
     def pointers(self, index: NoteIndex) -> Iterator[Pointers]:
         """Yield the links of all notes that are there; `index` has these notes."""
@@ -156,7 +159,8 @@ class ExportedNotes:
         self._found[key] = None
         if not _is_untouched(file, line):
             then = node.metadata if line.properties is None else line.properties
-            now, label = text.fields, notes.label_in(file)
+            now, labels = text.fields, notes.labels_in(file)
+            label = node.label if label_of(node.label) in labels else labels.present
             if text.fault is not None:
                 now, label = then, node.label
                 detail = f"{text.fault}. What was changed there was left out"
@@ -200,7 +204,7 @@ def _changed(node: ImportNode, then: Metadata, now: Metadata, label: str) -> Imp
             metadata[name] = now[name]
         elif name in node.metadata or not (name in (TITLE, TAGS) or _are_links(items)):
             metadata[name] = items if len(items) != 1 else items[0]
-    is_said = label_of(node.label) in ("", label)
+    is_said = label_of(node.label) in ("", label_of(label))
     return replace(node, label=node.label if is_said else label, metadata=metadata)
 
 

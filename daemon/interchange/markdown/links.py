@@ -8,6 +8,7 @@ import re
 from bisect import bisect_right
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from enum import Enum, auto
 from typing import Final
 from urllib.parse import unquote
 
@@ -58,6 +59,18 @@ _REST: Final = re.compile(r"(?:[^()\n]|\([^()\n]*\))*+\)")
 _SUFFIX: Final = ".md"
 _NEAR: Final = 256
 """Characters before a tag that are looked at, against quadratic time."""
+_DENDRON_VAULT: Final = re.compile(r"\s*dendron://[^/]*/")
+_OUTLINE: Final = re.compile(r"^[ \t]+- ", re.MULTILINE)
+
+
+class Dialect(Enum):
+    """The program by whose rules the links of a note are written."""
+
+    OBSIDIAN = auto()
+    LOGSEQ = auto()
+    """What is indented is a block of the outline, not code."""
+    DENDRON = auto()
+    """The words of a link come first: `[[words|note]]`."""
 
 
 class MarkdownLink(msgspec.Struct, frozen=True):
@@ -69,6 +82,9 @@ class MarkdownLink(msgspec.Struct, frozen=True):
     """Whether it is a path from the linking note's folder: `[text](path.md)`."""
     is_tentative: bool = False
     """Whether it is a link only if there is such a note."""
+    otherwise: str = ""
+    """What it names if nothing is called `target`. A note may look like one of Dendron,
+    and have links `[[note|words]]` from another program."""
 
 
 class FoundLinks(msgspec.Struct, frozen=True):
@@ -79,50 +95,65 @@ class FoundLinks(msgspec.Struct, frozen=True):
     """How often each link occurs in the text."""
     tags: list[str]
     """Without `#`, in the order of their first use."""
+    has_title: bool = False
+    """Whether the text begins with `heading`, and it alone has the first level."""
 
 
-def find(body: str) -> FoundLinks:
+def find(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> FoundLinks:
     """Return the heading, links and tags in `body`."""
     if "#" not in body and "[" not in body and "\n=" not in body and "\n-" not in body:
         return FoundLinks(None, {}, [])
-    passages = part(body)
+    is_outline = dialect is Dialect.LOGSEQ and _OUTLINE.search(body) is not None
+    passages = part(body, has_indented_code=not is_outline)
     links: list[MarkdownLink] = []
     tags: dict[str, None] = {}
     for text in passages.texts:
         if "[" not in text and "#" not in text:
             continue
         if passages.definitions or _has_signs(text):
-            _Search(text, passages.definitions, links, tags).run()
+            _Search(text, passages.definitions, links, tags, dialect).run()
         elif "[[" in text:
-            links += wiki_links(text)
-    return FoundLinks(passages.heading, Counter(links), list(tags))
+            links += wiki_links(text, dialect)
+    has_title = passages.begins_with_heading and passages.top_headings == 1
+    return FoundLinks(passages.heading, Counter(links), list(tags), has_title)
 
 
-def wiki_links(text: str) -> Iterator[MarkdownLink]:
+def wiki_links(
+    text: str, dialect: Dialect = Dialect.OBSIDIAN
+) -> Iterator[MarkdownLink]:
     """Yield the links `[[…]]` in a text that has no other signs, such as a property."""
     for match in _WIKI_LINKS.finditer(text):
-        if link := _wiki_link(match[0], text[match.start() - 1 : match.start()]):
+        before = text[match.start() - 1 : match.start()]
+        if link := _wiki_link(match[0], before, dialect):
             yield link
 
 
-def possible_links(target: str) -> list[MarkdownLink]:
+def possible_links(target: str, dialect: Dialect) -> list[MarkdownLink]:
     """Return what a target is in `[[…]]` and in a Markdown link, the likelier first."""
-    found = [_wiki_link(f"[[{target}]]", ""), _markdown_link(target)]
+    found = [_wiki_link(f"[[{target}]]", "", dialect), _markdown_link(target)]
     is_path = target.partition("#")[0].lower().endswith(_SUFFIX)
     return [*filter(None, found[::-1] if is_path else found)]
 
 
-def named_places(text: str) -> Iterator[tuple[int, int, MarkdownLink]]:
+def named_places(
+    text: str, dialect: Dialect
+) -> Iterator[tuple[int, int, MarkdownLink]]:
     """Yield (start, end, link) for the name of the file in each link.
 
     It is the last part of a path, without `.md`. Also what only looks like a link, as
     in code, is yielded.
     """
     for match in _WIKI_LINKS.finditer(text):
-        link = _wiki_link(match[0], text[match.start() - 1 : match.start()])
-        if link is not None:
-            start = match.start() + 2
-            yield *_last_part(_WIKI_END.split(match[0][2:-2], 1)[0], start), link
+        link = _wiki_link(match[0], text[match.start() - 1 : match.start()], dialect)
+        if link is None:
+            continue
+        inner, start = match[0][2:-2], match.start() + 2
+        if link.otherwise:
+            words = MarkdownLink(link.otherwise, is_relative=False)
+            yield *_last_part(_WIKI_END.split(inner, 1)[0], start), words
+            link = MarkdownLink(link.target, is_relative=False)
+        skipped = _dendron_name_at(inner) if dialect is Dialect.DENDRON else 0
+        yield *_last_part(_WIKI_END.split(inner[skipped:], 1)[0], start + skipped), link
     for match in _LINKED.finditer(text):
         group = 2 if match[1] is None else 1
         link = _markdown_link(match[group])
@@ -144,19 +175,19 @@ class PlacedLink(msgspec.Struct, frozen=True):
 
 
 def link_places(
-    text: str, is_meant: Callable[[MarkdownLink], bool]
+    text: str, is_meant: Callable[[MarkdownLink], bool], dialect: Dialect
 ) -> list[PlacedLink]:
     """Return some links of a text in order, but not what only looks so, as in code."""
     names: list[tuple[int, int, MarkdownLink]] = []
-    for each in sorted(named_places(text), key=lambda each: each[0]):
+    for each in sorted(named_places(text, dialect), key=lambda each: each[0]):
         if (not names or names[-1][1] <= each[0]) and is_meant(each[2]):
             names.append(each)
     if not names:
         return []
     # Each gets a name of its own. The parser then tells which of them are links.
     marks = [(s, e, f"{_STAMP}{at}{_STAMP}") for at, (s, e, _) in enumerate(names)]
-    found = find(replaced(text, marks)).links
-    real = {int(at) for link in found for at in _STAMPED.findall(link.target)}
+    found = find(replaced(text, marks), dialect).links
+    real = {int(at) for e in found for at in _STAMPED.findall(e.target + e.otherwise)}
     return [_place(text, *each) for at, each in enumerate(names) if at in real]
 
 
@@ -170,6 +201,8 @@ def _place(text: str, start: int, end: int, link: MarkdownLink) -> PlacedLink:
         first, last = text.rfind("[[", 0, start), text.find("]]", end) + 2
         bar = _BAR.search(text, end, last)
         shown = bar and (bar.end(), last - 2)
+        if bar := _BAR.search(text, first, start):
+            shown = first + 2, bar.start()
     first -= text[first - 1 : first] == "!"
     return PlacedLink(link, (start, end), (first, last), shown)
 
@@ -210,8 +243,10 @@ class _Search:
         definitions: Mapping[str, str],
         links: list[MarkdownLink],
         tags: dict[str, None],
+        dialect: Dialect,
     ) -> None:
         self._text = text
+        self._dialect = dialect
         self._definitions = definitions
         self._links = links
         self._tags = tags
@@ -234,7 +269,8 @@ class _Search:
         after: int | None = end
         match sign[0]:
             case "[" if len(sign) > 1:
-                if link := _wiki_link(sign, self._text[start - 1 : start]):
+                before = self._text[start - 1 : start]
+                if link := _wiki_link(sign, before, self._dialect):
                     self._links.append(link)
             case "[":
                 return self._open(end)
@@ -360,13 +396,31 @@ def _has_signs(text: str) -> bool:
     ) or "\\" in text
 
 
-def _wiki_link(sign: str, before: str) -> MarkdownLink | None:
-    # In a table the bar is written as `\|`.
-    name = _name(sign[2:-2].partition("|")[0].rstrip("\\").partition("#")[0])
+def _wiki_link(sign: str, before: str, dialect: Dialect) -> MarkdownLink | None:
+    inner = sign[2:-2]
     # In `t[[0]]`, a program reads the table `t`.
-    if not name or (before.isalnum() and _INDEX.fullmatch(sign[2:-2])):
+    if before.isalnum() and _INDEX.fullmatch(inner):
         return None
-    return MarkdownLink(name, is_relative=False, is_tentative="://" in name)
+    name, words = _wiki_name(inner), ""
+    if dialect is Dialect.DENDRON and (start := _dendron_name_at(inner)):
+        name, words = _wiki_name(inner[start:]), name if "|" in inner else ""
+    if not name:
+        return None
+    return MarkdownLink(
+        name, is_relative=False, is_tentative="://" in name, otherwise=words
+    )
+
+
+def _wiki_name(inner: str) -> str:
+    # In a table the bar is written as `\|`.
+    return _name(inner.partition("|")[0].rstrip("\\").partition("#")[0])
+
+
+def _dendron_name_at(inner: str) -> int:
+    """Return where the name begins in `words|dendron://vault/name`."""
+    start = inner.find("|") + 1
+    vault = _DENDRON_VAULT.match(inner, start)
+    return start if vault is None else vault.end()
 
 
 def _markdown_link(target: str) -> MarkdownLink | None:

@@ -5,18 +5,19 @@ Rules of this file:
    to the properties only if a reader of the note would not find it there anyway.
 2. Properties are flat, as other programs want them. Nested values are left out, unless
    the note was written by a person and has them.
-3. A note that came from a folder, and whose node did not change, has the same bytes.
+3. A note that came from a folder changes only by what a person did. Its derived edges,
+   and a label that follows from it, are never written.
 """
 
 import posixpath
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 from typing import Any, Final
 
 import msgspec
 from msgspec.structs import replace
 
 from crdt.errors import InvalidError
-from crdt.graph.commands import ImportNode, PutNode
+from crdt.graph.derived import is_derived
 from crdt.graph.limits import is_metadata_name
 from crdt.graph.records import Edge, Metadata
 from crdt.ids import EdgeId
@@ -28,13 +29,26 @@ from daemon.interchange.markdown import (
     properties,
     property_lines,
 )
-from daemon.interchange.markdown.note_form import content_of, form_of
-from daemon.interchange.markdown.note_names import NoteNames, folded, is_meant
+from daemon.interchange.markdown.attachments import ATTACHED
+from daemon.interchange.markdown.links import MarkdownLink
+from daemon.interchange.markdown.note_names import (
+    NoteNames,
+    folded,
+    is_meant,
+    last_name,
+)
 from daemon.interchange.markdown.note_paths import note_origin, tag_of
-from daemon.interchange.markdown.note_text import NoteForm
-from daemon.interchange.markdown.notes import LINK, LINKS, TAGGED, Pointers
+from daemon.interchange.markdown.note_text import NoteForm, content_of, form_of, part
+from daemon.interchange.markdown.notes import (
+    LINK,
+    LINKS,
+    PLACEHOLDER_TYPE,
+    TAGGED,
+    NoteContent,
+    NoteLabels,
+    Pointers,
+)
 from daemon.interchange.records import ExportedNode
-from daemon.interchange.tar import ArchivedFile
 
 MAX_LINK_TEXT: Final = 32 * 1024
 """Most characters of links in the properties of a note: nobody reads more of them."""
@@ -59,44 +73,50 @@ class WrittenNote(msgspec.Struct, frozen=True):
         return content_of(self.form, self.text)
 
 
-def note_bytes(
-    exported: ExportedNode, edges: Iterable[Edge], path: str, names: NoteNames
-) -> bytes:
+def written_note(
+    exported: ExportedNode,
+    edges: Iterable[Edge],
+    path: str,
+    names: NoteNames,
+    removed_tags: Container[str] | None = None,
+) -> WrittenNote:
     """Return the note of a node at `path` (without `.md`); `edges` start at the node.
 
-    A node without a text shows its label as text, unless it came from a note.
+    A node without a text shows its label as text, unless it came from a note. Its
+    properties lose the `removed_tags`; if these are not known, all without an edge.
     """
-    return written_note(exported, edges, path, names).content
-
-
-def written_note(
-    exported: ExportedNode, edges: Iterable[Edge], path: str, names: NoteNames
-) -> WrittenNote:
-    """Return the note of a node as `note_bytes` does, and what it says."""
-    node, origin = exported.node, note_origin(exported)
+    node, is_own = exported.node, note_origin(exported) is not None
     (form, before), text = _form_and_fields(exported), shown_text(exported, path)
     fields = _flat_fields(before, node.metadata)
-    said_label, said = _read(path, _front(form, before, fields), text)
+    said = _read(path, _front(form, before, fields), text)
     label = label_of(node.label)
-    if label not in ("", said_label):
+    # A note has the fields of a placeholder for a moment if both were made apart.
+    is_derived_label = label in said.labels or node.type == PLACEHOLDER_TYPE
+    if label not in ("", said.labels.present) and not (is_own and is_derived_label):
         fields[TITLE] = label
     if TITLE in fields:
         fields = {TITLE: fields[TITLE]} | fields  # people look for it at the top
     tags, others = _parted(edges)
-    fields = _with_tags(fields, tags, said.tags, may_drop=origin is not None)
-    missing = _missing(others, said, names, is_own=origin is not None)
-    shown = _shown(missing, names)
+    if is_own:
+        fields = _without_tags(fields, tags, removed_tags)
+        tags = {tag: edge for tag, edge in tags.items() if not is_derived(edge)}
+    fields = _with_tags(fields, tags, said.pointers.tags)
+    missing = _missing(others, said.pointers, names)
+    wanted = missing
+    if is_own:
+        wanted = _set_on_purpose(missing, others, said.pointers, names)
+    shown = _shown(wanted, names)
     fields = _with_links(fields, shown.values())
     form = replace(form, front=_front(form, before, fields))
     left_out = [edge.id for edge in missing if edge.id not in shown]
     return WrittenNote(form, text, fields, left_out)
 
 
-def told_label(exported: ExportedNode, path: str) -> str:
-    """Return the label that a note at `path` tells without another `title`."""
+def told_labels(exported: ExportedNode, path: str) -> NoteLabels:
+    """Return the label that a note at `path` gives without another `title`."""
     form, before = _form_and_fields(exported)
     front = _front(form, before, _flat_fields(before, exported.node.metadata))
-    return _read(path, front, shown_text(exported, path))[0]
+    return _read(path, front, shown_text(exported, path)).labels
 
 
 def shown_text(exported: ExportedNode, path: str) -> str:
@@ -136,29 +156,49 @@ def _flat_fields(before: Metadata, metadata: Metadata) -> dict[str, Any]:
     }
 
 
-def _read(path: str, front: str, text: str) -> tuple[str, Pointers]:
+def _read(path: str, front: str, text: str) -> NoteContent:
     """Return the label, the links and the tags that a reader finds in a note."""
-    content = content_of(NoteForm(front), text)
-    note = notes.parse(ArchivedFile(path + notes.SUFFIX, content))
-    (node, *_) = note.commands
-    label = node.label if isinstance(node, PutNode | ImportNode) else ""
-    return label, note.pointers
+    return notes.read(path, part(content_of(NoteForm(front), text)))
 
 
-def _missing(
-    edges: list[Edge], said: Pointers, names: NoteNames, *, is_own: bool
-) -> list[Edge]:
+def _missing(edges: list[Edge], said: Pointers, names: NoteNames) -> list[Edge]:
     """Return the edges that no link in a note says."""
     said = replace(said, types=[edge.type for edge in edges])
     links = said.by_type()
     known = {kind: names.meant(found, said.path) for kind, found in links.items()}
-    missing = [edge for edge in edges if not is_meant(edge.type, edge.target, known)]
-    if is_own and LINK in known:
-        # A link of unclear meaning gave one of these edges when the note was read.
-        unclear = known[LINK].unknown - {folded(edge.target) for edge in edges}
-        for edge in [edge for edge in missing if edge.type == LINK][: len(unclear)]:
-            missing.remove(edge)
-    return missing
+    return [edge for edge in edges if not is_meant(edge.type, edge.target, known)]
+
+
+def _set_on_purpose(
+    missing: list[Edge], edges: list[Edge], said: Pointers, names: NoteNames
+) -> list[Edge]:
+    """Return those of the `missing` edges that follow from no link of a note.
+
+    0.5.0 makes derived edges without the mark. Each link without an edge stands for one
+    of them: one that leads to its name, else any if no file has its name.
+    """
+    wanted = [edge for edge in missing if not is_derived(edge)]
+    if not wanted:
+        return []
+    targets, unclear = {folded(edge.target) for edge in edges}, 0
+    for link in said.by_type().get(LINK, ()):
+        meant = names.meant([link], said.path)
+        if not targets.isdisjoint({*map(folded, meant.keys), *meant.unknown}):
+            continue
+        former = [edge for edge in wanted if _may_be_derived(edge, link)]
+        if former:
+            wanted.remove(former[0])
+        elif meant.unknown and not link.is_tentative:
+            unclear += 1
+    unclear -= sum(map(is_derived, missing))
+    for edge in [edge for edge in wanted if edge.type == LINK][: max(unclear, 0)]:
+        wanted.remove(edge)
+    return wanted
+
+
+def _may_be_derived(edge: Edge, link: MarkdownLink) -> bool:
+    is_plain = edge.type in (LINK, ATTACHED) and not edge.metadata
+    return is_plain and last_name(edge.target) == last_name(link.target)
 
 
 def _is_flat(value: object) -> bool:
@@ -169,32 +209,54 @@ def _is_flat(value: object) -> bool:
     )
 
 
-def _parted(edges: Iterable[Edge]) -> tuple[list[str], list[Edge]]:
-    """Return the tags that edges give, and the other edges."""
-    tags: list[str] = []
+def _parted(edges: Iterable[Edge]) -> tuple[dict[str, Edge], list[Edge]]:
+    """Return the edges to tags by the names of these, and the other edges."""
+    tags: dict[str, Edge] = {}
     others: list[Edge] = []
     for edge in edges:
         tag = tag_of(edge.target) if edge.type == TAGGED else None
         if tag is None:
             others.append(edge)
         else:
-            tags.append(tag)
+            tags[tag] = edge
     return tags, others
 
 
-def _with_tags(
-    fields: dict[str, Any], tags: list[str], said: list[str], *, may_drop: bool
-) -> dict[str, Any]:
-    """Return the fields with tags that the note lacks, and without those it lost."""
+def _tag_items(fields: dict[str, Any]) -> tuple[str, list[Any]]:
+    """Return the name of the property with the tags, and its items."""
     name = next((name for name in fields if name.lower() == TAGS), TAGS)
     present = fields.get(name)
     items = properties.split_tags(present) if isinstance(present, str) else present
-    items = items if isinstance(items, list) else []
-    kept = [
-        item
-        for item in items
-        if not may_drop or not isinstance(item, str) or _has_all(tags, item)
-    ]
+    return name, items if isinstance(items, list) else []
+
+
+def _without_tags(
+    fields: dict[str, Any], tags: Container[str], removed: Container[str] | None
+) -> dict[str, Any]:
+    """Return the fields without the tags that a person has removed."""
+
+    def has_all(found: list[str]) -> bool:
+        return all(
+            tag in tags or (removed is not None and tag not in removed)
+            for tag in links.normal_tags(found)
+        )
+
+    def stays(item: object) -> bool:
+        if not isinstance(item, str):
+            return True
+        is_whole = any(tag in tags for tag in links.normal_tags([item]))
+        return is_whole or has_all(properties.split_tags(item))
+
+    name, items = _tag_items(fields)
+    kept = [item for item in items if stays(item)]
+    return fields if len(kept) == len(items) else {**fields, name: kept}
+
+
+def _with_tags(
+    fields: dict[str, Any], tags: Iterable[str], said: list[str]
+) -> dict[str, Any]:
+    """Return the fields with the tags that the note lacks."""
+    name, items = _tag_items(fields)
     # A note with the tag `wood/oak` has the tag `wood` as well. A tag with a space is
     # said by an item of its own, although a reader finds two tags there.
     said = [*said, *links.normal_tags(map(str, items))]
@@ -203,17 +265,7 @@ def _with_tags(
         for tag in tags
         if not any(f"{each}/".startswith(f"{tag}/") for each in said)
     ]
-    if not missing and len(kept) == len(items):
-        return fields
-    return {**fields, name: [*kept, *missing]}
-
-
-def _has_all(tags: list[str], item: str) -> bool:
-    """Whether `tags` has an item of a property, or all that a reader finds in it."""
-    return any(
-        all(tag in tags for tag in links.normal_tags(found))
-        for found in ([item], properties.split_tags(item))
-    )
+    return {**fields, name: [*items, *missing]} if missing else fields
 
 
 def _shown(edges: Iterable[Edge], names: NoteNames) -> dict[EdgeId, tuple[str, str]]:

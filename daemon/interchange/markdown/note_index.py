@@ -38,29 +38,37 @@ class NoteIndex:
         self._twins: dict[NodeKey, dict[str, NodeKey]] = {}
         """Files whose paths differ only in case, by the key of the first one."""
         self._by_name: dict[str, list[str]] = {}
-        self._by_alias: dict[str, NodeKey] = {}
-        self._by_day: dict[date, NodeKey] = {}
+        self._by_alias: dict[str, tuple[str, NodeKey]] = {}
+        self._by_day: dict[date, tuple[str, NodeKey]] = {}
         self._by_key: NoteIndex | None = None
-        """A key is often a former path. It counts only if no file has the name now."""
+        """A key is often a former path. It counts only if nothing has the name now."""
 
-    def add(self, path: str, key: NodeKey, names: Iterable[str] = ()) -> None:
-        """Add a note by its path without `.md`, its key and its other names."""
+    def add(
+        self,
+        path: str,
+        key: NodeKey,
+        names: Iterable[str] = (),
+        day: date | None = None,
+    ) -> None:
+        """Add a note by its path without `.md`, its other names, and its day."""
         self._add_file(path + _NOTE, key)
         if key != path:
             self._by_key = self._by_key or NoteIndex()
             self._by_key.add(key, key)
-        for name in map(_folded, names):
-            # Of several notes, it is the same one in whatever order they are read.
-            self._by_alias[name] = min(key, self._by_alias.get(name, key))
-
-    def add_day(self, day: date, key: NodeKey) -> None:
-        """Add the note that a journal has for a day."""
-        self._by_day[day] = min(key, self._by_day.get(day, key))
+        # Of several notes, it is the same one in whatever order they are read.
+        note = path, key
+        for name in map(_folded, map(str.strip, names)):
+            self._by_alias[name] = min(note, self._by_alias.get(name, note))
+        if day is not None:
+            self._by_day[day] = min(note, self._by_day.get(day, note))
 
     def add_attachment(self, path: str, key: NodeKey) -> None:
         """Add a file that is no note, by its whole path."""
         self.attachments.add(key)
         self._add_file(path, key)
+        if key.lstrip("/") != path:
+            self._by_key = self._by_key or NoteIndex()
+            self._by_key.add_attachment(key.lstrip("/"), key)
 
     def _add_file(self, path: str, key: NodeKey) -> None:
         self.keys.add(key)
@@ -84,6 +92,12 @@ class NoteIndex:
 
     def resolve(self, link: MarkdownLink, path: str) -> NodeKey | None:
         """Return what a link in the note at `path` means, or None."""
+        found = self._resolve(link, path)
+        if found is None and link.otherwise:
+            return self._resolve(MarkdownLink(link.otherwise, is_relative=False), path)
+        return found
+
+    def _resolve(self, link: MarkdownLink, path: str) -> NodeKey | None:
         target = _folded(link.target)
         has_ending = "." in posixpath.basename(target)
         for ending in ("", _NOTE) if has_ending else (_NOTE,):
@@ -92,12 +106,12 @@ class NoteIndex:
                 return (
                     key if twins is None else _as_spelled(twins, link.target + ending)
                 )
-        if self._by_key and (key := self._by_key.resolve(link, path)) is not None:
-            return key
-        if (key := self._by_alias.get(target)) is not None or not self._by_day:
-            return key
-        day = read_day(link.target)
-        return None if day is None else self._by_day.get(day)
+        note = self._by_alias.get(target)
+        if note is None and self._by_day and (day := read_day(link.target)):
+            note = self._by_day.get(day)
+        if note is not None:
+            return note[1]
+        return self._by_key.resolve(link, path) if self._by_key else None
 
     def _find(
         self, link: MarkdownLink, name: str, ending: str, path: str

@@ -9,7 +9,7 @@ from crdt.ids import NodeKey
 from daemon.interchange.markdown.attachments import ATTACHED, attachment_key
 from daemon.interchange.markdown.links import MarkdownLink, wiki_links
 from daemon.interchange.markdown.note_index import NoteIndex, absolute_target
-from daemon.interchange.markdown.notes import LINK
+from daemon.interchange.markdown.notes import LINK, SUFFIX
 
 
 class NoteNames:
@@ -94,3 +94,8 @@ def folded(path: str) -> str:
     """Return what equal paths have in common on systems that ignore case and form."""
     decomposed = unicodedata.normalize("NFD", path).casefold()
     return unicodedata.normalize("NFC", decomposed)
+
+
+def last_name(path: str) -> str:
+    """Return the last part of a path or name, `folded` and without `.md`."""
+    return folded(posixpath.basename(path.rstrip("/"))).removesuffix(SUFFIX)

@@ -1,4 +1,4 @@
-"""Parts the text of a note file into its front matter and its body.
+"""Parts the text of a note file into its front matter and its body, and joins them.
 
 Rule: `NoteForm.file_of` gives the file back, byte for byte, unless the body had to be
 shortened.
@@ -10,6 +10,7 @@ from typing import Any, Final
 import msgspec
 
 from crdt.errors import InvalidError
+from crdt.graph.origin import Origin
 from crdt.ids import MAX_BODY_BYTES
 from daemon.interchange.labels import clipped
 from daemon.interchange.markdown import front_matter
@@ -17,6 +18,7 @@ from daemon.interchange.markdown import front_matter
 MAX_FRONT_MATTER: Final = 2 * 1024 * 1024
 """Most characters that are read: room for the edges of an exported note."""
 _MARK: Final = "\ufeff"
+_LINE_ENDS: Final = {"crlf": "\r\n", "cr": "\r"}
 _DATA_URL: Final = re.compile(
     r"(data:[\w.+/-]{1,99}(?:;[\w.+=-]{1,99})*,)[\w+/=%-]{64,}+", re.ASCII
 )
@@ -114,3 +116,32 @@ def fitting(body: str) -> tuple[str, list[str]]:
     if len(text) < len(body):
         missing.append(f"only the first {MAX_BODY_BYTES} bytes of its text were taken")
     return text, missing
+
+
+def form_of(origin: Origin | None) -> NoteForm:
+    """Return the form that a note had when it was read."""
+    if origin is None:
+        return NoteForm()
+    words = origin.form.split()
+    ends = [end for word, end in _LINE_ENDS.items() if word in words]
+    return NoteForm(origin.front or "", "bom" in words, ends[0] if ends else "\n")
+
+
+def content_of(form: NoteForm, body: str) -> bytes:
+    """Return the bytes of a note."""
+    if not form.front and body_of(body) != body:
+        # An empty front matter keeps the start of the text from being taken for one.
+        form = msgspec.structs.replace(form, front="---\n---\n")
+    if form.line_end != "\n" and "\r" in body:
+        form = NoteForm(form.front)  # the text has line ends of its own
+    return form.file_of(body)
+
+
+def body_of(text: str) -> str:
+    """Return what follows the front matter, with all signs as they are."""
+    front, body = front_matter.split(text)
+    try:
+        front_matter.decode(front or "")
+    except InvalidError:
+        return text
+    return body

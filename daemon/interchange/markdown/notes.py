@@ -14,6 +14,7 @@ from typing import Final
 import msgspec
 
 from crdt.graph.commands import ImportEdge, ImportNode, PutBody, PutNode
+from crdt.graph.records import Metadata
 from crdt.ids import (
     MAX_METADATA_BYTES,
     NodeKey,
@@ -27,9 +28,9 @@ from daemon.interchange.markdown import (
     note_text,
     properties,
 )
-from daemon.interchange.markdown.links import MarkdownLink
+from daemon.interchange.markdown.links import Dialect, FoundLinks, MarkdownLink
 from daemon.interchange.markdown.note_text import NoteForm, NoteText
-from daemon.interchange.records import Imported, RecordFailure
+from daemon.interchange.records import Imported, KnownNote, RecordFailure
 from daemon.interchange.tar import ArchivedFile
 
 MAX_NOTE_BYTES: Final = 32 * 1024 * 1024
@@ -76,6 +77,33 @@ class Pointers(msgspec.Struct, frozen=True):
         return found
 
 
+class NoteLabels(msgspec.Struct, frozen=True):
+    """The label that a note gives. Neither of the two is ever written into its file."""
+
+    present: str
+    """Its `title`, else a `#` heading with which it begins and which is its only one,
+    else the name of its file."""
+    legacy: str
+    """As 0.5.0 has it, where the first heading counts wherever it stands."""
+
+    def __contains__(self, label: str) -> bool:
+        """Whether a label follows from the note by either rule."""
+        return label in (self.present, self.legacy)
+
+    def chosen(self, *, is_legacy: bool) -> str:
+        """Return one of the two."""
+        return self.legacy if is_legacy else self.present
+
+
+class NoteContent(msgspec.Struct, frozen=True):
+    """What the text and the properties of a note say."""
+
+    labels: NoteLabels
+    pointers: Pointers
+    fields: Metadata
+    """The front matter, and the properties of a page of Logseq."""
+
+
 class Note(msgspec.Struct, frozen=True):
     """The content of one file."""
 
@@ -98,59 +126,111 @@ def key_of(path: str) -> NodeKey:
     return fitting_key(path)
 
 
-def parse(file: ArchivedFile) -> Note:
-    """Return the content of a file, or raise `InvalidError` if it cannot be a node."""
+def parse(file: ArchivedFile, *, is_legacy: bool = False) -> Note:
+    """Return the content of a file, or raise `InvalidError` if it cannot be a node.
+
+    With `is_legacy`, its label and links are those that 0.5.0 finds.
+    """
     name = unicodedata.normalize("NFC", file.path)
-    text = note_text.part(file.content)
-    if not text.fault and len(msgspec.json.encode(text.fields)) > MAX_METADATA_BYTES:
-        limit = f"front matter: it has more than {MAX_METADATA_BYTES} bytes of JSON"
-        text = text.with_fault(limit)
-    return _own_note(name, text, file.modified_ms)
-
-
-def label_in(file: ArchivedFile) -> str:
-    """Return the label that a note tells."""
-    (node, *_) = parse(file).commands
-    return node.label if isinstance(node, PutNode | ImportNode) else ""
-
-
-def _own_note(name: str, text: NoteText, modified_ms: int) -> Note:
-    path = name[: -len(SUFFIX)]
-    key = key_of(path)
-    shown, fields = text.shown, text.fields
-    found = links.find(shown)
-    names, day = [*properties.aliases(fields)], None
-    page = logseq.page_of(path, shown)
-    if page is not None:
-        found = logseq.adapted(found, shown)
-        fields = {**page.properties, **fields}
-        names, day = [*names, *page.names], page.day
-    titles = (
-        properties.title(fields, text.front),
-        "" if page is None else page.title,
-        found.heading or "",
-        posixpath.basename(path),
-    )
-    label = next((label for label in map(label_of, titles) if label), key)
+    path, text = name[: -len(SUFFIX)], _text_of(file.content)
+    said = read(path, text, is_legacy=is_legacy)
+    label = said.labels.chosen(is_legacy=is_legacy)
     metadata = {} if text.fault else text.fields
-    node = PutNode(key=key, label=label, type=NOTE_TYPE, metadata=metadata)
-    times = field_times.times(fields, posixpath.basename(path), modified_ms)
+    node = PutNode(key=key_of(path), label=label, type=NOTE_TYPE, metadata=metadata)
+    times = field_times.times(said.fields, posixpath.basename(path), file.modified_ms)
     body, missing = note_text.fitting(text.body)
     kept = [f"{text.fault}. It was left in the text"] if text.fault else []
+    faults = [RecordFailure(name, fault) for fault in [*kept, *missing]]
+    return Note([*_commands(node, body, times)], said.pointers, text.form, faults)
+
+
+def labels_in(file: ArchivedFile) -> NoteLabels:
+    """Return the label that a note gives."""
+    path = unicodedata.normalize("NFC", file.path)[: -len(SUFFIX)]
+    return read(path, _text_of(file.content)).labels
+
+
+def stored_text(metadata: Metadata, body: str, front: str = "") -> NoteText:
+    """Return the parts of the note of a node; `front` is that of its origin."""
+    if not metadata and not front and body.startswith("---"):
+        text = _text_of(body.encode())
+        if text.fault:
+            return text
+    return NoteText(metadata, body, NoteForm(front))
+
+
+def dialect_of(path: str, fields: Metadata) -> Dialect:
+    """Return by which program's rules a note is written."""
+    if logseq.is_page(path):
+        return Dialect.LOGSEQ
+    # Dendron gives each note these properties, with its times in milliseconds.
+    has_times = all(type(fields.get(each)) is int for each in ("created", "updated"))
+    return Dialect.DENDRON if has_times and "id" in fields else Dialect.OBSIDIAN
+
+
+def known_as(path: str, key: NodeKey, text: NoteText) -> KnownNote:
+    """Return the names by which links mean a note; this does not parse Markdown."""
+    names = [*properties.aliases(text.fields)]
+    page = _page(path, text)
+    if page is None:
+        return KnownNote(path, key, names)
+    return KnownNote(path, key, [*names, *page.names], page.day)
+
+
+def read(path: str, text: NoteText, *, is_legacy: bool = False) -> NoteContent:
+    """Return what the note at `path` (without `.md`) says; a thought has no path."""
+    dialect = Dialect.OBSIDIAN if is_legacy else dialect_of(path, text.fields)
+    found, fields, page = (
+        links.find(text.shown, dialect),
+        text.fields,
+        _page(path, text),
+    )
+    if page is not None:
+        found = logseq.adapted(found, text.shown)
+        fields = {**page.properties, **fields}
     named = [
         (name, link)
         for name, value in text.fields.items()
         for link in properties.links([value])
     ]
-    tags = [*links.normal_tags([*properties.tags(fields), *found.tags])]
-    return Note(
-        [*_commands(node, body, times)],
-        Pointers(
-            path, key, [*found.links.items()], named, tags=tags, names=names, day=day
-        ),
-        text.form,
-        faults=[RecordFailure(name, fault) for fault in [*kept, *missing]],
+    known = known_as(path, key_of(path), text)
+    pointers = Pointers(
+        path,
+        known.key,
+        [*found.links.items()],
+        named,
+        tags=[*links.normal_tags([*properties.tags(fields), *found.tags])],
+        names=[*known.names],
+        day=known.day,
     )
+    title = properties.title(fields, text.front)
+    return NoteContent(_labels(path, title, page, found), pointers, fields)
+
+
+def _labels(
+    path: str, title: str, page: logseq.LogseqPage | None, found: FoundLinks
+) -> NoteLabels:
+    def first(*titles: str) -> str:
+        labels = map(label_of, (title, *titles, posixpath.basename(path)))
+        return next(filter(None, labels), key_of(path))
+
+    heading = found.heading or ""
+    present = first(heading if found.has_title else "", page.file_name if page else "")
+    return NoteLabels(present, first(page.title if page else "", heading))
+
+
+def _page(path: str, text: NoteText) -> logseq.LogseqPage | None:
+    if not logseq.is_page(path):
+        return None
+    return logseq.page_of(path, text.shown, properties.title(text.fields, text.front))
+
+
+def _text_of(content: bytes) -> NoteText:
+    text = note_text.part(content)
+    if not text.fault and len(msgspec.json.encode(text.fields)) > MAX_METADATA_BYTES:
+        limit = f"front matter: it has more than {MAX_METADATA_BYTES} bytes of JSON"
+        return text.with_fault(limit)
+    return text
 
 
 def _commands(

@@ -24,6 +24,7 @@ _MAX_NESTING: Final = 100
 _PROSE: Final = re.compile(r"\n\n(?:[^\W\d_][^\n\r\[#$>]*+\n\n)++")
 """Paragraphs without a link, a tag or the end of a block: most of a note. One letter
 can stand for them, and the parser takes time for each one."""
+_BLANK_LINES: Final = re.compile(r"\A(?:[ \t]*+[\r\n])++")
 _UNDER_HEADER: Final = re.compile(
     r"\|?[ \t]*+:?-+:?[ \t]*+(?:\|[ \t]*+:?-+:?[ \t]*+)*+\|?$"
 )
@@ -43,15 +44,20 @@ class Passages(msgspec.Struct):
     texts: list[str] = []
     heading: str | None = None
     """The first heading, without its marks."""
+    top_headings: int = 0
+    """How many headings have the first level, outside of lists and quotes."""
+    begins_with_heading: bool = False
+    """Whether one of these stands before all else."""
     definitions: dict[str, str] = {}
     """Targets of reference definitions, `[name]: target`, by their names."""
 
 
-def part(body: str) -> Passages:
+def part(body: str, *, has_indented_code: bool = True) -> Passages:
     """Return the passages of `body`, in their order, without plain prose."""
     found = Passages()
-    body = _PROSE.sub("\n\nx\n\n", body)
-    _take(found, _parser().parse(body, {"found": found}))
+    body = _PROSE.sub("\n\nx\n\n", _BLANK_LINES.sub("", body))
+    parser = _parser(has_indented_code=has_indented_code)
+    _take(found, parser.parse(body, {"found": found}))
     return found
 
 
@@ -61,7 +67,7 @@ def reference_name(text: str) -> str:
 
 
 @cache
-def _parser() -> "MarkdownIt":
+def _parser(*, has_indented_code: bool) -> "MarkdownIt":
     from markdown_it import MarkdownIt  # slow, and a start does not need it
 
     parser = MarkdownIt("commonmark", {"maxNesting": _MAX_NESTING})
@@ -70,6 +76,8 @@ def _parser() -> "MarkdownIt":
     ends = ["paragraph", "blockquote", "list"]
     parser.block.ruler.before("fence", "formula", _formula, {"alt": ends})
     parser.block.ruler.before("code", "between", _between, {"alt": ["blockquote"]})
+    if not has_indented_code:
+        parser.disable("code")
     return parser
 
 
@@ -108,17 +116,21 @@ def _formula(state: "StateBlock", line: int, end: int, silent: bool) -> bool:  #
 
 def _take(found: Passages, tokens: "list[Token]") -> None:
     for before, token in pairwise(tokens):
-        if token.type == "inline":
-            add = _add_heading if before.type == "heading_open" else _add_paragraph
-            add(found, token.content)
+        if token.type != "inline":
+            continue
+        # With several lines it is more likely a paragraph with a rule below it.
+        if before.type != "heading_open" or "\n" in token.content:
+            _add_paragraph(found, token.content)
+        elif token.content:
+            _add_heading(found, before, token.content)
 
 
-def _add_heading(found: Passages, text: str) -> None:
-    if "\n" in text:  # more likely a paragraph with a rule below it
-        _add_paragraph(found, text)
-    elif text:
-        found.texts.append(text)
-        found.heading = found.heading or text
+def _add_heading(found: Passages, opening: "Token", text: str) -> None:
+    found.texts.append(text)
+    found.heading = found.heading or text
+    if opening.tag == "h1" and opening.level == 0:
+        found.top_headings += 1
+        found.begins_with_heading |= opening.map is not None and opening.map[0] == 0
 
 
 def _add_paragraph(found: Passages, text: str) -> None:

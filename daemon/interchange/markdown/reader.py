@@ -4,51 +4,39 @@ Rules of this file:
 1. A note that cannot be imported becomes a `RecordFailure`; the others are imported.
 2. A note becomes a node of type `note`, whose key is its path without `.md`. Importing
    it again replaces that node. Of an export, `exported_notes` says what the notes mean.
-3. If a link or a tag has no note, a node of type `placeholder` or `tag` is added,
-   unless the graph has one. The weight of a link is how often it occurs in the note.
 """
 
 import hashlib
-import posixpath
 import unicodedata
-from collections import Counter
-from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain
 from typing import Final
 
 import msgspec
 
 from crdt.errors import InvalidError
-from crdt.graph.commands import ImportEdge, ImportNode, PutEdge, PutNode
+from crdt.graph.commands import ImportNode, PutNode
 from crdt.ids import NodeKey
 from daemon.interchange import tar
 from daemon.interchange.held import HeldRecords
-from daemon.interchange.labels import label_of
 from daemon.interchange.markdown import notes
 from daemon.interchange.markdown.attachments import (
-    ATTACHED,
     attachment_key,
     attachment_node,
     is_attachment,
     media_type_of,
 )
+from daemon.interchange.markdown.edges import EdgeFinder
 from daemon.interchange.markdown.exported_notes import ExportedNotes
 from daemon.interchange.markdown.graph_file import GRAPH_FILE, MAX_GRAPH_FILE_BYTES
-from daemon.interchange.markdown.links import MarkdownLink
-from daemon.interchange.markdown.note_index import NoteIndex, absolute_target
+from daemon.interchange.markdown.note_index import NoteIndex
 from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.markdown.notes import (
-    LINK,
-    PLACEHOLDER_TYPE,
-    TAG_TYPE,
-    TAGGED,
     Note,
     Pointers,
-    key_of,
 )
 from daemon.interchange.records import (
     GoneEdge,
-    IfAbsent,
     Imported,
     KeepFile,
     KnownNote,
@@ -102,7 +90,7 @@ def commands(
     export, its hidden file must come first.
     """
     vault = _Vault(known)
-    export = ExportedNotes()
+    export = ExportedNotes(known or KnownNotes())
     for file in files:
         if isinstance(file, RecordFailure):
             yield file
@@ -153,9 +141,7 @@ def index_of(known: Iterable[KnownNote]) -> NoteIndex:
     """Return an index of known notes."""
     index = NoteIndex()
     for note in known:
-        index.add(note.path, note.key, note.names)
-        if note.day is not None:
-            index.add_day(note.day, note.key)
+        index.add(note.path, note.key, note.names, note.day)
     return index
 
 
@@ -225,110 +211,14 @@ class _Vault:
         pointers = note.pointers
         if note.commands:  # else it has only more edges of another note
             self._note_key(pointers.source)
-            self._index.add(pointers.path, pointers.source, pointers.names)
-        if pointers.day is not None:
-            self._index.add_day(pointers.day, pointers.source)
+            self._index.add(
+                pointers.path, pointers.source, pointers.names, pointers.day
+            )
         self._pointers.add(pointers)
 
     def connect(self, export: ExportedNotes) -> Iterator[Imported]:
         """Yield all edges; a missing target node is yielded before its edge."""
-        linking = _Linking(self._index)
+        linking = EdgeFinder(self._index)
         for pointers in chain(self._pointers.drain(), export.pointers(self._index)):
             yield from linking.edges_of(pointers)
             yield from map(GoneEdge, pointers.gone)
-
-
-def edges_of(
-    pointers: Pointers, index: NoteIndex
-) -> Iterator[IfAbsent | PutEdge | ImportEdge]:
-    """Yield the edges of one note among those of an index, and missing nodes before.
-
-    Keys of notes are those of the index.
-    """
-    return _Linking(index).edges_of(pointers)
-
-
-def placeholder_for(link: MarkdownLink, path: str) -> PutNode | None:
-    """Return the node that stands for the missing note of a link in `path`."""
-    name = absolute_target(link, path)
-    if not name:
-        return None
-    key = key_of(name)
-    label = label_of(posixpath.basename(name)) or key
-    return PutNode(key=key, label=label, type=PLACEHOLDER_TYPE)
-
-
-class _Linking:
-    """Finds the nodes that links and tags mean."""
-
-    def __init__(self, index: NoteIndex) -> None:
-        self._index = index
-        self._made: dict[str, NodeKey] = {}
-        """Keys of added placeholders and tags, by their names in lower case."""
-
-    def edges_of(self, pointers: Pointers) -> Iterator[IfAbsent | PutEdge | ImportEdge]:
-        """Yield missing nodes, then the edges of a note, with nothing between these.
-
-        `daemon.sources.read_lines` puts neighbours together.
-        """
-        exported = {(edge.type, edge.target) for edge in pointers.edges}
-        found: Counter[tuple[str, NodeKey]] = Counter()
-        yield from self._find(pointers, found)
-        yield from pointers.edges
-        for (kind, target), count in found.items():
-            if target != pointers.source and (kind, target) not in exported:
-                yield PutEdge(
-                    source=pointers.source,
-                    target=target,
-                    type=kind,
-                    weight=float(count),
-                )
-
-    def _find(
-        self, pointers: Pointers, found: Counter[tuple[str, NodeKey]]
-    ) -> Iterator[IfAbsent | PutEdge]:
-        """Count the targets of links and tags into `found`; yield missing nodes."""
-        for kind, links in pointers.by_type().items():
-            for link, count in links.items():
-                target = self._index.resolve(link, pointers.path)
-                if target is None and not link.is_tentative:
-                    target = yield from self._placeholder(link, pointers.path)
-                if target is not None:
-                    is_file = kind == LINK and target in self._index.attachments
-                    found[ATTACHED if is_file else kind, target] += count
-        for tag in pointers.tags:
-            found[TAGGED, (yield from self._tag(tag))] = 1
-
-    def _placeholder(
-        self, link: MarkdownLink, path: str
-    ) -> Generator[IfAbsent, None, NodeKey | None]:
-        """Yield the node that stands for a missing note, if it is new."""
-        node = placeholder_for(link, path)
-        return None if node is None else (yield from self._make(node))
-
-    def _tag(self, tag: str) -> Generator[IfAbsent | PutEdge, None, NodeKey]:
-        """Yield the node of a tag, and those that it is part of, if they are new.
-
-        `boat/sail` is part of `boat`, so it is tagged with it.
-        """
-        key = key_of(f"tag:{tag}")
-        below: NodeKey | None = None
-        while tag:
-            node = PutNode(
-                key=key_of(f"tag:{tag}"), label=label_of(f"#{tag}"), type=TAG_TYPE
-            )
-            is_new = node.key.casefold() not in self._made
-            above = yield from self._make(node)
-            if below is not None:
-                yield PutEdge(source=below, target=above, type=TAGGED)
-            if not is_new:
-                break
-            below, tag = above, tag.rpartition("/")[0].rstrip("/")
-        return key
-
-    def _make(self, node: PutNode) -> Generator[IfAbsent, None, NodeKey]:
-        """Yield `node` if it is new, and return its key."""
-        name = node.key.casefold()
-        if node.key not in self._index.keys and name not in self._made:
-            yield IfAbsent(node)
-        return self._made.setdefault(name, NodeKey(node.key))

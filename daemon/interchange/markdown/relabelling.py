@@ -1,31 +1,25 @@
-"""Gives a note another label where its label stands, and links to it its new name.
+"""Gives a note another label where its label stands.
 
-The label of a note is its `title`, else its first heading, else the name of its file.
-Whoever changes it expects the new one in the same place.
+That is its `title`, else the heading with which it begins, else the name of its file.
+Whoever changes a label expects the new one in the same place.
 """
 
 import posixpath
 import re
-from collections.abc import Callable, Iterator
-from itertools import islice
-from typing import Any, Final
-from urllib.parse import quote
 
 import msgspec
 from msgspec.structs import replace
 
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown import links
-from daemon.interchange.markdown.links import MarkdownLink, link_places, replaced
-from daemon.interchange.markdown.note_bytes import TITLE, told_label
+from daemon.interchange.markdown.links import MarkdownLink
+from daemon.interchange.markdown.note_bytes import TITLE, told_labels
 from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.markdown.note_paths import is_file_name
 from daemon.interchange.markdown.note_text import part
-from daemon.interchange.markdown.notes import label_in
+from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, labels_in
 from daemon.interchange.records import ExportedNode
 from daemon.interchange.tar import ArchivedFile
-
-_MOST_TRIED: Final = 8
 
 
 class Relabelling(msgspec.Struct, frozen=True):
@@ -39,53 +33,70 @@ class Relabelling(msgspec.Struct, frozen=True):
     """Without `.md`."""
 
 
-def relabelling(exported: ExportedNode, path: str, before: ArchivedFile) -> Relabelling:
+def relabelling(
+    exported: ExportedNode, path: str, before: ArchivedFile, *, is_legacy: bool
+) -> Relabelling:
     """Return what follows if label or text of a note at `path` were changed.
 
     `before` is the note as it was when it told the label of its node. If both were
     changed, a `title` follows the label, and nothing else does. Neither does anything
     if the new label fits only into another `title`.
     """
-    told, label = told_label(exported, path), label_of(exported.node.label)
+    labels, label = told_labels(exported, path), label_of(exported.node.label)
     if TITLE in part(before.content).fields and TITLE not in exported.node.metadata:
         return Relabelling()  # it was added for a label that fits nowhere else
-    former = label_in(before)
-    if label in ("", told):
+    told, former = labels.chosen(is_legacy=is_legacy), labels_in(before)
+    if label in ("", told) or (label in labels and labels == former):
         return Relabelling()
-    if label == former:
+    if exported.node.type == PLACEHOLDER_TYPE:
+        return Relabelling()  # its label is that of a placeholder with the same key
+    if label in former:
         return Relabelling(label=told)
     if TITLE in exported.node.metadata:
         return Relabelling(title=label)
     if _has_heading(exported.body or "", label) and not _has_heading(
         part(before.content).body, label
-    ):  # two devices changed the heading, and the text has both: the first one counts
+    ):  # two devices changed the heading, and the text has both
         return Relabelling(label=told)
-    if told != former:
+    if told != former.chosen(is_legacy=is_legacy):
         return Relabelling()
-    for text in _with_heading(exported.body or "", label):
-        if told_label(replace(exported, body=text), path) == label:
-            return Relabelling(text=text)
+    return place_for_label(exported, path, is_legacy=is_legacy)
+
+
+def place_for_label(
+    exported: ExportedNode, path: str, *, is_legacy: bool
+) -> Relabelling:
+    """Return the change by which a note at `path` tells the label of its node."""
+    label = label_of(exported.node.label)
+
+    def tells_it(note: ExportedNode, at: str) -> bool:
+        return told_labels(note, at).chosen(is_legacy=is_legacy) == label
+
+    if not label or tells_it(exported, path):
+        return Relabelling()
+    if TITLE in exported.node.metadata:
+        return Relabelling(title=label)
+    text = _with_title(exported.body or "", label)
+    if text is not None and tells_it(replace(exported, body=text), path):
+        return Relabelling(text=text)
     renamed = posixpath.join(posixpath.dirname(path), label)
-    if is_file_name(label) and told_label(exported, renamed) == label:
+    if is_file_name(label) and tells_it(exported, renamed):
         return Relabelling(path=renamed)
-    return Relabelling()
+    # Without a `title`, 0.5.0 would write the label over a section heading.
+    return Relabelling(title=label) if is_legacy else Relabelling()
 
 
 def _has_heading(text: str, label: str) -> bool:
     return any(line.strip("# \t") == label for line in text.splitlines())
 
 
-def _with_heading(text: str, label: str) -> Iterator[str]:
-    """Yield the text with another heading, for each line that may be the first one."""
-    heading = links.find(text).heading
-    if heading is None:
-        return
-    line = re.compile(
-        rf"^([ \t>]*+(?:#{{1,6}}[ \t]++)?){re.escape(heading)}(?=[ \t]*+#*+[ \t]*+$)",
-        re.MULTILINE,
-    )
-    for place in islice(line.finditer(text), _MOST_TRIED):
-        yield text[: place.end(1)] + label + text[place.end() :]
+def _with_title(text: str, label: str) -> str | None:
+    """Return the text with another heading as its title, None if it has no such one."""
+    found = links.find(text)
+    if not found.has_title or found.heading is None:
+        return None
+    place = re.match(rf"(\s*+(?:#[ \t]++)?){re.escape(found.heading)}", text)
+    return place and place[1] + label + text[place.end() :]
 
 
 def is_mixed(link: MarkdownLink, former: str, name: str) -> bool:
@@ -117,40 +128,3 @@ def _is_made_of(text: str, one: str, other: str) -> bool:
         if not any(met):
             return False
     return bool(met[-1] >> len(other) & 1)
-
-
-def relinked(text: str, name: str, is_meant: Callable[[MarkdownLink], bool]) -> str:
-    """Return a text in which the links to one note have its new name.
-
-    What only looks like a link, as in code, stays.
-    """
-    changes = (
-        (*place.name, quote(name) if place.link.is_relative else name)
-        for place in link_places(text, is_meant)
-    )
-    return _without_doubles(text.split("\n"), replaced(text, changes).split("\n"))
-
-
-def _without_doubles(before: list[str], after: list[str]) -> str:
-    """Return the lines, but not one that has become equal to the one above it.
-
-    If two devices gave the note two names, a merge has kept its links with each.
-    """
-    if len(before) != len(after):
-        return "\n".join(after)
-    return "\n".join(
-        line
-        for at, line in enumerate(after)
-        if not at or line != after[at - 1] or before[at] == before[at - 1]
-    )
-
-
-def relinked_value(
-    value: Any, name: str, is_meant: Callable[[MarkdownLink], bool]
-) -> Any:
-    """Return a property in which the links to one note have its new name."""
-    if isinstance(value, list):
-        return [relinked_value(each, name, is_meant) for each in value]
-    if not isinstance(value, str) or "[[" not in value:
-        return value
-    return relinked(value, name, is_meant)

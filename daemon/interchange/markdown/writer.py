@@ -27,14 +27,13 @@ from daemon.interchange.markdown.note_bytes import (
     shown_text,
     written_note,
 )
-from daemon.interchange.markdown.note_form import content_of
 from daemon.interchange.markdown.note_names import NoteNames
 from daemon.interchange.markdown.note_paths import (
     attachment_paths,
     note_origin,
     note_paths,
 )
-from daemon.interchange.markdown.note_text import NoteForm, part
+from daemon.interchange.markdown.note_text import NoteForm, content_of, part
 from daemon.interchange.markdown.notes import SUFFIX
 from daemon.interchange.records import ExportedGraph, ExportedNode
 from daemon.interchange.tar import ArchivedFile, StreamedFile

@@ -44,7 +44,6 @@ from daemon.notes_folders.graph import first_meetings, old_copies
 from daemon.notes_folders.graph.node_modes import NodeModes
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import is_kept_attachment
-from daemon.sources.known_notes import found_by_others, moved_attachment
 from daemon.sources.parts import ReadItem
 from daemon.sources.source_keys import (
     SourceIdentity,
@@ -84,8 +83,6 @@ class AttachmentGraph:
         self._source = settings.source
         self._wall_ms = wall_ms
         self.modes: Final = NodeModes(in_owner, settings, wall_ms)
-        self._left: dict[str, NodeKey] = {}
-        """The mixture that the file of an item has left."""
 
     def agreed(self) -> list[AgreedFile]:
         """Return what was last agreed on each attachment."""
@@ -114,9 +111,7 @@ class AttachmentGraph:
         def find(replica: Replica) -> list[NodeKey]:
             return [key for key in items if first_meetings.has_mixture(replica, key)]
 
-        keys = self._in_owner(find) if items else []
-        self._left |= {items[key]: key for key in keys}
-        return keys
+        return self._in_owner(find) if items else []
 
     def former_files(
         self, paths: Callable[[], Collection[str]]
@@ -187,8 +182,6 @@ class AttachmentGraph:
             own |= first_meetings.birth_marks(replica, self._settings, node, item)
             own |= self.modes.marks(replica, node, *modes)
             taking = list(self._taking(replica, item, put, own))
-            if (left := self._left.pop(item, None)) is not None:
-                taking += moved_attachment(replica, left, node)
             outcomes = replica.apply(taking, self._wall_ms())
             taken = self._file_of(visible_node(replica, node))
             if taken is None or taken.hash != metadata[FILE_FIELD]["hash"]:
@@ -262,8 +255,6 @@ class AttachmentGraph:
         yield TakeItem(
             source=self._source, item=item, node=put, text="", origin=origin, own=own
         )
-        if node is None or known is None:
-            yield from found_by_others(replica, item, NodeKey(put.key))
 
 
 def _had(replica: Replica, key: NodeKey) -> tuple[str, ...]:

@@ -39,6 +39,7 @@ from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.planning import NodeNow
 from daemon.sources.changed_notes import is_as_read
+from daemon.sources.linking.linker import linker_of
 from daemon.sources.reading import ReadingOptions, SourceReading
 from daemon.sources.source_keys import any_node, visible_node
 
@@ -163,7 +164,6 @@ class FileIntake:
         item, mixed = _item_of(replica, read), None
         if agreed is not None and first_meetings.has_mixture(replica, agreed.node):
             mixed, agreed, item = agreed, None, read.item or item_at(read.path)
-            self._source.left[item] = mixed.node
         if agreed is None and (known := notes.keys().get(item)) is not None:
             first_meetings.set_apart(
                 replica, self._source.name, [known], self._wall_ms()
@@ -182,7 +182,7 @@ class FileIntake:
         found = _agreement(read, taken.key, item, agreed)
         contents = [(taken.key, read.content)]
         gone = [] if read.agreed is None else [read.agreed.node]
-        commands = [notes.with_former_links(said, taken), *taken.commands]
+        commands = [said, *taken.commands]
         if mixed is not None:
             commands += first_meetings.parting(
                 replica, self._source.folder, mixed, taken
@@ -190,6 +190,8 @@ class FileIntake:
         self._source.write(replica, [found], contents, gone=gone, commands=commands)
         self._source.former.forget(taken.key)
         notes.follow([taken.key])
+        if is_as_read(replica, self._source.name, item):
+            linker_of(replica).note_derived([taken.key])
         now = self._source.shown.now(replica, taken.key)
         is_alone = is_alone and agreed is not None
         if now and (

@@ -25,7 +25,7 @@ from crdt.store.sources.notes_folders import (
 from daemon.notes_folders.graph.former_texts import FormerTexts
 from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.sources.changed_notes import SourceNotes
-from daemon.sources.stand_ins import unneeded
+from daemon.sources.linking.placeholders import unneeded
 
 
 class FolderSource:
@@ -41,8 +41,6 @@ class FolderSource:
             self.name, has_new_thoughts=settings.has_new_thoughts
         )
         self.former: Final = FormerTexts()
-        self.left: dict[str, NodeKey] = {}
-        """Which node had a name last; links by this name may still lead to it."""
         self._wall_ms = wall_ms
         self._notes: SourceNotes | None = None
 

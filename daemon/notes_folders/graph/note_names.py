@@ -19,14 +19,15 @@ from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import AgreedNote, read_content
 from daemon.interchange.labels import label_of
-from daemon.interchange.markdown.note_bytes import TITLE, told_label
+from daemon.interchange.markdown.note_bytes import TITLE, told_labels
 from daemon.interchange.markdown.note_paths import note_origin
-from daemon.interchange.markdown.notes import SUFFIX, key_of
+from daemon.interchange.markdown.notes import SUFFIX
 from daemon.interchange.markdown.relabelling import relabelling
 from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.notes_folders.planning import GiveItem
 from daemon.sources.changed_notes import SourceNotes
+from daemon.sources.linking.upgrade import uses_legacy_rules
 from daemon.sources.source_keys import visible_node
 
 
@@ -80,15 +81,6 @@ class NewNames:
             else self._shown.content(self._replica, key)
         )
 
-    def named_like(self, items: Mapping[NodeKey, str]) -> set[NodeKey]:
-        """Return the nodes to which links by the names of some notes may lead."""
-        found = {key for key, item in items.items() if item != f"{key}{SUFFIX}"}
-        for key, item in items.items():
-            parts = item[: -len(SUFFIX)].split("/")
-            names = {key_of("/".join(parts[at:])) for at in range(len(parts))} - {key}
-            found |= {each for each in names if self._replica.index.keys.number(each)}
-        return found
-
     def mend_links(self, notes: Sequence[tuple[AgreedNote, str]]) -> None:
         """Let links follow notes whose names lost against others: (note, new item).
 
@@ -119,13 +111,17 @@ class NewNames:
         if node is None or origin is None or origin.source != self._notes.source:
             return
         path = origin.item[: -len(SUFFIX)]
-        if told_label(node, path) == label_of(node.node.label):
+        is_legacy = uses_legacy_rules(self._replica)
+        told = told_labels(node, path).chosen(is_legacy=is_legacy)
+        if told == label_of(node.node.label):
             return
         read = partial(read_content, folder=folder, note=agreed)
         content = self._replica.read_store(read)
         if content is None:
             return
-        found = relabelling(node, path, ArchivedFile(agreed.item, content))
+        found = relabelling(
+            node, path, ArchivedFile(agreed.item, content), is_legacy=is_legacy
+        )
         notes, commands = self._notes, list[Executable]()
         if found.label is not None:
             commands.append(PatchNode(key, label=found.label))

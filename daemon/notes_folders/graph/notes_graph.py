@@ -23,17 +23,18 @@ from crdt.store.sources.notes_folders import (
     read_agreed,
     read_content,
 )
-from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph import first_meetings, old_copies
 from daemon.notes_folders.graph.attached_files import adopted
 from daemon.notes_folders.graph.file_intake import FileIntake
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.graph.former_texts import FormerText
 from daemon.notes_folders.graph.note_names import NewNames
-from daemon.notes_folders.in_owner import InOwner, in_groups
+from daemon.notes_folders.in_owner import InOwner
+from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.planning import GiveItem, NodeNow
+from daemon.sources.linking.linker import linker_of
+from daemon.sources.linking.placeholders import needed_again
 from daemon.sources.source_keys import any_node, visible_node
-from daemon.sources.stand_ins import needed_again
 
 
 class NodeAsNote(msgspec.Struct, frozen=True):
@@ -102,6 +103,7 @@ class NotesGraph:
 
     def nodes(self, keys: Collection[NodeKey]) -> dict[NodeKey, NodeNow]:
         """Return those of some nodes that are visible and belong to the source."""
+        self.follow_names()
 
         def find(replica: Replica) -> dict[NodeKey, NodeNow]:
             again = needed_again(replica, keys)
@@ -139,13 +141,7 @@ class NotesGraph:
         """Return the nodes at which links to some nodes begin."""
 
         def find(replica: Replica) -> set[NodeKey]:
-            index = replica.index
-            edges = [
-                edge
-                for number in map(index.keys.number, keys)
-                for edge in index.edges.incoming(number)
-            ]
-            return {index.keys.key(index.edges.sources[edge]) for edge in edges}
+            return {source for key in keys for _, source in replica.index.sources(key)}
 
         return self._in_owner(find) if keys else set()
 
@@ -253,9 +249,8 @@ class NotesGraph:
             commands = [RestoreNode(key) for key in keys]
             self._in_owner(partial(self._source.write, commands=commands))
 
-    def rename(self, notes: Sequence[AgreedNote], left: Mapping[str, NodeKey]) -> None:
-        """Give nodes the items that are agreed on now; `left` has their former ones."""
-        self._source.left |= left
+    def rename(self, notes: Sequence[AgreedNote]) -> None:
+        """Give nodes the items that are agreed on now."""
         items = {each.node: each.item for each in notes}
         self._in_owner(
             lambda replica: self._source.write(
@@ -303,37 +298,16 @@ class NotesGraph:
         if notes:
             self._in_owner(lambda replica: self._names(replica).mend_links(notes))
 
-    def follow_names(
-        self, keys: Collection[NodeKey], agreed: Mapping[NodeKey, AgreedNote]
-    ) -> None:
-        """Let links lead to what they name, now that some files are new or renamed."""
-        if not keys:
-            return
-        items = {key: agreed[key].item for key in keys}
-        named = self._in_owner(lambda replica: self._names(replica).named_like(items))
-        left = {
-            self._source.left[item]
-            for item in items.values()
-            if item in self._source.left
-        }
-        linking = sorted(self.linking({*named, *left}) & agreed.keys())
-        for group in in_groups([agreed[key] for key in linking]):
-            self._in_owner(partial(self._link_anew, notes=group))
+    def expect(self, new: Iterable[str], gone: Iterable[str]) -> None:
+        """Say which files are about to be read, and which are not any more."""
+        items = self._source.name, [*map(item_at, new)], [*map(item_at, gone)]
+        self._in_owner(lambda replica: linker_of(replica).expected.change(*items))
+        self.follow_names()
 
-    def _link_anew(self, replica: Replica, notes: Sequence[AgreedNote]) -> None:
-        known = self._source.notes(replica)
-        for each in notes:
-            content, now = (
-                self._source.content(replica, each),
-                self._source.shown.now(replica, each.node),
-            )
-            if content and now and known.keys().get(now.item) == each.node:
-                file = ArchivedFile(now.item, content)
-                said, taken = known.said(file), known.take(file)
-                former = known.with_former_links(said, taken)
-                if former is not said:
-                    self._source.write(replica, commands=[former, taken.commands[1]])
-                    known.follow([each.node])
+    def follow_names(self) -> None:
+        """Let links lead to what they mean by the names that exist now."""
+        while self._in_owner(lambda each: linker_of(each).settle(self._wall_ms())):
+            pass
 
     def _names(self, replica: Replica) -> NewNames:
         return NewNames(

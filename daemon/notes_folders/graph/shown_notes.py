@@ -8,23 +8,31 @@ from typing import Final
 
 import msgspec
 
-from crdt.graph.origin import Origin, is_made_in, is_mixture, origin_of, shown_metadata
+from crdt.graph.derived import is_derived
+from crdt.graph.origin import (
+    Origin,
+    is_made_in,
+    is_mixture,
+    is_unused,
+    origin_of,
+    shown_metadata,
+)
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey
-from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE
 from crdt.read_model.origins import read_origins
-from crdt.read_model.rows import read_edge
+from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
-from daemon.interchange.markdown.note_bytes import note_bytes
+from daemon.interchange.markdown.note_bytes import written_note
 from daemon.interchange.markdown.note_names import NoteNames
-from daemon.interchange.markdown.note_paths import note_paths
-from daemon.interchange.markdown.notes import SUFFIX, is_note, label_in
+from daemon.interchange.markdown.note_paths import note_paths, tag_of
+from daemon.interchange.markdown.notes import SUFFIX, TAGGED, is_note, labels_in
 from daemon.interchange.records import ExportedNode
 from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.planning import NodeNow
-from daemon.sources.source_keys import body_text, visible_node
+from daemon.sources.linking.upgrade import uses_legacy_rules
+from daemon.sources.source_keys import any_node, body_text, visible_node
 
 _DIGEST_BYTES: Final = 16
 _encode: Final = msgspec.json.Encoder(order="deterministic").encode
@@ -48,7 +56,7 @@ class ShownNotes:
             return None
         number = replica.index.keys.number(key)
         text = replica.read_store(partial(body_hash, number=number))
-        edges = sorted(_edge_ends(replica, number))
+        edges = sorted(_written_edges(replica, number))
         # If the path says it, the note needs no `title`.
         is_named = basename(origin.item) == f"{node.label}{SUFFIX}"
         shown = (
@@ -110,7 +118,7 @@ class ShownNotes:
         exported = self.exported(replica, key)
         if exported is None:
             return b""
-        edges = [*_edges(replica, replica.index.keys.number(key))]
+        edges, removed = _edges(replica, replica.index.keys.number(key))
         for edge in edges:
             if edge.target not in self._items:
                 # It may have come just now, and nobody has told of it yet.
@@ -118,7 +126,7 @@ class ShownNotes:
         if self._names is None:
             self._names = self._read_names(replica)
         path = self._items[key][: -len(SUFFIX)]
-        return note_bytes(exported, edges, path, self._names)
+        return written_note(exported, edges, path, self._names, removed).content
 
     def exported(self, replica: Replica, key: NodeKey) -> ExportedNode | None:
         """Return a node as an export has it, None if it is not visible."""
@@ -140,9 +148,12 @@ class ShownNotes:
         origin = origin_of(node)
         front = (origin and origin.front) or ""
         content = (front + body_text(replica, key)).encode()
-        if origin is None or node.label != label_in(ArchivedFile(origin.item, content)):
+        if origin is None or node.label not in labels_in(
+            ArchivedFile(origin.item, content)
+        ):
             return node.label
-        return label_in(ArchivedFile(item, content))
+        labels = labels_in(ArchivedFile(item, content))
+        return labels.chosen(is_legacy=uses_legacy_rules(replica))
 
     def _read_names(self, replica: Replica) -> NoteNames:
         origins = replica.read_store(partial(read_origins, source=self._source))
@@ -153,21 +164,31 @@ class ShownNotes:
         )
 
 
-def _edge_ends(replica: Replica, number: int) -> Iterator[tuple[str, str]]:
-    """Yield (type, target) of the visible edges that begin at a node."""
-    index = replica.index
-    for place in index.edges.outgoing(number):
-        target = index.edges.targets[place]
-        if index.edges.states[place] == PRESENT and index.states[target] == VISIBLE:
-            yield index.edge_types[index.edges.types[place]], index.keys.key(target)
+def _written_edges(replica: Replica, number: int) -> Iterator[tuple[str, str]]:
+    """Yield (type, target) of the edges that a person has set, or removed from tags."""
+    edges, removed = _edges(replica, number)
+    yield from ((each.type, each.target) for each in edges if not is_derived(each))
+    yield from (("", tag) for tag in removed)
 
 
-def _edges(replica: Replica, number: int) -> Iterator[Edge]:
-    """Yield the visible edges that begin at a node."""
+def _edges(replica: Replica, number: int) -> tuple[list[Edge], set[str]]:
+    """Return the visible edges from a node, and the tags that a person has removed."""
     index = replica.index
-    for place in index.edges.outgoing(number):
-        is_shown = index.states[index.edges.targets[place]] == VISIBLE
-        if index.edges.states[place] == PRESENT and is_shown:
-            edge = replica.read_store(partial(read_edge, index=index, number=place))
-            if edge is not None:
-                yield edge
+    numbers = index.edges.outgoing(number)
+    edges: list[Edge] = []
+    removed: set[str] = set()
+    for edge in replica.read_store(lambda store: [*read_edges(store, index, numbers)]):
+        tag = tag_of(edge.target) if edge.type == TAGGED else None
+        if not edge.is_deleted and index.is_visible(edge.target):
+            edges.append(edge)
+        elif tag is not None and _is_removed(replica, edge):
+            removed.add(tag)
+    return edges, removed
+
+
+def _is_removed(replica: Replica, edge: Edge) -> bool:
+    """Whether a person has deleted an edge that is not visible, or its target."""
+    if edge.is_deleted:
+        return not is_derived(edge)
+    target = any_node(replica, edge.target)
+    return target is not None and not is_unused(target)

@@ -65,7 +65,7 @@ def add(
         edges.insert(0, {"op": "put_edge", "from": parent, "to": key, "type": "child"})
     if body:
         edges.insert(0, {"op": "put_body", "key": key, "text": body})
-    if edges:
+    if edges or "#" in label or "[" in label:
         node = _add_with(client, key, content, edges)
     else:
         node = client.call("PUT", node_path(key), content)
@@ -99,41 +99,40 @@ def _texts(words: tuple[str, ...], file: IO[bytes] | None) -> tuple[str, str]:
 def _edges(
     client: Client, key: str, text: str, links: Iterable[str], tags: Iterable[str]
 ) -> list[Document]:
-    """Return the commands that link a node to what its text and options name."""
+    """Return the commands that link a node to what its options name.
+
+    The daemon makes the edges of its text; names that nothing has are told here.
+    """
     from daemon.interchange.markdown.links import normal_tags
 
-    found = _named_in(client, text)
-    told = [each["label"] for each in found["items"] if each["type"] == TAGGED]
     commands: list[Document] = []
-    for tag in dict.fromkeys(normal_tags([*told, *tags])):
+    for tag in dict.fromkeys(normal_tags(tags)):
         edge = {"from": key, "to": f"tag:{tag}", "type": TAGGED}
         commands += (*tag_nodes(tag), {"op": "put_edge", **edge})
-    targets = {each["key"]: each["type"] for each in found["items"]}
-    unknown = list(found["unknown"])
+    targets: dict[str, None] = {}
+    unknown = _unknown_names(client, text)
     for name in links:
         target = _named(client, name) or _shortened(client, name)
         if target is None:
             unknown.append(name)
         else:
-            targets.setdefault(target, _LINK)
+            targets[target] = None
     commands += (
-        {"op": "put_edge", "from": key, "to": target, "type": kind}
-        for target, kind in targets.items()
-        if kind != TAGGED
+        {"op": "put_edge", "from": key, "to": target, "type": _LINK}
+        for target in targets
     )
     for name in unknown:
         hint(f"No node, or several, are called {safe_line(name)}: no link was made.")
     return commands
 
 
-def _named_in(client: Client, text: str) -> Any:
-    """Return what a text names, by the same rule as when the page keeps a thought."""
-    if "#" not in text and "[[" not in text:
-        return {"items": [], "unknown": []}
+def _unknown_names(client: Client, text: str) -> list[str]:
+    """Return the names in the links of a text that no node has, or several."""
+    if "[[" not in text:
+        return []
     content = text.encode(errors="replace")
-    return json.loads(
-        client.send("POST", "/v1/named", content, content_type="text/plain")
-    )
+    answer = client.send("POST", "/v1/named", content, content_type="text/plain")
+    return list(json.loads(answer)["unknown"])
 
 
 def _named(client: Client, name: str) -> str | None:
@@ -193,7 +192,8 @@ def _add_with(
     client: Client, key: str, content: Document, commands: list[Document]
 ) -> Any:
     """Add a node and what belongs to it in one batch; return the node."""
-    failures = client.batch([{"op": "put_node", "key": key, **content}, *commands])
+    node = {"op": "put_node", "key": key, **content}
+    failures = client.batch([node, *commands], links="existing")
     if failures:
         if len(failures) <= len(commands):  # without the node, all of them fail
             hint(f"{safe_line(key)} was added, but could not be linked:")

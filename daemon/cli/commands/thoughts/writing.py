@@ -118,7 +118,7 @@ def _put_body(
         node_path(key, "body"),
         body,
         content_type="text/plain; charset=utf-8",
-        query=source,
+        query={**(source or {}), "links": "all"},
         read_tag=read_tag,
     )
 

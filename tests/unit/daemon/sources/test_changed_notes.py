@@ -11,7 +11,9 @@ from crdt.graph.origin import is_unused
 from crdt.read_model.rows import read_node
 from daemon.interchange.tar import ArchivedFile
 from daemon.sources.changed_notes import SourceNotes
+from daemon.sources.linking.linker import linker_of
 from tests.support.replicas.read_sources import Readings, readings
+from tests.support.replicas.replicas import START_MS
 
 
 @pytest.fixture
@@ -26,6 +28,7 @@ def save(it: Readings, folder: SourceNotes, path: str, text: str) -> str:
     """Take a note that was just saved; return its key."""
     taken = folder.take(ArchivedFile(f"{path}.md", text.encode()))
     it.do(*taken.commands)
+    linker_of(it.replica).settle(START_MS)
     return taken.key
 
 

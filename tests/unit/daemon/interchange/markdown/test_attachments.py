@@ -9,11 +9,11 @@ from daemon.interchange.markdown.attachments import (
     attachment_node,
     is_attachment,
 )
+from daemon.interchange.markdown.edges import EdgeFinder
 from daemon.interchange.markdown.links import wiki_links
 from daemon.interchange.markdown.note_index import NoteIndex
 from daemon.interchange.markdown.note_names import NoteNames
 from daemon.interchange.markdown.notes import parse
-from daemon.interchange.markdown.reader import edges_of
 from daemon.interchange.tar import ArchivedFile
 
 
@@ -24,7 +24,9 @@ def _edge(text: str, *files: str) -> tuple[str, str]:
     for file in files:
         index.add_attachment(file, attachment_key(file))
     note = parse(ArchivedFile("trip/day.md", text.encode()))
-    (edge,) = (e for e in edges_of(note.pointers, index) if isinstance(e, PutEdge))
+    (edge,) = (
+        e for e in EdgeFinder(index).edges_of(note.pointers) if isinstance(e, PutEdge)
+    )
     return edge.type, edge.target
 
 

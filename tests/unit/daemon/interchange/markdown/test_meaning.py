@@ -131,4 +131,4 @@ def test_pages_of_logseq_have_the_names_that_it_shows() -> None:
     notes = {"pages/a___b": "- # Heading", "journals/2024_02_03": "", "pages/c%3F": ""}
     nodes = [item for item in _read(notes) if isinstance(item, PutNode | ImportNode)]
 
-    assert [node.label for node in nodes] == ["a/b", "Feb 3rd, 2024", "c?"]
+    assert [node.label for node in nodes] == ["a/b", "2024_02_03", "c?"]

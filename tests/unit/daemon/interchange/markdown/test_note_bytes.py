@@ -9,10 +9,9 @@ from hypothesis import strategies as st
 from crdt.graph.origin import Origin
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey, edge_id
-from daemon.interchange.markdown.note_bytes import note_bytes
-from daemon.interchange.markdown.note_form import content_of, form_of
+from daemon.interchange.markdown.note_bytes import written_note
 from daemon.interchange.markdown.note_names import NoteNames
-from daemon.interchange.markdown.note_text import NoteForm, part
+from daemon.interchange.markdown.note_text import NoteForm, content_of, form_of, part
 from daemon.interchange.markdown.property_lines import fields_of, with_fields
 from daemon.interchange.records import ExportedNode
 from tests.support.replicas.exported_graphs import metadatas
@@ -62,9 +61,9 @@ def written(
         )
         for kind, to in edges
     ]
-    return note_bytes(
+    return written_note(
         ExportedNode(node, {}, body, origin), ends, source, NAMES
-    ).decode()
+    ).content.decode()
 
 
 @given(notes)

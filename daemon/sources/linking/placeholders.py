@@ -1,40 +1,22 @@
 """Knows the nodes that stand for tags, and for notes that nobody has written yet."""
 
 import posixpath
-from collections import defaultdict
 from collections.abc import Iterable
 from functools import partial
 
-import msgspec
-
-from crdt.graph.commands import (
-    AddNode,
-    Executable,
-    ImportEdge,
-    PutEdge,
-    PutNode,
-    RestoreNode,
-    SetAside,
-)
+from crdt.graph.commands import Executable, RestoreNode, SetAside
+from crdt.graph.derived import is_derived
 from crdt.graph.origin import is_unused
 from crdt.graph.records import DEFAULT_NETWORK, Node
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import TRASHED, VISIBLE
-from crdt.read_model.rows import read_node
+from crdt.read_model.rows import read_edges, read_node
 from crdt.replica.replica import Replica
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.note_paths import tag_of
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, TAG_TYPE
-from daemon.sources.parts import ItemLinks
-from daemon.sources.source_keys import SourceKeys, visible_node
-
-
-class LinkNeeds(msgspec.Struct):
-    """What the links of one item need: see `crdt.graph.commands.TakeLinks`."""
-
-    missing: dict[str, AddNode] = {}
-    beyond: list[PutEdge] = []
+from daemon.sources.source_keys import visible_node
 
 
 def unneeded(replica: Replica, keys: Iterable[str]) -> list[Executable]:
@@ -61,6 +43,19 @@ def unneeded(replica: Replica, keys: Iterable[str]) -> list[Executable]:
             found[number] = key
             waiting += ends
     return [SetAside(key) for key in found.values()]
+
+
+def orphaned(replica: Replica, keys: Iterable[str]) -> list[Executable]:
+    """Return the same for nodes of which two devices have each removed some links."""
+    index = replica.index
+
+    def has_lost_link(key: str) -> bool:
+        incoming = index.edges.incoming(index.keys.number(key))
+        edges = replica.read_store(lambda store: [*read_edges(store, index, incoming)])
+        return any(each.is_deleted and is_derived(each) for each in edges)
+
+    alone = (key for key in keys if index.is_visible(key) and not index.sources(key))
+    return unneeded(replica, filter(has_lost_link, alone))
 
 
 def needed_again(replica: Replica, keys: Iterable[str]) -> list[Executable]:
@@ -92,52 +87,14 @@ def only_stands(node: Node) -> bool:
         return False
     if node.type == TAG_TYPE:
         return tag_of(node.key) is not None and node.label == f"#{tag_of(node.key)}"
-    name = label_of(posixpath.basename(node.key))
-    return node.type == PLACEHOLDER_TYPE and node.label in (name, node.key)
+    return node.type == PLACEHOLDER_TYPE and has_placeholder_label(node)
+
+
+def has_placeholder_label(node: Node) -> bool:
+    """Whether a node is called as a placeholder with its key would be."""
+    return node.label in (label_of(posixpath.basename(node.key)), node.key)
 
 
 def _present(replica: Replica, numbers: Iterable[int]) -> list[int]:
     states = replica.index.edges.states
     return [number for number in numbers if states[number] == PRESENT]
-
-
-class StandIns:
-    """The nodes that a file needs for its links, by their keys in the file."""
-
-    def __init__(self) -> None:
-        self._nodes: dict[str, PutNode] = {}
-        self._edges = defaultdict[str, list[PutEdge]](list)
-        self._found: dict[str, NodeKey] = {}
-
-    def __contains__(self, key: str) -> bool:
-        """Whether a link to this key needs such a node."""
-        return key in self._nodes
-
-    def add(self, node: PutNode) -> None:
-        """Add a node."""
-        self._nodes[node.key] = node
-
-    def add_edge(self, edge: PutEdge) -> None:
-        """Add an edge between two of them, as from a tag to the one above it."""
-        self._edges[edge.source].append(edge)
-
-    def add_edges(self, part: PutEdge | ImportEdge | ItemLinks) -> None:
-        """Add such edges as a file has them."""
-        for edge in part.edges() if isinstance(part, ItemLinks) else (part,):
-            if isinstance(edge, PutEdge):
-                self.add_edge(edge)
-
-    def need(self, key: str, keys: SourceKeys, needs: LinkNeeds) -> NodeKey:
-        """Return the node for a link; add it to `needs`, with those above it."""
-        node = self._nodes[key]
-        found = self._found.get(key)
-        if found is None:
-            found = self._found[key] = keys.for_missing(key)
-        if found not in needs.missing:
-            needs.missing[found] = AddNode(found, node.label, node.type, node.metadata)
-            for edge in self._edges.get(key, ()):
-                above = self.need(edge.target, keys, needs)
-                needs.beyond.append(
-                    msgspec.structs.replace(edge, source=found, target=above)
-                )
-        return found

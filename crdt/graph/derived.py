@@ -1,0 +1,25 @@
+"""Tells edges that follow from a text from those that somebody set on purpose.
+
+A derived edge has a mark in its metadata. `PutEdge` replaces the metadata and
+`DeleteEdge` removes the mark, so an edge without it is as a person wanted it, present
+or deleted. The name is not one of `origin.PROGRAM`: 0.5.0 could not copy such an edge
+when a key is renamed.
+"""
+
+from typing import Final
+
+from crdt.graph.records import Edge, Metadata
+
+_MARK: Final = "fractality.derived"
+DERIVED: Final[Metadata] = {_MARK: True}
+"""The metadata of a derived edge."""
+
+
+def is_derived(edge: Edge) -> bool:
+    """Whether an edge follows from the text of the node at which it begins."""
+    return _MARK in edge.metadata
+
+
+def without_mark(metadata: Metadata) -> Metadata:
+    """Return the metadata of an edge that a person gave it."""
+    return {name: value for name, value in metadata.items() if name != _MARK}

@@ -1,0 +1,38 @@
+"""Stores by which rules this device reads notes: those of 0.5.0, or today's."""
+
+from typing import Final, Literal
+
+import apsw
+import msgspec
+
+from crdt.ids import DeviceId
+
+_SETTING: Final = "note rules"
+
+
+class NoteRules(msgspec.Struct, frozen=True):
+    """What is known of the versions of other devices, and of the stored notes."""
+
+    seen: dict[DeviceId, bool] = {}
+    """Whether a device has the present rules, as far as that is known."""
+    waiting: list[DeviceId] = []
+    """The devices of which it is not known that they have."""
+    applied: Literal["legacy", "present"] | None = None
+    """The rules by which all notes were read last, None if only 0.5.0 has."""
+    is_mixed: bool = False
+    """Whether some notes were read by the legacy rules since."""
+
+
+def read_note_rules(connection: apsw.Connection) -> NoteRules | None:
+    """Return what is stored, None before the first start of 0.6.0."""
+    query = "SELECT value FROM setting WHERE name = ?"
+    row = connection.execute(query, (_SETTING,)).fetchone()
+    return None if row is None else msgspec.msgpack.decode(row[0], type=NoteRules)
+
+
+def write_note_rules(connection: apsw.Connection, rules: NoteRules) -> None:
+    """Store the rules, in the caller's transaction."""
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+        (_SETTING, msgspec.msgpack.encode(rules)),
+    )

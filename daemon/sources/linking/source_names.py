@@ -1,0 +1,117 @@
+"""The names of the notes and files of one source, as the graph has them now."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from functools import partial
+
+import msgspec
+
+from crdt.graph.origin import origin_of, shown_metadata
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.read_model.origins import read_source_nodes
+from crdt.read_model.words.names import mentioning
+from crdt.replica.replica import Replica
+from daemon.interchange.markdown import logseq, notes
+from daemon.interchange.markdown.note_index import NoteIndex
+from daemon.interchange.markdown.note_names import last_name
+from daemon.interchange.records import KnownNote
+from daemon.sources.source_keys import body_text
+
+
+class SourceFile(msgspec.Struct, frozen=True):
+    """A note or another file, as links see it."""
+
+    item: str
+    note: KnownNote | None = None
+
+    def last_names(self) -> set[str]:
+        """Return the `last_name` of each name by which a link may mean it."""
+        if self.note is None:
+            return {last_name(self.item)}
+        day = [self.note.day.isoformat()] if self.note.day else []
+        names = (name.strip() for name in self.note.names)
+        return {*map(last_name, (self.item, self.note.key, *names, *day))}
+
+
+class SourceNames:
+    """The files of a source. `update` must be told of each node that changes."""
+
+    def __init__(self, replica: Replica, source: str) -> None:
+        """Read the names of all its files."""
+        self._replica = replica
+        self._source = source
+        self.files: dict[NodeKey, SourceFile] = {}
+        self.items: dict[str, NodeKey] = {}
+        self._by_name = defaultdict[str, set[NodeKey]](set)
+        self._index: NoteIndex | None = None
+        # Aliases are in the text if the front matter is no valid YAML.
+        with_aliases = {
+            key
+            for word in ("alias", "aliases")
+            for key in replica.read_store(partial(mentioning, name=word))
+        }
+        for node in replica.read_store(partial(read_source_nodes, source=source)):
+            self._put(node.key, self._file_of(node, node.key in with_aliases))
+
+    @property
+    def index(self) -> NoteIndex:
+        """What finds the file that a link means."""
+        if self._index is None:
+            self._index = NoteIndex()
+            for key, file in sorted(self.files.items()):
+                _add(self._index, key, file)
+        return self._index
+
+    def notes(self) -> Iterator[KnownNote]:
+        """Yield its notes."""
+        return (each.note for each in self.files.values() if each.note is not None)
+
+    def called(self, name: str) -> Collection[NodeKey]:
+        """Return the files that have a `last_name`."""
+        return self._by_name.get(name, ())
+
+    def update(self, key: NodeKey, node: Node | None) -> SourceFile | None:
+        """Learn how a node is now, None if it is not visible; return its old file."""
+        before = self.files.get(key)
+        file = None if node is None else self._file_of(node, may_have_aliases=True)
+        if file != before:
+            if before is not None:
+                del self.files[key]
+                self.items.pop(before.item, None)
+                self._index = None
+                for name in before.last_names():
+                    self._by_name[name].discard(key)
+            self._put(key, file)
+        return before
+
+    def _put(self, key: NodeKey, file: SourceFile | None) -> None:
+        if file is None:
+            return
+        self.files[key], self.items[file.item] = file, key
+        for name in file.last_names():
+            self._by_name[name].add(key)
+        if self._index is not None:
+            _add(self._index, key, file)
+
+    def _file_of(self, node: Node, may_have_aliases: bool) -> SourceFile | None:  # noqa: FBT001
+        origin = origin_of(node)
+        if origin is None or origin.source != self._source:
+            return None
+        if not notes.is_note(origin.item):
+            return SourceFile(origin.item)
+        path, metadata = (
+            origin.item[: -len(notes.SUFFIX)],
+            shown_metadata(node.metadata),
+        )
+        needs_text = logseq.is_page(path) or (may_have_aliases and not metadata)
+        body = body_text(self._replica, node.key) if needs_text else ""
+        text = notes.stored_text(metadata, body, origin.front or "")
+        return SourceFile(origin.item, notes.known_as(path, node.key, text))
+
+
+def _add(index: NoteIndex, key: NodeKey, file: SourceFile) -> None:
+    if file.note is None:
+        index.add_attachment(file.item, key)
+    else:
+        index.add(file.note.path, key, file.note.names, file.note.day)

@@ -1,0 +1,100 @@
+"""Decides whether notes are read by the rules of 0.5.0, and when all are read again.
+
+A device of 0.5.0 writes a label or an edge into a note if it does not find it there. So
+its rules hold for all devices until each of them is known to run 0.6.0 or later. That
+is known from a connection with the device, or from an entry in the unlisted node.
+"""
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Final, Literal
+
+import msgspec
+
+from crdt.graph.commands import PutUnlisted
+from crdt.graph.records import LAND_KEY
+from crdt.ids import DeviceId
+from crdt.read_model.origins import has_notes
+from crdt.read_model.rows import read_node
+from crdt.replica.replica import Replica
+from crdt.store.sources.note_rules import NoteRules, read_note_rules, write_note_rules
+
+_FIRST: Final = 0, 6
+_UPGRADED: Final = "upgraded."
+"""Before the id of a device, in the metadata of the unlisted node."""
+
+
+def is_upgraded(version: str) -> bool:
+    """Whether a version of the program has the present rules."""
+    numbers = [int(each) for each in version.split(".")[:2] if each.isdecimal()]
+    return tuple(numbers) >= _FIRST
+
+
+def uses_legacy_rules(replica: Replica) -> bool:
+    """Whether a note is to be read as 0.5.0 does; then all are read again later."""
+    rules = replica.read_store(read_note_rules)
+    if rules is None or not rules.waiting:
+        return False
+    note_mixed(replica)
+    return True
+
+
+def note_mixed(replica: Replica) -> None:
+    """Note that some notes may follow other rules than those that were applied."""
+    rules = replica.read_store(read_note_rules)
+    if rules is not None and not rules.is_mixed:
+        _write(replica, msgspec.structs.replace(rules, is_mixed=True))
+
+
+def update_rules(
+    replica: Replica, seen: Mapping[DeviceId, bool], now_ms: int
+) -> NoteRules:
+    """Find out for which devices the present rules wait; `seen` were just connected."""
+    stored = replica.read_store(read_note_rules)
+    with_notes = replica.read_store(has_notes)
+    rules = stored or NoteRules(applied=None if with_notes else "present")
+    own = replica.identity.device
+    members = {key: e for key, e in replica.roster.members.items() if e.may_read}
+    known = {key: e for key, e in {**rules.seen, **seen}.items() if key in members}
+    number = replica.index.keys.number(LAND_KEY)
+    node = replica.read_store(partial(read_node, number=number))
+    listed = {key for key in members if node and _name(key) in node.metadata}
+    # One that was seen with 0.5.0 after its entry has gone back to that.
+    older = {key for key in listed if seen.get(key) is False}
+    known |= dict.fromkeys(listed - older, True)
+    readers = {key for key in known if known[key] and not members[key].may_write}
+    new = ({own} | readers) - listed if with_notes and len(members) > 1 else set()
+    if (new or older) and replica.may_write and replica.installation is None:
+        entries = dict.fromkeys(map(_name, older)) | dict.fromkeys(
+            map(_name, new), True
+        )
+        replica.apply([PutUnlisted(key=LAND_KEY, metadata=entries)], now_ms)
+    waiting = sorted(key for key in members if key != own and not known.get(key))
+    rules = msgspec.structs.replace(rules, seen=known, waiting=waiting)
+    if rules != stored:
+        _write(replica, rules)
+    return rules
+
+
+def is_due(rules: NoteRules) -> bool:
+    """Whether all notes are to be read again."""
+    if not rules.waiting:
+        return rules.applied != "present" or rules.is_mixed
+    has_older = False in rules.seen.values()
+    return rules.applied is None or (has_older and rules.applied != "legacy")
+
+
+def note_applied(replica: Replica, begun: NoteRules) -> None:
+    """Note that all notes were read again, by the rules that held at the begin."""
+    rules = replica.read_store(read_note_rules) or begun
+    applied: Literal["legacy", "present"] = "legacy" if begun.waiting else "present"
+    is_mixed = bool(rules.waiting)
+    _write(replica, msgspec.structs.replace(rules, applied=applied, is_mixed=is_mixed))
+
+
+def _name(device: DeviceId) -> str:
+    return f"{_UPGRADED}{device.hex()}"
+
+
+def _write(replica: Replica, rules: NoteRules) -> None:
+    replica.write_store(partial(write_note_rules, rules=rules))
