@@ -49,7 +49,8 @@ const kept = new Map<object, { describe: () => Unsaved; timer: ReturnType<typeof
 /** The card is not part of the frame, so it stays when the session ends. */
 let host: HTMLElement | undefined;
 const isOpen = signal(false);
-const copied = signal<Unsaved | null>(null);
+/** The text on the clipboard. Its entry is made anew with each try to save it. */
+const copied = signal<string | null>(null);
 let last: Promise<unknown> = Promise.resolve();
 
 /** Says that `owner` has something that is not stored, until `release`; again if it has changed. */
@@ -143,7 +144,7 @@ function Entry({ what, onDone }: { what: Unsaved; onDone: () => void }) {
   const name = words.of(readable(title) || texts.common.unnamed);
   const shown = text.length > MOST_SHOWN ? `${text.slice(0, MOST_SHOWN)}…` : text;
   // The usual notice is not seen while the daemon is away, so the button says it.
-  const copy = () => navigator.clipboard.writeText(text).then(() => (copied.value = what), () => undefined);
+  const copy = () => navigator.clipboard.writeText(text).then(() => (copied.value = text), () => undefined);
   const asNew = async () => {
     const { node } = await ask("POST /v1/thoughts", { body: newThought(text) });
     onDone();
@@ -156,7 +157,7 @@ function Entry({ what, onDone }: { what: Unsaved; onDone: () => void }) {
       </p>
       {text === "" ? <p class="soft">{words.onlyDeleted}</p> : <textarea readOnly dir="auto" aria-label={name} value={shown} />}
       {file && <Button onClick={() => download(file)}>{words.download}</Button>}
-      {!file && text !== "" && <Button onClick={copy}>{copied.value === what ? words.copied : words.copy}</Button>}
+      {!file && text !== "" && <Button onClick={copy}>{copied.value === text ? words.copied : words.copy}</Button>}
       {!file && text.trim() !== "" && refusal && <Button onClick={asNew}>{words.asNew}</Button>}
       {refusal && <Button onClick={onDone}>{words.discard}</Button>}
     </li>
