@@ -228,6 +228,15 @@ class SetOrigin(Command, frozen=True, tag="set_origin", kw_only=True):
     origin: Origin
 
 
+class Revive(Command, frozen=True, tag="revive"):
+    """Bring back a node that has become another one, for an edit that follows it there.
+
+    This command never comes from JSON.
+    """
+
+    key: str
+
+
 class SetAside(Command, frozen=True, tag="set_aside"):
     """Move a node that only stood for links to the trash, until it is linked again.
 
@@ -364,6 +373,7 @@ PlainCommand: TypeAlias = (
     | RestoreVersion
     | SetOrigin
     | SetAside
+    | Revive
     | DeriveEdges
     | Once
 )

@@ -225,6 +225,11 @@ def as_become(metadata: Metadata, key: NodeKey) -> Metadata:
     return {**as_used(metadata), _BECAME: key}
 
 
+def is_revived(node: Node) -> bool:
+    """Whether an edit has brought back a node that had become another one."""
+    return node.deleted_ms is None and _BECAME in node.metadata
+
+
 def became(node: Node) -> NodeKey | None:
     """Return which node has all that one in the trash had, None if none is named."""
     key = node.metadata.get(_BECAME)

@@ -9,7 +9,7 @@ from crdt.errors import StoreError
 from crdt.graph.commands import Executable, RestoreNode
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.checkpoint_reader import CheckpointInstaller
-from crdt.replica.commands.handover import late_edits
+from crdt.replica.commands.crossed_renames import has_crossed, join_crossed
 from crdt.replica.commands.plain_runs import carry_out_all
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.inbox import Inbox
@@ -30,10 +30,6 @@ class FollowUps(msgspec.Struct, frozen=True):
     def write(self, now_ms: int, *, may_write: bool) -> None:
         """Write all that is due; `may_write` is whether others accept that."""
         self.restore_kept(now_ms)
-        with store_errors():
-            edits = late_edits(self.writer.connection, self.writer.index)
-        # Their author did not know that a node had become another.
-        self._apply(edits, now_ms, b"joined %d" % now_ms)
         joined, self.inbox.joined = self.inbox.joined, []
         if may_write:
             with store_errors():
@@ -60,7 +56,7 @@ class FollowUps(msgspec.Struct, frozen=True):
             deletions.saved(())
 
     def merge_versions(self, now_ms: int, *, may_write: bool) -> None:
-        """Write the merges of texts whose versions have met."""
+        """Write the merges of texts whose versions have met, then those of nodes."""
         if self.installer.present is not None:
             return  # more of a text may come
         # After a fault they stay noted, and `Replica.prune` tries again.
@@ -69,6 +65,10 @@ class FollowUps(msgspec.Struct, frozen=True):
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:
                     for number in nodes:
                         merge_versions(batch, number, may_write=may_write)
+            if has_crossed(self.writer.connection, self.writer.index):
+                with self.writer.batch(OWN_DEVICE, now_ms) as batch:
+                    batch.past.begin(b"joined %d" % now_ms)
+                    join_crossed(batch)
 
     def _apply(
         self, commands: Sequence[Executable], now_ms: int, request: bytes

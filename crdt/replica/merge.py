@@ -27,7 +27,7 @@ from crdt.envelopes.payload import (
 )
 from crdt.errors import UnfoundedError
 from crdt.graph.events import Event
-from crdt.graph.origin import ORIGIN, became, is_program_name, origin_of
+from crdt.graph.origin import ORIGIN, is_program_name, origin_of
 from crdt.graph.records import Edge, Node, is_same
 from crdt.graph.schema import SEPARATOR, TOMBSTONE, Entries, fold_edge, fold_node
 from crdt.graph.shard_content import (
@@ -38,14 +38,13 @@ from crdt.graph.shard_content import (
 )
 from crdt.ids import NodeKey, ShardNumber, is_edge_id
 from crdt.read_model.past.node_past import FieldsBefore, fields_of, made_in
-from crdt.replica.commands.handover import note_other_taker
+from crdt.replica.commands.handover import note_merged_node
 from crdt.replica.staging.joined_texts import MAX_CHARACTERS, JoinedText
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors, editors_of
 from crdt.store.property_changes import note_replaced
 from crdt.store.shards import Shards
-from crdt.store.sources.given_items import HANDED_OVER, forget_given
 from crdt.yjs.creations import Creations
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.profile import BODY
@@ -207,6 +206,8 @@ def _merge_first_text(
     client, text = first
     if author is not None:
         claim_editors(batch.connection, (client,), author)
+        if batch.origin is not None:
+            batch.versions.first_authors[number] = batch.origin
     hashes = batch.bodies.begin(number, text, change.update)
     batch.past.note_text(number, "", is_typed=not is_derived(client))
     batch.set_body(number, text, hashes, (change,))
@@ -419,12 +420,7 @@ def _stage_node(
             lost -= _to_merge(batch, number, before, lost)
             if lost and _is_own(batch, number, changes[0], lost):
                 _tell_lost(batch, number, key)
-        is_shown = before is not None and before.deleted_ms is not None
-        if is_shown and after.deleted_ms is None and TOMBSTONE in written:
-            # Its author has restored it, and did not just edit it meanwhile.
-            forget_given(batch.connection, HANDED_OVER, key)
-        if (taker := became(after)) is not None:
-            note_other_taker(batch, key, taker)
+        note_merged_node(batch, (before, after), entries, written)
         batch.set_node(number, before, after)
     elif before is not None:
         batch.make_ghost(number, before)

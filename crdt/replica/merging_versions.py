@@ -9,6 +9,7 @@ Rules of this file:
 """
 
 from crdt.envelopes.payload import BodyChange
+from crdt.graph.handovers import REJOINED
 from crdt.graph.origin import is_mixture
 from crdt.graph.records import Node
 from crdt.ids import MAX_BODY_BYTES
@@ -40,7 +41,9 @@ def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:
 def _merge_text(
     batch: WriteBatch, number: int, node: Node, versions: list[Version]
 ) -> None:
-    outcome = outcome_of(versions)
+    outcome = outcome_of(
+        versions, has_copies=REJOINED in batch.handovers.entries(node.key)
+    )
     if outcome is None:
         return
     text, other = outcome.merged

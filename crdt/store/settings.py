@@ -7,7 +7,7 @@ import apsw
 import msgspec
 
 from crdt.confidential import Confidential
-from crdt.ids import DeviceId
+from crdt.ids import DeviceId, NodeKey
 
 KnownAddresses: TypeAlias = Mapping[DeviceId, Sequence[tuple[str, int]]]
 """By device, newest first: (address, time in ms when it last worked or was learnt)."""
@@ -86,6 +86,29 @@ class PeerNotes(msgspec.Struct, frozen=True, array_like=True):
     by then."""
     held_back: int = 0
     """The last envelope of this device that it held back; it may have it by now."""
+
+
+_UNCHECKED: Final = "handed over "
+
+
+def read_unchecked_keys(connection: apsw.Connection) -> list[NodeKey]:
+    """Return keys that others have handed over, perhaps while this device did."""
+    rows = connection.execute(
+        "SELECT name FROM setting WHERE name GLOB ?", (f"{_UNCHECKED}*",)
+    )
+    return [NodeKey(str(name).removeprefix(_UNCHECKED)) for (name,) in rows]
+
+
+def write_unchecked_key(
+    connection: apsw.Connection, key: NodeKey, *, is_unchecked: bool
+) -> None:
+    """Store whether a key is one of those."""
+    connection.execute(
+        "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
+        if is_unchecked
+        else "DELETE FROM setting WHERE name = ?",
+        (_UNCHECKED + key,),
+    )
 
 
 _NOTES: Final = "notes of "

@@ -41,6 +41,9 @@ class TextVersions:
         self._connection = connection
         self._next_sequence = next_sequence
         self._now_ms = now_ms
+        self.first_authors: dict[int, tuple[int, int]] = {}
+        """(device, sequence) of first texts that others wrote, by node. The store knows
+        it only after their envelope, which may have the next version, too."""
 
     def add_own(self, node: int, kind: VersionKind, update: bytes) -> None:
         """Note a change by this device."""
@@ -120,7 +123,7 @@ class TextVersions:
                 "SELECT device, sequence FROM authorship"
                 " WHERE document = ? AND client = ? ORDER BY device LIMIT 1",
                 (SHARD_COUNT + node, first[0]),
-            ).get or (OWN_DEVICE, self._next_sequence)
+            ).get or self.first_authors.get(node, (OWN_DEVICE, self._next_sequence))
             version = Version(author[0], author[1], VersionKind.WHOLE, None, updates[0])
         self._write(node, version)
 

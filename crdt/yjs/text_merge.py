@@ -57,6 +57,23 @@ def merge_texts(base: str, one: str, two: str) -> MergedText:
     return MergedText(merge.text().removesuffix(line_end * ends_open))
 
 
+def without_repeats(merged: str, one: str, two: str) -> str:
+    """Return a merged text in which each line is once that both texts have once.
+
+    An edit can reach both texts by ways of its own, and stand in other places there.
+    """
+    counts = [Counter(text.splitlines()) for text in (one, two)]
+    seen = set[str]()
+    kept: list[str] = []
+    for line in merged.splitlines(keepends=True):
+        (words,) = line.splitlines()
+        if words not in seen:
+            kept.append(line)
+        if counts[0][words] == counts[1][words] == 1 and any(map(str.isalnum, words)):
+            seen.add(words)
+    return "".join(kept)
+
+
 def merged_cleanly(base: str, one: str, two: str) -> str | None:
     """Return `base` with the changes of both, None if they conflict."""
     merge = _Merge(base, one, two)

@@ -23,7 +23,7 @@ from crdt.yjs.derived_clients import is_derived, is_merge
 from crdt.yjs.document import BodyDocument, merge
 from crdt.yjs.profile import BODY
 from crdt.yjs.rewrite import new_deletes
-from crdt.yjs.text_merge import MergedText, merge_texts
+from crdt.yjs.text_merge import MergedText, merge_texts, without_repeats
 from crdt.yjs.update import ParsedUpdate, parse
 
 _READER: Final = 1
@@ -77,10 +77,15 @@ def kind_of(update: ParsedUpdate, before: str, after: str) -> VersionKind | None
     return VersionKind.SPACES if is_blank and before != after else VersionKind.WHOLE
 
 
-def outcome_of(versions: Sequence[Version]) -> Meeting | None:
-    """Return the text of all versions together. Each comes after those that it knew."""
+def outcome_of(
+    versions: Sequence[Version], *, has_copies: bool = False
+) -> Meeting | None:
+    """Return the text of all versions together. Each comes after those that it knew.
+
+    `has_copies` says that several versions may pass on the same edit of another node.
+    """
     try:
-        return _History(versions).outcome()
+        return _History(versions, has_copies=has_copies).outcome()
     except (_GapError, PeerError):
         return None
 
@@ -92,8 +97,9 @@ class _GapError(Exception):
 class _History:
     """The versions of one text. A set of them is a number with a bit for each."""
 
-    def __init__(self, versions: Sequence[Version]) -> None:
+    def __init__(self, versions: Sequence[Version], *, has_copies: bool) -> None:
         self._versions = versions
+        self._has_copies = has_copies
         self._pasts = _pasts(versions)
         self._written = 0
         """The versions that somebody wrote: all but merges."""
@@ -146,6 +152,8 @@ class _History:
             if base is None:
                 base = self._together(known & others, depth + 1).text
             text, other = merge_texts(base, merged.text, self._text(head))
+            if self._has_copies:
+                text = without_repeats(text, merged.text, self._text(head))
             merged, known = MergedText(text, other or merged.other), known | others
         return merged
 

@@ -256,3 +256,18 @@ def test_devices_of_today_say_their_version(tmp_path, ending):
     laptop, phone = paired((TODAY, TODAY), tmp_path, ending)
 
     assert standing(laptop, phone)["version"] == VERSION
+
+
+def test_they_rename_one_thought_apart(programs, tmp_path, ending):
+    """It is one thought afterwards, with the edits of both."""
+    devices = paired(programs, tmp_path, ending)
+    edits = ("rye", "spelt"), ("Nobody", "Ada")
+    ask(devices[0], "POST", "/v1/sync", {"paused": True})
+    for daemon, (old, new) in zip(devices, edits, strict=True):
+        daemon.api.batch([{"op": "rename_node", "key": "mill", "to": new}])
+        write(daemon, new, TEXT.replace(old, new))
+    ask(devices[0], "POST", "/v1/sync", {"paused": False})
+
+    wait_until(lambda: are_in_step(devices) and devices[0].api.space()["nodes"] == 1)
+    (node,) = devices[0].api.get("/v1/nodes")["items"]
+    assert read(devices[1], node["key"]) == TEXT.replace(*edits[0]).replace(*edits[1])

@@ -32,6 +32,7 @@ from crdt.graph.commands import (
     RenameNode,
     RestoreNode,
     RestoreVersion,
+    Revive,
     SetAside,
     SetOrigin,
     Undo,
@@ -80,7 +81,7 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return derive_edges(batch, command)
         case DeleteNode() | SetAside():
             return delete_node(batch, command)
-        case RestoreNode():
+        case RestoreNode() | Revive():
             return restore_node(batch, command)
         case RenameNode():
             return rename_node(batch, command)

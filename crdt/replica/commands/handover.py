@@ -2,42 +2,61 @@
 
 Rules of this file:
 1. Nothing is taken from the first node, so that it can be restored as it was.
-2. It is noted what was given. Somebody who did not know of it may edit the first node
-   at the same time, which brings it back. Then this device lets the edit follow, and
-   only this one, so that it is there once.
-3. If two devices gave all to different nodes, the one that the first node names counts.
+2. It is noted what was given. Somebody who did not know of it may edit or rename the
+   first node at the same time; `crossed_renames` deals with that.
 """
 
+import hashlib
 from collections.abc import Iterator
+from itertools import islice
+from typing import Final, TypeAlias
 
-import apsw
 import msgspec
 
 from crdt.graph import energy
-from crdt.graph.commands import MergeNode, PutBody, PutEdge, text_tag
+from crdt.graph.commands import PutEdge, text_tag
+from crdt.graph.handovers import (
+    HANDOVER,
+    MOST_STATES,
+    Handover,
+    KeyUse,
+    handovers_in,
+    is_handed_over,
+)
 from crdt.graph.items import ItemFields, merged_fields
 from crdt.graph.limits import check_body, check_metadata
-from crdt.graph.origin import shown_metadata
+from crdt.graph.origin import became, shown_metadata
 from crdt.graph.records import Node
+from crdt.graph.schema import TOMBSTONE, Entries
 from crdt.ids import NodeKey
-from crdt.index.graph_index import VISIBLE, GraphIndex
+from crdt.read_model.past.node_past import FieldsBefore, changes_of
 from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.commands.text_merging import (
+    checked_merge,
+    common_lines,
     copy_given_text,
-    merged_text,
     move_given_text,
+    read_given_text,
     write_given_text,
 )
 from crdt.replica.staging.write_batch import WriteBatch
+from crdt.store.settings import write_unchecked_key
 from crdt.store.sources.given_items import (
     HANDED_OVER,
     GivenItem,
+    forget_given,
     given_names,
     move_given_node,
     pack_fields,
     read_given,
     write_given,
 )
+from crdt.yjs.text_merge import without_repeats
+
+NodeState: TypeAlias = tuple[ItemFields, str]
+"""The fields of a node that people see, and its text."""
+_READ: Final = 4 * MOST_STATES
+"""Not each change of a node gives it another state."""
 
 
 def joined_text(batch: WriteBatch, giver: int, taker: int) -> str:
@@ -86,32 +105,112 @@ def joined(batch: WriteBatch, giver: int, taker: int) -> Joined:
         return Joined(fields, text)
     fields = merged_fields(given.fields, _fields(node), own)
     check_metadata(fields.metadata)
-    put = PutBody(kept.key, batch.text(giver), source=_source(node.key))
-    text, other = merged_text(batch.connection, taker, put, batch.text(taker))
+    # In the order of merged versions: the same lines may meet in other nodes, too.
+    one, two = sorted(map(batch.text, (giver, taker)))
+    text, other = checked_merge(_base_text(batch, giver, given), two, one)
+    text = without_repeats(text, one, two)
     if other is not None:
         write_other_version(batch, taker, kept, other)
     return Joined(fields, text, is_again=True)
 
 
+def _base_text(batch: WriteBatch, giver: int, given: GivenItem) -> str:
+    """Return the text that a node has given. The taker forgets it if it begins anew."""
+    source = _source(batch.index.keys.key(giver))
+    stored = read_given_text(batch.connection, source, given.node)
+    if stored is not None:
+        return stored
+    for _, text in former_states(batch, giver):
+        if text_tag(text) == given.tag:
+            return text
+    return common_lines(batch.text(giver), batch.text(given.node))
+
+
 def note_handed_over(batch: WriteBatch, giver: int, taker: int) -> None:
-    """Note what a node has given to another one, for `late_edits`."""
-    node, store = batch.node(giver), batch.connection
+    """Note what a node has given to another one, for `crossed_renames`."""
+    node = batch.node(giver)
     if node is None:
         return
-    for key, former in given_names(store, HANDED_OVER).items():
+    for key, former in given_names(batch.connection, HANDED_OVER).items():
         if former == giver:
-            move_given_node(store, (HANDED_OVER, key), taker)
-            move_given_text(store, _source(NodeKey(key)), giver, taker)
-    text = batch.text(giver)
-    given = GivenItem(taker, text_tag(text), pack_fields(_fields(node)))
-    write_given(store, (HANDED_OVER, node.key), given, None, None)
-    write_given_text(store, _source(node.key), taker, text)
+            move_base(batch, NodeKey(key), taker)
+    note_base(batch, giver, taker, (_fields(node), batch.text(giver)))
 
 
-def note_other_taker(batch: WriteBatch, key: NodeKey, to: NodeKey) -> None:
+def note_base(batch: WriteBatch, giver: int, taker: int, base: NodeState) -> None:
+    """Note that the taker has this state of the giver: it lacks only later changes."""
+    key, (fields, text) = batch.index.keys.key(giver), base
+    given = GivenItem(taker, text_tag(text), pack_fields(fields))
+    write_given(batch.connection, (HANDED_OVER, key), given, None, None)
+    write_given_text(batch.connection, _source(key), taker, text)
+
+
+def move_base(batch: WriteBatch, key: NodeKey, taker: int) -> None:
+    """Note that what a node has given is with another taker now."""
+    given = read_given(batch.connection, HANDED_OVER, key)
+    if given is not None and given.node != taker:
+        move_given_node(batch.connection, (HANDED_OVER, key), taker)
+        move_given_text(batch.connection, _source(key), given.node, taker)
+
+
+def new_handover(batch: WriteBatch, giver: int, to: KeyUse) -> Handover:
+    """Return what tells other devices of a handover."""
+    use = batch.handovers.use(batch.index.keys.key(giver))
+    tags = dict.fromkeys(map(state_tag, islice(former_states(batch, giver), _READ)))
+    return Handover(use.generation, *to, batch.client_id, [*tags][:MOST_STATES])
+
+
+def former_states(batch: WriteBatch, number: int) -> Iterator[NodeState]:
+    """Yield what a node holds, and what it held before, the latest first."""
+    node = batch.node(number)
+    if node is None:
+        return
+    fields, text = _fields(node), batch.text(number)
+    yield fields, text
+    for change in changes_of(batch.connection, number):
+        before = change.before
+        fields = fields if before.fields is None else _fields(before.fields)
+        text = text if before.text is None else before.text
+        yield fields, text
+
+
+def state_tag(state: NodeState) -> str:
+    """Return a short name for what a node held."""
+    fields, text = state
+    return hashlib.sha256(pack_fields(fields) + text.encode()).hexdigest()[:8]
+
+
+def note_merged_node(
+    batch: WriteBatch,
+    change: tuple[Node | None, Node],
+    entries: Entries,
+    written: Entries,
+) -> None:
+    """Note what it means for handovers that another device wrote entries of a node.
+
+    `change` is the node before and after, and `entries` are all that it has now.
+    """
+    before, after = change
+    if TOMBSTONE in written and not is_handed_over(entries):
+        was_in_trash = before is not None and before.deleted_ms is not None
+        if handovers_in(entries) or (was_in_trash and after.deleted_ms is None):
+            # Its author has restored it, and did not just edit it meanwhile.
+            forget_given(batch.connection, HANDED_OVER, after.key)
+    taker = became(after)
+    if taker is not None:
+        found = handovers_in(entries)
+        is_own_stated = any(each.client == batch.client_id for each in found)
+        if not is_own_stated or all(each.to != taker for each in found):
+            _note_other_taker(batch, after.key, taker)
+    if taker is not None or any(suffix.startswith(HANDOVER) for suffix in written):
+        write_unchecked_key(batch.connection, after.key, is_unchecked=True)
+
+
+def _note_other_taker(batch: WriteBatch, key: NodeKey, to: NodeKey) -> None:
     """Note that a node in the trash names the node `to`, as another device gave it all.
 
-    If this device gave it to a third one, that one becomes `to` as well.
+    If this device gave it to a third one, that one becomes `to` as well. This is for
+    handovers without entries, which devices up to 0.5.0 have made.
     """
     store = batch.connection
     given = read_given(store, HANDED_OVER, key)
@@ -124,21 +223,11 @@ def note_other_taker(batch: WriteBatch, key: NodeKey, to: NodeKey) -> None:
     copy_given_text(store, (_source(key), given.node), (_source(own), taker))
 
 
-def late_edits(connection: apsw.Connection, index: GraphIndex) -> list[MergeNode]:
-    """Return what lets edits follow of nodes that had become others meanwhile."""
-    return [
-        MergeNode(key, index.keys.key(taker))
-        for key, taker in given_names(connection, HANDED_OVER).items()
-        if index.states[index.keys.number(key)] == VISIBLE
-        and index.states[taker] == VISIBLE
-    ]
-
-
 def _source(key: NodeKey) -> str:
     return f"{HANDED_OVER} {key}"
 
 
-def _fields(node: Node) -> ItemFields:
+def _fields(node: Node | FieldsBefore) -> ItemFields:
     metadata = shown_metadata(node.metadata)
     return ItemFields(node.label, node.type, node.network, metadata)
 

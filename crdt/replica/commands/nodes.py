@@ -19,6 +19,7 @@ from crdt.graph.commands import (
     PutNode,
     PutUnlisted,
     RestoreNode,
+    Revive,
     SetAside,
 )
 from crdt.graph.origin import (
@@ -35,7 +36,7 @@ from crdt.graph.records import (
     Node,
     is_same_node,
 )
-from crdt.graph.schema import next_version
+from crdt.graph.schema import body_stamp, next_version
 from crdt.ids import NodeKey, check_key
 from crdt.read_model.past.node_past import TRASH_MS, UNDO_REQUEST, last_heard_ms
 from crdt.read_model.rows import absence_of
@@ -74,13 +75,16 @@ def put_node(
 
 
 def import_node(
-    batch: WriteBatch, command: ImportNode, own: Metadata | None = None
+    batch: WriteBatch, command: ImportNode, own: Metadata | None = None, text: str = ""
 ) -> Outcome:
-    """Stage a node from an export; `own` are new metadata of the program."""
+    """Stage a node from an export; `own` are new metadata of the program.
+
+    `text` replaces that of a node in the trash whose key it gets.
+    """
     key = checked_node(command)
     accumulators = limits.checked_accumulators(command.accumulators)
     number = batch.index.keys.number(key)
-    before = _emptied(batch, number)
+    before = _emptied(batch, number, text)
     if before is None:
         number = batch.create_node(made_node(command, batch.now_ms, own))
         outcome = Outcome(key, is_created=True)
@@ -144,18 +148,36 @@ def set_aside(batch: WriteBatch, number: int, before: Node) -> Outcome:
     return replace_node(batch, number, before, deleted_ms=deleted_ms, metadata=metadata)
 
 
-def restore_node(batch: WriteBatch, command: RestoreNode) -> Outcome:
+def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
     """Stage that a node comes back from the trash, if it is not too late."""
     number = batch.index.keys.number(command.key)
     before = batch.node(number)
     if before is None or before.deleted_ms is None:
         message = f"There is no node '{command.key}' in the trash."
         raise NotFoundError(message)
+    if isinstance(command, Revive):
+        revive(batch, number, before)
+        return Outcome(before.key)
     heard_ms = last_heard_ms(batch.connection, number)
     if batch.now_ms - max(before.deleted_ms, heard_ms) > TRASH_MS:
         message = f"The node '{command.key}' was deleted more than 30 days ago."
         raise NotFoundError(message)
     return from_trash(batch, number, before)
+
+
+def revive(batch: WriteBatch, number: int, before: Node) -> None:
+    """Stage that a node comes back from the trash as by an edit that crossed its way.
+
+    A restore would say that it is wanted beside the node that it has become.
+    """
+    after = msgspec.structs.replace(
+        before,
+        deleted_ms=None,
+        updated_ms=max(before.updated_ms, batch.now_ms),
+        version=next_version(before.version),
+    )
+    batch.write_entries(after.key, body_stamp(after))
+    batch.set_node(number, before, after)
 
 
 def put_unlisted(batch: WriteBatch, command: PutUnlisted) -> Outcome:
@@ -286,7 +308,7 @@ def _lasting_metadata(before: Node) -> Metadata:
     return {} if before.deleted_ms is not None else program_metadata(before.metadata)
 
 
-def _emptied(batch: WriteBatch, number: int) -> Node | None:
+def _emptied(batch: WriteBatch, number: int, text: str = "") -> Node | None:
     """Return the node whose key a new one gets, None if there is none.
 
     One in the trash loses its text and edges: only `RestoreNode` brings them back.
@@ -302,6 +324,6 @@ def _emptied(batch: WriteBatch, number: int) -> Node | None:
             gone = msgspec.structs.replace(edge, version=version, is_deleted=True)
             batch.change_edge(edge_number, edge, gone)
     if batch.has_body(number):
-        batch.write_text(number, before.key, lambda _: "")
+        batch.write_text(number, before.key, lambda _: text)
     forget_given_text(batch.connection, number)
     return batch.node(number)

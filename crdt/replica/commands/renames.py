@@ -10,18 +10,20 @@ from crdt.graph.commands import (
     Pulse,
     RenameNode,
 )
+from crdt.graph.handovers import KeyUse, handover_entry, rejoined_entry
 from crdt.graph.origin import (
     as_become,
     as_used,
     program_metadata,
     shown_metadata,
 )
+from crdt.ids import NodeKey
 from crdt.replica.commands.edges import put_edge
 from crdt.replica.commands.handover import (
     given_edges,
     joined,
-    joined_text,
     missing_energy,
+    new_handover,
     note_handed_over,
 )
 from crdt.replica.commands.nodes import (
@@ -55,9 +57,11 @@ def rename_node(batch: WriteBatch, command: RenameNode) -> Outcome:
         created_ms=node.created_ms,
         updated_ms=max(node.updated_ms, batch.now_ms),
     )
-    outcome = import_node(batch, moved, as_used(program_metadata(node.metadata)))
-    taker = batch.index.keys.number(command.to)
-    _hand_over(batch, number, taker, joined_text(batch, number, taker))
+    to = batch.handovers.next_use(NodeKey(command.to))
+    # A key that gets its text back is not emptied first: others may be editing it.
+    own, text = as_used(program_metadata(node.metadata)), batch.text(number)
+    outcome = import_node(batch, moved, own, text)
+    _hand_over(batch, number, to, text)
     return outcome
 
 
@@ -78,20 +82,26 @@ def merge_node(batch: WriteBatch, command: MergeNode) -> Outcome:
         network=both.fields.network,
         metadata=both.fields.metadata | own,
     )
-    _hand_over(batch, number, into, both.text, is_again=both.is_again)
-    if not both.is_again:
+    _hand_over(
+        batch, number, batch.handovers.use(kept.key), both.text, is_again=both.is_again
+    )
+    if both.is_again:
+        batch.write_entries(kept.key, rejoined_entry(kept))
+    else:
         real_deletions(batch, batch.deletions[-1:])  # the trash lists what it finds
     return Outcome(kept.key)
 
 
 def _hand_over(
-    batch: WriteBatch, giver: int, taker: int, text: str, *, is_again: bool = False
+    batch: WriteBatch, giver: int, to: KeyUse, text: str, *, is_again: bool = False
 ) -> None:
     """Stage all that a node holds for another one, and move the first to the trash.
 
     `text` is what the other one has then.
     """
-    giver_key, taker_key = map(batch.index.keys.key, (giver, taker))
+    giver_key, taker_key = batch.index.keys.key(giver), to.key
+    taker = batch.index.keys.number(taker_key)
+    handover = new_handover(batch, giver, to) if batch.has_others else None
     move_published(batch.connection, giver_key, taker_key)
     note_handed_over(batch, giver, taker)
     batch.write_text(taker, taker_key, lambda _: text)
@@ -102,3 +112,5 @@ def _hand_over(
         pulse(batch, Pulse(taker_key, energy))
     _, before = visible_node(batch, giver_key)
     to_trash(batch, giver, before, as_become(before.metadata, taker_key))
+    if handover is not None and (after := batch.node(giver)) is not None:
+        batch.write_entries(giver_key, handover_entry(after, handover))

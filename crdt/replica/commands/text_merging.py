@@ -142,6 +142,15 @@ def write_given_text(
     )
 
 
+def read_given_text(
+    connection: apsw.Connection, source: str, number: int
+) -> str | None:
+    """Return the text that `write_given_text` noted, None if it is forgotten."""
+    query = "SELECT text FROM given_text WHERE source = ? AND node = ?"
+    packed = connection.execute(query, (source_hash(source), number)).get
+    return None if packed is None else zlib.decompress(packed).decode()
+
+
 def move_given_text(
     connection: apsw.Connection, source: str, number: int, to: int
 ) -> None:

@@ -19,6 +19,7 @@ from crdt.envelope_log.authorship import Beginning
 from crdt.envelopes.payload import BodyChange, Change, ShardChange, energy_change
 from crdt.graph import digest, energy
 from crdt.graph.events import Event, with_origin
+from crdt.graph.handovers import Handovers, generation_entry
 from crdt.graph.origin import as_unused, became, is_marked, is_unused
 from crdt.graph.records import UNLISTED, Edge, Node, is_same
 from crdt.graph.schema import (
@@ -136,6 +137,16 @@ class WriteBatch:
     def has_others(self) -> bool:
         """Whether other devices read the graph."""
         return self.origin is not None
+
+    @property
+    def handovers(self) -> Handovers:
+        """Which nodes have taken others over, with the changes of the batch."""
+        return Handovers(
+            lambda key: self._present_entries(
+                self._shard(key), NODES, node_prefix(key)
+            ),
+            lambda key: self.node(self.index.keys.number(key)),
+        )
 
     def set_event_origin(self, first: int, origin: str) -> None:
         """Set the device that caused the events from index `first` on."""
@@ -258,6 +269,11 @@ class WriteBatch:
         if before.deleted_ms is not None and after.deleted_ms is None:
             # Somebody wants it beside the one that it had become.
             forget_given(self.connection, HANDED_OVER, after.key)
+            if (
+                became(before)
+                and (use := self.handovers.next_use(after.key)).generation
+            ):
+                self.write_entries(after.key, generation_entry(after, use.generation))
         written, known = 0, before
         if after.deleted_ms is not None:
             written = self.written(number) + len(self.index.edges.outgoing(number))

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from itertools import pairwise
 from pathlib import Path
 
 import pytest
@@ -166,3 +167,58 @@ def test_a_renamed_node_stays_when_its_former_one_is_restored() -> None:
         check_equal(devices)
         with GraphReader(one.database, one.replica.index) as reader:
             assert {node.key for node in reader.nodes(limit=9)} == {"mill", "weir"}
+
+
+def renames(*keys: str) -> list[AnyCommand]:
+    return [RenameNode(*pair) for pair in pairwise(("mill", *keys))]
+
+
+@pytest.mark.parametrize(
+    ("first", "second"),
+    [
+        (("a",), ("b",)),
+        (("a",), ("a",)),
+        (("a", "mill"), ("b",)),
+        (("a", "mill"), ("b", "mill")),
+        (("a", "b"), ("b", "a")),
+        (("a", "b", "c"), ("b",)),
+    ],
+)
+@pytest.mark.parametrize("is_swapped", [False, True])
+def test_renames_that_cross_leave_one_node_with_all_changes(
+    first: tuple[str, ...], second: tuple[str, ...], *, is_swapped: bool
+) -> None:
+    """Also what was changed or removed before the renames, and after them."""
+    with running(2) as devices:
+        one, other = devices[::-1] if is_swapped else devices
+        write(one, PutNode("mill", "The mill"), PutBody("mill", "1\n\n2\n\n3\n\n4\n"))
+        settle(devices)
+        write(one, PutBody("mill", "one\n\n2\n\n3\n\n4\n"))
+        write(one, PatchNode("mill", metadata={"built": 1870}))
+        write(one, *renames(*first))
+        write(other, *renames(*second))
+        write(other, PatchNode(second[-1], metadata={"red": True}))
+        write(other, PutBody(second[-1], "1\n\n2\n\n3\n\n4\n\n5\n"))
+
+        settle(devices)
+
+        check_equal(devices)
+        with GraphReader(one.database, one.replica.index) as reader:
+            (node,) = reader.nodes(limit=9)
+            assert shown_metadata(node.metadata) == {"built": 1870, "red": True}
+            words = set(reader.body(node.key).split())
+            # A key that both have made begins with the lines of both.
+            is_made_twice = bool({*first} & {*second} - {"mill"})
+            assert words - ({"1"} if is_made_twice else set()) == {"one", *"2345"}
+
+
+def test_a_key_that_is_used_again_has_nothing_to_do_with_its_past() -> None:
+    """Its new node goes its own way, also if others hear of all that at once."""
+    with running(2) as devices:
+        one, other = devices
+        write(one, PutNode("mill", "The mill"), RenameNode("mill", "weir"))
+        settle(devices)
+        write(other, PutNode("mill", "A new mill"), RenameNode("mill", "new"))
+        write(other, PutNode("mill", "A third mill"))
+        settle(devices)
+        assert one.replica.totals.nodes == 3

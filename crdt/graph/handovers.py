@@ -1,0 +1,191 @@
+"""The entries by which a node says which one took it over, in a rename or a merge.
+
+Specification: docs/protocol/shard.md. Rules of this file:
+
+1. A key can be used again. Each use that ends with a handover is a *generation*.
+2. A handover has an entry of its own, which stays. So all devices find the same way
+   from an old key to its node, and see where two of them have gone different ways.
+3. Of several handovers of one generation, the latest counts.
+"""
+
+import hashlib
+from collections.abc import Callable, Mapping, Sequence
+from typing import Annotated, Final, NamedTuple, TypeVar
+
+import msgspec
+
+from crdt.graph.origin import became
+from crdt.graph.records import Node, is_shallow
+from crdt.graph.schema import MAX_VERSION, TOMBSTONE, Entries
+from crdt.ids import NodeKey, is_key
+
+HANDOVER: Final = "h."
+"""The suffixes of these entries begin with it."""
+_BEGUN: Final = "g."
+REJOINED: Final = "j"
+"""The suffix of the entry of a node into which another way of its key was merged."""
+MOST_STATES: Final = 16
+_MOST_STEPS: Final = 100
+"""A longer chain of renames is not followed: a hostile device can make it."""
+_Count = Annotated[int, msgspec.Meta(ge=0, lt=MAX_VERSION)]
+
+
+class Handover(msgspec.Struct, frozen=True, array_like=True):
+    """Says that one generation of a key lives on in one of the key `to`."""
+
+    generation: _Count
+    to: NodeKey
+    to_generation: _Count
+    client: int
+    """The Yjs client id of the device that did it."""
+    states: Sequence[str] = ()
+    """Tags of what the node held then and before, the latest first."""
+
+
+class _Entry(NamedTuple):
+    time_ms: _Count
+    version: _Count
+    handover: Handover
+
+
+class KeyUse(NamedTuple):
+    """One generation of a key."""
+
+    key: NodeKey
+    generation: int
+
+
+_decode_entry: Final = msgspec.json.Decoder(_Entry).decode
+_decode_restore: Final = msgspec.json.Decoder(tuple[int, int, bool]).decode
+_decode_begun: Final = msgspec.json.Decoder(tuple[int, int, _Count]).decode
+_Decoded = TypeVar("_Decoded")
+
+
+def generation_entry(node: Node, generation: int) -> Entries:
+    """Return the entry for a node that has just come back from the trash."""
+    value = msgspec.json.encode((node.updated_ms, node.version, generation))
+    return {f"{_BEGUN}{generation}.{node.version}": value.decode()}
+
+
+def rejoined_entry(node: Node) -> Entries:
+    """Return the entry which says that edits may reach a node by several ways."""
+    return {REJOINED: msgspec.json.encode((node.updated_ms, node.version)).decode()}
+
+
+def handover_entry(node: Node, handover: Handover) -> Entries:
+    """Return the entry for a node that has just been handed over."""
+    way = msgspec.json.encode(
+        (handover.generation, handover.to, handover.to_generation)
+    )
+    value = msgspec.json.encode((node.updated_ms, node.version, handover))
+    return {HANDOVER + hashlib.sha256(way).hexdigest()[:12]: value.decode()}
+
+
+class Handovers(msgspec.Struct, frozen=True):
+    """Follows keys through their handovers."""
+
+    entries: Callable[[NodeKey], Mapping[str, str]]
+    node: Callable[[NodeKey], Node | None]
+
+    def of(self, key: NodeKey) -> list[Handover]:
+        """Return all handovers of a key, the latest first."""
+        return handovers_in(self.entries(key))
+
+    def use(self, key: NodeKey) -> KeyUse:
+        """Return the generation that the node with a key belongs to.
+
+        If an edit has brought it back, that is still the one that was handed over.
+        """
+        stated = self._stated(key)
+        end = self.end(stated)
+        return end if end and end.key == key else stated
+
+    def next_use(self, key: NodeKey) -> KeyUse:
+        """Return the generation of a node that gets a key which is free."""
+        return KeyUse(key, max((e.generation + 1 for e in self.of(key)), default=0))
+
+    def end(self, use: KeyUse) -> KeyUse | None:
+        """Return what a generation of a key has become, None if the way is too long.
+
+        Devices that are apart can make a circle. Then its first key lives on.
+        """
+        way: dict[KeyUse, None] = {}
+        for _ in range(_MOST_STEPS):
+            if use in way:
+                passed = list(way)
+                return min(passed[passed.index(use) :])
+            way[use] = None
+            following = self._following(use)
+            if following is None:
+                return use
+            use = following
+        return None
+
+    def _following(self, use: KeyUse) -> KeyUse | None:
+        found = self.of(use.key)
+        for each in found:
+            if each.generation == use.generation:
+                return KeyUse(each.to, each.to_generation)
+        # Devices up to 0.5.0 write no such entry, and only name the other node.
+        node = self.node(use.key)
+        to = None if node is None else became(node)
+        is_new = to is not None and all(each.to != to for each in found)
+        if to and is_new and use.generation <= self._stated(use.key).generation:
+            return self._stated(to)
+        return None
+
+    def _stated(self, key: NodeKey) -> KeyUse:
+        return KeyUse(key, _generation(self.entries(key)))
+
+
+def handovers_in(entries: Mapping[str, str]) -> list[Handover]:
+    """Return the handovers in the entries of a node, the latest first."""
+    return [each.handover for each in _read(entries)]
+
+
+def is_handed_over(entries: Mapping[str, str]) -> bool:
+    """Whether a node was handed over, and nobody who knew that has restored it."""
+    generation = _generation(entries)
+    return any(each.generation == generation for each in handovers_in(entries))
+
+
+def _generation(entries: Mapping[str, str]) -> int:
+    """Return the last generation of a key.
+
+    Devices up to 0.5.0 state none: their restore after a handover begins the next.
+    """
+    begun = [
+        found
+        for suffix, value in entries.items()
+        if suffix.startswith(_BEGUN) and (found := _decoded(_decode_begun, value))
+    ]
+    restore = _decoded(_decode_restore, entries.get(TOMBSTONE, ""))
+    is_stated = restore is None or any(each[:2] == restore[:2] for each in begun)
+    restored = 0 if restore is None or is_stated else restore[1]
+    ended = (e.handover.generation + (restored > e.version) for e in _read(entries))
+    return max([*ended, *(generation for _, _, generation in begun)], default=0)
+
+
+def _decoded(decode: Callable[[str], _Decoded], value: str) -> _Decoded | None:
+    try:
+        return decode(value) if is_shallow(value) else None
+    except (msgspec.DecodeError, UnicodeError):
+        return None
+
+
+def _read(entries: Mapping[str, str]) -> list[_Entry]:
+    """Return the valid entries of handovers, the latest first."""
+    found = (
+        entry
+        for suffix, value in entries.items()
+        if suffix.startswith(HANDOVER)
+        and (entry := _decoded(_decode_entry, value))
+        and is_key(entry.handover.to)
+    )
+    return sorted(found, key=_order, reverse=True)
+
+
+def _order(entry: _Entry) -> tuple[object, ...]:
+    """Return what orders handovers in the same way on all devices."""
+    each = entry.handover
+    return entry.version, entry.time_ms, each.to, each.to_generation, each.generation

@@ -1,0 +1,129 @@
+"""Makes one node again of what renames and merges on several devices have left.
+
+Rules of this file:
+1. An edit by somebody who did not know of a handover brings the old node back. The
+   device whose handover counts lets the edit follow, and only this one.
+2. If two devices gave a node to different ones, the device whose handover does not
+   count merges its own into the other one, from the last state that both knew.
+3. If nodes have become each other, one of them comes back from the trash.
+"""
+
+from collections.abc import Iterator
+
+import apsw
+
+from crdt.errors import RefusedError
+from crdt.graph.commands import MergeNode
+from crdt.graph.handovers import Handover, KeyUse
+from crdt.graph.items import ItemFields
+from crdt.graph.origin import became
+from crdt.ids import NodeKey
+from crdt.index.graph_index import VISIBLE, GraphIndex
+from crdt.read_model.rows import read_node
+from crdt.replica.commands.handover import (
+    former_states,
+    move_base,
+    note_base,
+    state_tag,
+)
+from crdt.replica.commands.nodes import revive
+from crdt.replica.commands.renames import merge_node
+from crdt.replica.commands.text_merging import common_lines
+from crdt.replica.staging.write_batch import WriteBatch
+from crdt.store.settings import read_unchecked_keys, write_unchecked_key
+from crdt.store.sources.given_items import HANDED_OVER, forget_given, given_names
+
+
+def has_crossed(connection: apsw.Connection, index: GraphIndex) -> bool:
+    """Whether `join_crossed` may have something to do."""
+    for key, taker in _edited(connection, index):
+        node = read_node(connection, taker)
+        if node and node.key != key and (node.deleted_ms is None or became(node)):
+            return True
+    return bool(read_unchecked_keys(connection))
+
+
+def join_crossed(batch: WriteBatch) -> None:
+    """Stage all that this device has to do about handovers that others did not know."""
+    for key in read_unchecked_keys(batch.connection):
+        write_unchecked_key(batch.connection, key, is_unchecked=False)
+        _end(batch, batch.handovers.use(key))
+        _join_branches(batch, key)
+    for key, taker in list(_edited(batch.connection, batch.index)):
+        if batch.is_visible(batch.index.keys.number(key)):
+            _pass_edit_on(batch, key, batch.index.keys.key(taker))
+
+
+def _edited(
+    connection: apsw.Connection, index: GraphIndex
+) -> Iterator[tuple[NodeKey, int]]:
+    """Yield the visible nodes that this device had handed over, and their takers."""
+    for key, taker in given_names(connection, HANDED_OVER).items():
+        if index.states[index.keys.number(key)] == VISIBLE:
+            yield NodeKey(key), taker
+
+
+def _end(batch: WriteBatch, use: KeyUse) -> int:
+    """Return the node at the end of a way, or 0. It may be deleted, or still to come.
+
+    If it has gone to the trash for another node of a circle, it comes back.
+    """
+    end = batch.handovers.end(use)
+    number = 0 if end is None else batch.ensure_number(end.key)
+    node = batch.node(number)
+    if node is not None and became(node) is not None:
+        revive(batch, number, node)
+    return number
+
+
+def _join_branches(batch: WriteBatch, key: NodeKey) -> None:
+    counting: dict[int, Handover] = {}
+    for each in batch.handovers.of(key):
+        other = counting.setdefault(each.generation, each)
+        if other is each or each.client != batch.client_id:
+            continue
+        giver, taker = (
+            _end(batch, KeyUse(e.to, e.to_generation)) for e in (each, other)
+        )
+        node = batch.node(taker)
+        is_deleted = not taker or (node is not None and node.deleted_ms is not None)
+        if giver != taker and batch.is_visible(giver) and not is_deleted:
+            known = {*each.states} & {*other.states}
+            note_base(batch, giver, taker, _base(batch, key, known, (giver, taker)))
+            _merge(batch, giver, taker)
+
+
+def _base(
+    batch: WriteBatch, key: NodeKey, known: set[str], both: tuple[int, int]
+) -> tuple[ItemFields, str]:
+    """Return the last state of a node that has one of these tags.
+
+    If it is not kept any more, what two nodes have in common stands for it.
+    """
+    for state in former_states(batch, batch.index.keys.number(key)):
+        if state_tag(state) in known:
+            return state
+    return ItemFields("", "", "", {}), common_lines(*map(batch.text, both))
+
+
+def _pass_edit_on(batch: WriteBatch, key: NodeKey, taker: NodeKey) -> None:
+    handovers = batch.handovers
+    use = handovers.use(key)
+    found = [each for each in handovers.of(key) if each.generation == use.generation]
+    is_own = not found or found[0].client == batch.client_id or found[0].to == taker
+    end = _end(batch, use if found else handovers.use(taker)) if is_own else 0
+    if end:
+        move_base(batch, key, end)
+        _merge(batch, batch.index.keys.number(key), end)
+    else:
+        forget_given(batch.connection, HANDED_OVER, key)
+
+
+def _merge(batch: WriteBatch, giver: int, taker: int) -> None:
+    """Merge a node into another one; `has_crossed` tells if that is visible later."""
+    key, into = map(batch.index.keys.key, (giver, taker))
+    if giver != taker and batch.is_visible(taker):
+        try:
+            merge_node(batch, MergeNode(key, into))
+        except RefusedError:  # together they are too large, so both stay
+            forget_given(batch.connection, HANDED_OVER, key)
