@@ -6,8 +6,9 @@ import msgspec
 
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import AgreedNote, FileMark
+from daemon.interchange.markdown.notes import SUFFIX
 from daemon.notes_folders.graph.notes_graph import NotesGraph
-from daemon.notes_folders.note_paths import item_at
+from daemon.notes_folders.note_paths import item_at, marked_path
 
 
 class Agreements:
@@ -57,6 +58,8 @@ class Agreements:
             self._free(before)
         self.notes[agreed.node] = agreed
         self.paths[agreed.path] = agreed.node
+        if agreed.path.endswith(marked_path(SUFFIX, agreed.node)):
+            self._misplaced.add(agreed.node)  # its item may have lost the mark since
         if agreed.item not in (agreed.path, item_at(agreed.path)):
             self._misplaced.add(agreed.node)
             if agreed.item in self.paths:

@@ -3,12 +3,15 @@
 from collections.abc import Callable, Collection, Container, Mapping
 from typing import Final
 
+import msgspec
+
 from crdt.errors import InvalidError
 from crdt.store.sources.notes_folders import FileMark, content_digest
 from daemon.interchange.markdown.note_text import check_whole
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.disk.errors import BlockedFileError, NoteChangedError
 from daemon.notes_folders.graph.file_intake import ReadNote
+from daemon.notes_folders.note_paths import is_kept_note
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import FileNow
 from daemon.notes_folders.settled_files import SettlingFiles
@@ -16,6 +19,14 @@ from daemon.notes_folders.settled_files import SettlingFiles
 SETTLED_MS: Final = 60
 """A file that is the same for so long is not being written any more."""
 _MOVED_MS: Final = 10_000
+
+
+class _Search(msgspec.Struct, frozen=True):
+    """A search for notes whose files are gone."""
+
+    since_ms: int
+    found: Mapping[str, FileMark] = {}
+    """The unknown files that it saw last."""
 
 
 class ChangedFiles(SettlingFiles):
@@ -31,6 +42,7 @@ class ChangedFiles(SettlingFiles):
         super().__init__(disk, agreed_mark, awake_ms, SETTLED_MS)
         self.left_out: dict[str, str] = {}
         """Files that cannot be read, or not whole, with the reasons for the person."""
+        self._search: _Search | None = None
 
     def add_again(self, files: Mapping[str, FileNow | None]) -> None:
         """Look once more at files that were just taken."""
@@ -82,7 +94,11 @@ class ChangedFiles(SettlingFiles):
         if is_leaving or moving:
             ready = [path for path in gone if path not in moving]
         ready = [path for path in ready if self._inode(path) not in displaced]
-        return self._read(ready, known)
+        files = self._read(ready, known)
+        if files and self._finds_new_files(files, now_ms):
+            self.add_again(files)
+            return {}
+        return files
 
     def read(self, path: str, before: ReadNote | None = None) -> ReadNote | None:
         """Return a note as it is now; if it is just changing, it is read later.
@@ -104,6 +120,31 @@ class ChangedFiles(SettlingFiles):
             pass
         self.add([path])
         return None
+
+    def _finds_new_files(
+        self, files: Mapping[str, FileNow | None], now_ms: int
+    ) -> bool:
+        """Look at all files before a note counts as deleted; return if some are new.
+
+        It may just have been renamed once more, and the system has not told yet.
+        """
+        inodes = {file.mark.inode for file in files.values() if file is not None}
+        gone = (self._agreed_mark(path) for path in files if files[path] is None)
+        search, self._search = self._search or _Search(now_ms), None
+        is_missing = any(mark and mark.inode not in inodes for mark in gone)
+        if not is_missing or now_ms - search.since_ms >= _MOVED_MS:
+            return False
+        found = {
+            path: mark
+            for path, mark in self._disk.scan(is_kept_note).items()
+            if path not in files and self._agreed_mark(path) is None
+        }
+        # What was found before and is still not read cannot be read.
+        new = [path for path in found if found[path] != search.found.get(path)]
+        if new:
+            self._search = _Search(search.since_ms, found)
+            self.add(new)
+        return bool(new)
 
     def _is_hidden(self, path: str) -> bool:
         """Whether a file that cannot be seen may still be there; then it is named."""

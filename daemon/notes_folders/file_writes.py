@@ -92,6 +92,8 @@ class FileWrites:
         for each in actions:
             agreed = notes[each.node]
             to = next_path(agreed.path, self._disk.spelt(each.path))
+            if self._waits(each.node, to):
+                continue
             try:
                 self._disk.check_reachable(agreed.path)
                 self._disk.move(agreed.path, to, agreed.digest)
@@ -139,6 +141,8 @@ class FileWrites:
             key = written.now.key
             known = self._agreed.notes.get(key)
             path = known.path if known else self._disk.spelt(asked[key].path)
+            if self._waits(key, path):
+                continue
             agreed = known or AgreedNote(
                 key, written.now.item, path, UNMARKED, b"", b""
             )
@@ -178,6 +182,16 @@ class FileWrites:
             self._agreed.note(changed(notes[key], modes=modes))
         if is_urgent:  # else after a kill nobody knows which side has changed since
             self._agreed.save()
+
+    def _waits(self, key: NodeKey, path: str) -> bool:
+        """Whether a note must be planned anew, as another one could not leave a path.
+
+        Its file may be gone from there all the same: somebody has just renamed it.
+        """
+        is_taken = self._agreed.paths.get(path, key) != key
+        if is_taken:
+            self._agreed.touched.add(key)
+        return is_taken
 
     def _place(self, agreed: AgreedNote) -> None:
         """Give a temporary file its name, unless the file there was changed."""

@@ -292,7 +292,7 @@ class Mirror:
             self._is_folding,
             self._writes.refused,
             self._renames.likely(files, self._agreed.notes, self._agreed.paths),
-            self._renames.heirs(self._agreed.notes, self._nodes, (files, self._files)),
+            self._renames.heirs(self._agreed.notes, self._nodes),
             self._parting,
         )
 

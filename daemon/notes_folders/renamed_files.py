@@ -1,10 +1,10 @@
 """Compares files with known notes, to find those that only have new names."""
 
 from collections import defaultdict
-from collections.abc import Collection, Container, Mapping
+from collections.abc import Container, Mapping
 
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import AgreedNote, content_digest
+from crdt.store.sources.notes_folders import AgreedNote
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.notes_disk import NotesDisk
@@ -35,30 +35,10 @@ class RenamedFiles:
         return _likely(self._graph.contents(gone), contents) if gone else {}
 
     def heirs(
-        self,
-        agreed: Mapping[NodeKey, AgreedNote],
-        nodes: Container[NodeKey],
-        changed: Collection[Container[str]],
+        self, agreed: Mapping[NodeKey, AgreedNote], nodes: Container[NodeKey]
     ) -> dict[NodeKey, NodeKey]:
-        """Return which nodes have all that others had whose files were just edited.
-
-        `changed` has all files that may have changed. Others can be written anew.
-        """
-        gone = {
-            each.path: each
-            for key, each in agreed.items()
-            if key not in nodes
-            and any(each.path in some for some in changed)
-            and self._disk.mark(each.path) is not None
-        }
-        now = self._disk.contents(list(gone), MAX_NOTE_BYTES)
-        return self._graph.heirs(
-            [
-                gone[path].node
-                for path, content in now.items()
-                if content_digest(content) != gone[path].digest
-            ]
-        )
+        """Return which nodes have all that the nodes of notes had that are gone."""
+        return self._graph.heirs([key for key in agreed if key not in nodes])
 
     def displaced(
         self,
@@ -103,7 +83,11 @@ def _gone_and_found(
     too. What is at another path as it was is left out. Both are empty if one of them
     is.
     """
-    known = {file.digest for file in files.values() if file is not None}
+    known = {
+        file.digest
+        for path, file in files.items()
+        if file and not (path in paths and agreed[paths[path]].digest == file.digest)
+    }
     renamed = defaultdict[bytes, list[AgreedNote]](list)
     missing: list[AgreedNote] = []
     for path, file in files.items():

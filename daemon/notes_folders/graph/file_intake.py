@@ -12,12 +12,15 @@ import msgspec
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import (
+    Executable,
     Pulse,
     RestoreNode,
+    Revive,
     SaidItem,
+    SetOrigin,
 )
 from crdt.graph.file_modes import SHARED, as_mode
-from crdt.graph.origin import as_dated, origin_of
+from crdt.graph.origin import as_dated, became, origin_of
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
@@ -36,7 +39,7 @@ from daemon.notes_folders.graph.former_texts import text_before
 from daemon.notes_folders.graph.node_modes import NEW_FILE, NodeModes
 from daemon.notes_folders.graph.remarks import Remarks
 from daemon.notes_folders.in_owner import InOwner
-from daemon.notes_folders.note_paths import item_at
+from daemon.notes_folders.note_paths import item_at, marked_path
 from daemon.notes_folders.planning import NodeNow
 from daemon.sources.changed_notes import is_as_read
 from daemon.sources.linking.linker import linker_of
@@ -161,6 +164,8 @@ class FileIntake:
 
     def _take(self, replica: Replica, read: ReadNote) -> AgreedNote | NodeKey:
         notes, agreed = self._source.notes(replica), read.agreed
+        if agreed is not None:
+            self._revive(replica, agreed.node)
         item, mixed = _item_of(replica, read), None
         if agreed is not None and first_meetings.has_mixture(replica, agreed.node):
             mixed, agreed, item = agreed, None, read.item or item_at(read.path)
@@ -199,6 +204,22 @@ class FileIntake:
         ):
             return msgspec.structs.replace(found, state=now.state)
         return found
+
+    def _revive(self, replica: Replica, key: NodeKey) -> None:
+        """Let a node that has become another one take the edit of its file.
+
+        The edit then follows it, as if another device had made it.
+        """
+        node, notes = any_node(replica, key), self._source.notes(replica)
+        origin = origin_of(node) if node and became(node) else None
+        if origin is None or first_meetings.has_mixture(replica, key):
+            return
+        commands: list[Executable] = [Revive(key)]
+        if visible_node(replica, notes.keys().get(origin.item, key)) is not None:
+            own = msgspec.structs.replace(origin, item=marked_path(origin.item, key))
+            commands.append(SetOrigin(key=key, origin=own))
+        self._source.write(replica, commands=commands)
+        notes.follow([key])
 
     def _pulse(self, replica: Replica, read: Sequence[ReadNote]) -> None:
         """Let notes come alive that somebody has edited just now."""

@@ -14,7 +14,7 @@ from crdt.graph.commands import (
     SetOrigin,
     text_tag,
 )
-from crdt.graph.origin import Origin, former_items, item_tag, origin_of
+from crdt.graph.origin import Origin, former_items, is_revived, item_tag, origin_of
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import AgreedNote, read_content
@@ -25,6 +25,7 @@ from daemon.interchange.markdown.notes import SUFFIX
 from daemon.interchange.markdown.relabelling import relabelling
 from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph.shown_notes import ShownNotes
+from daemon.notes_folders.note_paths import marked_path
 from daemon.notes_folders.planning import GiveItem
 from daemon.sources.changed_notes import SourceNotes
 from daemon.sources.linking.upgrade import uses_legacy_rules
@@ -65,13 +66,23 @@ class NewNames:
         Equal notes with one name are one: another program has carried the file.
         """
         for each in actions:
-            if (
-                each.first
-                and self._content(each.first) == self._content(each.node) != b""
-            ):
-                yield MergeNode(each.node, each.first)
+            key, first, item = each.node, each.first, each.item
+            if first and self._is_revived(first) and not self._is_revived(key):
+                # It is about to be merged again, so the other one keeps the name.
+                key, first = first, key
+                item = marked_path(self._item_of(key), key)
+            if first and self._content(first) == self._content(key) != b"":
+                yield MergeNode(key, first)
             else:
-                yield from self.renaming({each.node: each.item})
+                yield from self.renaming({key: item})
+
+    def _is_revived(self, key: NodeKey) -> bool:
+        node = visible_node(self._replica, key)
+        return node is not None and origin_of(node) is not None and is_revived(node)
+
+    def _item_of(self, key: NodeKey) -> str:
+        now = self._shown.now(self._replica, key)
+        return "" if now is None else now.item
 
     def _content(self, key: NodeKey) -> bytes:
         now = self._shown.now(self._replica, key)
