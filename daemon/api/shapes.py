@@ -84,12 +84,13 @@ class NoQuery(Request, frozen=True):
     space: str | None = None
 
 
-class LinksQuery(msgspec.Struct, frozen=True):
-    """Whether texts get their edges. Unknown parameters are ignored."""
+class LinksQuery(Request, frozen=True):
+    """Whether texts get their edges."""
 
     links: Literal["all", "existing"] | None = None
     """Gives the links and tags of the nodes that are written their edges; `all` also
     makes placeholders."""
+    space: str | None = None
 
 
 class BodyQuery(Request, frozen=True):

@@ -423,3 +423,19 @@ def test_the_app_replaces_only_itself(tmp_path: Path) -> None:
 
     assert (tmp_path / "site" / "worker.js").is_file()
     assert (tmp_path / "index.html").read_text() == "mine"
+
+
+async def test_the_text_of_an_entry_gets_its_edges(api, phone, link):
+    """As one that is written in the page."""
+    api.put_node("sluice", "Sluice")
+    new = phone.entry("thought", "walk", "To the [[Sluice]] [[Unknown]]")
+    text = phone.entry("text", "walk", "Walk", text="[[Sluice]] #dry")
+
+    def edges():
+        found = api.get("/v1/edges", **{"from": "walk"})["items"]
+        return {(each["to"], each["weight"]) for each in found}
+
+    await hand_in(link, new)
+    assert edges() == {("sluice", 1)}
+    await hand_in(link, text)
+    assert edges() == {("sluice", 2), ("tag:dry", 1), ("Unknown", 1)}

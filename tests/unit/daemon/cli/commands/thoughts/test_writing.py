@@ -36,7 +36,7 @@ def test_add_makes_a_key_from_the_text(
 def test_add_reads_tags_and_links(
     daemon: FakeDaemon, command_line: CommandLine
 ) -> None:
-    """Words need no quotes; a tag is made, a link leads to a key or a label."""
+    """Words need no quotes; options make edges, and the daemon those of the text."""
     daemon.put("garden-x", "Garden")
     daemon.put("hive", "Hive")
 
@@ -50,12 +50,12 @@ def test_add_reads_tags_and_links(
     )
     edges = {(edge["from"], edge["type"], edge["to"]) for edge in daemon.edges}
     assert edges == {
-        ("bees", "tagged", "tag:insects"),
         ("bees", "tagged", "tag:2026/may"),
         ("tag:2026/may", "tagged", "tag:2026"),
-        ("bees", "link", "garden-x"),
         ("bees", "link", "hive"),
     }
+    (batch,) = (each for each in daemon.requests if each.path == "/v1/batch")
+    assert batch.query == {"links": "existing"}
     assert "called nowhere: no link was made" in result.stderr
 
 

@@ -1,0 +1,125 @@
+"""Notes get new titles and links, and a device of 0.5.0 writes none into its files."""
+
+import random
+
+from tests.compat.programs import TODAY, ask, released
+from tests.support.daemons.daemons import node_path, wait_until
+from tests.support.daemons.device_groups import wait_in_step
+from tests.support.replicas.vaults import some_vault
+
+OLD = "a8584339"
+NOTES = {
+    "Callouts.md": "Words.\n\n### Change the title\n",
+    "pages/Lantern.md": "## Parts\n\t- It needs a [[Wick]]\n",
+    "pages/Wick.md": "- Cotton.\n",
+    "index.md": "[[Callouts]] #help\n",
+}
+
+
+def fill(root, files):
+    for path, text in files.items():
+        (root / path).parent.mkdir(parents=True, exist_ok=True)
+        (root / path).write_bytes(text.encode())
+
+
+def files(root):
+    found = (each for each in root.rglob("*.*") if not each.name.startswith("."))
+    return {e.relative_to(root).as_posix(): e.read_bytes().decode() for e in found}
+
+
+def keep(daemon, root):
+    root.mkdir(exist_ok=True)
+    ask(daemon, "POST", "/v1/notes-folders", {"path": str(root), "source": "notes"})
+
+
+def rest(*daemons):
+    def are_idle():
+        return all(
+            e["in_step"]
+            for d in daemons
+            for e in d.api.get("/v1/notes-folders")["items"]
+        )
+
+    for _ in range(2):  # a folder may answer what has come
+        wait_until(are_idle)
+        wait_in_step(*daemons)
+
+
+def node(daemon, key):
+    return daemon.api.request("GET", node_path(key)).document
+
+
+def advice(daemon):
+    return daemon.api.get("/v1/status")["after_upgrade"]
+
+
+def targets(daemon, key):
+    return {
+        each["to"] for each in daemon.api.get("/v1/edges", **{"from": key})["items"]
+    }
+
+
+def test_titles_and_links_wait_for_the_last_upgrade(tmp_path, ending):
+    """Then they are corrected; files, times, and what a person has set stay."""
+    old, roots = released(OLD), (tmp_path / "a", tmp_path / "b")
+    old.init(tmp_path / "laptop")
+    laptop = old.serve(ending, tmp_path / "laptop")
+    old.join(laptop, tmp_path / "desk")
+    desk = old.serve(ending, tmp_path / "desk")
+    fill(roots[0], NOTES)
+    for daemon, root in zip((laptop, desk), roots, strict=True):
+        keep(daemon, root)
+    wait_until(lambda: files(roots[1]) == NOTES)
+    ask(laptop, "PATCH", node_path("index"), {"label": "Where?"})
+    laptop.api.put_edge("index", "pages/Wick", type="link")
+    wait_until(
+        lambda: all(e in files(roots[1])["index.md"] for e in ("Wick", "Where?"))
+    )
+    before, changed = files(roots[1]), node(laptop, "Callouts")["updated_at"]
+
+    assert laptop.stop() == 0
+    laptop = TODAY.serve(ending, laptop.home)
+    before["Later.md"] = "Words.\n\n## Budget\n"
+    fill(roots[0], {"Later.md": before["Later.md"]})
+    wait_until((roots[1] / "Later.md").exists)
+    rest(laptop, desk)
+    assert node(laptop, "Callouts")["label"] == "Change the title"
+    assert "Update Fractality on desk" in advice(laptop)[0]
+    assert files(roots[0]) == before == files(roots[1])
+
+    assert desk.stop() == 0
+    desk = TODAY.serve(ending, desk.home)
+    wait_until(lambda: not advice(laptop) + advice(desk))
+    wait_until(lambda: node(desk, "Later")["label"] == "Later")
+    wait_until(lambda: targets(desk, "pages/Lantern") == {"pages/Wick"})
+    rest(laptop, desk)
+    for daemon, root in zip((laptop, desk), roots, strict=True):
+        assert files(root) == before
+        callouts = node(daemon, "Callouts")
+        assert (callouts["label"], callouts["updated_at"]) == ("Callouts", changed)
+        assert node(daemon, "index")["label"] == "Where?"
+        assert targets(daemon, "index") == {"Callouts", "tag:help", "pages/Wick"}
+        hits = daemon.api.get("/v1/search", q="Wick", mode="text")["items"]
+        assert hits[0]["node"]["key"] == "pages/Wick"
+
+
+def test_a_released_device_that_joins_later_gets_the_same_bytes(tmp_path, ending):
+    """The old titles come back for it."""
+    roots, wanted = (tmp_path / "a", tmp_path / "b"), some_vault(random.Random(3)).files
+    wanted |= NOTES
+    TODAY.init(tmp_path / "laptop")
+    laptop = TODAY.serve(ending, tmp_path / "laptop")
+    fill(roots[0], wanted)
+    keep(laptop, roots[0])
+    wait_until(lambda: targets(laptop, "pages/Lantern") == {"pages/Wick"})
+    assert node(laptop, "Callouts")["label"] == "Callouts"
+
+    released(OLD).join(laptop, tmp_path / "desk")
+    desk = released(OLD).serve(ending, tmp_path / "desk")
+    wait_until(lambda: node(desk, "Callouts").get("label") == "Change the title")
+    wait_until(lambda: not targets(desk, "pages/Lantern"))
+    keep(desk, roots[1])
+
+    wait_until(lambda: files(roots[1]) == wanted)
+    rest(laptop, desk)
+    assert files(roots[0]) == wanted == files(roots[1])
