@@ -14,6 +14,7 @@ from crdt.graph.records import Metadata
 from crdt.ids import has_control_characters
 from daemon.client import Client
 from daemon.files.described import FILE_FIELD
+from daemon.interchange.ignore_rules import IGNORE_FILE
 from daemon.interchange.markdown import reader
 from daemon.interchange.markdown.graph_file import GRAPH_FILE, MAX_GRAPH_FILE_BYTES
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
@@ -34,12 +35,10 @@ def read_notes(
     Pictures and other files are stored there at once. `count` is told of the bytes that
     were read. The last line has the digest of all files.
     """
-    digest = FilesDigest()
+    digest, known = FilesDigest(), KnownNotes()
     files = _files(notes, count, digest)
-    yield from read_lines.write(
-        reader.commands(files, KnownNotes(), partial(_keep, client))
-    )
-    yield read_lines.line_of(WholeDigest(digest.text()))
+    yield from read_lines.write(reader.commands(files, known, partial(_keep, client)))
+    yield read_lines.line_of(WholeDigest(digest.text(), known.ignored))
 
 
 def _files(
@@ -51,7 +50,7 @@ def _files(
             shown = path.encode(errors="replace").decode()
             yield RecordFailure(shown, "its name is not UTF-8 text")
             continue
-        is_whole = path.lower().endswith(NOTE) or path == GRAPH_FILE
+        is_whole = path.lower().endswith(NOTE) or path in (GRAPH_FILE, IGNORE_FILE)
         limit = MAX_GRAPH_FILE_BYTES if path == GRAPH_FILE else MAX_NOTE_BYTES
         try:
             with notes.open(file) as opened:

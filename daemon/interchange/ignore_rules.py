@@ -124,6 +124,12 @@ def _plain_brackets(found: re.Match[str]) -> str:
     return f"[{found[1]}{listed}]" if listed else "?" if found[1] else "[\0]"
 
 
+def not_ignored(paths: Iterable[str], text: str) -> list[str]:
+    """Return the paths that an ignore file leaves in, on whatever disk it lies."""
+    rules = IgnoreRules(text), IgnoreRules(text, is_folding=True)
+    return [path for path in paths if not any(each.ignores(path) for each in rules)]
+
+
 def decoded(content: bytes) -> str:
     """Return the text of an ignore file, or raise `IgnoreFileError`."""
     reason = "it is not UTF-8 text"
@@ -144,7 +150,7 @@ def read_rules(folder: Path, more: Iterable[str] = ()) -> IgnoreRules:
 
     Raises `InvalidError` or `IgnoreFileError`.
     """
-    text = decoded(_content(folder))
+    text = decoded(ignore_bytes(folder))
     # As git does, where the disk takes `Tea` and `tea` for one name.
     is_folding = bool(text) and os.path.exists(folder / IGNORE_FILE.upper())
     return IgnoreRules(text + _addition(text, more), is_folding=is_folding)
@@ -155,7 +161,7 @@ def add_patterns(folder: Path, patterns: Iterable[str]) -> None:
 
     Raises `InvalidError`, `IgnoreFileError` or `OSError`.
     """
-    content = _content(folder)
+    content = ignore_bytes(folder)
     if added := _addition(decoded(content), patterns):
         with (folder / IGNORE_FILE).open("ab") as file:
             file.write(added.encode(_encoding(content)))
@@ -177,7 +183,8 @@ def _encoding(content: bytes) -> str:
     return marks.get(content[:2], "utf-8")
 
 
-def _content(folder: Path) -> bytes:
+def ignore_bytes(folder: Path) -> bytes:
+    """Return what is in the ignore file of a folder, or raise `IgnoreFileError`."""
     path = folder / IGNORE_FILE
     if not os.path.lexists(path):
         return b""

@@ -112,6 +112,8 @@ class KnownNotes(msgspec.Struct):
     """Of the other pictures and files, by their paths."""
     unchanged: set[str] = set()
     """The paths of notes that are as they were; the reader adds them."""
+    ignored: str = ""
+    """The text of its ignore file, which the reader sets. What it names is not gone."""
     is_legacy: bool = False
     """Whether notes are read as 0.5.0 reads them, see `notes.parse`."""
 

@@ -59,7 +59,8 @@ class Watcher:
         self._tell = tell
         self._begun, self._ended = threading.Event(), threading.Event()
         self._is_late = False
-        self._rules, self._rules_stamp = IgnoreRules(), tuple[int, ...]()
+        self._rules = IgnoreRules()
+        self._rules_stamp: bytes | str = b""
         self._folders: dict[str, tuple[int, int]] = {}
         self._have_mounts_changed: Callable[[], bool] = bool
         self._asked = self._checked = 0.0

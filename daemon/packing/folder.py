@@ -10,7 +10,7 @@ import os
 import shutil
 import stat
 import tarfile
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from functools import partial
 from pathlib import Path, PurePosixPath
 from typing import IO, TYPE_CHECKING, Final, NamedTuple, Protocol, cast
@@ -18,6 +18,7 @@ from typing import IO, TYPE_CHECKING, Final, NamedTuple, Protocol, cast
 import msgspec
 
 from crdt.errors import RefusedError
+from daemon.interchange.ignore_rules import IGNORE_FILE, IgnoreRules, read_rules
 from daemon.sources import foreign_files
 from fractality_client import platform
 
@@ -72,19 +73,26 @@ class Notes(msgspec.Struct):
     """Expected size of the archive; files may still change until they are read."""
     left_out: int = 0
     """Number of files that are hidden, links, devices, or only serve a program."""
+    ignored: int = 0
+    """Number of files and folders that its ignore file names."""
     unreadable: dict[str, str] = {}
     """Files that could not be read, with the reason; filled while streaming."""
     remarks: list[str] = []
     """What the person should know of how it was read."""
 
     def all_remarks(self) -> list[str]:
-        """Return the remarks, and one on files that could be imported on their own."""
+        """Return the remarks, with those on ignored files and on ones to read alone."""
+        remarks = [*self.remarks]
+        if self.ignored:
+            remarks.append(
+                f"Left out by {IGNORE_FILE}: {self.ignored} files or folders."
+            )
         kinds = sorted({file.suffix.lower() for file in self.files} & _READ_ALONE)
         if not kinds:
-            return self.remarks
+            return remarks
         names = ", ".join(kinds)
         remark = f"{names}: kept as attachments. To read such a file, import it alone."
-        return [*self.remarks, remark]
+        return [*remarks, remark]
 
     def digest(self) -> str:
         """Return a digest of the names and contents of all files."""
@@ -174,7 +182,9 @@ def find_notes(folder: Path) -> Notes:
     """Return the notes of `folder`, then its pictures and other files.
 
     Hidden folders are skipped: other programs keep settings, history and trash there.
-    Only the file that an export leaves there comes first, to explain the notes.
+    Only the file that an export leaves there comes first, to explain the notes, and
+    the ignore file, so that what it names does not count as deleted.
+    Raises `IgnoreFileError`.
     """
     from daemon.interchange.markdown.graph_file import GRAPH_FILE
 
@@ -183,6 +193,9 @@ def find_notes(folder: Path) -> Notes:
     is_export = hidden.is_file() and not hidden.is_symlink()
     if is_export:
         notes.add(hidden)
+    rules = read_rules(folder)
+    if rules.text:
+        notes.add(folder / IGNORE_FILE)
     others: list[tuple[Path, int]] = []
 
     def unread(error: OSError) -> None:
@@ -190,10 +203,8 @@ def find_notes(folder: Path) -> Notes:
         if Path(error.filename).name != "lost+found":
             others.append((Path(error.filename).relative_to(folder), 0))
 
-    for place, folders, names in os.walk(folder, onerror=unread):
-        folders[:] = sorted(name for name in folders if not name.startswith("."))
-        inner = Path(place).relative_to(folder)
-        for name in sorted(names):
+    for place, inner, names in _walk(notes, rules, unread):
+        for name in names:
             try:
                 state = os.lstat(f"{place}/{name}")
             except FileNotFoundError:
@@ -215,13 +226,36 @@ def find_notes(folder: Path) -> Notes:
     return notes
 
 
+def _walk(
+    notes: Notes, rules: IgnoreRules, on_error: Callable[[OSError], None]
+) -> Iterator[tuple[str, Path, list[str]]]:
+    """Yield each folder, its relative path and its files, and count what is ignored."""
+    for place, folders, names in os.walk(notes.folder, onerror=on_error):
+        inner = Path(place).relative_to(notes.folder)
+        start = "".join(f"{part}/" for part in inner.parts)
+        shown = [name for name in folders if not name.startswith(".")]
+        folders[:] = sorted(e for e in shown if not rules.ignores_folder(start + e))
+        files = [name for name in names if start + name != IGNORE_FILE]
+        meant = {
+            name: start + (foreign_files.stands_for(name) or name) for name in files
+        }
+        kept = sorted(name for name in files if not rules.ignores(meant[name]))
+        notes.ignored += len(shown) - len(folders) + len(files) - len(kept)
+        yield place, inner, kept
+
+
 def is_sent(file: Path) -> bool:
-    """Whether a file with this relative path is one of the person, or of an export."""
+    """Whether a file with this relative path is the person's, or explains those."""
     from daemon.interchange.markdown.graph_file import GRAPH_FILE
 
     is_hidden = any(part.startswith(".") for part in file.parts)
     is_own = not is_hidden and not foreign_files.is_foreign(file.as_posix())
-    return is_own or file.as_posix() == GRAPH_FILE
+    return is_own or file.as_posix() in (GRAPH_FILE, IGNORE_FILE)
+
+
+def is_ignored(file: Path, rules: IgnoreRules) -> bool:
+    """Whether the rules leave out a file that `is_sent`."""
+    return not file.as_posix().startswith(".") and rules.ignores(file.as_posix())
 
 
 class Readable(Protocol):

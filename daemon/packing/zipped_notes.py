@@ -15,7 +15,14 @@ import msgspec
 
 from crdt.errors import RefusedError
 from daemon.interchange import code_pages
-from daemon.packing.folder import NOTE, Notes, OpenedFile, is_sent
+from daemon.interchange.ignore_rules import (
+    IGNORE_FILE,
+    MAX_IGNORE_BYTES,
+    IgnoreFileError,
+    IgnoreRules,
+    decoded,
+)
+from daemon.packing.folder import NOTE, Notes, OpenedFile, is_ignored, is_sent
 
 _MAX_ZIPPED_BYTES: Final = 512 * 1024 * 1024
 """Most bytes of one file in an archive; a few bytes can stand for very many."""
@@ -79,13 +86,26 @@ def zipped_notes(path: Path, encoding: str, content: IO[bytes] | None = None) ->
     files = _files(archive, encoding, notes.remarks)
     if files and all(file.suffix.lower() == ".zip" for file in files):
         files = _inner_files(path, [*files.values()], encoding, notes.remarks)
+    rules = _rules(files.get(Path(IGNORE_FILE)))
     for file, member in sorted(files.items()):
-        if is_sent(file):
+        if is_ignored(file, rules):
+            notes.ignored += 1
+        elif is_sent(file):
             notes.members[file] = member
             notes.add_sized(file, member[1].file_size)
         else:
             notes.left_out += 1
     return notes
+
+
+def _rules(member: _Member | None) -> IgnoreRules:
+    if member is None:
+        return IgnoreRules()
+    try:
+        with _zip_errors(), member[0].open(member[1]) as file:
+            return IgnoreRules(decoded(file.read(MAX_IGNORE_BYTES + 1)))
+    except OSError as error:
+        raise IgnoreFileError(str(error.strerror)) from error
 
 
 def _inner_files(

@@ -73,10 +73,12 @@ class ItemLinks(msgspec.Struct, frozen=True):
             yield PutEdge(self.source, target, kind, weight)
 
 
-class WholeDigest(msgspec.Struct, frozen=True):
+class WholeDigest(msgspec.Struct, frozen=True, omit_defaults=True):
     """The end of a folder that another program read, with a digest of its files."""
 
     digest: str
+    ignored: str = ""
+    """See `KnownNotes.ignored`."""
 
 
 Part: TypeAlias = (

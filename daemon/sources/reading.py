@@ -37,6 +37,7 @@ from crdt.store.sources.given_items import (
     write_read_source,
 )
 from daemon.interchange.fitting import EdgeCommand
+from daemon.interchange.ignore_rules import not_ignored
 from daemon.interchange.markdown.attachments import FILE_TYPE, attachment_key, told_by
 from daemon.interchange.markdown.notes import SUFFIX, is_note, key_of
 from daemon.interchange.records import (
@@ -224,6 +225,7 @@ class SourceReading:
                         refusals.append(ItemRefusal(place, PassedOverError(detail)))
                     case WholeDigest(digest=digest):
                         self._options = replace(self._options, digest=digest)
+                        self.known.ignored = part.ignored
                     case _:
                         self._links.hold(part)
                 if isinstance(part, PutEdge) and len(self._first_edges) < SAMPLE:
@@ -405,7 +407,7 @@ class SourceReading:
 
     def _gone(self) -> list[str]:
         """Return the items that were known, and that the source has no more."""
-        return [
+        missing = [
             item
             for item in self._given
             if not (self._options.has_only_notes or self._options.is_part)
@@ -413,6 +415,7 @@ class SourceReading:
             and item not in self._unread
             and item in self._keys.by_item
         ]
+        return not_ignored(missing, self.known.ignored)
 
     def _text_of(self, replica: Replica, item: str) -> str:
         key = replica.index.keys.key(self._given[item])

@@ -14,7 +14,8 @@ from crdt.errors import InvalidError, RefusedError
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.interchange.chunks import gathered
-from daemon.packing.folder import is_sent
+from daemon.interchange.ignore_rules import IgnoreRules, decoded
+from daemon.packing.folder import is_ignored, is_sent
 
 ZIP: Final = "application/zip"
 _MAX_ZIP_BYTES: Final = 256 * 1024 * 1024
@@ -31,16 +32,27 @@ class FolderPaths(shapes.Request, frozen=True):
     paths: Annotated[list[str], msgspec.Meta(max_length=1_000)]
 
 
+class PathsToChoose(FolderPaths, frozen=True):
+    """Paths of files in a folder, with its `.fractalityignore`."""
+
+    ignore_file: bytes = b""
+    """The bytes of that file, in Base64."""
+
+
 @route(
     "POST /v1/import/paths",
     "Choose the files of a folder that an import takes",
     {200: FolderPaths},
 )
-async def post_paths(_: Call, body: FolderPaths) -> web.Response:
-    """Return the paths but for hidden files, and for copies of other programs."""
-    return json_response(
-        FolderPaths([each for each in body.paths if is_sent(Path(each))])
-    )
+async def post_paths(_: Call, body: PathsToChoose) -> web.Response:
+    """Return the paths but for hidden and ignored files, and others' copies."""
+
+    def choose() -> list[str]:
+        rules = IgnoreRules(decoded(body.ignore_file))
+        sent = (each for each in body.paths if is_sent(Path(each)))
+        return [each for each in sent if not is_ignored(Path(each), rules)]
+
+    return json_response(FolderPaths(await asyncio.to_thread(choose)))
 
 
 async def unzipped(

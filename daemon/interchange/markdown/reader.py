@@ -19,6 +19,7 @@ from crdt.graph.commands import ImportNode, PutNode
 from crdt.ids import NodeKey
 from daemon.interchange import tar
 from daemon.interchange.held import HeldRecords
+from daemon.interchange.ignore_rules import IGNORE_FILE, MAX_IGNORE_BYTES, decoded
 from daemon.interchange.markdown import notes
 from daemon.interchange.markdown.attachments import (
     attachment_key,
@@ -74,7 +75,7 @@ def read_again(
 def _files(
     chunks: Iterable[bytes], is_streamed: Callable[[str], bool]
 ) -> Iterator[ArchivedFile | StreamedFile | RecordFailure]:
-    hidden = {GRAPH_FILE: MAX_GRAPH_FILE_BYTES}
+    hidden = {GRAPH_FILE: MAX_GRAPH_FILE_BYTES, IGNORE_FILE: MAX_IGNORE_BYTES}
     limit = notes.MAX_NOTE_BYTES
     return tar.read(chunks, notes.SUFFIX, limit, hidden, is_streamed)
 
@@ -89,8 +90,8 @@ def commands(
     Files that are no notes are skipped, too, if nothing can `keep` them. If they are an
     export, its hidden file must come first.
     """
-    vault = _Vault(known)
-    export = ExportedNotes(known or KnownNotes())
+    vault, learnt = _Vault(known), known or KnownNotes()
+    export = ExportedNotes(learnt)
     for file in files:
         if isinstance(file, RecordFailure):
             yield file
@@ -101,6 +102,8 @@ def commands(
             known = None  # an export says nothing of what is not read
             yield from export.begin(file.content)
             vault.add_attachments(export.files)
+        elif file.path == IGNORE_FILE:
+            learnt.ignored = decoded(file.content)
         elif notes.is_note(file.path) and not _is_unchanged(file, known):
             yield from vault.take(file, export.read)
     for file in export.unknown():

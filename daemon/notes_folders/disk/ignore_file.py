@@ -1,22 +1,28 @@
 """Follows the ignore file of a folder while it is edited."""
 
-import os
 from pathlib import Path
 from typing import Final
 
-from daemon.interchange.ignore_rules import IGNORE_FILE, IgnoreRules, read_rules
+from daemon.interchange.ignore_rules import (
+    IgnoreFileError,
+    IgnoreRules,
+    ignore_bytes,
+    read_rules,
+)
 
 SETTLED_MS: Final = 1_000
 """Some editors empty or remove a file before they write it. That lets nothing out."""
 
 
-def ignore_stamp(root: Path) -> tuple[int, ...]:
-    """Return what changes whenever the ignore file of a folder does."""
+def ignore_stamp(root: Path) -> bytes | str:
+    """Return the bytes of the ignore file of a folder, or why there are none.
+
+    Its time would not do: on FAT, an edit may keep it.
+    """
     try:
-        found = os.stat(root / IGNORE_FILE)
-    except OSError:
-        return ()
-    return found.st_ino, found.st_size, found.st_mtime_ns, found.st_ctime_ns
+        return ignore_bytes(root)
+    except IgnoreFileError as error:
+        return error.reason
 
 
 class IgnoreFile:
@@ -26,9 +32,9 @@ class IgnoreFile:
         """Read nothing yet."""
         self._root = root
         self.rules = IgnoreRules()
-        self._stamp: tuple[int, ...] | None = None
+        self._stamp: bytes | str | None = None
         """Of the file that `rules` are from."""
-        self._seen: tuple[tuple[int, ...], int] | None = None
+        self._seen: tuple[bytes | str, int] | None = None
         """Another one, and since when the file has it."""
 
     def read(self) -> None:

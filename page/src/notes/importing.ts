@@ -113,9 +113,11 @@ async function bodyOf(parcel: Exclude<Parcel, { kind: "unknown" }>, change: (mor
 
 async function wanted(files: readonly Packed[]): Promise<Packed[]> {
   const taken = new Set<string>();
+  const rules = await files.find(({ path }) => path === ".fractalityignore")?.file.arrayBuffer();
+  const ignore_file = btoa(Array.from(new Uint8Array(rules ?? new ArrayBuffer(0)), (byte) => String.fromCharCode(byte)).join(""));
   for (let at = 0; at < files.length; at += PATHS_AT_ONCE) {
     const paths = files.slice(at, at + PATHS_AT_ONCE).map(({ path }) => path);
-    (await ask("POST /v1/import/paths", { body: { paths } })).paths.forEach((path) => taken.add(path));
+    (await ask("POST /v1/import/paths", { body: { paths, ignore_file } })).paths.forEach((path) => taken.add(path));
   }
   return files.filter(({ path }) => taken.has(path));
 }

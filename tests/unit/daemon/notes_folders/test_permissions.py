@@ -9,13 +9,14 @@ from contextlib import contextmanager
 import msgspec
 import pytest
 
-from crdt.graph.commands import PutUnlisted
+from crdt.graph.commands import PutBody, PutUnlisted, Undo
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.notes_folders.notes_disk import NotesDisk
 from fractality_client import platform
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
+from tests.support.replicas.replicas import next_undo
 
 pytestmark = pytest.mark.posix("the modes of files")
 NAMES = ["diary.md", "tea.md", "run.sh", "scan.png"]
@@ -199,6 +200,23 @@ def test_no_other_bits_travel(two) -> None:
     phone.settle()
 
     assert modes(phone) == {"run.sh": 0o755, "tea.md": 0o600}
+
+
+def test_an_undo_does_not_open_a_private_file(two) -> None:
+    """It takes back the edit before the `chmod`, and nothing else."""
+    laptop = two[0]
+    save(laptop, "tea.md", 0o644, "Green.")
+    laptop.settle()
+    laptop.do(PutBody("tea", "Black.\n"))
+    laptop.settle()
+    save(laptop, "tea.md", 0o600)
+    laptop.settle()
+
+    laptop.do(Undo(step=next_undo(laptop.device).step))
+    exchange(*two)
+
+    assert two[1].read() == {"tea.md": "Green.\n"}
+    assert modes(two[0]) == modes(two[1]) == {"tea.md": 0o600}
 
 
 def test_a_chmod_during_a_write_is_kept(two) -> None:
