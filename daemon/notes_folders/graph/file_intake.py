@@ -193,12 +193,18 @@ class FileIntake:
                 replica, self._source.folder, mixed, taken
             )
         self._source.write(replica, [found], contents, gone=gone, commands=commands)
-        self._source.former.forget(taken.key)
-        notes.follow([taken.key])
-        if is_as_read(replica, self._source.name, item):
-            linker_of(replica).note_derived([taken.key])
-        now = self._source.shown.now(replica, taken.key)
         is_alone = is_alone and agreed is not None
+        return self._after_take(replica, read, found, is_alone=is_alone)
+
+    def _after_take(
+        self, replica: Replica, read: ReadNote, found: AgreedNote, *, is_alone: bool
+    ) -> AgreedNote:
+        """Return an agreement, with the state of its node if the file shows that."""
+        self._source.former.forget(found.node)
+        self._source.notes(replica).follow([found.node])
+        if is_as_read(replica, self._source.name, found.item):
+            linker_of(replica).note_derived([found.node])
+        now = self._source.shown.now(replica, found.node)
         if now and (
             is_alone or self._source.shown.content(replica, now.key) == read.content
         ):
