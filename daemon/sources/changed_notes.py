@@ -81,7 +81,7 @@ class SourceNotes:
         key = self._keys.of_item(item)
         take, _ = taking(self.source, item, key, own(key))
         scope = LinkScope(key, self.source, note.pointers.path)
-        edges = self._linker.edges_of(note.pointers, scope)
+        edges = self._linker.deriver.edges_of(note.pointers, scope)
         links = link_taking(self.source, item.name, key, edges, is_note=True)
         return TakenNote(key, [take, links], note.faults)
 

@@ -74,7 +74,7 @@ class NewLabel:
         return len(changed)
 
     def _names_it(self, writer: Node) -> bool:
-        links = self._request.linker.read(writer).pointers.by_type().values()
+        links = self._request.linker.deriver.read(writer).pointers.by_type().values()
         is_meant = meaning(self._names, writer, self._node.key)
         return any(is_meant(link) for each in links for link in each)
 

@@ -4,7 +4,8 @@ from collections.abc import Iterable, Sequence
 
 from crdt.graph.commands import Executable
 from crdt.ids import NodeKey
-from daemon.sources.linking.linker import Linker, LinkOptions
+from daemon.sources.linking.deriving import LinkOptions
+from daemon.sources.linking.linker import Linker
 
 
 class LinkRequest:

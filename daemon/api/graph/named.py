@@ -81,7 +81,7 @@ def _found(request: "LinkRequest", text: str, writer: Node | None) -> NamedList:
     links = [(each, 1) for each in found.links if not each.is_relative][:_MOST]
     tags = [*normal_tags(found.tags)][:_MOST]
     said = Pointers(scope.path, NodeKey(scope.key), links, tags=tags)
-    edges = request.linker.edges_of(said, scope, placeholders=False)
+    edges = request.linker.deriver.edges_of(said, scope, placeholders=False)
     present = names.replica.index.targets(scope.key)
     items = [
         NamedNode(node.key, node.label, link.type, (link.type, node.key) in present)

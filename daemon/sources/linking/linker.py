@@ -10,68 +10,34 @@ Rules of this file:
 Only the thread that owns the replica uses this.
 """
 
-from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Mapping, Sequence
 from itertools import islice
 from typing import Final
 from weakref import WeakKeyDictionary, WeakSet, ref
 
-import msgspec
-
-from crdt.graph.commands import DeriveEdges, DeriveLabel, Executable, PatchNode
+from crdt.graph.commands import Executable
 from crdt.graph.events import LOCAL, Event
-from crdt.graph.items import LinkPlace
-from crdt.graph.origin import origin_of, shown_metadata
-from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
-from daemon.interchange.markdown import links, notes
-from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
-from daemon.interchange.markdown.note_names import last_name
-from daemon.interchange.markdown.notes import (
-    LINK,
-    NOTE_TYPE,
-    PLACEHOLDER_TYPE,
-    TAGGED,
-    NoteContent,
-    Pointers,
-)
 from daemon.sources.linking.affected import AffectedTexts
+from daemon.sources.linking.deriving import Deriver, LinkOptions
 from daemon.sources.linking.expected import ExpectedFiles
 from daemon.sources.linking.names import (
     MOST_CHANGES,
     GraphNames,
-    LinkScope,
     NameChange,
     scope_of,
 )
 from daemon.sources.linking.placeholders import (
-    has_placeholder_label,
-    only_stands,
     orphaned,
     unneeded,
 )
-from daemon.sources.linking.targets import (
-    AddedNodes,
-    LinkTargets,
-    TextEdges,
-)
-from daemon.sources.linking.upgrade import uses_legacy_rules
-from daemon.sources.source_keys import body_text
 
 _GROUP: Final = 50
 """So many texts get their edges in one transaction."""
 _LINKERS: Final = WeakKeyDictionary[Replica, "ref[Linker]"]()
-
-
-class LinkOptions(msgspec.Struct, frozen=True):
-    """What a text gets that it does not have yet."""
-
-    placeholders: bool = True
-    tags: bool = True
-    links: bool = True
-    """Without this, it gets no new edge at all."""
 
 
 class Linker:
@@ -82,6 +48,7 @@ class Linker:
         self.replica = replica
         self.names = GraphNames(replica)
         self.expected = ExpectedFiles(self.names)
+        self.deriver = Deriver(self.names, self.expected)
         self.readings = WeakSet[object]()
         """Imports that are under way. Their notes get their edges only at the end."""
         self.typing: Container[NodeKey] = ()
@@ -108,74 +75,6 @@ class Linker:
         if together:
             self._current.update(keys)
 
-    def read(self, node: Node, text: str | None = None) -> NoteContent:
-        """Return what a node says, with its stored text or with another one."""
-        scope, origin = scope_of(node), origin_of(node)
-        body = body_text(self.replica, node.key) if text is None else text
-        front = (origin and origin.front) or ""
-        stored = notes.stored_text(shown_metadata(node.metadata), body, front)
-        is_legacy = bool(scope.source) and uses_legacy_rules(self.replica)
-        said = notes.read(scope.path or node.key, stored, is_legacy=is_legacy)
-        if scope.source:
-            return said
-        label = "" if origin or _is_first_line(node.label, body) else node.label
-        found, pointers = links.find(label), said.pointers
-        pointers = msgspec.structs.replace(
-            pointers,
-            path="",
-            links=[*found.links.items(), *pointers.links],
-            tags=[*links.normal_tags(found.tags), *pointers.tags],
-        )
-        return msgspec.structs.replace(said, pointers=pointers)
-
-    def edges_of(
-        self, pointers: Pointers, scope: LinkScope, *, placeholders: bool = True
-    ) -> TextEdges:
-        """Return the edges that links and tags give now."""
-        targets = LinkTargets(
-            self.names, self.expected, AddedNodes(), placeholders=placeholders
-        )
-        return targets.of_text(pointers, scope)
-
-    def deriving(
-        self, node: Node, options: LinkOptions, former: str | None = None
-    ) -> list[Executable]:
-        """Return what gives a node the edges and the label that its text says.
-
-        `former` is the text before an edit.
-        """
-        scope, said = scope_of(node), self.read(node)
-        found = self.edges_of(said.pointers, scope, placeholders=options.placeholders)
-        present = self.replica.index.targets(node.key)
-        wanted = [
-            link
-            for link in found.links
-            if (link.type, link.target) in present
-            or (options.links and (options.tags or link.type != TAGGED))
-        ]
-        places = {(link.type, link.target) for link in wanted}
-        new = {place for place in places if place[0] != TAGGED}
-        gone = self._unmarked(said.pointers, scope, places)
-        commands: list[Executable] = []
-        if former is not None:
-            before = self.read(node, former)
-            edges = self.edges_of(before.pointers, scope, placeholders=False).links
-            had = {(link.type, link.target) for link in edges}
-            new, gone = new | (places - had), gone | (had - places)
-            is_told = node.label in before.labels and before.labels != said.labels
-            if scope.source and is_told and options.links:
-                commands += self._labelling(node.key, node.label, said)
-        derive = DeriveEdges(
-            key=node.key,
-            links=wanted,
-            missing=[*found.missing.values()],
-            beyond=found.beyond,
-            new=new,
-            gone=gone,
-            may_mark=True,
-        )
-        return [derive, *commands]
-
     def derive(
         self,
         keys: Iterable[NodeKey],
@@ -186,20 +85,13 @@ class Linker:
     ) -> None:
         """Give nodes their edges, as a part of a request."""
         for node in filter(None, map(self.names.node, keys)):
-            self.apply(self.deriving(node, options, former), now_ms, request)
+            self.apply(self.deriver.deriving(node, options, former), now_ms, request)
             self._written.discard(node.key)
 
     def read_again(self, keys: Iterable[NodeKey], now_ms: int) -> None:
         """Give notes the edges and labels of the rules that hold now."""
-        commands: list[Executable] = []
-        for node in filter(None, map(self.names.node, keys)):
-            commands += self.deriving(node, LinkOptions())
-            said = self.read(node)
-            if node.label in said.labels:
-                labels = {said.labels.present, said.labels.legacy}
-                commands += (
-                    e for each in labels for e in self._labelling(node.key, each, said)
-                )
+        nodes = filter(None, map(self.names.node, keys))
+        commands = [e for node in nodes for e in self.deriver.deriving_again(node)]
         self.apply(commands, now_ms, UNDO_REQUEST)
 
     def settle(self, now_ms: int, request: bytes = UNDO_REQUEST) -> bool:
@@ -229,7 +121,7 @@ class Linker:
         for node in filter(None, map(self.names.node, keys)):
             is_note = bool(scope_of(node).source)
             options = LinkOptions(placeholders=is_note or found[node.key], tags=is_note)
-            commands += self.deriving(node, options)
+            commands += self.deriver.deriving(node, options)
         self.apply(commands if self.replica.may_write else (), now_ms, request)
 
     def apply(
@@ -243,31 +135,11 @@ class Linker:
         if unused := unneeded(self.replica, unlinked):
             self.replica.apply(unused, now_ms, request)
 
-    def _restoring(self, node: Node) -> Iterator[PatchNode]:
-        """Yield what turns a placeholder back into the note or file that it is.
-
-        Two devices made them under one key while apart, and the later one's fields won.
-        """
-        if node.type != PLACEHOLDER_TYPE or origin_of(node) is None:
-            return
-        if not scope_of(node).source:
-            yield PatchNode(node.key, type=FILE_TYPE)
-            return
-        label = node.label
-        if has_placeholder_label(node):
-            is_legacy = uses_legacy_rules(self.replica)
-            label = self.read(node).labels.chosen(is_legacy=is_legacy)
-        yield PatchNode(node.key, label=label, type=NOTE_TYPE)
-
     def _fill_queue(self, now_ms: int) -> None:
         changes, has_more = self.names.take_changes()
-        absent = [e for e in self.names.all_absent() if has_more or e in changes]
-        nodes = filter(None, map(self.names.node, absent))
-        restored = [each for node in nodes for each in self._restoring(node)]
-        unused = orphaned(self.replica, {*self._unlinked, *absent})
-        self._unlinked = set()
         if self.replica.may_write:
-            self.apply([*restored, *unused], now_ms, UNDO_REQUEST)
+            commands = self._tidying(changes, has_more=has_more)
+            self.apply(commands, now_ms, UNDO_REQUEST)
         affected = AffectedTexts(self.names, self._current)
         affected.add(changes, has_more=has_more)
         written = filter(None, map(self.names.node, self._written))
@@ -276,7 +148,26 @@ class Linker:
         self._queue = dict(
             sorted((dict.fromkeys(keys, False) | affected.found).items())
         )
-        self._written, self._current = set(), set()
+        self._written, self._current, self._unlinked = set(), set(), set()
+
+    def _tidying(
+        self, changes: Mapping[NodeKey, NameChange], *, has_more: bool
+    ) -> list[Executable]:
+        """Return what removes placeholders and tags that nothing needs any more."""
+        absent = [e for e in self.names.all_absent() if has_more or e in changes]
+        nodes = filter(None, map(self.names.node, absent))
+        index = self.replica.index
+        of_deleted_notes = {
+            target
+            for key, change in changes.items()
+            if change.is_local and change.before and not index.is_visible(key)
+            for _, target in index.targets(key)
+        }
+        return [
+            *(each for node in nodes for each in self.deriver.restoring(node)),
+            *orphaned(self.replica, {*self._unlinked, *absent} - of_deleted_notes),
+            *unneeded(self.replica, of_deleted_notes),
+        ]
 
     def note_events(self, events: Sequence[Event]) -> None:
         """Learn which nodes this device has changed, and which edges others deleted."""
@@ -289,36 +180,6 @@ class Linker:
         for keys in self._written, self._unlinked:
             if len(keys) > MOST_CHANGES:
                 keys.clear()
-
-    def _labelling(
-        self, key: NodeKey, former: str, said: NoteContent
-    ) -> list[DeriveLabel]:
-        label = said.labels.chosen(is_legacy=uses_legacy_rules(self.replica))
-        return [DeriveLabel(key=key, label=label, former=former)] * (label != former)
-
-    def _unmarked(
-        self, said: Pointers, scope: LinkScope, wanted: set[LinkPlace]
-    ) -> set[LinkPlace]:
-        """Return edges that links gave without the mark, and that they mean no longer.
-
-        Such an edge leads to a placeholder with the name of a link, or to a namesake of
-        a target that gets its edge only now.
-        """
-        present = self.replica.index.targets(scope.key)
-        others = {at for at in present - wanted if at[0] in (LINK, ATTACHED)}
-        gone: set[LinkPlace] = set()
-        for link in said.by_type()[LINK] if others else ():
-            meant = self.names.resolve(link, scope)
-            is_moved = meant is not None and meant not in {key for _, key in present}
-            for name in map(last_name, filter(None, (link.target, link.otherwise))):
-                nodes = filter(None, map(self.names.node, self.names.absent(name)))
-                keys = {node.key for node in nodes if only_stands(node)}
-                if is_moved and scope.source:
-                    keys.update(self.names.source(scope.source).called(name))
-                if meant is not None:
-                    keys.add(meant)  # a placeholder has become a file
-                gone.update(at for at in others if at[1] in keys)
-        return gone
 
 
 def linker_of(
@@ -338,8 +199,3 @@ def linker_of(
         linker.names.note_events(missed)
         linker.note_events(missed)
     return linker
-
-
-def _is_first_line(label: str, body: str) -> bool:
-    """Whether a text repeats the label, as that of `fractality add` does."""
-    return body.lstrip().partition("\n")[0].lstrip("# ").rstrip() == label
