@@ -117,3 +117,17 @@ def test_the_cross_takes_the_link_from_the_text(browser: Browser, api: Api) -> N
         expect(page.get_by_role("button", name="Link a thought")).to_be_focused()
         page.get_by_role("button", name="Delete").press("Enter")
         expect(page.get_by_role("main")).to_be_focused()
+
+
+def test_a_link_of_dendron_shows_its_words(browser: Browser, api: Api) -> None:
+    """They come first, and the name of the note last."""
+    api.put_node("garden.beans", "Beans")
+    api.put_node("garden", "Garden", metadata={"id": "a1", "created": 1, "updated": 2})
+    text = b"May.\n\nSow [[the seeds|garden.beans]].\n"
+    api.request("PUT", node_path("garden", "/body"), content=text)
+    with signed_in(browser, api) as page:
+        link = opened(page, api, "garden").get_by_role("link", name="the seeds")
+        keep_picture(page, "dendron")
+        link.click()
+
+        expect(page.locator(".sheet h1").first).to_have_text("Beans")

@@ -54,11 +54,11 @@ export async function openEditor(host: HTMLElement, opening: Opening): Promise<O
   };
 }
 
-function stateOf({ text, awareness }: LiveText, { key, title }: Opening): EditorState {
+function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Opening): EditorState {
   return EditorState.create({
     doc: text.toString(),
     extensions: [
-      note.of({ key, title, within: [] }),
+      note.of({ key, title, within: [], isDendron }),
       preview(),
       keys,
       EditorView.contentAttributes.of({ "aria-label": texts.thought.text, spellcheck: "true", dir: "auto" }),
@@ -70,7 +70,7 @@ function stateOf({ text, awareness }: LiveText, { key, title }: Opening): Editor
       pasting,
       yCollab(text, null),
       cursors(text, awareness),
-      completions(key),
+      completions(key, isDendron),
       tooltips({ tooltipSpace: spaceOf }),
     ],
   });

@@ -27,6 +27,7 @@ export interface Opening {
   key: string;
   /** Returns the title that the thought has now. */
   title: () => string;
+  isDendron: boolean;
   /** Ends when the text is left. What was typed while the daemon was away is still sent. */
   signal: AbortSignal;
   /** Called if the daemon takes no more edits, with one of `ENDS`. */

@@ -9,6 +9,7 @@ import { readable } from "../shell/reading.ts";
 import { place } from "../shell/route.ts";
 import { takeWrittenAhead } from "../shell/written_ahead.ts";
 import { texts } from "../texts/texts.ts";
+import { isDendron } from "./dendron.ts";
 import type { OpenEditor } from "./editor.ts";
 import { Properties } from "./properties.tsx";
 
@@ -54,7 +55,7 @@ function Waiting({ of: key }: { of: string }) {
 }
 
 /** Opens the text of a node for writing, and again if the daemon holds another one than the editor. */
-function useEditor(host: { current: HTMLDivElement | null }, { key, label }: NodeDocument) {
+function useEditor(host: { current: HTMLDivElement | null }, { key, label, metadata }: NodeDocument) {
   const [editor, setEditor] = useState<OpenEditor | null>(null);
   const [problem, setProblem] = useState<Problem | null>(null);
   const [count, setCount] = useState(0);
@@ -70,7 +71,8 @@ function useEditor(host: { current: HTMLDivElement | null }, { key, label }: Nod
         throw new Problem(texts.shell.isNew, GONE); // the page was built anew
       });
       const onEnd = (code: number) => (code === ENDS.deleted ? setProblem(new Problem(texts.thought.gone, 404)) : retry());
-      setEditor(await openEditor(host.current as HTMLDivElement, { key, title: () => title.current, signal, onEnd }));
+      const opening = { key, title: () => title.current, isDendron: isDendron({ metadata }), signal, onEnd };
+      setEditor(await openEditor(host.current as HTMLDivElement, opening));
     };
     setProblem(null);
     open().catch((error: unknown) => {

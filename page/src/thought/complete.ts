@@ -34,15 +34,15 @@ const keys: KeyBinding[] = [
 ];
 
 /** Returns the completions for the text of a thought. */
-export function completions(key: string) {
+export function completions(key: string, isDendron: boolean) {
   const override = [
-    (context: CompletionContext) => thoughts(context, key),
+    (context: CompletionContext) => thoughts(context, key, isDendron),
     tagNames,
   ];
   return [autocompletion({ icons: false, defaultKeymap: false, override }), Prec.highest(keymap.of(keys))];
 }
 
-async function thoughts(context: CompletionContext, key: string): Promise<CompletionResult | null> {
+async function thoughts(context: CompletionContext, key: string, isDendron: boolean): Promise<CompletionResult | null> {
   const written = context.matchBefore(/\[\[[^[\]\n|#]*$/);
   if (written === null || written.text.length > MOST_SOUGHT) {
     return null;
@@ -56,7 +56,8 @@ async function thoughts(context: CompletionContext, key: string): Promise<Comple
   const line = context.state.doc.lineAt(written.from).text;
   const isEmbed = context.state.sliceDoc(written.from - 1, written.from) === "!";
   const bar = line.startsWith("|") ? "\\|" : "|"; // in a table a bar ends the cell
-  const linkTo = (name: string, shown: string) => (isEmbed || name === shown ? `[[${name}]]` : `[[${name}${bar}${shown}]]`);
+  const linkTo = (name: string, shown: string) =>
+    isEmbed || name === shown ? `[[${name}]]` : `[[${(isDendron ? [shown, name] : [name, shown]).join(bar)}]]`;
   const options = items.map(({ node, name }): Completion => {
     const folder = node.source?.item.split("/").slice(0, -1).join("/");
     return { ...option(nameOf(node), linkTo(name, nameOf(node))), ...(folder && { detail: folder }) };

@@ -10,6 +10,7 @@ import { nameOf } from "../../shell/reading.ts";
 import { decoded } from "../../shell/route.ts";
 import { ATTACHMENT, addressOfFile, fileCalled, fileOf, large, pictureOf, shownInText, waysToShow } from "../../thought/file.ts";
 import { meantBy } from "../../thought/linking.ts";
+import { isDendron } from "../dendron.ts";
 import { placeIn } from "../places.ts";
 import { words } from "../texts.ts";
 import { note } from "./state.ts";
@@ -113,7 +114,7 @@ export class Embedded extends WidgetType {
     }
     const parent = element("div", "embedded-note", element("div", "embedded-name", this.#link(nameOf(node))));
     const extensions = [
-      note.of({ key: node.key, title: () => node.label, within: [...before, node.key + at] }),
+      note.of({ key: node.key, title: () => node.label, within: [...before, node.key + at], isDendron: isDendron(node) }),
       EditorState.readOnly.of(true),
       EditorView.editable.of(false),
       EditorView.contentAttributes.of({ "aria-label": words.embedded(nameOf(node)) }),

@@ -47,12 +47,13 @@ async function follow(view: EditorView, { target, isWeb }: Pick<TextLink, "targe
   } else if (key !== null) {
     arrive(key);
   } else {
+    const sought = name.slice(name.indexOf("|") + 1);
     unclear.value = {
-      name: decoded(name),
+      name: decoded(sought),
       from,
       onChosen(node) {
         void attempt(async () => {
-          if (node.label !== name) {
+          if (node.label !== sought) {
             const meant = await linkName(node, from);
             view.dispatch({ changes: withKey(view.state.sliceDoc(), name, meant) });
           }
@@ -67,7 +68,7 @@ function followAtCaret(view: EditorView): boolean {
   const { doc, selection } = view.state;
   for (const side of [1, -1] as const) {
     for (let node: SyntaxNode | null = syntaxTree(view.state).resolve(selection.main.head, side); node; node = node.parent) {
-      const link = linkOf(node, doc);
+      const link = linkOf(node, doc, view.state.facet(note).isDendron);
       if (link !== null) {
         void attempt(() => follow(view, link));
         return true;

@@ -29,7 +29,7 @@ const QUIET = /^(?:Aside|BlockName|Comment|HTMLTag)$/;
 const ENTITIES: Record<string, string> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", nbsp: "\u00a0", mdash: "—", ndash: "–" };
 
 /** Returns the element that a part is read in, or null for plain text. */
-export function styleOf(node: SyntaxNode, doc: Text): Styled | null {
+export function styleOf(node: SyntaxNode, doc: Text, isDendron: boolean): Styled | null {
   const { name, from, to } = node;
   const tagName = ENCLOSED[name];
   if (tagName !== undefined) {
@@ -53,7 +53,7 @@ export function styleOf(node: SyntaxNode, doc: Text): Styled | null {
   if (QUIET.test(name)) {
     return { tagName: "span", class: "quiet", from, to };
   }
-  const link = linkOf(node, doc);
+  const link = linkOf(node, doc, isDendron);
   const read = link === null || link.from === link.to ? { from, to } : { from: link.from, to: link.to };
   return link && { tagName: "span", class: "link", ...read, attributes: leadingTo(link) };
 }

@@ -6,7 +6,7 @@ import { Decoration, type DecorationSet, type EditorView, ViewPlugin, type Widge
 import type { SyntaxNode } from "@lezer/common";
 import type { Span } from "../places.ts";
 import { styleOf, widgetOf } from "./inline.ts";
-import { isActive, isWritten } from "./state.ts";
+import { isActive, isWritten, note } from "./state.ts";
 import { Sign, TaskBox } from "./widgets.ts";
 
 const CALLOUT = /^(>\s*)(\[!([\w-]+)\][+-]?[ \t]*)(\S?)/;
@@ -118,7 +118,7 @@ class Painter {
     if (widget !== null && !isOpen && this.#replace(node, widget)) {
       return false;
     }
-    const style = styleOf(node, state.doc);
+    const style = styleOf(node, state.doc, state.facet(note).isDendron);
     if (style === null) {
       this.#lineMark(node);
       return true;

@@ -11,6 +11,7 @@ export interface ShownNote {
   title: () => string;
   /** What is embedded on the way to this text, each as `KEY#place`. */
   within: readonly string[];
+  isDendron: boolean;
 }
 
 /** The thought whose text this is. */

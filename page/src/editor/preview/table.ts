@@ -7,6 +7,7 @@ import { parser } from "../markdown_language.ts";
 import type { Span } from "../places.ts";
 import { words } from "../texts.ts";
 import { styleOf, widgetOf } from "./inline.ts";
+import { note } from "./state.ts";
 import { element, withAttributes, writeAt } from "./widgets.ts";
 
 const ROW_HEIGHT = 38;
@@ -101,7 +102,7 @@ export class Table extends WidgetType {
       if (node.name === "HTMLTag" && /^<br\s*\/?>$/i.test(doc.sliceString(node.from, node.to))) {
         return [element("br")]; // a cell has no other way to begin a line
       }
-      const style = styleOf(node, doc);
+      const style = styleOf(node, doc, view.state.facet(note).isDendron);
       return style ? [withAttributes(element(style.tagName, style.class, ...parts(node, style)), style.attributes ?? {})] : parts(node, node);
     };
     const parts = (node: SyntaxNode, { from, to }: Span): (Node | string)[] => {

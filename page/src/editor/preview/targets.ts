@@ -18,12 +18,16 @@ const DEFINITION = /^ {0,3}\[([^[\]\n]+)\]:[ \t]*(<[^>\n]*>|\S+)/gm;
 const definitions = new WeakMap<Text, Map<string, string>>();
 
 /** Returns the link that a part of a text is; null for others, and for addresses such as `javascript:`. */
-export function linkOf(node: SyntaxNode, doc: Text): TextLink | null {
+export function linkOf(node: SyntaxNode, doc: Text, isDendron = false): TextLink | null {
   const { name, from, to } = node;
   if (name === "Thought" || name === "Embedded") {
     const start = from + (name === "Thought" ? 2 : 3);
     const [named = "", shown = ""] = doc.sliceString(start, to - 2).split(/\|(.*)/);
     const target = named.replace(/\\$/, "").trim(); // in a table, the bar is written `\|`
+    if (isDendron && shown !== "" && name === "Thought") {
+      // The daemon gets both parts: it takes the first one if nothing has the second as its name.
+      return { from: start, to: start + target.length, target: `${partsOf(target)[0]}|${shown.trim()}`, isWeb: false };
+    }
     const read = shown === "" ? { from: start, to: start + named.length } : { from: to - 2 - shown.length, to: to - 2 };
     return { ...read, target, isWeb: false };
   }
