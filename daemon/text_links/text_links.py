@@ -12,10 +12,11 @@ from functools import partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
 from crdt.errors import FractalityError
+from crdt.graph.derived import is_derived
 from crdt.ids import NodeKey
 from crdt.read_model.origins import has_notes
 from crdt.read_model.past.node_past import UNDO_REQUEST
-from crdt.read_model.rows import read_node
+from crdt.read_model.rows import read_edges, read_node
 from crdt.read_model.words.names import awaited_names, labels_with_links
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
@@ -148,6 +149,13 @@ class TextLinks(RunningPart):
             lambda each: each.derive([key], placeholders=placeholders, former=former)
         )
 
+    async def link_reverted(self, keys: Sequence[NodeKey]) -> None:
+        """Let derived edges follow texts that an undo has changed."""
+        for key in keys:
+            types = await self._owner.run(partial(_linked_types, key=key))
+            if types:
+                await self.link_edited(key, None, placeholders="placeholder" in types)
+
     @asynccontextmanager
     async def edited(self, key: NodeKey, text: str) -> AsyncIterator[None]:
         """Follow the links of a node while an editor has it open, from `text` on."""
@@ -205,6 +213,16 @@ class TextLinks(RunningPart):
         except Exception as error:  # noqa: BLE001  # the next text must be followed
             logger.warning("links got no edges: %s", logged(error))
             return None
+
+
+def _linked_types(replica: Replica, key: NodeKey) -> set[str]:
+    """Return the types of the nodes to which a text has or had derived edges."""
+    index = replica.index
+    numbers = index.edges.outgoing(index.keys.number(key))
+    edges = replica.read_store(lambda store: [*read_edges(store, index, numbers)])
+    targets = (index.keys.number(each.target) for each in edges if is_derived(each))
+    nodes = (replica.read_store(partial(read_node, number=each)) for each in targets)
+    return {node.type for node in nodes if node is not None}
 
 
 def _is_needed(replica: Replica, keys: Sequence[NodeKey]) -> bool:

@@ -123,3 +123,15 @@ def test_a_note_is_found_by_the_name_of_its_file(daemon, tmp_path):
         assert hits[0]["node"]["key"] == "deep/first"
     offered = daemon.api.get(node_path("mill", "/completions"), q="Graph view")["items"]
     assert [each["name"] for each in offered] == ["Graph view", "other"]
+
+
+def test_an_undo_takes_back_a_text_with_its_edges(daemon):
+    """They are no step of their own."""
+    daemon.api.put_node("undone")
+    for text in TEXT, "[[Other]]":
+        TODAY.run(daemon.home, "edit", "undone", "--body-file", "-", typed=text)
+
+    TODAY.run(daemon.home, "undo", "--yes")
+
+    assert edges_of(daemon.api, "undone") == ALL
+    assert daemon.api.request("GET", node_path("Other")).status == 404

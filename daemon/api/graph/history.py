@@ -11,7 +11,7 @@ from crdt.errors import InvalidError, NotFoundError
 from crdt.graph.commands import RestoreVersion, Undo
 from crdt.graph.derived import without_mark
 from crdt.graph.origin import shown_metadata
-from crdt.ids import DeviceId, format_id, parse_id
+from crdt.ids import DeviceId, NodeKey, format_id, parse_id
 from crdt.read_model.past.history import HistoryEntry, TextExcerpt
 from crdt.replica.replica import Replica
 from daemon.api import shapes
@@ -235,6 +235,8 @@ async def post_undo(call: Call, body: UndoContent) -> web.Response:
     """Undo the last step of this device, and return what was done."""
     plan = await _plan(call)
     await call.service.owner.write(Undo(step=body.step))
+    changed = [NodeKey(each.key) for each in plan.first if each.effect == "change"]
+    await call.service.text_links.link_reverted(changed)
     return json_response(plan)
 
 
