@@ -55,13 +55,15 @@ def test_a_folder_is_imported_and_exported(
     }
     others = {
         ".obsidian/app.json": b"{}",
+        ".fractalityignore": "/Tagebücher/\n".encode(),
+        "Tagebücher/Montag.md": b"Rain.",
         "Rye.sync-conflict-20260101-101010-ABCDEFG.md": b"x",
     }
     folder = written(tmp_path / "Mill notes", files | others)
     with signed_in(browser, api) as page:
         page.get_by_role("link", name="Or bring your notes").click()
         choose(page, "Choose a folder", folder)
-        expect(report(page, "Mill notes")).to_contain_text("4 new.2 files left out")
+        expect(report(page, "Mill notes")).to_contain_text("4 new.3 files left out")
         assert barriers(page) == []
         keep_picture(page, "import")
 
