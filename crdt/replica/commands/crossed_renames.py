@@ -8,6 +8,7 @@ Rules of this file:
 3. If nodes have become each other, one of them comes back from the trash.
 """
 
+from collections import Counter
 from collections.abc import Iterator
 
 import apsw
@@ -98,12 +99,20 @@ def _base(
 ) -> tuple[ItemFields, str]:
     """Return the last state of a node that has one of these tags.
 
-    If it is not kept any more, what two nodes have in common stands for it.
+    What two nodes have in common stands for it if it is not kept any more, or if one of
+    them has little of it. That may be another note, to which a device gave the same key.
     """
-    for state in former_states(batch, batch.index.keys.number(key)):
-        if state_tag(state) in known:
-            return state
-    return ItemFields("", "", "", {}), common_lines(*map(batch.text, both))
+    texts = [batch.text(number) for number in both]
+    states = former_states(batch, batch.index.keys.number(key))
+    state = next((each for each in states if state_tag(each) in known), None)
+    if state is not None and all(_has_most(text, state[1]) for text in texts):
+        return state
+    return ItemFields("", "", "", {}), common_lines(*texts)
+
+
+def _has_most(text: str, base: str) -> bool:
+    lines = Counter(base.splitlines())
+    return 2 * (lines - Counter(text.splitlines())).total() <= lines.total()
 
 
 def _pass_edit_on(batch: WriteBatch, key: NodeKey, taker: NodeKey) -> None:

@@ -75,16 +75,13 @@ def put_node(
 
 
 def import_node(
-    batch: WriteBatch, command: ImportNode, own: Metadata | None = None, text: str = ""
+    batch: WriteBatch, command: ImportNode, own: Metadata | None = None
 ) -> Outcome:
-    """Stage a node from an export; `own` are new metadata of the program.
-
-    `text` replaces that of a node in the trash whose key it gets.
-    """
+    """Stage a node from an export; `own` are new metadata of the program."""
     key = checked_node(command)
     accumulators = limits.checked_accumulators(command.accumulators)
     number = batch.index.keys.number(key)
-    before = _emptied(batch, number, text)
+    before = _emptied(batch, number)
     if before is None:
         number = batch.create_node(made_node(command, batch.now_ms, own))
         outcome = Outcome(key, is_created=True)
@@ -308,7 +305,7 @@ def _lasting_metadata(before: Node) -> Metadata:
     return {} if before.deleted_ms is not None else program_metadata(before.metadata)
 
 
-def _emptied(batch: WriteBatch, number: int, text: str = "") -> Node | None:
+def _emptied(batch: WriteBatch, number: int) -> Node | None:
     """Return the node whose key a new one gets, None if there is none.
 
     One in the trash loses its text and edges: only `RestoreNode` brings them back.
@@ -324,6 +321,6 @@ def _emptied(batch: WriteBatch, number: int, text: str = "") -> Node | None:
             gone = msgspec.structs.replace(edge, version=version, is_deleted=True)
             batch.change_edge(edge_number, edge, gone)
     if batch.has_body(number):
-        batch.write_text(number, before.key, lambda _: text)
+        batch.write_text(number, before.key, lambda _: "")
     forget_given_text(batch.connection, number)
     return batch.node(number)

@@ -58,10 +58,8 @@ def rename_node(batch: WriteBatch, command: RenameNode) -> Outcome:
         updated_ms=max(node.updated_ms, batch.now_ms),
     )
     to = batch.handovers.next_use(NodeKey(command.to))
-    # A key that gets its text back is not emptied first: others may be editing it.
-    own, text = as_used(program_metadata(node.metadata)), batch.text(number)
-    outcome = import_node(batch, moved, own, text)
-    _hand_over(batch, number, to, text)
+    outcome = import_node(batch, moved, as_used(program_metadata(node.metadata)))
+    _hand_over(batch, number, to, batch.text(number))
     return outcome
 
 

@@ -208,7 +208,7 @@ def test_renames_that_cross_leave_one_node_with_all_changes(
             assert shown_metadata(node.metadata) == {"built": 1870, "red": True}
             words = set(reader.body(node.key).split())
             # A key that both have made begins with the lines of both.
-            is_made_twice = bool({*first} & {*second} - {"mill"})
+            is_made_twice = bool({*first} & {*second})
             assert words - ({"1"} if is_made_twice else set()) == {"one", *"2345"}
 
 
