@@ -30,7 +30,7 @@ _MOST_STEPS: Final = 100
 _Count = Annotated[int, msgspec.Meta(ge=0, lt=MAX_VERSION)]
 
 
-class Handover(msgspec.Struct, frozen=True, array_like=True):
+class NodeHandover(msgspec.Struct, frozen=True, array_like=True):
     """Says that one generation of a key lives on in one of the key `to`."""
 
     generation: _Count
@@ -45,7 +45,7 @@ class Handover(msgspec.Struct, frozen=True, array_like=True):
 class _Entry(NamedTuple):
     time_ms: _Count
     version: _Count
-    handover: Handover
+    handover: NodeHandover
 
 
 class KeyUse(NamedTuple):
@@ -72,7 +72,7 @@ def rejoined_entry(node: Node) -> Entries:
     return {REJOINED: msgspec.json.encode((node.updated_ms, node.version)).decode()}
 
 
-def handover_entry(node: Node, handover: Handover) -> Entries:
+def handover_entry(node: Node, handover: NodeHandover) -> Entries:
     """Return the entry for a node that has just been handed over."""
     way = msgspec.json.encode(
         (handover.generation, handover.to, handover.to_generation)
@@ -87,7 +87,7 @@ class Handovers(msgspec.Struct, frozen=True):
     entries: Callable[[NodeKey], Mapping[str, str]]
     node: Callable[[NodeKey], Node | None]
 
-    def of(self, key: NodeKey) -> list[Handover]:
+    def of(self, key: NodeKey) -> list[NodeHandover]:
         """Return all handovers of a key, the latest first."""
         return handovers_in(self.entries(key))
 
@@ -122,23 +122,22 @@ class Handovers(msgspec.Struct, frozen=True):
         return None
 
     def _following(self, use: KeyUse) -> KeyUse | None:
-        found = self.of(use.key)
-        for each in found:
+        found = _read(self.entries(use.key))
+        for _, _, each in found:
             if each.generation == use.generation:
                 return KeyUse(each.to, each.to_generation)
         # Devices up to 0.5.0 write no such entry, and only name the other node.
         node = self.node(use.key)
-        to = None if node is None else became(node)
-        is_new = to is not None and all(each.to != to for each in found)
-        if to and is_new and use.generation <= self._stated(use.key).generation:
-            return self._stated(to)
-        return None
+        if node is None or any(each.version >= node.version for each in found):
+            return None
+        to, last = became(node), self._stated(use.key).generation
+        return self._stated(to) if to and use.generation <= last else None
 
     def _stated(self, key: NodeKey) -> KeyUse:
         return KeyUse(key, _generation(self.entries(key)))
 
 
-def handovers_in(entries: Mapping[str, str]) -> list[Handover]:
+def handovers_in(entries: Mapping[str, str]) -> list[NodeHandover]:
     """Return the handovers in the entries of a node, the latest first."""
     return [each.handover for each in _read(entries)]
 

@@ -57,6 +57,13 @@ class ChangedFiles(SettlingFiles):
         it may be the same file under a new name, also under that of another note.
         """
         now_ms = self._awake_ms()
+        files = self._read(self._ready(known, now_ms), known)
+        if files and self._finds_new_files(files, now_ms):
+            self.add_again(files)
+            return {}
+        return files
+
+    def _ready(self, known: Container[str], now_ms: int) -> list[str]:
         ready: list[str] = []
         displaced = set[int]()
         """Inodes of notes whose paths have files that are still being written."""
@@ -93,12 +100,7 @@ class ChangedFiles(SettlingFiles):
         }
         if is_leaving or moving:
             ready = [path for path in gone if path not in moving]
-        ready = [path for path in ready if self._inode(path) not in displaced]
-        files = self._read(ready, known)
-        if files and self._finds_new_files(files, now_ms):
-            self.add_again(files)
-            return {}
-        return files
+        return [path for path in ready if self._inode(path) not in displaced]
 
     def read(self, path: str, before: ReadNote | None = None) -> ReadNote | None:
         """Return a note as it is now; if it is just changing, it is read later.

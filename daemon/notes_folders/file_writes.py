@@ -21,6 +21,7 @@ from crdt.store.sources.notes_folders import (
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.disk.errors import (
+    CHANGED,
     BlockedFileError,
     NameRefusedError,
     NoteChangedError,
@@ -124,6 +125,8 @@ class FileWrites:
         for key, aside in asides.items():
             agreed = notes[key]
             try:
+                if not self._disk.has(agreed.path):  # it may have another name now
+                    raise NoteChangedError(CHANGED)  # noqa: TRY301  # as the disk does
                 self._disk.remove(agreed.path, agreed.digest, aside)
             except NoteChangedError as error:
                 self._agreed.note(agreed)

@@ -271,3 +271,15 @@ def test_they_rename_one_thought_apart(programs, tmp_path, ending):
     wait_until(lambda: are_in_step(devices) and devices[0].api.space()["nodes"] == 1)
     (node,) = devices[0].api.get("/v1/nodes")["items"]
     assert read(devices[1], node["key"]) == TEXT.replace(*edits[0]).replace(*edits[1])
+
+
+def test_they_rename_one_thought_in_turn(programs, tmp_path, ending):
+    """It stays one thought, also if one repeats what the other has taken back."""
+    first, second = devices = paired(programs, tmp_path, ending)
+    keys = "mill", "weir", "mill", "weir", "mill"
+    for daemon, key, to in zip(
+        (first, first, second, first), keys, keys[1:], strict=False
+    ):
+        daemon.api.batch([{"op": "rename_node", "key": key, "to": to}])
+        wait_in_step(*devices)
+        assert [node["key"] for node in first.api.get("/v1/nodes")["items"]] == [to]

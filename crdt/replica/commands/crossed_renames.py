@@ -15,7 +15,7 @@ import apsw
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import MergeNode
-from crdt.graph.handovers import Handover, KeyUse
+from crdt.graph.handovers import KeyUse, NodeHandover
 from crdt.graph.items import ItemFields
 from crdt.graph.origin import became
 from crdt.ids import NodeKey
@@ -78,7 +78,7 @@ def _end(batch: WriteBatch, use: KeyUse) -> int:
 
 
 def _join_branches(batch: WriteBatch, key: NodeKey) -> None:
-    counting: dict[int, Handover] = {}
+    counting: dict[int, NodeHandover] = {}
     for each in batch.handovers.of(key):
         other = counting.setdefault(each.generation, each)
         if other is each or each.client != batch.client_id:
@@ -100,7 +100,7 @@ def _base(
     """Return the last state of a node that has one of these tags.
 
     What two nodes have in common stands for it if it is not kept any more, or if one of
-    them has little of it. That may be another note, to which a device gave the same key.
+    them has little of it. That may be another note that has got the same key.
     """
     texts = [batch.text(number) for number in both]
     states = former_states(batch, batch.index.keys.number(key))

@@ -18,8 +18,8 @@ from crdt.graph.commands import PutEdge, text_tag
 from crdt.graph.handovers import (
     HANDOVER,
     MOST_STATES,
-    Handover,
     KeyUse,
+    NodeHandover,
     handovers_in,
     is_handed_over,
 )
@@ -53,7 +53,7 @@ from crdt.store.sources.given_items import (
 )
 from crdt.yjs.text_merge import without_repeats
 
-NodeState: TypeAlias = tuple[ItemFields, str]
+FieldsAndText: TypeAlias = tuple[ItemFields, str]
 """The fields of a node that people see, and its text."""
 _READ: Final = 4 * MOST_STATES
 """Not each change of a node gives it another state."""
@@ -137,7 +137,7 @@ def note_handed_over(batch: WriteBatch, giver: int, taker: int) -> None:
     note_base(batch, giver, taker, (_fields(node), batch.text(giver)))
 
 
-def note_base(batch: WriteBatch, giver: int, taker: int, base: NodeState) -> None:
+def note_base(batch: WriteBatch, giver: int, taker: int, base: FieldsAndText) -> None:
     """Note that the taker has this state of the giver: it lacks only later changes."""
     key, (fields, text) = batch.index.keys.key(giver), base
     given = GivenItem(taker, text_tag(text), pack_fields(fields))
@@ -153,14 +153,14 @@ def move_base(batch: WriteBatch, key: NodeKey, taker: int) -> None:
         move_given_text(batch.connection, _source(key), given.node, taker)
 
 
-def new_handover(batch: WriteBatch, giver: int, to: KeyUse) -> Handover:
+def new_handover(batch: WriteBatch, giver: int, to: KeyUse) -> NodeHandover:
     """Return what tells other devices of a handover."""
     use = batch.handovers.use(batch.index.keys.key(giver))
     tags = dict.fromkeys(map(state_tag, islice(former_states(batch, giver), _READ)))
-    return Handover(use.generation, *to, batch.client_id, [*tags][:MOST_STATES])
+    return NodeHandover(use.generation, *to, batch.client_id, [*tags][:MOST_STATES])
 
 
-def former_states(batch: WriteBatch, number: int) -> Iterator[NodeState]:
+def former_states(batch: WriteBatch, number: int) -> Iterator[FieldsAndText]:
     """Yield what a node holds, and what it held before, the latest first."""
     node = batch.node(number)
     if node is None:
@@ -174,7 +174,7 @@ def former_states(batch: WriteBatch, number: int) -> Iterator[NodeState]:
         yield fields, text
 
 
-def state_tag(state: NodeState) -> str:
+def state_tag(state: FieldsAndText) -> str:
     """Return a short name for what a node held."""
     fields, text = state
     return hashlib.sha256(pack_fields(fields) + text.encode()).hexdigest()[:8]

@@ -21,6 +21,7 @@ from crdt.graph.commands import (
     RestoreNode,
     Undo,
 )
+from crdt.graph.handovers import Handovers, KeyUse
 from crdt.graph.origin import shown_metadata
 from crdt.read_model.graph_reader import GraphReader
 from crdt.replica.commands.outcome import Outcome
@@ -222,3 +223,30 @@ def test_a_key_that_is_used_again_has_nothing_to_do_with_its_past() -> None:
         write(other, PutNode("mill", "A third mill"))
         settle(devices)
         assert one.replica.totals.nodes == 3
+
+
+@pytest.mark.parametrize(
+    "value",
+    [
+        "",
+        "[1,1]",
+        "[" * 5000,
+        '[1,1,[-1,"a",0,1]]',
+        '[1,1,[0,"",0,1]]',
+        '[1,1,[0,"a",0,1,[2]]]',
+    ],
+    ids=range(6),
+)
+def test_an_invalid_entry_of_a_handover_counts_as_absent(value: str) -> None:
+    """Another device may have written anything."""
+    entries = dict.fromkeys(("h.1", "g.1.1", "!"), value)
+    handovers = Handovers(lambda _: entries, lambda _: None)
+    assert handovers.end(handovers.use("mill")) == ("mill", 0)
+
+
+def test_a_way_without_end_is_not_followed() -> None:
+    """So no device can keep another one busy with it."""
+    handovers = Handovers(
+        lambda key: {"h.1": f'[1,1,[0,"{int(key) + 1}",0,1]]'}, lambda _: None
+    )
+    assert handovers.end(KeyUse("0", 0)) is None

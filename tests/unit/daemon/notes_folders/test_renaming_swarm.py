@@ -1,11 +1,12 @@
 """Keys and files are renamed at any pace, on devices that are apart."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
+from itertools import chain
 from typing import NamedTuple
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from crdt.graph.commands import PutBody, RenameNode
@@ -27,6 +28,7 @@ ACTS = (
     "race",
 )
 PAUSES_MS = (0, 30, 70, 500, 950, 1050)
+Names = Callable[[str], Sequence[str]]
 
 
 class Step(NamedTuple):
@@ -38,15 +40,20 @@ class Step(NamedTuple):
     choice: int = 0
 
 
-def names(note: str) -> Sequence[str]:
+def own_names(note: str) -> Sequence[str]:
     """Return its first name, and others that sort before and after it."""
     return note, f"a {note}", f"b {note}", f"z {note}"
+
+
+def shared_names(_note: str) -> Sequence[str]:
+    return *NOTES, "a", "z"
 
 
 class People:
     """Rename notes and add lines. A note is known by its first line."""
 
-    def __init__(self, devices: Sequence[Mirrored]) -> None:
+    def __init__(self, devices: Sequence[Mirrored], names: Names) -> None:
+        self.names = names
         self.devices = devices
         self.unreported: dict[Mirrored, list[str]] = {each: [] for each in devices}
         self.lines = {note: [note, f"end of {note}"] for note in NOTES}
@@ -92,7 +99,7 @@ class People:
         with suppress(LookupError):
             key, text = chosen(one.texts(), step)
             command = (
-                RenameNode(key, names(step.note)[step.choice % 4])
+                RenameNode(key, self.names(step.note)[step.choice % 4])
                 if step.act == "key"
                 else PutBody(key, self.with_line(text, step))
             )
@@ -102,7 +109,7 @@ class People:
         files = {at: text for at, text in one.read().items() if at[0] != "."}
         with suppress(LookupError):
             path, text = chosen(files, step)
-            to = one.folder / f"{names(step.note)[step.choice % 4]}.md"
+            to = one.folder / f"{self.names(step.note)[step.choice % 4]}.md"
             if step.act == "save":
                 one.write(path, self.with_line(text, step))
                 self.unreported[one].append(path)
@@ -124,11 +131,11 @@ def chosen(texts: dict[str, str], step: Step) -> tuple[str, str]:
     return found[step.choice // 4 % max(len(found), 1)]
 
 
-def check(count: int, steps: Sequence[Step]) -> None:
+def check(count: int, steps: Sequence[Step], names: Names = own_names) -> None:
     """Take the steps on so many devices, then compare with what was written."""
     with running(count) as devices:
         every = [Mirrored(e, e.home.parent / f"notes {e.number}") for e in devices]
-        people = People(every)
+        people = People(every, names)
         for step in steps:
             people.act(step)
         for _ in range(2):
@@ -139,8 +146,13 @@ def check(count: int, steps: Sequence[Step]) -> None:
         files = every[0].read()
         assert all(each.read() == files for each in every), [e.read() for e in every]
         bodies = [text.rpartition("---\n")[2] for text in files.values()]
-        found = sorted(sorted(e.splitlines()) for e in bodies)
-        assert found == sorted(map(sorted, people.lines.values())), files
+        found = [each.splitlines() for each in bodies]
+        wanted = list(people.lines.values())
+        if names is shared_names:
+            # Notes that get one key are one. The label of a merged one becomes a line.
+            found = [[e for e in chain(*found) if e not in ("", "a", "z")]]
+            wanted = [[*chain(*wanted)]]
+        assert sorted(map(sorted, found)) == sorted(map(sorted, wanted)), files
 
 
 STEP = st.builds(
@@ -200,6 +212,12 @@ def steps_of(text: str) -> list[Step]:
         pytest.param(
             3, "write,0,21 key,1,5 give,1,4 race,0,10", id="renamed while it is moved"
         ),
+        pytest.param(
+            2,
+            "key,0,10 look,0,17 key,1,17 give,1,22 give,0,8 look,0,9"
+            " give,1,19 race,0,5",
+            id="renamed while it is removed",
+        ),
     ],
 )
 def test_renames_that_cross_leave_one_note(count: int, steps: str) -> None:
@@ -212,3 +230,19 @@ def test_renames_that_cross_leave_one_note(count: int, steps: str) -> None:
 def test_no_rename_loses_or_doubles_a_note(count: int, steps: list[Step]) -> None:
     """All folders end equal, with one file for each note and each of its lines once."""
     check(count, steps)
+
+
+@settings(max_examples=settings().max_examples // 4)
+@given(st.lists(STEP, min_size=4, max_size=12))
+@example(
+    [
+        *steps_of("key,1,2"),
+        Step("key", 0, "tea", 2),
+        *steps_of("key,1,0"),
+        Step("key", 1, "tea", 2),
+    ]
+)
+@example([*steps_of("key,1,2 give,1,0 key,0,0"), Step("key", 1, "tea", 0)])
+def test_notes_may_get_the_names_of_each_other(steps: list[Step]) -> None:
+    """All folders end equal, and each line is there once."""
+    check(2, steps, shared_names)
