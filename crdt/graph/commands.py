@@ -196,7 +196,10 @@ class MergeBody(Command, frozen=True, tag="merge_body", kw_only=True):
 
 
 class PutUnlisted(Command, frozen=True, tag="put_unlisted", kw_only=True):
-    """Set metadata of an unlisted node. This command never comes from JSON."""
+    """Set metadata of an unlisted node, or those of the program in any node.
+
+    This command never comes from JSON.
+    """
 
     key: NodeKey
     metadata: dict[str, Any]

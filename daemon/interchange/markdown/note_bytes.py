@@ -38,7 +38,7 @@ from daemon.interchange.markdown.note_names import (
     last_name,
 )
 from daemon.interchange.markdown.note_paths import note_origin, tag_of
-from daemon.interchange.markdown.note_text import NoteForm, content_of, form_of, part
+from daemon.interchange.markdown.note_text import NoteForm, content_of, form_of
 from daemon.interchange.markdown.notes import (
     LINK,
     LINKS,
@@ -88,7 +88,7 @@ def written_note(
     node, is_own = exported.node, note_origin(exported) is not None
     (form, before), text = _form_and_fields(exported), shown_text(exported, path)
     fields = _flat_fields(before, node.metadata)
-    said = _read(path, _front(form, before, fields), text)
+    said = _read(path, replace(form, front=_front(form, before, fields)), text)
     label = label_of(node.label)
     # A note has the fields of a placeholder for a moment if both were made apart.
     is_derived_label = label in said.labels or node.type == PLACEHOLDER_TYPE
@@ -116,7 +116,7 @@ def told_labels(exported: ExportedNode, path: str) -> NoteLabels:
     """Return the label that a note at `path` gives without another `title`."""
     form, before = _form_and_fields(exported)
     front = _front(form, before, _flat_fields(before, exported.node.metadata))
-    return _read(path, front, shown_text(exported, path)).labels
+    return _read(path, replace(form, front=front), shown_text(exported, path)).labels
 
 
 def shown_text(exported: ExportedNode, path: str) -> str:
@@ -132,7 +132,10 @@ def shown_text(exported: ExportedNode, path: str) -> str:
 
 
 def _form_and_fields(exported: ExportedNode) -> tuple[NoteForm, Metadata]:
-    form = form_of(note_origin(exported))
+    origin = note_origin(exported)
+    form = form_of(origin)
+    if origin and notes.stored_text({}, exported.body or "", form.front).fault:
+        form = replace(form, has_front_in_body=True)
     try:
         return form, property_lines.fields_of(form.front)
     except InvalidError:  # merged lines can be no YAML; the metadata have all values
@@ -156,9 +159,9 @@ def _flat_fields(before: Metadata, metadata: Metadata) -> dict[str, Any]:
     }
 
 
-def _read(path: str, front: str, text: str) -> NoteContent:
+def _read(path: str, form: NoteForm, text: str) -> NoteContent:
     """Return the label, the links and the tags that a reader finds in a note."""
-    return notes.read(path, part(content_of(NoteForm(front), text)))
+    return notes.read(path, notes.text_of(content_of(form, text)))
 
 
 def _missing(edges: list[Edge], said: Pointers, names: NoteNames) -> list[Edge]:

@@ -34,6 +34,8 @@ class NoteForm(msgspec.Struct, frozen=True):
     """Whether the file begins with a byte order mark."""
     line_end: str = "\n"
     """What the file has where the front matter and the body have a line feed."""
+    has_front_in_body: bool = False
+    """Whether the body begins with a front matter that could not become metadata."""
 
     def file_of(self, body: str) -> bytes:
         """Return the file with another body, and all else as it was."""
@@ -129,7 +131,7 @@ def form_of(origin: Origin | None) -> NoteForm:
 
 def content_of(form: NoteForm, body: str) -> bytes:
     """Return the bytes of a note."""
-    if not form.front and body_of(body) != body:
+    if not (form.front or form.has_front_in_body) and body_of(body) != body:
         # An empty front matter keeps the start of the text from being taken for one.
         form = msgspec.structs.replace(form, front="---\n---\n")
     if form.line_end != "\n" and "\r" in body:

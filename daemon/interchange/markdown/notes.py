@@ -132,7 +132,7 @@ def parse(file: ArchivedFile, *, is_legacy: bool = False) -> Note:
     With `is_legacy`, its label and links are those that 0.5.0 finds.
     """
     name = unicodedata.normalize("NFC", file.path)
-    path, text = name[: -len(SUFFIX)], _text_of(file.content)
+    path, text = name[: -len(SUFFIX)], text_of(file.content)
     said = read(path, text, is_legacy=is_legacy)
     label = said.labels.chosen(is_legacy=is_legacy)
     metadata = {} if text.fault else text.fields
@@ -147,13 +147,13 @@ def parse(file: ArchivedFile, *, is_legacy: bool = False) -> Note:
 def labels_in(file: ArchivedFile) -> NoteLabels:
     """Return the label that a note gives."""
     path = unicodedata.normalize("NFC", file.path)[: -len(SUFFIX)]
-    return read(path, _text_of(file.content)).labels
+    return read(path, text_of(file.content)).labels
 
 
 def stored_text(metadata: Metadata, body: str, front: str = "") -> NoteText:
     """Return the parts of the note of a node; `front` is that of its origin."""
     if not metadata and not front and body.startswith("---"):
-        text = _text_of(body.encode())
+        text = text_of(body.encode())
         if text.fault:
             return text
     return NoteText(metadata, body, NoteForm(front))
@@ -225,7 +225,8 @@ def _page(path: str, text: NoteText) -> logseq.LogseqPage | None:
     return logseq.page_of(path, text.shown, properties.title(text.fields, text.front))
 
 
-def _text_of(content: bytes) -> NoteText:
+def text_of(content: bytes) -> NoteText:
+    """Return the parts of a file; a front matter that is too large stays text."""
     text = note_text.part(content)
     if not text.fault and len(msgspec.json.encode(text.fields)) > MAX_METADATA_BYTES:
         limit = f"front matter: it has more than {MAX_METADATA_BYTES} bytes of JSON"

@@ -191,3 +191,13 @@ def test_a_new_label_leaves_section_headings_alone(pair, section):
     exchange(*pair)
 
     assert laptop.read() == {"Milk.md": section} == desk.read()
+
+
+def test_a_front_matter_too_large_for_metadata_keeps_its_bytes(pair):
+    """It stays in the text, and still gives the title."""
+    note = {"tea.md": f"---\ntitle: Green\nnote: {'x' * 70_000}\n---\nText.\n"}
+    pair[0].write("tea.md", note["tea.md"])
+    exchange(*pair)
+
+    assert pair[0].read() == note == pair[1].read()
+    assert pair[1].labels() == {"tea": "Green"}
