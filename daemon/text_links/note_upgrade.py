@@ -31,7 +31,7 @@ logger = logging.getLogger(__name__)
 
 _GROUP: Final = 25
 _RETRY_SECONDS: Final = 3.0
-_PAUSE_SECONDS: Final = 0.2
+_PAUSE_SECONDS: Final = 0.5
 _ADVICE: Final = (
     "Notes keep the titles and links that 0.5.0 gave them until all devices run 0.6.0"
     " or later. Update Fractality on {}, and let it sync."
@@ -48,8 +48,6 @@ class NoteUpgrade(RunningPart, MeshListener):
         self._rules = NoteRules()
         self._seen: dict[DeviceId, bool] = {}
         self._roster: object = None
-        self._is_listed = False
-        """Whether the graph says that this device is upgraded, or it is alone."""
         self._changed = asyncio.Event()
         self.advice: list[str] = []
         """What the person must do so that notes get the present rules, in sentences."""
@@ -70,7 +68,7 @@ class NoteUpgrade(RunningPart, MeshListener):
         """Look again if there may be other devices, or news of them."""
         state = committed.state
         has_other_roster = state is not None and state.roster is not self._roster
-        is_open = self._rules.waiting or not self._is_listed
+        is_open = self._rules.waiting or not self._rules.is_listed
         if has_other_roster or (committed.events and is_open):
             self._changed.set()
 
@@ -98,8 +96,6 @@ class NoteUpgrade(RunningPart, MeshListener):
             replica, seen, self._clocks.wall_ms()
         )
         self._roster, members = replica.roster, replica.roster.members
-        is_alone = not (rules.seen or rules.waiting)
-        self._is_listed = is_alone or replica.identity.device in rules.seen
         sealed = ((each, members[each].sealed_name) for each in rules.waiting)
         names = ", ".join(sorted(open_name(replica.keys, *each) for each in sealed))
         is_told = names and replica.read_store(has_notes)

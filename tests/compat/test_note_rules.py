@@ -123,3 +123,19 @@ def test_a_released_device_that_joins_later_gets_the_same_bytes(tmp_path, ending
     wait_until(lambda: files(roots[1]) == wanted)
     rest(laptop, desk)
     assert files(roots[0]) == wanted == files(roots[1])
+
+
+def test_a_restored_device_does_not_wait_for_its_former_self(tmp_path, ending):
+    """The backup knows that it was made by today's program."""
+    words = TODAY.init(tmp_path / "laptop")
+    laptop = TODAY.serve(ending, tmp_path / "laptop")
+    TODAY.run(laptop.home, "backup", tmp_path / "backup")
+    TODAY.run(
+        tmp_path / "new", "restore", tmp_path / "backup", "--key-file", typed=words
+    )
+    restored = TODAY.serve(ending, tmp_path / "new")
+    fill(tmp_path / "notes", NOTES)
+
+    TODAY.run(restored.home, "import", tmp_path / "notes")
+
+    assert node(restored, "Callouts")["label"] == "Callouts"

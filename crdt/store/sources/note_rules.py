@@ -21,6 +21,8 @@ class NoteRules(msgspec.Struct, frozen=True):
     """The rules by which all notes were read last, None if only 0.5.0 has."""
     is_mixed: bool = False
     """Whether some notes were read by the legacy rules since."""
+    is_listed: bool = False
+    """Whether the graph says that this device has the present rules."""
 
 
 def read_note_rules(connection: apsw.Connection) -> NoteRules | None:

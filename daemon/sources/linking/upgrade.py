@@ -5,7 +5,7 @@ its rules hold for all devices until each of them is known to run 0.6.0 or later
 is known from a connection with the device, or from an entry in the unlisted node.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import partial
 from typing import Final, Literal
 
@@ -17,6 +17,7 @@ from crdt.ids import DeviceId
 from crdt.read_model.origins import has_notes
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
+from crdt.store.settings import read_folders
 from crdt.store.sources.note_rules import NoteRules, read_note_rules, write_note_rules
 
 _FIRST: Final = 0, 6
@@ -54,23 +55,28 @@ def update_rules(
     with_notes = replica.read_store(has_notes)
     rules = stored or NoteRules(applied=None if with_notes else "present")
     own = replica.identity.device
-    members = {key: e for key, e in replica.roster.members.items() if e.may_read}
-    known = {key: e for key, e in {**rules.seen, **seen}.items() if key in members}
-    number = replica.index.keys.number(LAND_KEY)
-    node = replica.read_store(partial(read_node, number=number))
-    listed = {key for key in members if node and _name(key) in node.metadata}
-    # One that was seen with 0.5.0 after its entry has gone back to that.
-    older = {key for key in listed if seen.get(key) is False}
+    members = {
+        key: each for key, each in replica.roster.members.items() if each.may_read
+    }
+    # Its own entry is for the device that a backup of this one becomes.
+    known = {
+        key: e for key, e in {**rules.seen, **seen, own: True}.items() if key in members
+    }
+    is_shared = len(replica.roster.members) > 1 or replica.read_store(read_folders)
+    listed = _listed(replica, members) if is_shared else set()
+    older = {key for key in listed if seen.get(key) is False}  # they have gone back
     known |= dict.fromkeys(listed - older, True)
     readers = {key for key in known if known[key] and not members[key].may_write}
-    new = ({own} | readers) - listed if with_notes and len(members) > 1 else set()
+    new = ({own} | readers) - listed if with_notes and is_shared else set()
     if (new or older) and replica.may_write and replica.installation is None:
-        entries = dict.fromkeys(map(_name, older)) | dict.fromkeys(
-            map(_name, new), True
-        )
+        entries = {_name(key): key in new or None for key in new | older}
         replica.apply([PutUnlisted(key=LAND_KEY, metadata=entries)], now_ms)
-    waiting = sorted(key for key in members if key != own and not known.get(key))
-    rules = msgspec.structs.replace(rules, seen=known, waiting=waiting)
+    rules = msgspec.structs.replace(
+        rules,
+        seen=known,
+        waiting=sorted(key for key in members if key != own and not known.get(key)),
+        is_listed=own in listed,
+    )
     if rules != stored:
         _write(replica, rules)
     return rules
@@ -90,6 +96,13 @@ def note_applied(replica: Replica, begun: NoteRules) -> None:
     applied: Literal["legacy", "present"] = "legacy" if begun.waiting else "present"
     is_mixed = bool(rules.waiting)
     _write(replica, msgspec.structs.replace(rules, applied=applied, is_mixed=is_mixed))
+
+
+def _listed(replica: Replica, devices: Iterable[DeviceId]) -> set[DeviceId]:
+    """Return those of some devices of which the graph says that they are upgraded."""
+    number = replica.index.keys.number(LAND_KEY)
+    node = replica.read_store(partial(read_node, number=number))
+    return {each for each in devices if node and _name(each) in node.metadata}
 
 
 def _name(device: DeviceId) -> str:
