@@ -11,7 +11,7 @@ OLD = "a8584339"
 NOTES = {
     "Callouts.md": "Words.\n\n### Change the title\n",
     "pages/Lantern.md": "## Parts\n\t- It needs a [[Wick]]\n",
-    "pages/Wick.md": "- Cotton.\n",
+    "pages/Wick.md": "- Cotton, for the [lamp]([[Lantern]]).\n",
     "index.md": "[[Callouts]] #help\n",
 }
 
@@ -92,12 +92,14 @@ def test_titles_and_links_wait_for_the_last_upgrade(tmp_path, ending):
     wait_until(lambda: not advice(laptop) + advice(desk))
     wait_until(lambda: node(desk, "Later")["label"] == "Later")
     wait_until(lambda: targets(desk, "pages/Lantern") == {"pages/Wick"})
+    wait_until(lambda: targets(desk, "pages/Wick") == {"pages/Lantern"})
     rest(laptop, desk)
     for daemon, root in zip((laptop, desk), roots, strict=True):
         assert files(root) == before
         callouts = node(daemon, "Callouts")
         assert (callouts["label"], callouts["updated_at"]) == ("Callouts", changed)
         assert node(daemon, "index")["label"] == "Where?"
+        assert daemon.api.get("/v1/nodes", type="placeholder")["items"] == []
         assert targets(daemon, "index") == {"Callouts", "tag:help", "pages/Wick"}
         hits = daemon.api.get("/v1/search", q="Wick", mode="text")["items"]
         assert hits[0]["node"]["key"] == "pages/Wick"

@@ -68,7 +68,7 @@ class Dialect(Enum):
 
     OBSIDIAN = auto()
     LOGSEQ = auto()
-    """What is indented is a block of the outline, not code."""
+    """What is indented is a block, not code. `[words]([[page]])` is a link."""
     DENDRON = auto()
     """The words of a link come first: `[[words|note]]`."""
 
@@ -318,7 +318,9 @@ class _Search:
         return end
 
     def _add(self, target: str) -> None:
-        if target and (link := _markdown_link(target)):
+        if self._dialect is Dialect.LOGSEQ and _WIKI_LINKS.fullmatch(target):
+            self._links += wiki_links(target)
+        elif target and (link := _markdown_link(target)):
             self._links.append(link)
 
     def _read_tag(self, start: int) -> int:

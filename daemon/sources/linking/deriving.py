@@ -11,6 +11,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from daemon.interchange.markdown import links, notes
 from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
+from daemon.interchange.markdown.links import Dialect
 from daemon.interchange.markdown.note_names import last_name
 from daemon.interchange.markdown.notes import (
     LINK,
@@ -57,13 +58,15 @@ class Deriver:
         self._names = names
         self._expected = expected
 
-    def read(self, node: Node, text: str | None = None) -> NoteContent:
+    def read(
+        self, node: Node, text: str | None = None, *, is_legacy: bool = False
+    ) -> NoteContent:
         """Return what a node says, with its stored text or with another one."""
         scope, origin = scope_of(node), origin_of(node)
         body = body_text(self._replica, node.key) if text is None else text
         front = (origin and origin.front) or ""
         stored = notes.stored_text(shown_metadata(node.metadata), body, front)
-        is_legacy = bool(scope.source) and uses_legacy_rules(self._replica)
+        is_legacy |= bool(scope.source) and uses_legacy_rules(self._replica)
         said = notes.read(scope.path or node.key, stored, is_legacy=is_legacy)
         if scope.source:
             return said
@@ -133,6 +136,13 @@ class Deriver:
         """Return what gives a note the edges and the label of today's rules."""
         said = self.read(node)
         commands = self.deriving(node, LinkOptions(), said=said)
+        scope, derive = scope_of(node), commands[0]
+        is_special = notes.dialect_of(scope.path, node.metadata) is not Dialect.OBSIDIAN
+        if is_special and isinstance(derive, DeriveEdges):  # 0.5.0 found other links
+            legacy = self.read(node, is_legacy=True).pointers
+            wanted = {(link.type, link.target) for link in derive.links}
+            gone = {*derive.gone, *self._unmarked(legacy, scope, wanted)}
+            commands[0] = msgspec.structs.replace(derive, gone=gone)
         for label in {said.labels.present, said.labels.legacy}:
             if node.label in said.labels:
                 commands += self._labelling(node.key, label, said)

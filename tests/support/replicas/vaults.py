@@ -87,6 +87,7 @@ def _logseq(vault, dice, names):
     links = [
         ("\t- [[boat/sail]]", "link", page),
         ("\t- [[cloth]]", "link", page),
+        ("\t- [words]([[Canvas]])", "link", page),
         ("\t- [[Rig, old]]", "link", page),
         (f"\t- (({block}))", "link", page),
         ("\t- [[Jan 5th, 2031]]", "link", "journals/2031_01_05.md"),
