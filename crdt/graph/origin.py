@@ -44,7 +44,7 @@ UNMARKED: Final = (
     f"{NOT_SET_ASIDE} AND instr(coalesce(metadata, ''), '\"{_BECAME}\":') = 0"
 )
 """The same for nodes that have not become other ones, either."""
-_STAND_IN_TYPES: Final = ("placeholder", "tag")
+_MADE_FOR_LINKS: Final = ("placeholder", "tag")
 
 
 class Origin(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -201,9 +201,9 @@ def is_marked(node: Node) -> bool:
     return node.deleted_ms is not None and as_used(node.metadata) != node.metadata
 
 
-def is_stand_in(kind: str, metadata: Metadata) -> bool:
+def is_made_for_link(kind: str, metadata: Metadata) -> bool:
     """Whether these are the type and metadata of a node that was made for a link."""
-    return kind in _STAND_IN_TYPES and not as_used(metadata)
+    return kind in _MADE_FOR_LINKS and not as_used(metadata)
 
 
 def as_unused(metadata: Metadata) -> Metadata:

@@ -6,7 +6,7 @@ Rule: both are new changes. Other devices get them like any others.
 import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
-from crdt.graph.origin import is_stand_in, is_unused
+from crdt.graph.origin import is_made_for_link, is_unused
 from crdt.graph.records import Edge, Node, is_same
 from crdt.graph.schema import next_version
 from crdt.ids import NodeKey, edge_id
@@ -31,7 +31,7 @@ def undo(batch: WriteBatch, plan: UndoPlan) -> None:
         node = batch.node(number)
         if node is None:
             continue
-        if is_stand_in(node.type, node.metadata) and not batch.written(number):
+        if is_made_for_link(node.type, node.metadata) and not batch.written(number):
             set_aside(batch, number, node)
         else:
             _set_node(batch, number, node, deleted_ms=batch.now_ms)

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Iterable
 from itertools import chain
 
-from crdt.graph.origin import is_marked, is_stand_in
+from crdt.graph.origin import is_made_for_link, is_marked
 from crdt.graph.records import Node
 from crdt.read_model.past.node_past import fields_of, write_deleted
 from crdt.replica.staging.mass_deletions import Deletion
@@ -29,7 +29,7 @@ def _is_deleted(batch: WriteBatch, deletion: Deletion) -> bool:
     node = batch.node(number)
     if node is None or not is_marked(node):
         return True
-    if _was_stand_in(batch, number, node):
+    if _was_always_empty(batch, number, node):
         return False
     is_deleted = not _lives_on(batch, number, node)
     write_deleted(batch.connection, node.key, is_deleted=is_deleted)
@@ -52,11 +52,11 @@ def _lives_on(batch: WriteBatch, number: int, node: Node) -> bool:
     return _is_mostly_in(held, taken) and _is_mostly_in(taken, held)
 
 
-def _was_stand_in(batch: WriteBatch, number: int, node: Node) -> bool:
+def _was_always_empty(batch: WriteBatch, number: int, node: Node) -> bool:
     """Whether a node never held anything, as far as this device remembers."""
     former = (fields for _, fields in batch.past.fields_before(number))
     return not batch.written(number) and all(
-        is_stand_in(each.type, each.metadata)
+        is_made_for_link(each.type, each.metadata)
         for each in chain([fields_of(node)], former)
     )
 
