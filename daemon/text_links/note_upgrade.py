@@ -102,14 +102,14 @@ class NoteUpgrade(RunningPart, MeshListener):
         self.advice = [_ADVICE.format(names)] if is_told else []
 
     async def _read_again(self, begun: NoteRules) -> None:
-        keys = await self._owner.run(lambda replica: replica.read_store(note_keys))
+        """Read all notes again; if that is interrupted, it begins anew later."""
+        keys = await self._owner.run(_notes_at_rest)
+        if keys is None:
+            self._changed.set()
+            return
         for start in range(0, len(keys), _GROUP):
             group = keys[start : start + _GROUP]
-            if not await self._owner.run(partial(self._read_some, keys=group)):
-                await self._owner.run(upgrade.note_mixed)
-                self._changed.set()
-                await asyncio.sleep(_RETRY_SECONDS)
-                return
+            await self._owner.run(partial(self._read_some, keys=group))
             if self._changed.is_set():
                 await self._update()
                 if bool(self._rules.waiting) != bool(begun.waiting):
@@ -117,16 +117,18 @@ class NoteUpgrade(RunningPart, MeshListener):
                     return
         await self._owner.run(partial(upgrade.note_applied, begun=begun))
 
-    def _read_some(self, replica: Replica, keys: Sequence[NodeKey]) -> bool:
-        """Read notes again, unless only a part of the graph is here."""
+    def _read_some(self, replica: Replica, keys: Sequence[NodeKey]) -> None:
         from daemon.sources.linking.linker import linker_of  # slow to load
 
-        linker = linker_of(replica)
-        if linker.is_paused:
-            return False
         # 0.5.0 has not indexed the names of files.
         numbers = [*map(replica.index.keys.number, keys)]
         replica.write_store(partial(index_again, numbers=numbers))
         if replica.may_write:
-            linker.read_again(keys, self._clocks.wall_ms())
-        return True
+            linker_of(replica).read_again(keys, self._clocks.wall_ms())
+
+
+def _notes_at_rest(replica: Replica) -> list[NodeKey] | None:
+    """Return all notes, None while more are coming, perhaps by the former rules."""
+    from daemon.sources.linking.linker import linker_of  # slow to load
+
+    return None if linker_of(replica).is_paused else replica.read_store(note_keys)

@@ -1,10 +1,14 @@
 """Notes get new titles and links, and a device of 0.5.0 writes none into its files."""
 
 import random
+import time
+from contextlib import closing
 
+from daemon.interchange import tar
+from daemon.interchange.tar import ArchivedFile
 from tests.compat.programs import TODAY, ask, released
 from tests.support.daemons.daemons import node_path, wait_until
-from tests.support.daemons.device_groups import wait_in_step
+from tests.support.daemons.device_groups import start, wait_in_step
 from tests.support.replicas.vaults import some_vault
 
 OLD = "a8584339"
@@ -141,3 +145,37 @@ def test_a_restored_device_does_not_wait_for_its_former_self(tmp_path, ending):
     TODAY.run(restored.home, "import", tmp_path / "notes")
 
     assert node(restored, "Callouts")["label"] == "Callouts"
+
+
+def test_notes_that_are_read_while_a_device_first_connects_get_their_titles(
+    tmp_path, ending
+):
+    """The import begins by the old rules, as the version of the device is not known."""
+    TODAY.init(tmp_path / "laptop")
+    laptop = TODAY.serve(ending, tmp_path / "laptop")
+    TODAY.join(laptop, tmp_path / "desk")
+    assert laptop.stop() == 0
+    start(laptop)  # by now it has noted the new device
+    archive = b"".join(tar.write([ArchivedFile("Callouts.md", b"### Title\n")]))
+
+    def slowly():
+        yield archive[:512]
+        desk = TODAY.serve(ending, tmp_path / "desk")
+        wait_in_step(laptop, desk)
+        wait_until(
+            lambda: all(e["version"] for e in laptop.api.get("/v1/devices")["items"])
+        )
+        time.sleep(1)  # the daemon gets time to take the rules for applied, wrongly
+        yield archive[512:]
+
+    with closing(laptop.api.connect()) as connection:
+        headers = {
+            "Authorization": f"Bearer {laptop.api.token}",
+            "Content-Type": "application/x-tar",
+        }
+        connection.request(
+            "POST", "/v1/import?format=markdown&source=notes", slowly(), headers
+        )
+        assert b'"done":true' in connection.getresponse().read()
+
+    wait_until(lambda: node(laptop, "Callouts").get("label") == "Callouts")
