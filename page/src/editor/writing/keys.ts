@@ -2,8 +2,9 @@
 
 import { defaultKeymap } from "@codemirror/commands";
 import { deleteMarkupBackward, insertNewlineContinueMarkupCommand } from "@codemirror/lang-markdown";
+import { forceParsing } from "@codemirror/language";
 import { findNext, findPrevious, closeSearchPanel, openSearchPanel, search } from "@codemirror/search";
-import { EditorState, StateEffect, StateField } from "@codemirror/state";
+import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { type Command, EditorView, ViewPlugin, keymap } from "@codemirror/view";
 import { yUndoManagerKeymap } from "y-codemirror.next";
 import { tell } from "../../shell/notice.tsx";
@@ -12,6 +13,7 @@ import { around, makeLink, moveEntries, moveToCell, toggle, toggleTask } from ".
 
 const PANEL = "editor search-panel";
 const TAKES_TAB = /^(?:ListItem|Table)$/;
+const PARSING_MS = 1000;
 
 const freeTab = StateEffect.define();
 
@@ -53,7 +55,20 @@ const findKeys = ViewPlugin.define((view) => {
   return { destroy: () => removeEventListener("keydown", onKey) };
 });
 
+/** Commands read the syntax tree, and on a busy device the parser is behind what was typed. */
+const parsedFirst = Prec.highest(
+  EditorView.domEventHandlers({
+    keydown({ key, ctrlKey, metaKey }, view) {
+      if (key === "Enter" || key === "Tab" || key === "Backspace" || ctrlKey || metaKey) {
+        forceParsing(view, view.viewport.to, PARSING_MS);
+      }
+      return false;
+    },
+  }),
+);
+
 export const keys = [
+  parsedFirst,
   isTabFree,
   findKeys,
   search({ literal: true, scrollToMatch: (range) => EditorView.scrollIntoView(range, { y: "center" }) }),
