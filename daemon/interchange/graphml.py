@@ -21,6 +21,7 @@ from xml.sax.saxutils import escape, quoteattr
 
 import msgspec
 
+from crdt.graph.derived import without_mark
 from crdt.graph.records import Edge, Metadata, Node
 from daemon.interchange.records import ExportedGraph
 from daemon.interchange.timestamps import format_time
@@ -101,7 +102,7 @@ def _noting_directions(
     """Yield the metadata of the edges; add to `directions` which there are."""
     for edge in edges:
         directions.add(_is_directed(edge))
-        yield edge.metadata
+        yield without_mark(edge.metadata)
 
 
 def _is_directed(edge: Edge) -> bool:
@@ -166,7 +167,7 @@ def _edge_element(edge: Edge, columns: _Columns, *, is_directed: bool) -> str:
         "weight": edge.weight,
         "created_at": format_time(edge.created_ms),
     }
-    metadata = edge.metadata
+    metadata = without_mark(edge.metadata)
     ends = f"source={_attribute(edge.source)} target={_attribute(edge.target)}"
     if not is_directed and _is_directed(edge):  # it was changed since the first look
         ends += ' directed="true"'

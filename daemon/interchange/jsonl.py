@@ -25,6 +25,7 @@ import msgspec
 
 from crdt.errors import InvalidError
 from crdt.graph.commands import ImportEdge, ImportNode, PutEdge, PutNode
+from crdt.graph.derived import DERIVED, is_derived, without_mark
 from crdt.graph.records import (
     DEFAULT_EDGE_TYPE,
     DEFAULT_NETWORK,
@@ -90,12 +91,17 @@ class EdgeLine(msgspec.Struct, frozen=True):
     created_at: str | None = None
     version: int | msgspec.UnsetType = msgspec.UNSET
     """Left out for edges that never changed, which are most."""
+    derived: bool | msgspec.UnsetType = msgspec.UNSET
+    """True for an edge that follows from a text; else it is left out."""
 
 
 _Line = TypeVar("_Line", NodeLine, EdgeLine)
 _Command = TypeVar("_Command")
 _NODE_NAMES: Final = frozenset(NodeLine.__struct_encode_fields__)
-_EDGE_NAMES: Final = frozenset(EdgeLine.__struct_encode_fields__) - {"version"}
+_EDGE_NAMES: Final = frozenset(EdgeLine.__struct_encode_fields__) - {
+    "version",
+    "derived",
+}
 """Fields of a line without a header; `version` has a meaning only in exports."""
 
 
@@ -210,9 +216,10 @@ def _edge_line(edge: Edge) -> EdgeLine:
         target=edge.target,
         type=edge.type,
         weight=edge.weight,
-        metadata=edge.metadata,
+        metadata=without_mark(edge.metadata),
         created_at=format_time(edge.created_ms),
         version=msgspec.UNSET if edge.version == 1 else edge.version,
+        derived=is_derived(edge) or msgspec.UNSET,
     )
 
 
@@ -388,7 +395,7 @@ def _edge_command(line: EdgeLine) -> EdgeCommand:
         target=line.target,
         type=line.type,
         weight=line.weight,
-        metadata=line.metadata,
+        metadata=line.metadata | (DERIVED if line.derived is True else {}),
         created_ms=parse_time(line.created_at, "created_at"),
         version=1 if line.version is msgspec.UNSET else line.version,
     )

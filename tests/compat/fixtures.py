@@ -40,8 +40,15 @@ def answered(commit, name):
 
 
 def graph(exported):
-    """Return the nodes and edges of an export, in an order that is not by chance."""
-    lines = map(json.loads, exported.splitlines()[1:])
+    """Return the nodes and edges of an export, in an order that is not by chance.
+
+    Edges that follow from notes get a mark after an upgrade, which counts as a change.
+    """
+    lines = [*map(json.loads, exported.splitlines()[1:])]
+    for line in lines:
+        if line.pop("derived", False) or "fractality.derived" in line["metadata"]:
+            line["metadata"].pop("fractality.derived", None)
+            line.pop("version", None)
     names = ("key", "from", "type", "to")
     return sorted(lines, key=lambda line: [line.get(name, "") for name in names])
 
