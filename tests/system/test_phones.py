@@ -428,7 +428,7 @@ def test_the_app_replaces_only_itself(tmp_path: Path) -> None:
 async def test_the_text_of_an_entry_gets_its_edges(api, phone, link):
     """As one that is written in the page."""
     api.put_node("sluice", "Sluice")
-    new = phone.entry("thought", "walk", "To the [[Sluice]] [[Unknown]]")
+    new = phone.entry("thought", "walk", "To the [[Sluice]] [[Elsewhere]]")
     text = phone.entry("text", "walk", "Walk", text="[[Sluice]] #dry")
 
     def edges():
@@ -438,4 +438,4 @@ async def test_the_text_of_an_entry_gets_its_edges(api, phone, link):
     await hand_in(link, new)
     assert edges() == {("sluice", 1)}
     await hand_in(link, text)
-    assert edges() == {("sluice", 2), ("tag:dry", 1), ("Unknown", 1)}
+    assert edges() == {("sluice", 2), ("tag:dry", 1), ("Elsewhere", 1)}

@@ -9,6 +9,12 @@ import msgspec
 
 from crdt import ids
 from crdt.graph import energy, records, schema
+from crdt.graph.handovers import (
+    NodeHandover,
+    generation_entry,
+    handover_entry,
+    rejoined_entry,
+)
 from crdt.graph.records import Edge, Node
 from crdt.graph.schema import (
     body_stamp,
@@ -41,6 +47,17 @@ def blocks(title: str) -> list[str]:
     return [each.strip("\n") for each in section(title).split("```")[1::2]]
 
 
+def spelled(suffix):
+    """Return a suffix with names in place of its hashes and numbers."""
+    for pattern, name in (
+        (r"^(r\.|!).{12}", r"\1HASH"),
+        (r"^h\..{12}", "h.ID"),
+        (r"^g\.\d+\.\d+", "g.GENERATION.VERSION"),
+    ):
+        suffix = re.sub(pattern, name, suffix)
+    return suffix
+
+
 def test_the_limits_are_those_of_the_code() -> None:
     """The table lists each limit of these modules with its value, no more, no fewer."""
     limits = {
@@ -69,14 +86,17 @@ def test_the_suffixes_are_those_that_changes_write() -> None:
     suffixes = {
         NODES: node_changes(NODE, node)
         | body_stamp(node)
-        | node_changes(node, restored),
+        | node_changes(node, restored)
+        | handover_entry(node, NodeHandover(0, NodeKey("b"), 0, 1))
+        | generation_entry(node, 1)
+        | rejoined_entry(node),
         EDGES: edge_changes(EDGE, edge, 2) | edge_changes(edge, plain, 3),
     }
 
     rows = re.findall(r"^\| `([ne])` \| `(\S+)` \|", section("Grammar"), re.MULTILINE)
 
     assert set(rows) == {
-        (root, re.sub(r"^(r\.|!).{12}", r"\1HASH", suffix))
+        (root, spelled(suffix))
         for root, written in suffixes.items()
         for suffix in written
     }
