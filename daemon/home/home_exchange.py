@@ -39,6 +39,7 @@ from crdt.store.settings import (
     write_files_key,
     write_folders,
 )
+from crdt.store.sources.note_rules import write_version
 from crdt.store.statements import write_statements
 from daemon.home.home import (
     BEFORE_UPGRADE_NAME,
@@ -74,6 +75,8 @@ class NewDevice(msgspec.Struct, frozen=True):
     """Shared folders through which it syncs from the beginning."""
     former: FormerStore | None = None
     """That of the device which joins anew; None if an empty one is replaced."""
+    versions: Sequence[tuple[DeviceId, str]] = ()
+    """Other devices, each with the version of its program."""
 
 
 def write_device(folder: Path, key: bytes, made: NewDevice, now_ms: int) -> None:
@@ -87,6 +90,8 @@ def write_device(folder: Path, key: bytes, made: NewDevice, now_ms: int) -> None
                 [(*each, now_ms) for each in set(made.addresses)],
             )
             write_folders(connection, made.folders)
+            for device, version in made.versions:
+                write_version(connection, device, version)
             if made.former is not None:
                 _write_former(connection, made.former)
         store_secrets(connection, made.held)

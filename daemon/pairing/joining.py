@@ -28,6 +28,7 @@ from daemon.pairing.afar import (
     TypedPlace,
     post_to_inviter,
 )
+from daemon.version import VERSION
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError
 from transport.dialing.reasons import FIXES, RelayFailure
@@ -172,7 +173,7 @@ class _Attempt(msgspec.Struct, frozen=True):
                 self.applicant.randomness(DEVICE_RANDOMNESS_BYTES),
                 self.applicant.name,
             )
-            introduction = self.joining.introduce(newcomer(proposal, identity))
+            introduction = self.joining.introduce(newcomer(proposal, identity, VERSION))
             given = await self._gift(introduction, proposal)
             try:
                 joined = check_gift(given.gift, proposal, identity)

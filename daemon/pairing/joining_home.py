@@ -92,7 +92,10 @@ def new_device_of(joined: CheckedGift, former: FormerStore | None = None) -> New
         raise ConflictError(message)
     addresses = tuple((joined.inviter, each) for each in joined.addresses)
     held = Secrets(joined.identity, joined.keys)
-    return NewDevice(held, joined.statements, addresses, former=former)
+    versions = ((joined.inviter, joined.inviter_version),)
+    return NewDevice(
+        held, joined.statements, addresses, former=former, versions=versions
+    )
 
 
 def leave(replica: Replica) -> FormerStore:

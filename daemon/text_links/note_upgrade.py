@@ -18,7 +18,7 @@ from crdt.read_model.origins import has_notes, note_keys
 from crdt.read_model.words.text_index import index_again
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
-from crdt.store.sources.note_rules import NoteRules
+from crdt.store.sources.note_rules import NoteRules, is_upgraded
 from daemon.clocks import Clocks
 from daemon.faults import logged
 from daemon.links.mesh_listener import MeshListener
@@ -61,7 +61,7 @@ class NoteUpgrade(RunningPart, MeshListener):
     def receive(self, peer: DeviceId, frame: SideFrame, /) -> None:
         """Note which version a device runs."""
         if isinstance(frame, ProgramVersion):
-            self._seen[peer] = upgrade.is_upgraded(frame.version)
+            self._seen[peer] = is_upgraded(frame.version)
             self._changed.set()
 
     def committed(self, committed: Committed) -> None:

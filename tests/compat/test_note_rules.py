@@ -4,6 +4,8 @@ import random
 import time
 from contextlib import closing
 
+import pytest
+
 from daemon.interchange import tar
 from daemon.interchange.tar import ArchivedFile
 from tests.compat.programs import TODAY, ask, released
@@ -147,13 +149,30 @@ def test_a_restored_device_does_not_wait_for_its_former_self(tmp_path, ending):
     assert node(restored, "Callouts")["label"] == "Callouts"
 
 
+@pytest.mark.parametrize("importer", ["inviter", "joiner"])
+def test_devices_know_each_others_version_from_pairing(tmp_path, ending, importer):
+    """The two have never been connected."""
+    TODAY.init(tmp_path / "laptop")
+    daemon = TODAY.serve(ending, tmp_path / "laptop")
+    TODAY.join(daemon, tmp_path / "desk")
+    assert daemon.stop() == 0
+    home = tmp_path / ("laptop" if importer == "inviter" else "desk")
+    daemon = TODAY.serve(ending, home)
+    fill(tmp_path / "notes", NOTES)
+
+    TODAY.run(home, "import", tmp_path / "notes")
+
+    assert node(daemon, "Callouts")["label"] == "Callouts"
+    assert not advice(daemon)
+
+
 def test_notes_that_are_read_while_a_device_first_connects_get_their_titles(
     tmp_path, ending
 ):
-    """The import begins by the old rules, as the version of the device is not known."""
+    """The import begins by the old rules, as the upgrade of the device is not known."""
     TODAY.init(tmp_path / "laptop")
     laptop = TODAY.serve(ending, tmp_path / "laptop")
-    TODAY.join(laptop, tmp_path / "desk")
+    released(OLD).join(laptop, tmp_path / "desk")
     assert laptop.stop() == 0
     start(laptop)  # by now it has noted the new device
     archive = b"".join(tar.write([ArchivedFile("Callouts.md", b"### Title\n")]))

@@ -32,6 +32,7 @@ class CheckedGift(msgspec.Struct, frozen=True):
     inviter_name: str
     addresses: Sequence[str]
     """The addresses of the inviter."""
+    inviter_version: str = ""
 
 
 def new_device_identity(
@@ -50,7 +51,7 @@ def new_device_identity(
     )
 
 
-def newcomer(proposal: Proposal, identity: Identity) -> Newcomer:
+def newcomer(proposal: Proposal, identity: Identity, version: str = "") -> Newcomer:
     """Return the device's introduction, with its signed consent to join the space."""
     applicant = apply_for(identity, SpaceId(proposal.space))
     return Newcomer(
@@ -58,6 +59,7 @@ def newcomer(proposal: Proposal, identity: Identity) -> Newcomer:
         applicant.hpke_key,
         applicant.name,
         applicant.consent,
+        version,
     )
 
 
@@ -82,6 +84,7 @@ def check_gift(gift: DeviceGift, proposal: Proposal, identity: Identity) -> Chec
         inviter=DeviceId(proposal.device),
         inviter_name=proposal.device_name,
         addresses=gift.addresses,
+        inviter_version=proposal.version,
     )
 
 

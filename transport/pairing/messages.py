@@ -167,6 +167,8 @@ class Newcomer(msgspec.Struct, frozen=True, array_like=True):
     name: _Name
     consent: Bytes64
     """The new device's signature under the roster statement that adds it."""
+    version: VersionText = ""
+    """Of the joiner's program."""
 
 
 class LegacyNewcomer(msgspec.Struct, frozen=True, array_like=True):
@@ -235,7 +237,7 @@ def split_gift(sealed: bytes) -> list[bytes]:
 def encode_content(content: Proposal | Newcomer | DeviceGift | Receipt) -> bytes:
     """Return the bytes of a content, to be sealed."""
     fields = msgspec.structs.astuple(content)
-    is_left_out = isinstance(content, Proposal) and not content.version
+    is_left_out = isinstance(content, Proposal | Newcomer) and not content.version
     return msgspec.msgpack.encode(fields[:-1] if is_left_out else fields)
 
 

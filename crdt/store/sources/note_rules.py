@@ -8,6 +8,7 @@ import msgspec
 from crdt.ids import DeviceId
 
 _SETTING: Final = "note rules"
+_FIRST: Final = 0, 6
 
 
 class NoteRules(msgspec.Struct, frozen=True):
@@ -25,6 +26,12 @@ class NoteRules(msgspec.Struct, frozen=True):
     """Whether the graph says that this device has the present rules."""
 
 
+def is_upgraded(version: str) -> bool:
+    """Whether a version of the program has the present rules."""
+    numbers = [int(each) for each in version.split(".")[:2] if each.isdecimal()]
+    return tuple(numbers) >= _FIRST
+
+
 def read_note_rules(connection: apsw.Connection) -> NoteRules | None:
     """Return what is stored, None before the first start of 0.6.0."""
     query = "SELECT value FROM setting WHERE name = ?"
@@ -38,3 +45,10 @@ def write_note_rules(connection: apsw.Connection, rules: NoteRules) -> None:
         "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
         (_SETTING, msgspec.msgpack.encode(rules)),
     )
+
+
+def write_version(connection: apsw.Connection, device: DeviceId, version: str) -> None:
+    """Store what pairing has told of another device, in the caller's transaction."""
+    rules = read_note_rules(connection) or NoteRules()
+    seen = {**rules.seen, device: is_upgraded(version)}
+    write_note_rules(connection, msgspec.structs.replace(rules, seen=seen))

@@ -2,7 +2,7 @@
 
 A device of 0.5.0 writes a label or an edge into a note if it does not find it there. So
 its rules hold for all devices until each of them is known to run 0.6.0 or later. That
-is known from a connection with the device, or from an entry in the unlisted node.
+is known from pairing, from a connection, or from an entry in the unlisted node.
 """
 
 from collections.abc import Iterable, Mapping
@@ -20,15 +20,8 @@ from crdt.replica.replica import Replica
 from crdt.store.settings import read_folders
 from crdt.store.sources.note_rules import NoteRules, read_note_rules, write_note_rules
 
-_FIRST: Final = 0, 6
 _UPGRADED: Final = "upgraded."
 """Before the id of a device, in the metadata of the unlisted node."""
-
-
-def is_upgraded(version: str) -> bool:
-    """Whether a version of the program has the present rules."""
-    numbers = [int(each) for each in version.split(".")[:2] if each.isdecimal()]
-    return tuple(numbers) >= _FIRST
 
 
 def uses_legacy_rules(replica: Replica) -> bool:
@@ -53,7 +46,9 @@ def update_rules(
     """Find out for which devices the present rules wait; `seen` were just connected."""
     stored = replica.read_store(read_note_rules)
     with_notes = replica.read_store(has_notes)
-    rules = stored or NoteRules(applied=None if with_notes else "present")
+    rules = stored or NoteRules()
+    if rules.applied is None and not with_notes:
+        rules = msgspec.structs.replace(rules, applied="present")
     own = replica.identity.device
     members = {
         key: each for key, each in replica.roster.members.items() if each.may_read
