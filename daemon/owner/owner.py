@@ -253,7 +253,7 @@ class Owner:
             return False  # the caller gets it; the store is unchanged
         except Exception as error:  # noqa: BLE001  # the caller gets it
             # A commit that fails is rolled back as a whole, so go on with the next.
-            if upkeep.note_fault():
+            if upkeep.note_fault(type(error)):
                 logger.error("the store could not write: %s", logged(error))  # noqa: TRY400  # no content
             return False
         return True

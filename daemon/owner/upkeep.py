@@ -17,6 +17,8 @@ _QUIET_SECONDS: Final = 0.5
 _NEXT_STEP_SECONDS: Final = 0.02
 _AFTER_FAULT_SECONDS: Final = 2.0
 """Time between tries while the store cannot write, for instance on a full disk."""
+_SAME_FAULT_MS: Final = 60_000
+"""A fault that recurs within this time is not logged again."""
 _PAUSE_MS: Final = 10_000
 """How long to wait before tidying up again after few changes: it costs commits."""
 _RELEASE_MS: Final = 2_000
@@ -57,6 +59,8 @@ class Upkeep:
         """When the store was last found to need nothing, None before."""
         self._tidied_events = 0
         """Number of the last event at that time."""
+        self._faults_ms: dict[type[Exception], int] = {}
+        """When each kind of fault occurred last."""
 
     def wait_seconds(self) -> float | None:
         """Return how long to wait for work before the next step; None for no limit."""
@@ -69,11 +73,12 @@ class Upkeep:
         """Note that the store was written to, and that who asked for it was told."""
         self._wait = _QUIET_SECONDS
 
-    def note_fault(self) -> bool:
-        """Note that the store could not write; return whether it is the first time."""
-        is_news = self._wait != _AFTER_FAULT_SECONDS
+    def note_fault(self, kind: type[Exception]) -> bool:
+        """Note that the store could not write; return whether that is to be logged."""
         self._wait = _AFTER_FAULT_SECONDS
-        return is_news
+        last_ms, now_ms = self._faults_ms.get(kind), self._monotonic_ms()
+        self._faults_ms[kind] = now_ms
+        return last_ms is None or now_ms - last_ms > _SAME_FAULT_MS
 
     def step(self) -> None:
         """Do the most urgent maintenance; raises what the store raises."""

@@ -4,7 +4,7 @@ from typing import Final
 
 import pytest
 
-from crdt.errors import DamagedError, StoreError
+from crdt.errors import DamagedError, DiskFullError, StoreError
 from crdt.graph.commands import PutNode
 from crdt.store.journal import IDLE_BYTES
 from daemon.owner.upkeep import Upkeep
@@ -56,9 +56,25 @@ def test_a_full_disk_still_has_room_in_the_log() -> None:
                     replica.seal()
                 except StoreError:
                     faults += 1
-                    upkeep.note_fault()
+                    upkeep.note_fault(StoreError)
                     while upkeep.wait_seconds() == 2:
                         upkeep.step()
+
+
+def test_a_lasting_fault_is_logged_once() -> None:
+    """Other work succeeds meanwhile, as it only reads."""
+    with scratch_folder() as folder:
+        device = Device(folder / "home")
+        with device.running() as replica:
+            now_ms = 0
+            upkeep = Upkeep(replica, lambda: device.now_ms, lambda: now_ms)
+
+            assert upkeep.note_fault(DiskFullError)
+            upkeep.note_work()
+            assert not upkeep.note_fault(DiskFullError)
+            assert upkeep.note_fault(DamagedError)
+            now_ms = 3_600_000
+            assert upkeep.note_fault(DiskFullError)
 
 
 def test_a_damaged_text_index_does_not_keep_the_journal_long() -> None:
