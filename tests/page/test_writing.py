@@ -65,6 +65,27 @@ def test_the_usual_keys(browser: Browser, api: Api) -> None:
         expect_body(api, "keys", written)
 
 
+def test_tab_indents_a_list_that_is_not_parsed_yet(browser: Browser, api: Api) -> None:
+    """The key comes in the same task as a long paste, so the parser has had no turn."""
+    prose = "A *long* story.\n\n" * 1000
+    put_note(api, "pasted", prose)
+    with signed_in(browser, api) as page:
+        page.evaluate("location.hash = '#/thought/pasted/!'")
+        text = page.get_by_role("textbox", name="Text")
+        expect(text).to_be_focused()
+        press(page, "Control+End")
+        text.evaluate(
+            """(editor, pasted) => {
+                const clipboardData = new DataTransfer();
+                clipboardData.setData("text/plain", pasted);
+                editor.dispatchEvent(new ClipboardEvent("paste", { clipboardData }));
+                editor.dispatchEvent(new KeyboardEvent("keydown", { key: "Tab" }));
+            }""",
+            prose + "- oak\n- old",
+        )
+        expect_body(api, "pasted", 2 * prose + "- oak\n  - old")
+
+
 def test_a_table_is_written_in(browser: Browser, api: Api) -> None:
     """A click or an arrow leads into it, and Tab from cell to cell."""
     table = "| a | b |\n|---|---|\n| oak | 1 |"

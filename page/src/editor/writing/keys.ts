@@ -60,7 +60,8 @@ const parsedFirst = Prec.highest(
   EditorView.domEventHandlers({
     keydown({ key, ctrlKey, metaKey }, view) {
       if (key === "Enter" || key === "Tab" || key === "Backspace" || ctrlKey || metaKey) {
-        forceParsing(view, view.viewport.to, PARSING_MS);
+        const { doc, selection } = view.state; // after a paste, the caret is beyond the viewport
+        forceParsing(view, Math.max(view.viewport.to, doc.lineAt(selection.main.to).to), PARSING_MS);
       }
       return false;
     },
