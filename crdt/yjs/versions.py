@@ -213,10 +213,14 @@ def _members(versions: int) -> Iterator[int]:
 
 
 def _pasts(versions: Sequence[Version]) -> list[int]:
-    """Return for each version the set of those that its author knew."""
+    """Return for each version the set of those that its author knew.
+
+    Who knew a version knew its past, also where `knew` does not say so: no envelope
+    names a device that was split.
+    """
     sequences = defaultdict[int, list[int]](lambda: [0])
     through = defaultdict[int, list[int]](lambda: [0])
-    """By device, the set of its versions up to each of these sequences."""
+    """By device, its versions up to each of these sequences, with their pasts."""
     pasts, updates = list[int](), list[ParsedUpdate]()
     authors: dict[int, int] = {}
     """By derived client id, the first version that has it."""
@@ -224,10 +228,9 @@ def _pasts(versions: Sequence[Version]) -> list[int]:
         past = (1 << at) - 1
         if version.knew is not None:
             knew = {**version.knew, version.device: sequences[version.device][-1]}
-            past = sum(
-                sets[bisect_right(sequences[device], knew.get(device, 0)) - 1]
-                for device, sets in through.items()
-            )
+            past = 0
+            for device, sets in through.items():
+                past |= sets[bisect_right(sequences[device], knew.get(device, 0)) - 1]
         updates.append(parse(version.update, BODY))
         clients = filter(is_derived, updates[at].clients)
         equal = {authors.setdefault(client, at) for client in clients}
@@ -238,7 +241,7 @@ def _pasts(versions: Sequence[Version]) -> list[int]:
         pasts.append(past)
         own = sequences[version.device]
         own.append(max(version.sequence, own[-1]))
-        through[version.device].append(through[version.device][-1] | 1 << at)
+        through[version.device].append(through[version.device][-1] | past | 1 << at)
     return pasts
 
 
