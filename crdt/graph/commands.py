@@ -150,6 +150,16 @@ class ImportNode(Command, frozen=True, tag="import_node", kw_only=True):
     """Whether the key is only good within its file, as that of a `PutNode` there."""
 
 
+class ImportWithOrigin(ImportNode, frozen=True, tag="import_with_origin", kw_only=True):
+    """Create a node from an export that says which file it came from.
+
+    This command never comes from JSON.
+    """
+
+    own: dict[str, Any]
+    """Metadata of the program, see `crdt.graph.origin`."""
+
+
 class ImportEdge(Command, frozen=True, tag="import_edge", kw_only=True):
     """Create an edge from an export, with its time and version."""
 

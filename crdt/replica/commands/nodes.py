@@ -14,6 +14,7 @@ from crdt.graph.commands import (
     AddNode,
     DeleteNode,
     ImportNode,
+    ImportWithOrigin,
     PatchNode,
     Pulse,
     PutNode,
@@ -80,6 +81,8 @@ def import_node(
     """Stage a node from an export; `own` are new metadata of the program."""
     key = checked_node(command)
     accumulators = limits.checked_accumulators(command.accumulators)
+    if isinstance(command, ImportWithOrigin):
+        own = command.own | (own or {})
     number = batch.index.keys.number(key)
     before = _emptied(batch, number)
     if before is None:
