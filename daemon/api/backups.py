@@ -1,12 +1,20 @@
-"""Routes of the backups that are made by schedule."""
+"""Routes of backups: one now, or one each day."""
+
+import asyncio
+import os
+from functools import partial
+from typing import Final
 
 import msgspec
 from aiohttp import web
 
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
+from daemon.api.streaming import check_connected, send_chunks
 from daemon.interchange.timestamps import format_time
-from daemon.operations.backups import backed_up_ms
+from daemon.operations.backups import back_up, backed_up_ms, note_backup
+
+_CHUNK_BYTES: Final = 256 * 1024
 
 
 class BackupFolder(shapes.Request, frozen=True):
@@ -25,6 +33,29 @@ class ScheduleDocument(msgspec.Struct, frozen=True):
     """When the last backup was made, by schedule or not."""
     cause: str | None
     """Why the folder has no backup of today."""
+
+
+@route(
+    "GET /v1/backup",
+    "Get an encrypted backup of this device",
+    {200: "application/octet-stream"},
+)
+async def get_backup(call: Call) -> web.StreamResponse:
+    """Return a verified backup, which can be opened with the person's 24 words."""
+    service = call.service
+    response = web.StreamResponse(headers={"Content-Type": "application/octet-stream"})
+    async with service.backups.lock:
+        check_connected(call.request)
+        with await service.owner.run(
+            lambda replica: back_up(replica, service.home, service.wall_ms())
+        ) as file:
+            response.content_length = os.fstat(file.fileno()).st_size
+            chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
+            # Other backups wait for this one.
+            await send_chunks(call.request, response, chunks, lambda: True)
+    await response.write_eof()
+    await asyncio.to_thread(note_backup, service.home)
+    return response
 
 
 @route(

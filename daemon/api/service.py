@@ -17,6 +17,7 @@ from crdt.store.database import DATABASE_NAME
 from crdt.store.key_sources import KeySource
 from daemon.access.access import Access
 from daemon.api.phones.companions import Companions
+from daemon.api.streaming import Turns
 from daemon.circles.consensus.vector_checks import CheckStatus
 from daemon.circles.members.circles import Circles
 from daemon.circles.publishing.bridge import Bridge
@@ -111,6 +112,8 @@ class Service(ServedHome, kw_only=True):
     """Returns the OpenAPI document; the first call generates it."""
     started_ms: int
     snapshot: Callable[[], GraphSnapshot]
+    exports: Turns = msgspec.field(default_factory=lambda: Turns(3))
+    """Few at a time: SQLite keeps the descriptor of each closed snapshot for reuse."""
     numbers: ShownNumbers = msgspec.field(default_factory=ShownNumbers)
     backups: BackupSchedule
     reader: GraphReader

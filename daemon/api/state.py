@@ -15,6 +15,7 @@ from crdt.graph.digest import format_digest
 from crdt.graph.records import OTHER_VERSION
 from crdt.ids import format_id
 from crdt.store.database import CIPHER
+from crdt.store.programs import Program
 from daemon import metrics
 from daemon.api.circles.circles import circle_documents
 from daemon.api.circles.shapes import CircleDocument
@@ -23,6 +24,7 @@ from daemon.api.devices.folders import FolderDocument, folder_document
 from daemon.api.notes_folders import NotesFolderDocument, notes_folder_document
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
+from daemon.api.streaming import watch_connection
 from daemon.devices.report import DeviceReport
 from daemon.home.config import ConfigError
 from daemon.interchange.timestamps import format_time
@@ -243,6 +245,8 @@ async def get_events(call: Call) -> web.StreamResponse:
     try:
         async with asyncio.TaskGroup() as tasks:
             tasks.create_task(_keep_alive(response))
+            if isinstance(call.holder, Program):  # it has a reader of its own open
+                tasks.create_task(watch_connection(request))
             async for numbered in log.follow(after):
                 await response.write(_event(call, numbered.number, numbered.event))
     except* ConnectionError:

@@ -65,7 +65,7 @@ SECTIONS: Final = {
         "import": "transfer.import_file",
         "export": "transfer.export",
         "folder": "notes_folders.folder",
-        "backup": "transfer.backup",
+        "backup": "backups.backup",
         "restore": "device.restore",
     },
     "Devices": {

@@ -1,12 +1,9 @@
-"""Routes that import, export and back up the whole graph."""
+"""Routes that import and export the whole graph."""
 
 import asyncio
-import logging
-import os
 import secrets
-from collections.abc import AsyncIterator, Callable, Iterable, Iterator
-from http import HTTPStatus
-from typing import IO, TYPE_CHECKING, Final, NoReturn
+from collections.abc import AsyncIterator, Iterable, Iterator
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 from aiohttp import web
@@ -18,17 +15,16 @@ from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_snapshot import GraphSnapshot
-from crdt.replica.replica import Replica
 from crdt.store.database import DATABASE_NAME
 from daemon.api.graph.batch import NDJSON, REQUEST_BYTES, Answer, Done, encode_line
 from daemon.api.graph.packed_notes import ZIP, unzipped
 from daemon.api.problems import Problem, problem_of
 from daemon.api.routing import Call, route
 from daemon.api.shapes import FormatQuery, ImportQuery
+from daemon.api.streaming import send_chunks
 from daemon.files.described import describe_unkept
 from daemon.files.in_threads import AttachmentsInThreads
 from daemon.interchange.records import ExportedNode
-from daemon.operations.backups import back_up, note_backup
 from daemon.sources.importing import (
     ImportProgress,
     ImportStep,
@@ -41,12 +37,6 @@ if TYPE_CHECKING:
     from daemon.interchange.formats import Format, FormatReader
     from daemon.sources.reading import SourceReading
 
-logger = logging.getLogger(__name__)
-
-_CHUNK_BYTES: Final = 256 * 1024
-_PART_BYTES: Final = 64 * 1024
-_STALL_SECONDS: Final = 15.0
-"""A client that reads nothing for this time is disconnected if it is in the way."""
 _MAX_LOG_BYTES: Final = 32 * 1024 * 1024
 """The snapshot of an export keeps SQLite from shortening its write-ahead log. Below
 this size the client may wait: perhaps a person types a passphrase for `gpg`."""
@@ -287,44 +277,14 @@ def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
     return SourceReading(options, call.service.wall_ms, request)
 
 
-async def _send(
-    request: web.Request,
-    response: web.StreamResponse,
-    chunk: bytes,
-    is_in_the_way: Callable[[], bool],
-) -> None:
-    """Send a part of a file; end it if the client stops reading and is in the way."""
-    for start in range(0, len(chunk), _PART_BYTES):
-        part = chunk[start : start + _PART_BYTES]
-        writing = asyncio.ensure_future(response.write(part))
-        try:
-            while not (await asyncio.wait({writing}, timeout=_STALL_SECONDS))[0]:
-                if is_in_the_way():
-                    _disconnect(request)
-            await writing
-        finally:
-            writing.cancel()
-
-
-def _disconnect(request: web.Request) -> NoReturn:
-    logger.warning(
-        "%s ended: its client read nothing for %d seconds; it can ask again",
-        request.path,
-        _STALL_SECONDS,
-    )
-    if request.transport is not None:
-        request.transport.abort()
-    message = "the client stopped reading"
-    raise ConnectionError(message)
-
-
 @route("GET /v1/export", "Export the whole graph as a file", {200: "application/*"})
 async def get_export(call: Call, query: FormatQuery) -> web.StreamResponse:
     """Return the whole graph, as it is now, as a file."""
     log = call.service.home / f"{DATABASE_NAME}-wal"
 
-    def is_log_large() -> bool:
-        return log.exists() and log.stat().st_size >= _MAX_LOG_BYTES
+    def is_in_the_way() -> bool:
+        is_log_large = log.exists() and log.stat().st_size >= _MAX_LOG_BYTES
+        return is_log_large or call.service.exports.is_awaited
 
     service = call.service
     file_format = await asyncio.to_thread(_load_format, query.format)
@@ -335,42 +295,10 @@ async def get_export(call: Call, query: FormatQuery) -> web.StreamResponse:
             f' filename="fractality{file_format.suffix}"',
         }
     )
-    snapshot, files = service.snapshot(), AttachmentsInThreads(service.files)
-    with snapshot:
-        chunks = file_format.write(_Exported(snapshot, files))
-        # Only one thread at a time may use the snapshot, so each chunk is awaited.
-        chunk = await asyncio.to_thread(next, chunks, None)
-        await response.prepare(call.request)
-        while chunk is not None:
-            await _send(call.request, response, chunk, is_log_large)
-            chunk = await asyncio.to_thread(next, chunks, None)
+    files = AttachmentsInThreads(service.files)
+    async with service.exports.taken(call.request):
+        with service.snapshot() as snapshot:
+            chunks = file_format.write(_Exported(snapshot, files))
+            await send_chunks(call.request, response, chunks, is_in_the_way)
     await response.write_eof()
     return response
-
-
-@route(
-    "GET /v1/backup",
-    "Get an encrypted backup of this device",
-    {200: "application/octet-stream"},
-)
-async def get_backup(call: Call) -> web.StreamResponse:
-    """Return a verified backup, which can be opened with the person's 24 words."""
-    service = call.service
-
-    def opened(replica: Replica) -> IO[bytes]:
-        return back_up(replica, service.home, service.wall_ms())
-
-    async with service.backups.lock:
-        with await service.owner.run(opened) as file:
-            response = web.StreamResponse(
-                status=HTTPStatus.OK,
-                headers={"Content-Type": "application/octet-stream"},
-            )
-            response.content_length = os.fstat(file.fileno()).st_size
-            await response.prepare(call.request)
-            while chunk := await asyncio.to_thread(file.read, _CHUNK_BYTES):
-                # Other backups wait for this one.
-                await _send(call.request, response, chunk, lambda: True)
-            await response.write_eof()
-            await asyncio.to_thread(note_backup, service.home)
-            return response

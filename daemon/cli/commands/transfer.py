@@ -1,4 +1,4 @@
-"""Commands that import, export and back up whole graphs."""
+"""Commands that import and export whole graphs."""
 
 import contextlib
 import glob
@@ -21,10 +21,9 @@ from daemon.cli.asking import confirm, with_source
 from daemon.cli.exits import Exit
 from daemon.cli.import_report import ImportReport, print_failures
 from daemon.cli.importable import Importable, open_importable
-from daemon.cli.output import hint, print_json
+from daemon.cli.output import print_json
 from daemon.cli.progress import ProgressBar, counted, progress
 from daemon.cli.session import Session, pass_session
-from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line, size
 from daemon.client import AnswerError, ApiAnswer, Client, ProblemError
 from daemon.interchange.chunks import gathered
@@ -283,27 +282,6 @@ class _CountedAnswer(msgspec.Struct, frozen=True):
         content = self.answer.read(count)
         self.bar.add_bytes(len(content))
         return content
-
-
-@click.command(short_help="Write an encrypted backup.")
-@click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
-@click.option("--force", is_flag=True, help="Replace the file if it exists.")
-@pass_session
-def backup(session: Session, file: Path, *, force: bool) -> None:
-    """Write an encrypted backup of this device to FILE.
-
-    To restore it, you need your 24 words: fractality restore FILE
-    """
-    from daemon.home.home import FILES_NAME  # slow, and other commands do not need it
-
-    client = session.client()
-    refuse_existing(file, force=force)
-    with client.stream("/v1/backup") as answer:
-        written = save_answer(answer, file, "Backing up")
-    print_saved(session, file, written, "Backed up to")
-    if not session.as_json and items(client.get("/v1/files", {"limit": 1})):
-        folder = safe_line(session.home / FILES_NAME)
-        hint(f"The attachments are not in it. To have them, too, copy {folder}.")
 
 
 def refuse_existing(target: Path, *, force: bool) -> None:

@@ -3,11 +3,11 @@
 import sys
 from typing import Final
 
-from daemon.api.graph import transfer
+from daemon.api import streaming
 from daemon.cli import main
 
 PROGRAM: Final = (sys.executable, "-m", "tests.support.daemons.impatient_program")
 
 if __name__ == "__main__":
-    vars(transfer)["_STALL_SECONDS"] = 2.0
+    vars(streaming)["_STALL_SECONDS"] = 2.0
     main()
