@@ -1,6 +1,6 @@
 """Writes and opens backups: a whole store in one file, encrypted by the 24 words.
 
-Specification: docs/backup.md. Rules of this file:
+Specification: docs/protocol/backup.md. Rules of this file:
 
 1. A backup never has the private keys of the device: a restored backup is a new device.
 2. A new backup is written beside its place, read back and compared. Only then it gets
@@ -42,7 +42,7 @@ MAGIC: Final = b"fractality backup 1\n"
 TRAILER_BYTES: Final = len(MAGIC) + 2 * hashlib.sha256().digest_size
 _CHUNK_BYTES: Final = 1024 * 1024
 _SEAL_LABEL: Final = b"fractality/1 backup seal\0"
-_DAMAGED: Final = (
+NOT_A_BACKUP: Final = (
     "This file is not a complete backup: it was cut short or changed after it was"
     " written, or it is something else. Nothing was changed. Try another copy."
 )
@@ -92,7 +92,7 @@ def open_backup(file: Path, key: bytes) -> Iterator[Connection]:
     Raises `DamagedError`, or `WrongKeyError` if `key` belongs to another person.
     """
     with _file_errors(), file.open("rb") as content:
-        _verify_seal(content, key)
+        verify_seal(content, key)
     with store_errors():
         connection = connect(file, key, is_read_only=True)
     with closing(connection):
@@ -108,7 +108,15 @@ def read_record(connection: Connection) -> BackupRecord:
     try:
         return msgspec.msgpack.decode(b"" if row is None else row[0], type=BackupRecord)
     except (msgspec.DecodeError, UnicodeDecodeError):
-        raise DamagedError(_DAMAGED) from None
+        raise DamagedError(NOT_A_BACKUP) from None
+
+
+def forget_access(connection: Connection) -> None:
+    """Delete browsers, programs and phones: they have access to one device only."""
+    connection.execute(
+        "DELETE FROM browser; DELETE FROM program; DELETE FROM program_use;"
+        " DELETE FROM setting WHERE name GLOB 'phone*'"
+    )
 
 
 @contextmanager
@@ -167,11 +175,7 @@ def _complete(
         copy.pragma("secure_delete", 1)
         with copy:
             copy.execute("DELETE FROM setting WHERE name = 'identity'")
-            # Browsers, programs and phones have access to this device only.
-            copy.execute(
-                "DELETE FROM browser; DELETE FROM program; DELETE FROM program_use;"
-                " DELETE FROM setting WHERE name GLOB 'phone*'"
-            )
+            forget_access(copy)
             copy.execute(
                 "INSERT INTO setting (name, value) VALUES ('backup', ?)",
                 (msgspec.msgpack.encode(record),),
@@ -216,7 +220,7 @@ def _seal(target: Path, key: bytes) -> None:
         platform.flush(file.fileno())
 
 
-def _verify_seal(file: IO[bytes], key: bytes) -> None:
+def verify_seal(file: IO[bytes], key: bytes) -> None:
     """Raise `DamagedError` for a changed byte, `WrongKeyError` for another's key."""
     size = file.seek(0, os.SEEK_END) - TRAILER_BYTES
     file.seek(0)
@@ -225,7 +229,7 @@ def _verify_seal(file: IO[bytes], key: bytes) -> None:
     trailer = file.read()
     summed.update(trailer[: len(expected)])
     if not trailer.startswith(MAGIC) or trailer[len(expected) :] != summed.digest():
-        raise DamagedError(_DAMAGED)
+        raise DamagedError(NOT_A_BACKUP)
     if not hmac.compare_digest(trailer[: len(expected)], expected):
         message = (
             "These are not the 24 words of the person who made this backup. Nothing"

@@ -1,19 +1,26 @@
 """Restores a backup: makes the store of a new device from it.
 
-Rule: the new device does not continue anything of the former one. The former device's
-envelopes and energies keep its name, and the new device begins at zero with a new
-client id. Two devices that both continued under one name would diverge unnoticed.
+Rules of this file:
+
+1. The new device does not continue anything of the former one. The former device's
+   envelopes and energies keep its name, and the new device begins at zero with a new
+   client id. Two devices that both continued under one name would diverge unnoticed.
+2. Whatever would act outside the home is paused. The restore may be a trial, and the
+   folders may be older copies. This is done here and not when a backup is written, so
+   that it holds for the backups of all releases.
 """
 
 from pathlib import Path
 from typing import Final
+
+from msgspec.structs import replace
 
 from crdt.ids import DeviceId, format_id
 from crdt.keys.crypto import device_id
 from crdt.keys.identity import Identity, encode_identity
 from crdt.read_model import stream_archive
 from crdt.read_model.past.past_blocks import unpack_all
-from crdt.replica.backup import BackupRecord, read_record
+from crdt.replica.backup import BackupRecord, forget_access, read_record
 from crdt.store.database import (
     DATABASE_NAME,
     Connection,
@@ -25,6 +32,19 @@ from crdt.store.database import (
 )
 from crdt.store.devices import OWN_DEVICE, device_number
 from crdt.store.journal import read_totals, write_totals
+from crdt.store.settings import (
+    read_folders,
+    read_schedule,
+    write_folders,
+    write_pause,
+    write_schedule,
+    write_waiting_joins,
+)
+from crdt.store.sources.notes_folders import (
+    delete_notes_folder,
+    read_notes_folders,
+    write_notes_folder,
+)
 from crdt.vectors import EMPTY_CHAIN
 
 _NAMING_DEVICES: Final = (
@@ -62,6 +82,24 @@ def create_store_from_backup(
             _hand_over(database.writer, read_record(backup), identity, commit)
             stream_archive.copy_out_of_backup(database.writer, folder)
         database.acknowledge(commit)
+
+
+def pause_outside(connection: Connection) -> None:
+    """Pause all that a restored store would do outside its home."""
+    with store_errors(), connection:
+        write_pause(connection, is_paused=True)
+        shared = read_folders(connection)
+        write_folders(connection, [replace(each, access="none") for each in shared])
+        for number, folder in read_notes_folders(connection).items():
+            # What was agreed there would make old files look like new edits.
+            delete_notes_folder(connection, number)
+            paused = replace(folder, is_paused=True, is_joining=True, is_restored=True)
+            write_notes_folder(connection, paused, number)
+        if (schedule := read_schedule(connection)) is not None:
+            write_schedule(connection, replace(schedule, is_paused=True))
+        # They are sent to relays in spite of a pause.
+        write_waiting_joins(connection, ())
+        forget_access(connection)
 
 
 def _hand_over(

@@ -1,7 +1,7 @@
 """Stores how this device synchronises: addresses, shared folders, and a pause."""
 
 from collections.abc import Mapping, Sequence
-from typing import Final, TypeAlias
+from typing import Final, Literal, TypeAlias
 
 import apsw
 import msgspec
@@ -55,6 +55,9 @@ class SharedFolder(msgspec.Struct, frozen=True, array_like=True):
     path: str
     mount: str | None
     """Where the disk of the folder is mounted, if it can be taken away."""
+    access: Literal["write", "read", "none"] = "write"
+    """A recovered device only reads it and a restored one leaves it alone, until the
+    person adds it again."""
 
 
 def read_folders(connection: apsw.Connection) -> tuple[SharedFolder, ...]:
@@ -72,6 +75,33 @@ def write_folders(connection: apsw.Connection, folders: Sequence[SharedFolder]) 
         "INSERT OR REPLACE INTO setting (name, value) VALUES ('folders', ?)",
         (msgspec.msgpack.encode(folders),),
     )
+
+
+class StoredSchedule(msgspec.Struct, frozen=True, array_like=True):
+    """The folder for daily backups, as the store has it so that a backup names it."""
+
+    path: str
+    is_paused: bool = False
+    """Whether it is that of the device from whose backup this one was made."""
+
+
+def read_schedule(connection: apsw.Connection) -> StoredSchedule | None:
+    """Return the folder for daily backups, None if there is none."""
+    query = "SELECT value FROM setting WHERE name = 'backup schedule'"
+    row = connection.execute(query).fetchone()
+    return None if row is None else msgspec.msgpack.decode(row[0], type=StoredSchedule)
+
+
+def write_schedule(
+    connection: apsw.Connection, schedule: StoredSchedule | None
+) -> None:
+    """Replace the folder for daily backups, in the caller's transaction."""
+    connection.execute("DELETE FROM setting WHERE name = 'backup schedule'")
+    if schedule is not None:
+        connection.execute(
+            "INSERT INTO setting (name, value) VALUES ('backup schedule', ?)",
+            (msgspec.msgpack.encode(schedule),),
+        )
 
 
 class PeerNotes(msgspec.Struct, frozen=True, array_like=True):

@@ -149,5 +149,5 @@ async def resume_notes_folder(call: Call, body: NotesFolderResumption) -> web.Re
     folders = call.service.notes_folders
     report = await folders.pause(body.path, is_paused=False)
     if body.deleted is not None:
-        report = await folders.answer(body.path, are_deleted=body.deleted)
+        report = await folders.answer(report.path, are_deleted=body.deleted)
     return json_response(notes_folder_document(call, report))

@@ -264,6 +264,27 @@ class Attachments(RunningPart):
             if each is not None and (wanted := each.wanted) is not None
         ]
 
+    async def lacking(self, files: Iterable[FileHash]) -> list[FileHash]:
+        """Return those of some files that are not here, unless `tidy` would drop them.
+
+        Raises a `StoreError` while attachments cannot be used.
+        """
+        await self._wait_begun()
+        others, is_kept = self._deps.others(), self.exchange.copies.is_kept
+        return [
+            file
+            for file in files
+            if file not in self.shelf.held
+            and (self._deps.limit is None or not is_kept(file, others))
+        ]
+
+    async def stored_names(self) -> set[str]:
+        """Return the names in the folder `files` that the graph's attachments have."""
+        await self._wait_begun()
+        await self.follow_up()
+        files = list(self.references)
+        return await self.shelf.run(lambda e: {e.path(file).name for file in files})
+
     def held_size(self, file: FileHash) -> int | None:
         """Return the size of a file that is whole here, else None."""
         held = self.shelf.held.get(file)

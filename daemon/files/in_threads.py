@@ -4,7 +4,7 @@ Imports and exports run in threads of their own, as plain generators.
 """
 
 import asyncio
-from collections.abc import Coroutine, Iterable, Iterator
+from collections.abc import Collection, Coroutine, Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
 from typing import Any, Final, TypeVar
@@ -52,6 +52,11 @@ class AttachmentsInThreads:
             self._attachments.shelf.note_used(file.hash)
         else:
             self._attachments.note_added(file)
+
+    def lacking(self, hashes: Collection[str]) -> set[str]:
+        """Return those of some files that should be stored here, and are not."""
+        files = self._wait(self._attachments.lacking([*map(hash_of, hashes)]))
+        return {file.hex() for file in files}
 
     def read(self, hash_: str) -> Iterator[bytes]:
         """Yield the bytes of a file that a node describes, by its hash as text.

@@ -23,7 +23,12 @@ from daemon.devices.mesh import Mesh
 from daemon.faults import logged
 from daemon.folders.exchange import FolderExchange, FolderStanding
 from daemon.folders.mesh_port import MeshPort
-from daemon.folders.report import FolderProgress, FolderReport, explain_folder
+from daemon.folders.report import (
+    FolderProgress,
+    FolderReport,
+    explain_access,
+    explain_folder,
+)
 from daemon.home.upgrade import check_enrolled
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.disk import (
@@ -125,8 +130,9 @@ class Folders(RunningPart):
     def sync_now(self) -> None:
         """Look at every folder now, and write what would wait for more."""
         for each in self._used.values():
-            each.steps.ask()
-            each.inner_steps.ask()
+            if each.folder.access != "none":
+                each.steps.ask()
+                each.inner_steps.ask()
 
     def progress(self) -> list[FolderProgress]:
         """Return how far each folder is with what `sync_now` asked for."""
@@ -143,7 +149,10 @@ class Folders(RunningPart):
         ]
 
     async def add(self, text: str) -> FolderReport:
-        """Use a folder from now on. Raises `InvalidError` or `ConflictError`."""
+        """Use a folder from now on, also one that came back paused.
+
+        Raises `InvalidError` or `ConflictError`.
+        """
 
         def look() -> tuple[SharedFolder, bool]:
             found = checked_folder(Path(text), self._home)
@@ -151,6 +160,9 @@ class Folders(RunningPart):
 
         check_enrolled(self._owner.replica.roster)
         folder, is_writable = await FolderThread(self._clocks.awake_ms)(look)
+        paused = self._used.get(folder.path)
+        if paused is not None and paused.folder.access != "write":
+            await self._end(folder.path)
         if folder.path in self._used:
             message = "This device uses that folder already; nothing was changed."
             raise ConflictError(message)
@@ -162,6 +174,8 @@ class Folders(RunningPart):
             await self._store()
         except BaseException:
             await self._end(folder.path)
+            if paused is not None:
+                self._begin(paused.folder)
             raise
         return self._report(used)
 
@@ -215,11 +229,12 @@ class Folders(RunningPart):
         step = self._inner_step(
             SealedFolder(inner, own_thread, keys, clocks.randomness)
         )
-        loops = (
-            self._keep(used.steps, partial(self._step, used)),
-            self._keep(used.inner_steps, step),
-        )
-        used.tasks = [asyncio.create_task(each) for each in loops]
+        if folder.access != "none":
+            loops = (
+                self._keep(used.steps, partial(self._step, used)),
+                self._keep(used.inner_steps, step),
+            )
+            used.tasks = [asyncio.create_task(each) for each in loops]
         self._used[folder.path] = used
         return used
 
@@ -247,7 +262,8 @@ class Folders(RunningPart):
 
     async def _step(self, used: _Used) -> None:
         used.standing = await used.exchange.step(is_urgent=used.steps.is_wanted)
-        if used.standing.fault is None:
+        fault, only_reads = used.standing.fault, used.folder.access == "read"
+        if fault is None or (only_reads and fault is FolderFault.READ_ONLY):
             used.last_ms = self._clocks.wall_ms()
         self._note_devices()
 
@@ -265,7 +281,7 @@ class Folders(RunningPart):
     def _report(self, used: _Used) -> FolderReport:
         standing, here = used.standing, self._mesh.view.this_device
         present = here.vector, self._mesh.view.holding.roster.fingerprint
-        cause, fix = explain_folder(
+        cause, fix = explain_access(used.folder, standing) or explain_folder(
             standing,
             is_silent=used.thread.waiting_ms > SILENT_MS,
             is_paused=self._mesh.view.is_paused,
@@ -280,4 +296,5 @@ class Folders(RunningPart):
             ),
             cause=cause,
             fix=fix,
+            is_paused=used.folder.access != "write",
         )

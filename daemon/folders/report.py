@@ -5,8 +5,10 @@ from typing import Final
 
 import msgspec
 
+from crdt.store.settings import SharedFolder
 from crdt.vectors import VersionVector
 from daemon.folders.exchange import FolderStanding
+from daemon.home.paused_parts import paused_part
 from daemon.store_and_forward.disk import FolderFault
 
 _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
@@ -53,6 +55,8 @@ class FolderReport(msgspec.Struct, frozen=True):
     """Names of the other devices that use it."""
     cause: str | None
     fix: str | None
+    is_paused: bool = False
+    """Whether this device writes nothing there until the person adds it again."""
 
 
 class FolderProgress(msgspec.Struct, frozen=True):
@@ -69,6 +73,18 @@ class FolderProgress(msgspec.Struct, frozen=True):
     """Whether it counts as not answering."""
     waiting_ms: int
     """How long its disk or network has not answered."""
+
+
+def explain_access(
+    folder: SharedFolder, standing: FolderStanding
+) -> tuple[str, str] | None:
+    """Return why a folder is paused and how to resume it; None if that is no cause."""
+    fix = f"To sync through it: {paused_part('shared_folder', folder.path).command}"
+    if folder.access == "none":
+        return "paused since the restore", fix
+    if folder.access == "read" and standing.fault in {None, FolderFault.READ_ONLY}:
+        return "only read since the recovery: changes of this device are not there", fix
+    return None
 
 
 def explain_folder(

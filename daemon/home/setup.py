@@ -4,7 +4,7 @@ import os
 import secrets
 import socket
 import time
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
@@ -54,9 +54,12 @@ from crdt.store.key_sources import (
     has_store_key,
     set_passphrase,
 )
+from crdt.store.settings import read_folders, read_schedule
+from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.home.config import speaks_english, write_model
 from daemon.home.home import (
     CONFIG_NAME,
+    FILES_NAME,
     has_store,
     hide_from_git,
     locked,
@@ -64,6 +67,7 @@ from daemon.home.home import (
     unfinished_folder,
 )
 from daemon.home.machine_home import provide_credential, read_credential
+from daemon.home.paused_parts import PausedPart, paused_part
 from fractality_client import platform
 
 if TYPE_CHECKING:
@@ -80,12 +84,19 @@ class InitResult(Confidential, frozen=True):
     person: str
     device: str
     key_source: KeySource
+    paused: Sequence[PausedPart] = ()
 
     @classmethod
-    def of(cls, words: str, identity: Identity, source: KeySource) -> Self:
+    def of(
+        cls,
+        words: str,
+        identity: Identity,
+        source: KeySource,
+        paused: Sequence[PausedPart] = (),
+    ) -> Self:
         """Return the report on a device; `words` are empty if they were given."""
         person, device = format_id(identity.person), format_id(identity.device)
-        return cls(words, person, device, source)
+        return cls(words, person, device, source, paused)
 
 
 class Secrets(msgspec.Struct, frozen=True):
@@ -148,35 +159,64 @@ def restore(
     key_source: KeySource | None,
     ask_passphrase: AskPassphrase | None,
     environment: Mapping[str, str] = os.environ,
+    complete: Callable[[Database], None] = lambda _: None,
 ) -> InitResult:
-    """Make a new device in `home` from a backup, for the same person.
+    """Make a new device in `home` from the backup of a store, for the same person.
 
     `words` are the person's 24 words. Before anything is written, it raises
     `InvalidError` if they are no recovery phrase, `WrongKeyError` if they are another
     person's, and `DamagedError` if the backup is damaged. A later failure leaves a home
-    without a store.
+    without a store. `complete` may add to the new store before it is in the home.
     """
-    # These load Yjs, which the other commands here do not wait for.
-    from crdt.replica.restore import create_store_from_backup
-    from crdt.store.legacy_store import LegacyStore
-
     identity = new_device(parse_phrase(words), name)
     with open_backup(file, identity.backup_key()) as backup:
-        legacy = LegacyStore(backup) if is_legacy(backup) else None
-        person = legacy.origin()[0] if legacy else read_record(backup).person_name
-        identity = msgspec.structs.replace(identity, person_name=person)
         make_private(home)
         with locked(home):
             refuse_existing(home)
             key = new_home_key(home, key_source, ask_passphrase, environment)
-            with _moved_on_success(home) as folder:
-                if legacy is None:
-                    create_store_from_backup(backup, folder, key.key, identity)
-                else:
-                    write_converted(legacy, folder, key.key, identity)
-                    unpack_backup(backup, folder)
+            with (
+                _moved_on_success(home) as folder,
+                restored_store(backup, folder, key.key, identity) as database,
+            ):
+                complete(database)
+                paused = paused_parts(database.writer)
+            hide_from_git(home)
             choose_model(home, environment)
-    return InitResult.of("", identity, key.source)
+    return InitResult.of("", identity, key.source, paused)
+
+
+@contextmanager
+def restored_store(
+    backup: Connection, folder: Path, key: bytes, identity: Identity
+) -> Iterator[Database]:
+    """Make the store of a new device in an empty folder, and yield it open."""
+    # These load Yjs, which the other commands here do not wait for.
+    from crdt.replica.restore import create_store_from_backup, pause_outside
+    from crdt.store.legacy_store import LegacyStore
+
+    legacy = LegacyStore(backup) if is_legacy(backup) else None
+    person = legacy.origin()[0] if legacy else read_record(backup).person_name
+    identity = msgspec.structs.replace(identity, person_name=person)
+    if legacy is None:
+        create_store_from_backup(backup, folder, key, identity)
+    else:
+        write_converted(legacy, folder, key, identity)
+        unpack_backup(backup, folder)
+    with Database(folder, key) as database:
+        pause_outside(database.writer)
+        yield database
+
+
+def paused_parts(restored: Connection) -> list[PausedPart]:
+    """Return what is paused in a restored store, in the best order to resume it."""
+    with store_errors():
+        notes, schedule = read_notes_folders(restored).values(), read_schedule(restored)
+        return [
+            paused_part("sync"),
+            *(paused_part("shared_folder", e.path) for e in read_folders(restored)),
+            *(paused_part("notes_folder", each.path) for each in notes),
+            *([paused_part("backup_schedule", schedule.path)] if schedule else ()),
+        ]
 
 
 def write_converted(
@@ -305,6 +345,13 @@ def _moved_on_success(home: Path) -> Iterator[Path]:
     """Yield a folder; its files move into the home if the block ends without error."""
     with unfinished_folder(home) as folder:
         yield folder
+        if (files := folder / FILES_NAME).exists():
+            # One by one: the person may have put attachments into the home already.
+            (home / FILES_NAME).mkdir(mode=0o700, exist_ok=True)
+            for path in list(files.iterdir()):
+                path.replace(home / FILES_NAME / path.name)
+            platform.flush_path(home / FILES_NAME)
+            files.rmdir()
         for path in folder.iterdir():
             platform.flush_path(path)
         # The store itself comes last: with it the home has a device.

@@ -5,6 +5,7 @@ parts that read files are imported when there is a folder.
 """
 
 import asyncio
+import os
 from collections.abc import Callable, Sequence
 from contextlib import AsyncExitStack
 from pathlib import Path
@@ -16,6 +17,7 @@ from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.ids import NodeKey, has_control_characters
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
+from crdt.store.database import Connection
 from crdt.store.sources.notes_folders import (
     NotesFolder,
     delete_notes_folder,
@@ -27,6 +29,7 @@ from daemon.files.in_threads import AttachmentsInThreads
 from daemon.notes_folders.report import NotesFolderReport, report_of, scan_report
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.scan_report import ScanReport
+from fractality_client.platform import quote
 from transport.lifetime import RunningPart
 
 if TYPE_CHECKING:
@@ -63,6 +66,7 @@ class NotesFolders(RunningPart):
         self._clocks = clocks
         self._files = files
         self._used: dict[str, _Used] = {}
+        self._adding = asyncio.Lock()
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Begin with the stored folders."""
@@ -135,18 +139,21 @@ class NotesFolders(RunningPart):
     ) -> NotesFolderReport:
         """Keep a folder in step from now on; `ignore` is added to its ignore file.
 
-        Raises `InvalidError` or `ConflictError`.
+        It takes the place of a restored folder that has its path, or that has its
+        source and is not there. Raises `InvalidError` or `ConflictError`.
         """
         from daemon.notes_folders.folder_checks import checked_folder, write_patterns
         from daemon.notes_folders.sources import sampled_notes, source_of
 
         if source is not None and not is_source_name(source):
             raise InvalidError("source", "must be a short name")
-        known = [each.folder for each in self._used.values()]
+        known = [e.folder for e in self._used.values() if not e.folder.is_restored]
         found = await asyncio.to_thread(
             checked_folder, Path(text), self._home, known, ignore
         )
         self._check_new(found.path)
+        if source is None and found.path in self._used:
+            source = self._used[found.path].folder.source
         if source is None:
             items = await asyncio.to_thread(sampled_notes, found)
             kept = [each.source for each in known]
@@ -160,16 +167,23 @@ class NotesFolders(RunningPart):
             has_new_thoughts=has_new_thoughts,
             is_joining=True,
         )
-        self._check_new(found.path)  # another request may have added it meanwhile
-        number = await self._owner.run(
-            lambda each: each.write_store(lambda c: write_notes_folder(c, folder))
-        )
-        used = _Used(number, folder)
-        self._begin(used)
+        async with self._adding:
+            self._check_new(found.path)  # another request may have added it meanwhile
+            gone = await asyncio.to_thread(_replaced, [*self._used.values()], folder)
+
+            def store(connection: Connection) -> int:
+                for each in gone:
+                    delete_notes_folder(connection, each.number)
+                return write_notes_folder(connection, folder)
+
+            used = _Used(await self._owner.run(lambda e: e.write_store(store)), folder)
+            for each in gone:
+                self._used.pop(each.folder.path, None)
+            self._begin(used)
         return report_of(folder, used.kept)
 
     def _check_new(self, path: str) -> None:
-        if path in self._used:
+        if path in self._used and not self._used[path].folder.is_restored:
             message = "This device keeps that folder in step already."
             raise ConflictError(message)
 
@@ -187,6 +201,8 @@ class NotesFolders(RunningPart):
     async def pause(self, path: str, *, is_paused: bool) -> NotesFolderReport:
         """Stop to follow a folder, or go on. Raises `NotFoundError`."""
         used = await self._find(path)
+        if used.folder.is_restored and not is_paused:
+            return await self._add_restored(used.folder)
         if used.folder.is_paused != is_paused:
             await self._end(used)
             stored = await self._owner.run(lambda e: e.read_store(read_notes_folders))
@@ -199,6 +215,19 @@ class NotesFolders(RunningPart):
             )
             self._begin(used)
         return report_of(used.folder, used.kept)
+
+    async def _add_restored(self, folder: NotesFolder) -> NotesFolderReport:
+        """Add a folder anew: this may be another machine, and it an older copy."""
+        if not await asyncio.to_thread(os.path.isdir, folder.path):
+            command = f"fractality folder add FOLDER --source {quote(folder.source)}"
+            message = (
+                "The folder is not there, so it stays paused. Connect its disk, or"
+                f" name a folder for these notes, which may be a new one: {command}"
+            )
+            raise ConflictError(message)
+        return await self.add(
+            folder.path, folder.source, has_new_thoughts=folder.has_new_thoughts
+        )
 
     async def answer(self, path: str, *, are_deleted: bool) -> NotesFolderReport:
         """Say what happened to notes whose files are gone. Raises `NotFoundError`."""
@@ -241,6 +270,21 @@ class NotesFolders(RunningPart):
         """Run a task for the thread of a folder."""
         asked = asyncio.run_coroutine_threadsafe(self._owner.run(task), self._loop)
         return asked.result()
+
+
+def _replaced(known: Sequence[_Used], new: NotesFolder) -> list[_Used]:
+    """Return the restored folders whose place a new one takes; this asks the disk."""
+    return [
+        each
+        for each in known
+        if each.folder.is_restored
+        and (
+            os.path.realpath(each.folder.path) == new.path
+            or (
+                each.folder.source == new.source and not os.path.isdir(each.folder.path)
+            )
+        )
+    ]
 
 
 def is_source_name(name: str) -> bool:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from crdt.store.sources.notes_folders import NotesFolder
+from daemon.home.paused_parts import paused_part
 from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.store_and_forward.disk import FolderFault
 from daemon.store_and_forward.scan_report import ScanReport
@@ -74,6 +75,8 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     """Notes that are in step, but have something to mend."""
     cause: str | None
     fix: str | None
+    is_restored: bool = False
+    """Whether it is paused because it came from a backup."""
 
 
 def scan_report(
@@ -112,12 +115,16 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
         remarks={} if kept is None else kept.remarks,
         cause=cause,
         fix=fix,
+        is_restored=folder.is_restored,
     )
 
 
 def _trouble(
     folder: NotesFolder, kept: "KeptFolder | None"
 ) -> tuple[str | None, str | None]:
+    if folder.is_restored:
+        command = paused_part("notes_folder", folder.path).command
+        return "paused since the restore", f"To keep it in step: {command}"
     if kept is None:
         return "paused on this device", "'fractality folder resume' goes on."
     fault = kept.fault

@@ -11,6 +11,8 @@ from pathlib import Path
 from secrets import token_bytes
 from typing import Final
 
+from msgspec.structs import replace
+
 from crdt.keys.crypto import PersonKeys
 from crdt.keys.identity import Identity
 from crdt.store.settings import SharedFolder
@@ -91,7 +93,8 @@ def _not_given(
 async def _ask_folder(
     folder: SharedFolder, person: PersonKeys, identity: Identity
 ) -> FoundStatements:
-    """Return what is in a folder. The new device will sync through it, too."""
+    """Return what is in a folder. The new device will go on reading it."""
+    folder = replace(folder, access="read")
     sealed = SealedFolder(
         files_of(folder),
         FolderThread(lambda: time.monotonic_ns() // 1_000_000),

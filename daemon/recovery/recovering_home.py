@@ -20,6 +20,7 @@ from daemon.home.home_exchange import (
     mark_joined,
     write_device,
 )
+from daemon.home.paused_parts import paused_part
 from daemon.home.setup import (
     AskPassphrase,
     InitResult,
@@ -69,7 +70,8 @@ async def recover_home(
             mark_joined(home)
         install_joined_device(home)
         choose_model(home, environment)
-    return InitResult.of("", identity, key.source)
+    paused = [paused_part("shared_folder", each.path) for each in found.folders]
+    return InitResult.of("", identity, key.source, paused)
 
 
 def _chosen(found: Sequence[Membership], space: SpaceId | None) -> Membership:

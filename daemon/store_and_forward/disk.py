@@ -48,7 +48,9 @@ class FolderFaultError(FractalityError):
 class FolderFiles:
     """The files of one folder. All methods block."""
 
-    def __init__(self, path: Path, mount: Path | None, inner: str = "") -> None:
+    def __init__(
+        self, path: Path, mount: Path | None, inner: str = "", *, may_write: bool = True
+    ) -> None:
         """Use `path`. If it is on a disk that is mounted at `mount`, only then.
 
         With `inner`, use the folder of this name in it, which is made if need be.
@@ -56,13 +58,14 @@ class FolderFiles:
         self._path = path / inner
         self._mount = mount
         self._is_inner = bool(inner)
+        self._may_write = may_write
 
     def sizes(self) -> dict[str, int]:
         """Return the size of each file in bytes."""
         if self._mount is not None and not os.path.ismount(self._mount):
             # An empty folder stays where a stick was: nothing may be written there.
             raise FolderFaultError(FolderFault.ABSENT)
-        if self._is_inner:
+        if self._is_inner and self._may_write:
             with _faults(FolderFault.READ_ONLY):
                 self._path.mkdir(exist_ok=True)
         found = dict[str, int]()
@@ -90,6 +93,7 @@ class FolderFiles:
 
         Carriers do not take files with names like that of the temporary one.
         """
+        self._check_writable()
         temporary = self._path / f"~{name}.tmp"
         with _faults(FolderFault.READ_ONLY):
             try:
@@ -114,8 +118,13 @@ class FolderFiles:
 
     def delete(self, name: str) -> None:
         """Delete a file, if it is there."""
+        self._check_writable()
         with _faults(FolderFault.READ_ONLY):
             (self._path / name).unlink(missing_ok=True)
+
+    def _check_writable(self) -> None:
+        if not self._may_write:
+            raise FolderFaultError(FolderFault.READ_ONLY)
 
 
 @contextmanager
@@ -166,7 +175,8 @@ def files_of(folder: SharedFolder, inner: str = "") -> FolderFiles:
     With `inner`, return those of the folder of this name in it.
     """
     mount = None if folder.mount is None else Path(folder.mount)
-    return FolderFiles(Path(folder.path), mount, inner)
+    may_write = folder.access == "write"
+    return FolderFiles(Path(folder.path), mount, inner, may_write=may_write)
 
 
 class FolderThread:

@@ -34,6 +34,8 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     is_paused: bool = False
     is_joining: bool = False
     """Whether its files were never looked at, so that they may be an old copy."""
+    is_restored: bool = False
+    """Whether it came from a backup; it is paused then, and nothing is agreed there."""
 
 
 YOUNG: Final = -1

@@ -24,6 +24,9 @@ class FolderDocument(msgspec.Struct, frozen=True):
     """The reason why it is not in step, for people."""
     fix: str | None
     """What a person can do about it."""
+    paused: bool = False
+    """Whether it came back by a restore or a recovery, and nothing is written there.
+    To add it again resumes it."""
 
 
 class FolderList(msgspec.Struct, frozen=True):
@@ -48,6 +51,7 @@ def folder_document(report: FolderReport) -> FolderDocument:
         devices=list(report.devices),
         cause=report.cause,
         fix=report.fix,
+        paused=report.is_paused,
     )
 
 

@@ -149,7 +149,7 @@ def pause(session: Session, path: Path | None) -> None:
 )
 @pass_session
 def resume(session: Session, path: Path | None, *, deleted: bool | None) -> None:
-    """Go on with the folder PATH after a pause, or after many files were gone."""
+    """Go on with the folder PATH after a pause, a restore, or many lost files."""
     asked = {"path": _chosen(session, path), "deleted": deleted}
     _change(session, "resume", asked, "is kept in step again")
 
@@ -184,7 +184,7 @@ def print_why_notes_folder(found: Document) -> None:
     if found["cause"]:
         fields.append(("cause", safe_line(found["cause"])))
     if found["fix"]:
-        fields.append(("to do", safe_line(found["fix"])))
+        fields.append(("to do", pasteable(safe_line(found["fix"]))))
     lists = {"left out": found["left_out"], "remarks": found.get("remarks")}
     for title, reasons in lists.items():
         if reasons:

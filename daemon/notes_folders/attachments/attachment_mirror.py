@@ -6,10 +6,11 @@ Rules of this file:
 2. It appears under its name only when all of its bytes are here and checked.
 3. If many files are gone or empty at once, none is passed on before the person answers.
 4. Ignored files are treated as `ignored_notes` says of notes.
+5. If the store lacks the bytes of a file that lies here, it gets them from that file.
 """
 
 import hashlib
-from collections.abc import Callable, Iterable, Iterator, Set
+from collections.abc import Callable, Collection, Iterable, Iterator, Set
 from contextlib import contextmanager, suppress
 from typing import Final, Protocol
 
@@ -68,6 +69,9 @@ class FileBytes(Protocol):
 
     def read(self, hash_: str) -> Iterator[bytes]:
         """Yield the bytes of a file, or raise `NotFoundError`."""
+
+    def lacking(self, hashes: Collection[str]) -> Set[str]:
+        """Return those of some files that should be stored here, and are not."""
 
 
 class AttachmentMirror:
@@ -199,6 +203,9 @@ class AttachmentMirror:
         self._graph.joined()
         self._agreed.touched = {*self._graph.all_keys(), *self._agreed.files}
         self._must_look = True
+        agreed = self._agreed.files.values()
+        lacking = self._bytes.lacking([each.hash for each in agreed])
+        self.files_changed(each.path for each in agreed if each.hash in lacking)
 
     def _join(self) -> None:
         """Agree on the files of an old copy, so that each follows its node."""
@@ -376,7 +383,12 @@ class AttachmentMirror:
         is_other = agreed is not None and node is not None and node.key != agreed.node
         known = None if agreed is None or is_other else agreed.hash
         has_node = None if node is None else node.hash
-        match todo(known, file, has_node, () if node is None else node.before):
+        what = todo(known, file, has_node, () if node is None else node.before)
+        # Also before a removal: the trash has the node, and this may be the last copy.
+        is_of_node = what in {Todo.AGREE, Todo.REMOVE_FILE}
+        if is_of_node and mark and file and self._bytes.lacking([file]):
+            self._bytes.add(self._disk.chunks(path, mark), media_type_of(path))
+        match what:
             case Todo.AGREE if node and mark:
                 self._agreed.agree(AgreedFile(node.key, path, mark, node.hash))
             case Todo.FORGET if agreed:

@@ -244,6 +244,10 @@ class Bytes:
             WantedFile(FileHash(digest), len(content), digest), media_type
         )
 
+    def lacking(self, hashes):
+        """Return the files that no device has."""
+        return set(hashes) - self.files.keys()
+
     def read(self, hash_: str) -> Iterator[bytes]:
         """Yield the first half of a file, and the second one if it can be had."""
         content = self.files[hash_]

@@ -162,7 +162,7 @@ def _print_why(device: Document, own_version: str | None) -> None:
     if device["cause"]:
         fields.append(("cause", safe_line(device["cause"])))
     if device["fix"]:
-        fields.append(("to do", safe_line(device["fix"])))
+        fields.append(("to do", pasteable(safe_line(device["fix"]))))
     print_fields(fields, indent=2)
 
 
@@ -187,7 +187,7 @@ def _print_why_folder(folder: Document) -> None:
     if folder["cause"]:
         fields.append(("cause", safe_line(folder["cause"])))
     if folder["fix"]:
-        fields.append(("to do", safe_line(folder["fix"])))
+        fields.append(("to do", pasteable(safe_line(folder["fix"]))))
     print_fields(fields, indent=2)
 
 
