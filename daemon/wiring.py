@@ -590,4 +590,5 @@ def _backups(store: _Store) -> BackupSchedule:
         home,
         lambda folder, lock: ScheduledBackups(folder, home, device, store.owner, lock),
         lambda name: change_settings(home, store.read_config, {"backup_folder": name}),
+        store.owner,
     )

@@ -11,10 +11,18 @@ from aiohttp import web
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import check_connected, send_chunks
+from daemon.home.backup_archive import STORE_MEMBER, attachment_chunks, member_chunks
 from daemon.interchange.timestamps import format_time
 from daemon.operations.backups import back_up, backed_up_ms, note_backup
 
 _CHUNK_BYTES: Final = 256 * 1024
+
+
+class BackupQuery(shapes.NoQuery, frozen=True):
+    """What a backup contains."""
+
+    attachments: bool = False
+    """Whether it is a tar file that has the attachments, too."""
 
 
 class BackupFolder(shapes.Request, frozen=True):
@@ -32,7 +40,11 @@ class ScheduleDocument(msgspec.Struct, frozen=True):
     backed_up_at: str | None
     """When the last backup was made, by schedule or not."""
     cause: str | None
-    """Why the folder has no backup of today."""
+    """Why the folder has no backup of today, or lacks attachments."""
+    paused_folder: str | None = None
+    """The folder of the device from whose backup this one was restored."""
+    attachments_elsewhere: int = 0
+    """How many attachments this device lacks, and so its backups, too."""
 
 
 @route(
@@ -40,7 +52,7 @@ class ScheduleDocument(msgspec.Struct, frozen=True):
     "Get an encrypted backup of this device",
     {200: "application/octet-stream"},
 )
-async def get_backup(call: Call) -> web.StreamResponse:
+async def get_backup(call: Call, query: BackupQuery) -> web.StreamResponse:
     """Return a verified backup, which can be opened with the person's 24 words."""
     service = call.service
     response = web.StreamResponse(headers={"Content-Type": "application/octet-stream"})
@@ -49,10 +61,16 @@ async def get_backup(call: Call) -> web.StreamResponse:
         with await service.owner.run(
             lambda replica: back_up(replica, service.home, service.wall_ms())
         ) as file:
-            response.content_length = os.fstat(file.fileno()).st_size
-            chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
+            if query.attachments:
+                chunks = member_chunks(STORE_MEMBER, file)
+            else:
+                response.content_length = os.fstat(file.fileno()).st_size
+                chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
             # Other backups wait for this one.
             await send_chunks(call.request, response, chunks, lambda: True)
+    if query.attachments:
+        chunks = attachment_chunks(service.home)
+        await send_chunks(call.request, response, chunks, lambda: False)
     await response.write_eof()
     await asyncio.to_thread(note_backup, service.home)
     return response
@@ -80,4 +98,10 @@ async def put_schedule(call: Call, body: BackupFolder) -> web.Response:
 def _schedule(call: Call) -> web.Response:
     backups, last_ms = call.service.backups, backed_up_ms(call.service.home)
     last = None if last_ms is None else format_time(last_ms)
-    return json_response(ScheduleDocument(backups.folder, last, backups.cause))
+    files = call.service.files
+    lacking = sum(files.held_size(each) is None for each in files.references)
+    return json_response(
+        ScheduleDocument(
+            backups.folder, last, backups.cause, backups.paused_folder, lacking
+        )
+    )

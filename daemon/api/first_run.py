@@ -4,7 +4,7 @@ They are served with the others once there is a device, too. Then `GET` says so,
 others refuse.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from http import HTTPStatus
 from typing import Annotated, Final
@@ -28,6 +28,8 @@ from daemon.first_run.first_run import (
     SetupState,
     ready_status,
 )
+from daemon.first_run.restoring import FoundAttachments
+from daemon.home.paused_parts import PausedPart
 from daemon.home.setup import InitResult, machine_name
 from daemon.pairing.afar import parse_place
 from daemon.pairing.joining import PairingLostError
@@ -130,6 +132,10 @@ class MadeDocument(msgspec.Struct, frozen=True):
     person: str
     device: str
     key_source: KeySource
+    paused: Sequence[PausedPart] = ()
+    """What came back paused, after a restore or a recovery."""
+    attachments: FoundAttachments | None = None
+    """What a restored backup had of its attachments."""
 
 
 @route(
@@ -204,7 +210,11 @@ async def restore_backup(call: Call, body: RestoreContent) -> web.Response:
     """Make a new device from a backup."""
     wishes, first_run = body.wishes(), _first_run(call)
     with _words_explained():
-        return _made(await first_run.restore(body.file, body.words, wishes))
+        made, found = await first_run.restore(body.file, body.words, wishes)
+    document = MadeDocument(
+        made.person, made.device, made.key_source, made.paused, found
+    )
+    return json_response(document, HTTPStatus.CREATED)
 
 
 @route(
@@ -243,5 +253,6 @@ def _words_explained() -> Iterator[None]:
 
 
 def _made(made: InitResult | JoinResult) -> web.Response:
-    document = MadeDocument(made.person, made.device, made.key_source)
+    paused = made.paused if isinstance(made, InitResult) else ()
+    document = MadeDocument(made.person, made.device, made.key_source, paused)
     return json_response(document, HTTPStatus.CREATED)

@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from http import HTTPStatus
 from typing import Any, Final
 
@@ -27,6 +27,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import watch_connection
 from daemon.devices.report import DeviceReport
 from daemon.home.config import ConfigError
+from daemon.home.paused_parts import PausedPart, paused_part
 from daemon.interchange.timestamps import format_time
 from daemon.operations.backups import backed_up_ms
 from daemon.owner.event_log import EventsLost
@@ -100,6 +101,8 @@ class Status(msgspec.Struct, frozen=True):
     """What the person still has to do after an upgrade, in sentences."""
     other_versions: list[str]
     """The keys of up to 100 nodes that have what could not be merged."""
+    paused: Sequence[PausedPart] = ()
+    """What waits since a restore or a recovery, and sync whenever it is paused."""
 
 
 class Health(msgspec.Struct, frozen=True):
@@ -157,9 +160,24 @@ async def get_status(call: Call) -> web.Response:
                 *service.devices.steps_after_upgrade([c.name for c in circles]),
                 *service.text_links.upgrade.advice,
             ],
+            paused=list(_paused(call)),
             other_versions=[node.key for node in others],
         )
     )
+
+
+def _paused(call: Call) -> Iterator[PausedPart]:
+    service = call.service
+    if service.devices.is_paused:
+        yield paused_part("sync")
+    for shared in service.peering.folders.reports():
+        if shared.is_paused:
+            yield paused_part("shared_folder", shared.path)
+    for notes in service.notes_folders.reports():
+        if notes.is_restored:
+            yield paused_part("notes_folder", notes.path)
+    if service.backups.paused_folder is not None:
+        yield paused_part("backup_schedule", service.backups.paused_folder)
 
 
 def _space_status(call: Call) -> SpaceStatus:

@@ -66,7 +66,7 @@ SECTIONS: Final = {
         "export": "transfer.export",
         "folder": "notes_folders.folder",
         "backup": "backups.backup",
-        "restore": "device.restore",
+        "restore": "backups.restore",
     },
     "Devices": {
         "pair": "devices.pairing.pair",

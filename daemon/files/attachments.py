@@ -278,13 +278,6 @@ class Attachments(RunningPart):
             and (self._deps.limit is None or not is_kept(file, others))
         ]
 
-    async def stored_names(self) -> set[str]:
-        """Return the names in the folder `files` that the graph's attachments have."""
-        await self._wait_begun()
-        await self.follow_up()
-        files = list(self.references)
-        return await self.shelf.run(lambda e: {e.path(file).name for file in files})
-
     def held_size(self, file: FileHash) -> int | None:
         """Return the size of a file that is whole here, else None."""
         held = self.shelf.held.get(file)

@@ -6,9 +6,10 @@ own: nothing is ever sealed twice under one key, also if a file is fetched again
 
 import hashlib
 import os
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Final, Self
+from typing import IO, Final, Self
 
 from crdt.errors import DamagedError, ForgedError
 from crdt.keys.crypto import derive, open_once, seal_once
@@ -64,7 +65,7 @@ class SealedFile:
             if head[: len(MAGIC)] != MAGIC:
                 raise _damaged()
             opened.key = derive(key, _KEY_LABEL, salt=head[len(MAGIC) : start])
-            plain = opened._opened(_HEAD_INDEX, head[start:])
+            plain = opened.opened(_HEAD_INDEX, head[start:])
         except (OSError, DamagedError):
             opened.close()
             raise
@@ -86,7 +87,7 @@ class SealedFile:
     def read_piece(self, index: int) -> bytes:
         """Return a piece; raise `DamagedError` if it is not there as it was written."""
         size = piece_bytes(self.size, index) + _TAG_BYTES
-        return self._opened(
+        return self.opened(
             index, platform.read_at(self.descriptor, size, _offset(index))
         )
 
@@ -99,7 +100,7 @@ class SealedFile:
         """Return the hashes of all pieces, or raise `DamagedError`."""
         size = piece_count(self.size) * HASH_BYTES
         sealed = platform.read_at(self.descriptor, size + _TAG_BYTES, self._end)
-        plain = self._opened(_TREE_INDEX, sealed)
+        plain = self.opened(_TREE_INDEX, sealed)
         return [plain[at : at + HASH_BYTES] for at in range(0, size, HASH_BYTES)]
 
     def flush(self) -> None:
@@ -125,7 +126,8 @@ class SealedFile:
     def _sealed(self, index: int, plain: bytes) -> bytes:
         return seal_once(self._key_of(index), plain)
 
-    def _opened(self, index: int, sealed: bytes) -> bytes:
+    def opened(self, index: int, sealed: bytes) -> bytes:
+        """Return the content of a sealed part, or raise `DamagedError`."""
         try:
             return open_once(self._key_of(index), sealed)
         except (ForgedError, ValueError):  # the latter if it is shorter than a tag
@@ -133,6 +135,31 @@ class SealedFile:
 
     def _key_of(self, index: int) -> bytes:
         return derive(self.key, _PIECE_LABEL, context=index.to_bytes(8))
+
+
+def verified_chunks(file: IO[bytes], key: bytes, hash_: FileHash) -> Iterator[bytes]:
+    """Yield the bytes of a sealed file; raise `DamagedError` unless it is that one."""
+
+    def read(count: int) -> bytes:
+        try:
+            return file.read(count)
+        except OSError:  # a bad sector costs only this file
+            raise _damaged() from None
+
+    head, start = read(HEAD_BYTES), len(MAGIC) + SALT_BYTES
+    own = SealedFile(_CLOSED, derive(key, _KEY_LABEL, salt=head[len(MAGIC) : start]))
+    plain = own.opened(_HEAD_INDEX, head[start:])
+    size, whole = int.from_bytes(plain[HASH_BYTES:]), hashlib.sha256()
+    yield head
+    for index in range(piece_count(size)):
+        sealed = read(piece_bytes(size, index) + _TAG_BYTES)
+        whole.update(own.opened(index, sealed))
+        yield sealed
+    sealed = read(piece_count(size) * HASH_BYTES + _TAG_BYTES)
+    own.opened(_TREE_INDEX, sealed)
+    if not head.startswith(MAGIC) or whole.digest() != hash_:
+        raise _damaged()
+    yield sealed
 
 
 def piece_hash(content: bytes) -> bytes:

@@ -30,6 +30,7 @@ from crdt.store.key_sources import (
     key_source_choices,
 )
 from daemon.first_run.given_backup import GivenBackup
+from daemon.first_run.restoring import FoundAttachments, restore_backup
 from daemon.first_run.shown_words import ShownWords
 from daemon.home.home import has_store, locked
 from daemon.home.setup import (
@@ -37,7 +38,6 @@ from daemon.home.setup import (
     InitResult,
     initialise,
     new_words,
-    restore,
 )
 from daemon.pairing.afar import InviterPlace, TypedPlace
 from daemon.pairing.joining import JoinDeps, PostToInviter
@@ -45,7 +45,7 @@ from daemon.pairing.joining_home import JoinResult, join_home
 from transport.pairing.pairing_code import PairingLink
 from transport.waiting import wait_at_most
 
-_Made = TypeVar("_Made", InitResult, JoinResult)
+_Made = TypeVar("_Made")
 
 
 class SetupState(StrEnum):
@@ -222,7 +222,7 @@ class FirstRun:
 
     async def restore(
         self, file: str | None, words: str, wishes: DeviceWishes
-    ) -> InitResult:
+    ) -> tuple[InitResult, FoundAttachments]:
         """Make a new device from the backup at a path, or from the one that was sent.
 
         Raises what `daemon.home.setup.restore` raises.
@@ -232,7 +232,7 @@ class FirstRun:
             wishes,
             partial(
                 asyncio.to_thread,
-                restore,
+                restore_backup,
                 self.home,
                 self._backup.find(file),
                 words,

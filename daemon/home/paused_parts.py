@@ -1,4 +1,4 @@
-"""What a restored or recovered device leaves paused, and how to resume it."""
+"""Names what a restored or recovered device leaves paused, and how to resume it."""
 
 from collections.abc import Mapping
 from typing import Final, Literal, TypeAlias

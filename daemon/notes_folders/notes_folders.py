@@ -167,8 +167,11 @@ class NotesFolders(RunningPart):
             has_new_thoughts=has_new_thoughts,
             is_joining=True,
         )
+        return await self._store_new(folder)
+
+    async def _store_new(self, folder: NotesFolder) -> NotesFolderReport:
         async with self._adding:
-            self._check_new(found.path)  # another request may have added it meanwhile
+            self._check_new(folder.path)  # another request may have added it meanwhile
             gone = await asyncio.to_thread(_replaced, [*self._used.values()], folder)
 
             def store(connection: Connection) -> int:

@@ -119,14 +119,18 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
     )
 
 
-def _trouble(
-    folder: NotesFolder, kept: "KeptFolder | None"
-) -> tuple[str | None, str | None]:
+def _pause(folder: NotesFolder) -> tuple[str, str]:
     if folder.is_restored:
         command = paused_part("notes_folder", folder.path).command
         return "paused since the restore", f"To keep it in step: {command}"
+    return "paused on this device", "'fractality folder resume' goes on."
+
+
+def _trouble(
+    folder: NotesFolder, kept: "KeptFolder | None"
+) -> tuple[str | None, str | None]:
     if kept is None:
-        return "paused on this device", "'fractality folder resume' goes on."
+        return _pause(folder)
     fault = kept.fault
     if isinstance(fault, IgnoreFileError):
         return str(fault), "Mend or remove that file; the rest follows by itself."

@@ -3,10 +3,14 @@
 import asyncio
 import os
 from collections.abc import Callable
+from contextlib import suppress
 from pathlib import Path
 
-from crdt.errors import InvalidError
+from crdt.errors import InvalidError, StoreError
+from crdt.replica.replica import Replica
+from crdt.store.settings import StoredSchedule, read_schedule, write_schedule
 from daemon.operations.backups import ScheduledBackups
+from daemon.owner.owner import Owner
 
 
 class BackupSchedule:
@@ -18,9 +22,13 @@ class BackupSchedule:
         home: Path,
         backups_in: Callable[[Path, asyncio.Lock], ScheduledBackups],
         store: Callable[[str | None], None],
+        owner: Owner,
     ) -> None:
         """`store` writes the setting, or raises why it cannot."""
         self.folder = folder
+        self.paused_folder: str | None = None
+        """That of the device from whose backup this one was restored."""
+        self._owner = owner
         self.lock = asyncio.Lock()
         """Held while a backup is made, by schedule or not."""
         self._home = home
@@ -36,6 +44,12 @@ class BackupSchedule:
 
     async def keep(self) -> None:
         """Make a backup each day, as long as there is a folder for them."""
+        with suppress(StoreError):  # backups are needed all the more
+            stored = await self._owner.run(lambda each: each.read_store(read_schedule))
+            if self.folder is None and stored is not None and stored.is_paused:
+                self.paused_folder = stored.path
+            else:
+                await self._note(self.folder)
         while True:
             self._changed.clear()
             if self.folder is None:
@@ -56,7 +70,19 @@ class BackupSchedule:
             await asyncio.to_thread(self._check, folder)
         await asyncio.to_thread(self._store, folder)
         self.folder, self._backups = folder, None
+        self.paused_folder = None
         self._changed.set()
+        await self._note(folder)
+
+    async def _note(self, folder: str | None) -> None:
+        """Put the folder into the store: config.toml is in no backup."""
+
+        def note(replica: Replica) -> None:
+            wanted = StoredSchedule(os.path.expanduser(folder)) if folder else None
+            if replica.read_store(read_schedule) != wanted:
+                replica.write_store(lambda store: write_schedule(store, wanted))
+
+        await self._owner.run(note)
 
     def _check(self, folder: str) -> None:
         path = Path(os.path.expanduser(folder))

@@ -11,11 +11,13 @@ import os
 import shutil
 import threading
 import time
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 from datetime import UTC, date, datetime
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Final
+
+import msgspec
 
 from crdt.errors import FractalityError
 from crdt.store.key_sources import RECORD_NAME
@@ -35,6 +37,7 @@ _FORGOTTEN_SECONDS: Final = 366 * _DAY_SECONDS
 _LOOK_SECONDS: Final = 600.0
 _CHUNK_BYTES: Final = 256 * 1024
 _SUFFIX: Final = ".backup"
+_DELETED: Final = ".deleted"
 _UNFINISHED: Final = ".unfinished"
 _KEPT: Final[tuple[tuple[int, Callable[[date], object]], ...]] = (
     (7, lambda day: day),
@@ -100,7 +103,7 @@ def copy_attachments(
 ) -> None:
     """Copy whole attachments that `folder` lacks. They are sealed, and never change.
 
-    What was deleted in the home is deleted there after a year without use. Raises
+    What was deleted in the home is deleted there a year later at least. Raises
     `OSError` before less than `reserved` bytes are free there, or if `is_over` is set.
     """
     source = home / FILES_NAME
@@ -117,10 +120,41 @@ def copy_attachments(
             if shutil.disk_usage(folder).free < size + reserved:
                 raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
             copy_whole(file, folder / name, is_over)
-    for path in folder.iterdir():
-        is_old = time.time() - path.stat().st_mtime > _FORGOTTEN_SECONDS
-        if path.name not in whole and is_old:
+    _forget_deleted(folder, whole)
+
+
+def _forget_deleted(folder: Path, whole: Collection[str]) -> None:
+    """Delete copies that no kept backup needs; a mark says since when one is gone."""
+    oldest_ms = min((e.time_ms for e in scheduled_backups(folder.parent)), default=0)
+    before = min(time.time() - _FORGOTTEN_SECONDS, oldest_ms / 1000)
+    for path in [each for each in folder.iterdir() if not each.suffix]:
+        mark = path.with_suffix(_DELETED)
+        if path.name in whole:
+            mark.unlink(missing_ok=True)
+        elif not mark.exists():
+            mark.touch()
+        elif mark.stat().st_mtime < before:
             path.unlink()
+            mark.unlink()
+
+
+class ScheduledBackup(msgspec.Struct, frozen=True):
+    """A backup that a schedule has written."""
+
+    path: Path
+    time_ms: int
+
+
+def scheduled_backups(folder: Path) -> list[ScheduledBackup]:
+    """Return the backups of all devices in a folder, the oldest first.
+
+    This asks the disk. A folder that is not there has none.
+    """
+    found = []
+    for path in folder.expanduser().glob(f"fractality-????????-????-??-??{_SUFFIX}"):
+        with suppress(FileNotFoundError):
+            found.append(ScheduledBackup(path, int(path.stat().st_mtime * 1000)))
+    return sorted(found, key=lambda each: each.time_ms)
 
 
 def note_backup(home: Path) -> None:
@@ -165,6 +199,7 @@ class ScheduledBackups:
         self._lock = lock
         self._is_over = threading.Event()
         """Set at the end: a daemon stops only when its threads do."""
+        self._complete_day: date | None = None
         self.cause: str | None = None
         """Why the last try has failed."""
 
@@ -189,16 +224,20 @@ class ScheduledBackups:
 
     async def _step(self, now: datetime) -> None:
         held = await asyncio.to_thread(self._held)
-        if now.date() in held:
-            return
+        if now.date() not in held:
+            await self._back_up(now, held)
+        if self._complete_day != now.date():
+            # Films may take hours. Whoever asks for a backup meanwhile gets it.
+            await asyncio.to_thread(self._write_attachments, now.date())
+            self._complete_day = now.date()
+
+    async def _back_up(self, now: datetime, held: Iterable[date]) -> None:
         now_ms = int(now.timestamp() * 1000)
         async with self._lock:
             with await self._owner.run(
                 lambda replica: back_up(replica, self._home, now_ms)
             ) as file:
                 await asyncio.to_thread(self._write, file, now.date(), held)
-        # Films may take hours. Whoever asks for a backup meanwhile gets it.
-        await asyncio.to_thread(self._write_attachments, now.date())
 
     def _held(self) -> list[date]:
         """Return the days of which the folder has a backup of this device."""
@@ -228,11 +267,8 @@ class ScheduledBackups:
                 self._is_over,
             )
         except OSError as error:
-            logger.warning(
-                "The backup in %s is complete but for some attachments: %s",
-                self._folder,
-                error.strerror,
-            )
+            cause = f"the graph is there, but not all attachments ({error.strerror})"
+            raise OSError(error.errno, cause) from None
 
     def _path(self, day: date) -> Path:
         return self._folder / f"{self._stem}{day}{_SUFFIX}"

@@ -211,6 +211,8 @@ def test_a_restored_device_comes_back_into_step() -> None:
             new = start(Daemon(folder / "new"))
             group.append(new)
             new.api.put_node("from-new")
+            assert new.api.request("POST", "/v1/sync", {}).document["paused"]
+            new.api.request("POST", "/v1/sync", {"paused": False})
             new.api.request(
                 "POST", "/v1/peers", {"address": f"127.0.0.1:{peer_port(phone)}"}
             )

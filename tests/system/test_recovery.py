@@ -101,7 +101,7 @@ def test_the_words_and_a_relay_bring_everything_back() -> None:
 
 
 def test_the_words_and_a_folder_bring_everything_back() -> None:
-    """The new device goes on with the folder without another command."""
+    """The new device reads the folder, and writes there once it is added again."""
     with scratch_folder() as folder:
         (folder / "drop").mkdir()
         laptop = first_device(folder / "laptop")
@@ -181,6 +181,8 @@ def lose_all_twice(
             assert made.returncode == 0, made.stderr
             daemon.start(*ALONE)
             wait_until(partial(exports, daemon, exported))
+            for part in daemon.api.get("/v1/status")["paused"]:
+                use(daemon, Path(part["path"]))
             listed = daemon.api.get("/v1/devices")["items"]
             (gone,) = (each["id"] for each in listed if each["name"] == lost)
             removed = daemon.api.request("DELETE", f"/v1/devices/{gone}")

@@ -53,7 +53,7 @@ def test_attachments_are_in_the_folder_too(tmp_path: Path) -> None:
         new, backup, made.words, name=None, key_source="key-file", ask_passphrase=None
     )
     (copied,) = folder.glob("fractality-*-files")
-    copied.rename(new / "files")
+    copied.rename(new / "files")  # as the manual of 0.5.0 says
     with serving(new) as daemon:
         path = f"/v1/files/{described['hash']}"
         assert daemon.api.request("GET", path).content == b"a mill"

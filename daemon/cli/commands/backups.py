@@ -1,32 +1,156 @@
 """Commands that make, check and restore backups."""
 
 from pathlib import Path
+from typing import TYPE_CHECKING, Final
 
 import click
+import msgspec
 
+from daemon.cli.asking import ask_new_passphrase, read_words
+from daemon.cli.commands.device import key_options, made_document, print_made
 from daemon.cli.commands.transfer import print_saved, refuse_existing, save_answer
-from daemon.cli.output import hint
+from daemon.cli.exits import Exit
+from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
-from daemon.cli.text import safe_line
+from daemon.cli.text import many, safe_line
+
+if TYPE_CHECKING:
+    from crdt.store.key_sources import KeySource
+    from daemon.first_run.restoring import FoundAttachments
+
+_SCHEDULE: Final = "/v1/backup/schedule"
+_SHOWN: Final = 10
 
 
 @click.command(short_help="Write an encrypted backup.")
-@click.argument("file", type=click.Path(dir_okay=False, path_type=Path))
+@click.argument("file", required=False, type=click.Path(dir_okay=False, path_type=Path))
 @click.option("--force", is_flag=True, help="Replace the file if it exists.")
+@click.option("--with-attachments", is_flag=True, help="Put the attachments into FILE.")
+@click.option(
+    "--schedule",
+    metavar="FOLDER",
+    type=click.Path(path_type=Path),
+    help="Instead, write a backup with attachments into FOLDER each day.",
+)
+@click.option("--no-schedule", is_flag=True, help="Instead, end the daily backups.")
 @pass_session
-def backup(session: Session, file: Path, *, force: bool) -> None:
+def backup(
+    session: Session,
+    file: Path | None,
+    *,
+    force: bool,
+    with_attachments: bool,
+    schedule: Path | None,
+    no_schedule: bool,
+) -> None:
     """Write an encrypted backup of this device to FILE.
 
     To restore it, you need your 24 words: fractality restore FILE
     """
-    from daemon.home.home import FILES_NAME  # slow, and other commands do not need it
-
+    if (file is not None) + (schedule is not None) + no_schedule != 1:
+        raise click.UsageError("Give one of FILE, --schedule FOLDER and --no-schedule.")
+    if file is None:
+        _change_schedule(session, schedule)
+        return
     client = session.client()
     refuse_existing(file, force=force)
-    with client.stream("/v1/backup") as answer:
+    query = {"attachments": True} if with_attachments else None
+    with client.stream("/v1/backup", query) as answer:
         written = save_answer(answer, file, "Backing up")
     print_saved(session, file, written, "Backed up to")
-    if not session.as_json and items(client.get("/v1/files", {"limit": 1})):
-        folder = safe_line(session.home / FILES_NAME)
-        hint(f"The attachments are not in it. To have them, too, copy {folder}.")
+    if with_attachments:
+        if lacking := client.get(_SCHEDULE)["attachments_elsewhere"]:
+            hint(f"It lacks {many(lacking, 'attachment')} that this device lacks.")
+    elif not session.as_json and items(client.get("/v1/files", {"limit": 1})):
+        hint("The attachments are not in it. To have them, add --with-attachments.")
+
+
+def _change_schedule(session: Session, folder: Path | None) -> None:
+    path = None if folder is None else str(folder.expanduser().absolute())
+    answer = session.client().call("PUT", _SCHEDULE, {"folder": path})
+    if session.as_json:
+        print_json(answer)
+    elif path is None:
+        click.echo("There are no daily backups any more. Those that were made stay.")
+    else:
+        click.echo(f"{safe_line(path)} gets a backup each day, with the attachments.")
+
+
+@click.command(short_help="Make a new device from a backup, or check one.")
+@click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
+@click.option("--name", help="Name of this device.  [default: the machine's name]")
+@click.option(
+    "--check",
+    "is_check",
+    is_flag=True,
+    help="Only check that FILE opens whole, with its attachments; change nothing.",
+)
+@key_options
+@pass_session
+def restore(
+    session: Session,
+    *,
+    file: Path,
+    name: str | None,
+    is_check: bool,
+    key_source: "KeySource | None",
+) -> None:
+    """Make a new device from the backup FILE, in an empty home.
+
+    Sync, folders and daily backups come back paused; the command says how to resume
+    them. It asks for your 24 words and reads them from standard input.
+    """
+    from daemon.first_run.restoring import restore_backup
+    from daemon.home.setup import refuse_existing as refuse_device
+
+    if is_check:
+        _check(session, file)
+        return
+    refuse_device(session.home)  # before the person types 24 words
+    made, found = restore_backup(
+        session.home,
+        file,
+        read_words(),
+        name=name,
+        key_source=key_source,
+        ask_passphrase=ask_new_passphrase,
+    )
+    if session.as_json:
+        print_json(made_document(made) | {"attachments": msgspec.to_builtins(found)})
+        return
+    click.echo("Restored the backup. This is now a new device of the same person.")
+    _print_attachments(found)
+    if found.missing or found.damaged:
+        click.echo("They come back from a notes folder or a device that has them.")
+    click.echo()
+    print_made(session, made)
+    if all(each.kind != "backup_schedule" for each in made.paused):
+        hint("Daily backups are off. To start: fractality backup --schedule FOLDER")
+
+
+def _check(session: Session, file: Path) -> None:
+    from daemon.first_run.restoring import check_backup
+
+    nodes, found = check_backup(file, read_words())
+    if session.as_json:
+        print_json({"nodes": nodes, "attachments": msgspec.to_builtins(found)})
+    else:
+        click.echo(f"The graph opens whole: {many(nodes, 'node')}.")
+        _print_attachments(found)
+    if found.is_faulty:
+        click.get_current_context().exit(Exit.FAILED)
+
+
+def _print_attachments(found: "FoundAttachments") -> None:
+    if found.missing and not found.included:
+        lacking = many(len(found.missing), "attachment")
+        click.echo(f"The backup was made without attachments: it lacks {lacking}.")
+        return
+    if found.whole:
+        click.echo(f"Whole: {many(found.whole, 'attachment')}.")
+    for title, names in (("Missing", found.missing), ("Damaged", found.damaged)):
+        if names:
+            click.echo(f"{title}: {many(len(names), 'attachment')}.")
+            for name in names[:_SHOWN]:
+                click.echo(f"  {safe_line(name)}")

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 import click
+import msgspec
 
 from crdt.errors import FractalityError, WrongKeyError
 from daemon.cli.asking import (
@@ -17,6 +18,7 @@ from daemon.cli.asking import (
     confirm,
     read_words,
 )
+from daemon.cli.commands.paused import print_paused
 from daemon.cli.exits import Exit, start_command
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import hint, pasteable, print_fields, print_json
@@ -69,10 +71,10 @@ def init(
 
     made = initialise(session.home, name, key_source, ask_new_passphrase)
     if session.as_json:
-        print_json(_made(made) | {"words": made.words})
+        print_json(made_document(made) | {"words": made.words})
         return
     _print_words(made.words)
-    _print_made(session, made)
+    print_made(session, made)
     try:
         while not yes and not confirm("\nHave you written the words down?", err=False):
             _print_words(made.words)
@@ -84,14 +86,22 @@ def init(
         raise
 
 
-def _made(made: "InitResult") -> dict[str, str]:
+def made_document(made: "InitResult") -> dict[str, Any]:
+    """Return a new device as JSON."""
+    paused = {"paused": msgspec.to_builtins(made.paused)} if made.paused else {}
+    return _fields(made) | paused
+
+
+def _fields(made: "InitResult") -> dict[str, Any]:
     return {"person": made.person, "device": made.device, "key_source": made.key_source}
 
 
-def _print_made(session: Session, made: "InitResult") -> None:
-    fields = [*_made(made).items(), ("home", str(session.home))]
+def print_made(session: Session, made: "InitResult") -> None:
+    """Print a new device, how to start it, and what is paused."""
+    fields = [*_fields(made).items(), ("home", str(session.home))]
     print_fields((name.replace("_", " "), safe_line(value)) for name, value in fields)
     click.echo(f"\nStart it with: {start_command(session.home, default_home())}")
+    print_paused(msgspec.to_builtins(made.paused))
 
 
 def _print_words(words: str) -> None:
@@ -205,36 +215,6 @@ def run(session: Session, /, *, no_discovery: bool, **flags: object) -> None:
     click.get_current_context().exit(app.run(session.home, given))
 
 
-@click.command(short_help="Make a new device from a backup.")
-@click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
-@click.option("--name", help="Name of this device.  [default: the machine's name]")
-@key_options
-@pass_session
-def restore(
-    session: Session, *, file: Path, name: str | None, key_source: "KeySource | None"
-) -> None:
-    """Make a new device from the backup FILE, in an empty home.
-
-    The command asks for your 24 words and reads them from standard input.
-    """
-    from daemon.home import setup
-
-    setup.refuse_existing(session.home)  # before the person types 24 words
-    made = setup.restore(
-        session.home,
-        file,
-        read_words(),
-        name=name,
-        key_source=key_source,
-        ask_passphrase=ask_new_passphrase,
-    )
-    if session.as_json:
-        print_json(_made(made))
-        return
-    click.echo("Restored the backup. This is now a new device of the same person.\n")
-    _print_made(session, made)
-
-
 @click.command(short_help="Get everything back with the 24 words.")
 @click.argument("place", metavar="ADDRESS|FOLDER")
 @click.option("--name", help="Name of this device.  [default: the machine's name]")
@@ -281,12 +261,12 @@ def recover(
     )
     made = run_measured(recovering)
     if session.as_json:
-        print_json(_made(made))
+        print_json(made_document(made))
         return
     click.echo("This is a new device of yours now. It gets your thoughts when it runs.")
     text = "Remove the devices that you have lost: fractality revoke DEVICE\n"
     click.echo(pasteable(text))
-    _print_made(session, made)
+    print_made(session, made)
 
 
 @click.command(short_help="Find problems and say how to solve them.")

@@ -9,6 +9,7 @@ from daemon.cli.commands.circles.circles import CIRCLE_COLUMNS, circle_row
 from daemon.cli.commands.devices.devices import DEVICE_COLUMNS, device_row
 from daemon.cli.commands.devices.folders import FOLDER_COLUMNS, folder_row
 from daemon.cli.commands.notes_folders import NOTES_FOLDER_COLUMNS, notes_folder_row
+from daemon.cli.commands.paused import print_paused
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import hint, print_fields, print_json, print_table, to_json
 from daemon.cli.session import Session, pass_session
@@ -57,6 +58,7 @@ def status(session: Session) -> None:
 
 def _print_parts(answer: Document) -> None:
     """Print what the status says about the graph, folders and circles."""
+    print_paused(answer.get("paused", ()))
     for step in answer.get("after_upgrade", ()):
         click.echo(f"\n{safe_line(step)}")
     if answer.get("other_versions"):

@@ -380,14 +380,8 @@ class AttachmentMirror:
         node: NodeFile | None,
     ) -> None:
         file = None if mark is None else self._hash(path, mark, agreed)
-        is_other = agreed is not None and node is not None and node.key != agreed.node
-        known = None if agreed is None or is_other else agreed.hash
-        has_node = None if node is None else node.hash
-        what = todo(known, file, has_node, () if node is None else node.before)
-        # Also before a removal: the trash has the node, and this may be the last copy.
-        is_of_node = what in {Todo.AGREE, Todo.REMOVE_FILE}
-        if is_of_node and mark and file and self._bytes.lacking([file]):
-            self._bytes.add(self._disk.chunks(path, mark), media_type_of(path))
+        what = _todo(agreed, file, node)
+        self._refill(what, path, mark, file)
         match what:
             case Todo.AGREE if node and mark:
                 self._agreed.agree(AgreedFile(node.key, path, mark, node.hash))
@@ -415,6 +409,15 @@ class AttachmentMirror:
                 self._removals.append((Todo.REMOVE_NODE, agreed))
             case _:
                 pass
+
+    def _refill(
+        self, what: Todo, path: str, mark: FileMark | None, file: str | None
+    ) -> None:
+        """Store the file of a node if the store lacks its bytes."""
+        # Also before a removal: the trash has the node, and this may be the last copy.
+        is_of_node = what in {Todo.AGREE, Todo.REMOVE_FILE}
+        if is_of_node and mark and file and self._bytes.lacking([file]):
+            self._bytes.add(self._disk.chunks(path, mark), media_type_of(path))
 
     def _take(self, path: str, mark: FileMark, node: NodeFile | None) -> None:
         mode = self._disk.mode(path)  # `chunks` fails if it is another one by then
@@ -594,6 +597,13 @@ def _hashing(chunks: Iterable[bytes], hashed: "hashlib._Hash") -> Iterator[bytes
     for chunk in chunks:
         hashed.update(chunk)
         yield chunk
+
+
+def _todo(agreed: AgreedFile | None, file: str | None, node: NodeFile | None) -> Todo:
+    is_other = agreed is not None and node is not None and node.key != agreed.node
+    known = None if agreed is None or is_other else agreed.hash
+    has_node = None if node is None else node.hash
+    return todo(known, file, has_node, () if node is None else node.before)
 
 
 def _differ(agreed: AgreedFile, node: NodeFile) -> bool:

@@ -308,7 +308,7 @@ EXAMPLES: Final = {
     "GET /v1/export": Example(),
     "POST /v1/import": Example(content=b""),
     "POST /v1/import/paths": Example(document={"paths": ["a.md"]}),
-    "GET /v1/backup": Example(),
+    "GET /v1/backup": Example(query={"attachments": "true"}),
     "GET /v1/backup/schedule": Example(),
     "PUT /v1/backup/schedule": Example(document={"folder": None}),
     "GET /v1/tree": Example(),

@@ -1,0 +1,25 @@
+"""Prints what is paused, with the commands that resume it."""
+
+from collections.abc import Sequence
+from typing import Final
+
+import click
+
+from daemon.cli.output import pasteable, print_fields
+from daemon.cli.text import safe_line
+from daemon.client import Document
+
+_NAMES: Final = {
+    "sync": "devices, relays, circles",
+    "shared_folder": "writing to a shared folder",
+    "notes_folder": "notes folder",
+    "backup_schedule": "daily backups",
+}
+
+
+def print_paused(parts: Sequence[Document]) -> None:
+    """Print the paused parts of a device, if there are any."""
+    if parts:
+        click.echo("\nPaused. To resume, while the daemon runs:")
+        commands = ((e["kind"], pasteable(safe_line(e["command"]))) for e in parts)
+        print_fields([(_NAMES.get(k, safe_line(k)), c) for k, c in commands], indent=2)

@@ -1,0 +1,84 @@
+"""Writes and reads a backup with attachments: a tar file of files that are sealed.
+
+Specification: docs/protocol/backup.md.
+"""
+
+import os
+import tarfile
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from typing import IO, Final
+
+from crdt.errors import DamagedError
+from crdt.replica.backup import NOT_A_BACKUP
+from daemon.home.home import FILES_NAME
+from fractality_client import platform
+
+STORE_MEMBER: Final = "store.backup"
+_CHUNK_BYTES: Final = 256 * 1024
+_END: Final = bytes(2 * tarfile.BLOCKSIZE)
+_MAGIC: Final = b"ustar"
+_MAGIC_AT: Final = 257
+
+
+def member_chunks(name: str, file: IO[bytes]) -> Iterator[bytes]:
+    """Yield an open file as a member of a tar file."""
+    member, found = tarfile.TarInfo(name), os.fstat(file.fileno())
+    member.size, member.mtime, member.mode = found.st_size, int(found.st_mtime), 0o600
+    yield member.tobuf(tarfile.PAX_FORMAT)
+    while chunk := file.read(_CHUNK_BYTES):
+        yield chunk
+    yield bytes(-member.size % tarfile.BLOCKSIZE)
+
+
+def attachment_chunks(home: Path) -> Iterator[bytes]:
+    """Yield the whole attachments of a home as members, and the end of the tar file."""
+    for path in sorted((home / FILES_NAME).glob("*")):
+        if not path.suffix:
+            with (
+                suppress(FileNotFoundError),  # it was deleted meanwhile
+                open(path, "rb", opener=platform.open_file) as file,
+            ):
+                yield from member_chunks(f"{FILES_NAME}/{path.name}", file)
+    yield _END
+
+
+class BackupArchive:
+    """An open tar file. Of one that was cut short, it has the whole members."""
+
+    def __init__(self, tar: tarfile.TarFile, size: int) -> None:
+        """Read the headers; `size` is that of the file in bytes."""
+        self._tar = tar
+        self._members: dict[str, tarfile.TarInfo] = {}
+        with suppress(tarfile.TarError):
+            for each in tar:
+                if each.isreg() and each.offset_data + each.size <= size:
+                    self._members[each.name] = each
+
+    def open(self, name: str) -> IO[bytes] | None:
+        """Return a member, None if there is no such."""
+        member = self._members.get(name)
+        return None if member is None else self._tar.extractfile(member)
+
+    def open_store(self) -> IO[bytes]:
+        """Return the backup of the store, or raise `DamagedError`."""
+        if (file := self.open(STORE_MEMBER)) is None:
+            raise DamagedError(NOT_A_BACKUP)
+        return file
+
+
+@contextmanager
+def open_archive(path: Path) -> Iterator[BackupArchive | None]:
+    """Yield the tar file at a path; None if it is none. Raises `DamagedError`."""
+    with path.open("rb") as file:
+        file.seek(_MAGIC_AT)
+        if file.read(len(_MAGIC)) != _MAGIC:
+            yield None
+            return
+        file.seek(0)
+        try:
+            with tarfile.open(fileobj=file, mode="r:") as tar:
+                yield BackupArchive(tar, path.stat().st_size)
+        except tarfile.TarError:
+            raise DamagedError(NOT_A_BACKUP) from None
