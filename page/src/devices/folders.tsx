@@ -22,8 +22,17 @@ export function Folders({ folders, onChange }: { folders: readonly FolderDocumen
   return (
     <Part title={words.title} about={words.about}>
       <ul>
-        {folders.map(({ path, complete, devices, cause, fix }) => (
-          <Entry key={path} name={path} ways={<Button onClick={() => leave(path)}>{words.leave}</Button>}>
+        {folders.map(({ path, complete, devices, cause, fix, paused }) => (
+          <Entry
+            key={path}
+            name={path}
+            ways={
+              <>
+                {paused && <Button onClick={() => add(path)}>{words.undo}</Button>}
+                <Button onClick={() => leave(path)}>{words.leave}</Button>
+              </>
+            }
+          >
             <p class={complete ? "" : "device-behind"}>{complete ? words.complete : words.incomplete}</p>
             {cause && <p class="soft">{explained([cause, fix], texts)}</p>}
             {devices.length > 0 && <p class="faint">{words.usedBy(devices.join(", "))}</p>}

@@ -5,6 +5,7 @@ import { ask } from "../api/client.ts";
 import { Field, Labelled } from "../shell/field.tsx";
 import { texts } from "../texts/texts.ts";
 import { Way, WordsField } from "./form.tsx";
+import { restored } from "./setup.ts";
 import { WORD_COUNT, wordsIn } from "./words.ts";
 
 interface KnownProps {
@@ -35,16 +36,20 @@ export function WithDevice({ onBack }: KnownProps) {
 /** Restores a backup that the browser sends. */
 export function WithBackup({ onBack }: KnownProps) {
   const [file, setFile] = useState<File | null>(null);
+  const [path, setPath] = useState("");
   const [words, setWords] = useState("");
   return (
     <Way
       title={texts.firstRun.withBackup}
       more={texts.firstRun.withBackupHow}
       action={texts.firstRun.restore}
-      canBegin={file !== null && wordsIn(words).length === WORD_COUNT}
+      canBegin={(file !== null || path.trim() !== "") && wordsIn(words).length === WORD_COUNT}
       onBegin={async (wishes) => {
-        await ask("PUT /v1/setup/backup", { body: file as File });
-        await ask("POST /v1/setup/restore", { body: { ...wishes, words: wordsIn(words).join(" ") } });
+        if (path.trim() === "") {
+          await ask("PUT /v1/setup/backup", { body: file as File });
+        }
+        const body = { ...wishes, file: path.trim() || null, words: wordsIn(words).join(" ") };
+        restored.value = (await ask("POST /v1/setup/restore", { body })).attachments ?? null;
       }}
       onBack={onBack}
     >
@@ -53,6 +58,7 @@ export function WithBackup({ onBack }: KnownProps) {
           <input {...ids} type="file" onChange={({ currentTarget }) => setFile(currentTarget.files?.[0] ?? null)} />
         )}
       </Labelled>
+      <Field name={texts.firstRun.path} hint={texts.firstRun.pathWhen} value={path} onText={setPath} />
       <WordsField value={words} onText={setWords} />
     </Way>
   );

@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { ask } from "../api/client.ts";
-import type { SetupDocument } from "../api/schema.ts";
+import type { FoundAttachments, SetupDocument } from "../api/schema.ts";
 import { session } from "../api/session.ts";
 
 const NAME = "fractality-ready";
@@ -11,6 +11,9 @@ const RETRY_MS = 1000;
 
 /** How far a home without a device is; null before the daemon has said it. */
 export const setup = signal<SetupDocument | null>(null);
+
+/** What the backup that was just restored had of its attachments. */
+export const restored = signal<FoundAttachments | null>(null);
 
 /** Whether the home has a device that is served. */
 export const isReady = signal(false);

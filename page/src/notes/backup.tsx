@@ -1,5 +1,6 @@
 // Backups: one now, or one each day.
 
+import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { AddField, Entry, Part } from "../devices/parts.tsx";
@@ -14,10 +15,11 @@ import { words } from "./texts.ts";
 export function Backup() {
   const { backup } = texts.devices;
   const { value, refresh } = useAnswer("GET /v1/backup/schedule", {});
+  const [attachments, setAttachments] = useState(true);
   usePolling(refresh);
   const make = async () => {
-    download(await ask("GET /v1/backup", {}), ".backup");
-    tell(backup.made);
+    download(await ask("GET /v1/backup", { query: { attachments } }), ".backup");
+    tell(attachments ? backup.made : words.backups.withoutFiles);
     refresh();
   };
   const schedule = (folder: string | null) => ask("PUT /v1/backup/schedule", { body: { folder } }).then(refresh);
@@ -31,9 +33,29 @@ export function Backup() {
           </Entry>
         </ul>
       )}
+      {value?.paused_folder && (
+        <ul>
+          <Entry
+            name={value.paused_folder}
+            ways={
+              <>
+                <Button onClick={() => schedule(value.paused_folder ?? null)}>{words.folders.resume}</Button>
+                <Button onClick={() => schedule(null)}>{words.backups.stop}</Button>
+              </>
+            }
+          >
+            <p class="device-behind">{words.backups.paused}</p>
+          </Entry>
+        </ul>
+      )}
       {value?.folder === null && (
         <AddField name={words.backups.field} like={words.backups.like} action={words.backups.add} onAdd={(path) => schedule(unquoted(path))} />
       )}
+      {value?.attachments_elsewhere ? <p class="device-behind">{words.backups.elsewhere(value.attachments_elsewhere)}</p> : null}
+      <label class="notes-choice">
+        <input type="checkbox" checked={attachments} onChange={({ currentTarget }) => setAttachments(currentTarget.checked)} />
+        {words.backups.withFiles}
+      </label>
       <Button onClick={make}>{backup.make}</Button>
     </Part>
   );

@@ -3,6 +3,7 @@
 import { useAnswer } from "../api/use_answer.ts";
 import { addressTo } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
+import { PausedCards } from "./paused.tsx";
 import { usePolling } from "./polling.ts";
 
 const EVERY_MS = 15_000;
@@ -13,6 +14,7 @@ export function FolderCards() {
   const waiting = value?.items.filter(({ cause, paused }) => cause !== null && !paused) ?? [];
   return (
     <>
+      <PausedCards />
       {waiting.map(({ path, source }) => (
         <p key={path} class="card">
           <a href={addressTo("notes")}>{texts.shell.folderWaits(source)}</a>

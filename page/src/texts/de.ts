@@ -643,6 +643,8 @@ export const de: Texts = {
     join: "Verbinden",
     withBackup: "Hol eine Sicherung zurück.",
     withBackupHow: "Sie bleibt, wie sie ist. Das hier wird ein neues Gerät von dir.",
+    path: "Oder ihr Pfad auf diesem Rechner",
+    pathWhen: "Für eine tägliche Sicherung: Dann werden auch die Anhänge daneben gefunden.",
     file: "Die Datei der Sicherung",
     restore: "Zurückholen",
     withWords: "Hol alles mit deinen Wörtern zurück.",

@@ -625,6 +625,8 @@ export const en = {
     join: "Join",
     withBackup: "Bring a backup back.",
     withBackupHow: "It stays as it is. This becomes a new device of yours.",
+    path: "Or its path on this machine",
+    pathWhen: "For a daily backup: then the attachments beside it are found, too.",
     file: "The file of the backup",
     restore: "Bring it back",
     withWords: "Bring everything back by your words.",

@@ -1,0 +1,55 @@
+// Tells on the land what a restore has left paused, and which attachments it lacked.
+
+import { ask } from "../api/client.ts";
+import type { PausedPart } from "../api/schema.ts";
+import { useAnswer } from "../api/use_answer.ts";
+import { restored } from "../first_run/setup.ts";
+import { Button } from "../shell/pieces.tsx";
+import { inLanguage } from "../texts/texts.ts";
+
+const words = inLanguage(
+  {
+    sync: "Sync with devices, relays and circles is paused.",
+    shared_folder: "Writing to this shared folder is paused:",
+    notes_folder: "This notes folder is paused:",
+    backup_schedule: "Daily backups to this folder are paused:",
+    resume: "Resume",
+    lacking: (count: number) => `Attachments that the backup lacked: ${count}. They come back from a notes folder or a device that has them.`,
+    close: "Close",
+  },
+  {
+    sync: "Der Abgleich mit Geräten, Relays und Kreisen ist angehalten.",
+    shared_folder: "Das Schreiben in diesen geteilten Ordner ist angehalten:",
+    notes_folder: "Dieser Notizordner ist angehalten:",
+    backup_schedule: "Die täglichen Sicherungen in diesen Ordner sind angehalten:",
+    resume: "Fortsetzen",
+    lacking: (count) => `Anhänge, die der Sicherung fehlten: ${count}. Sie kommen aus einem Notizordner oder von einem Gerät zurück, das sie hat.`,
+    close: "Schließen",
+  },
+);
+
+const RESUME: Record<PausedPart["kind"], (path: string) => Promise<unknown>> = {
+  sync: () => ask("POST /v1/sync", { body: { paused: false } }),
+  shared_folder: (path) => ask("POST /v1/folders", { body: { path } }),
+  notes_folder: (path) => ask("POST /v1/notes-folders/resume", { body: { path, deleted: null } }),
+  backup_schedule: (folder) => ask("PUT /v1/backup/schedule", { body: { folder } }),
+};
+
+export function PausedCards() {
+  const { value, refresh } = useAnswer("GET /v1/status", {});
+  const lacking = (restored.value?.missing?.length ?? 0) + (restored.value?.damaged?.length ?? 0);
+  return (
+    <>
+      {lacking > 0 && (
+        <p class="card">
+          {words.lacking(lacking)} <Button onClick={() => void (restored.value = null)}>{words.close}</Button>
+        </p>
+      )}
+      {value?.paused?.map(({ kind, path, command }) => (
+        <p key={command} class="card" title={command}>
+          {words[kind]} {path} <Button onClick={() => RESUME[kind](path ?? "").then(refresh)}>{words.resume}</Button>
+        </p>
+      ))}
+    </>
+  );
+}
