@@ -17,8 +17,8 @@ from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
 from daemon.notes_folders.attachments.attachment_mirror import (
     AttachmentMirror,
-    FileBytes,
 )
+from daemon.notes_folders.attachments.file_bytes import FileBytes
 from daemon.notes_folders.graph.notes_graph import NotesGraph
 from daemon.notes_folders.in_owner import Answer, InOwner
 from daemon.notes_folders.mirror import Mirror

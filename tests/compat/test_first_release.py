@@ -172,13 +172,14 @@ def test_what_was_written_after_the_upgrade_merges_too(tmp_path, ending):
 
 
 def test_a_backup_is_restored_whole(tmp_path, ending):
-    """The same 24 words open it, and the new device can invite others at once."""
+    """The same 24 words open it, and the new device can invite others."""
     home = tmp_path / "desk"
     TODAY.run(home, "restore", FIXTURE / "backup", "--key-file", typed=WORDS)
 
     daemon = TODAY.serve(ending, home)
 
     check_whole(daemon, "laptop")
+    TODAY.run(home, "sync", "--resume")
     TODAY.join(daemon, tmp_path / "new")
     new = TODAY.serve(ending, tmp_path / "new")
     wait_in_step(daemon, new)

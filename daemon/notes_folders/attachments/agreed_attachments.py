@@ -7,7 +7,9 @@ from msgspec.structs import replace
 from crdt.ids import NodeKey
 from crdt.store.sources.agreed_files import AgreedFile
 from crdt.store.sources.notes_folders import FileMark
-from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
+from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph, NodeFile
+from daemon.notes_folders.attachments.attachment_planning import Todo, todo
+from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.permissions import KnownFile, Permissions
 
 
@@ -66,3 +68,18 @@ class AgreedAttachments:
         unsaved, self._unsaved = self._unsaved, {}
         files = [each for each in unsaved.values() if each is not None]
         self._graph.save(files, [key for key, each in unsaved.items() if each is None])
+
+
+def next_step(
+    agreed: AgreedFile | None, file: str | None, node: NodeFile | None
+) -> Todo:
+    """Return what follows from an agreement, the hash of a file, and its node."""
+    is_other = agreed is not None and node is not None and node.key != agreed.node
+    known = None if agreed is None or is_other else agreed.hash
+    has_node = None if node is None else node.hash
+    return todo(known, file, has_node, () if node is None else node.before)
+
+
+def differ(agreed: AgreedFile, node: NodeFile) -> bool:
+    """Whether a node has another file or name than was agreed on."""
+    return (agreed.hash, item_at(agreed.path)) != (node.hash, node.item)

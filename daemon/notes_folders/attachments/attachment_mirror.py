@@ -10,26 +10,29 @@ Rules of this file:
 """
 
 import hashlib
-from collections.abc import Callable, Collection, Iterable, Iterator, Set
+from collections.abc import Callable, Iterable, Iterator, Set
 from contextlib import contextmanager, suppress
-from typing import Final, Protocol
+from typing import Final
 
 from msgspec.structs import replace
 
 from crdt.errors import InvalidError, NotFoundError, RefusedError
-from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.store.sources.agreed_files import AgreedFile
 from crdt.store.sources.notes_folders import IGNORED, UNMARKED, FileMark
 from daemon.interchange.markdown.attachments import media_type_of
-from daemon.notes_folders.attachments.agreed_attachments import AgreedAttachments
+from daemon.notes_folders.attachments.agreed_attachments import (
+    AgreedAttachments,
+    differ,
+    next_step,
+)
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph, NodeFile
 from daemon.notes_folders.attachments.attachment_planning import (
     Todo,
     is_known,
     other_path,
-    todo,
 )
+from daemon.notes_folders.attachments.file_bytes import FileBytes
 from daemon.notes_folders.disk import ignore_file
 from daemon.notes_folders.disk.errors import (
     HELD,
@@ -59,19 +62,6 @@ _REFUSED: Final = "the disk does not allow its name"
 _PASSING: Final = frozenset({_ELSEWHERE, HELD})
 _NO_FILE: Final = "its thought describes no file any more"
 _TAKEN: Final = "another file or folder is in its way here; rename one of them"
-
-
-class FileBytes(Protocol):
-    """Where the bytes of attachments are kept."""
-
-    def add(self, chunks: Iterable[bytes], media_type: str) -> Metadata:
-        """Store a file durably; return the metadata for its node."""
-
-    def read(self, hash_: str) -> Iterator[bytes]:
-        """Yield the bytes of a file, or raise `NotFoundError`."""
-
-    def lacking(self, hashes: Collection[str]) -> Set[str]:
-        """Return those of some files that should be stored here, and are not."""
 
 
 class AttachmentMirror:
@@ -247,7 +237,7 @@ class AttachmentMirror:
             if agreed and now and self._has_left_ignored(agreed, now):
                 self._agreed.forget(agreed)
                 agreed = None
-            if agreed is not None and (now is None or _differ(agreed, now)):
+            if agreed is not None and (now is None or differ(agreed, now)):
                 self._files.add([agreed.path])
             elif agreed is None and now is not None:
                 self._files.add([self._disk.spelt(local_path(now.item))])
@@ -380,7 +370,7 @@ class AttachmentMirror:
         node: NodeFile | None,
     ) -> None:
         file = None if mark is None else self._hash(path, mark, agreed)
-        what = _todo(agreed, file, node)
+        what = next_step(agreed, file, node)
         self._refill(what, path, mark, file)
         match what:
             case Todo.AGREE if node and mark:
@@ -597,14 +587,3 @@ def _hashing(chunks: Iterable[bytes], hashed: "hashlib._Hash") -> Iterator[bytes
     for chunk in chunks:
         hashed.update(chunk)
         yield chunk
-
-
-def _todo(agreed: AgreedFile | None, file: str | None, node: NodeFile | None) -> Todo:
-    is_other = agreed is not None and node is not None and node.key != agreed.node
-    known = None if agreed is None or is_other else agreed.hash
-    has_node = None if node is None else node.hash
-    return todo(known, file, has_node, () if node is None else node.before)
-
-
-def _differ(agreed: AgreedFile, node: NodeFile) -> bool:
-    return (agreed.hash, item_at(agreed.path)) != (node.hash, node.item)
