@@ -169,6 +169,10 @@ class ApiAnswer:
         self.size = response.length
         """Bytes of content; None if the length is not known before the end."""
 
+    def header(self, name: str) -> str:
+        """Return the value of a header, empty if the answer has none."""
+        return self._response.getheader(name, "")
+
     def read(self, count: int) -> bytes:
         """Return up to `count` bytes, and empty bytes at the end.
 

@@ -5,12 +5,13 @@ changed for them. Each pin is a field, so that pins of several devices are all k
 """
 
 import re
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Final
 
 import msgspec
 
 from crdt.graph.records import Metadata
+from crdt.graph.schema import MAX_TIME_MS
 from crdt.ids import key_hash
 
 MAX_PINS: Final = 100
@@ -26,6 +27,8 @@ class Pins(msgspec.Struct, frozen=True):
     pinned: Sequence[int]
     """The oldest pin first."""
     template: int | None
+    times_ms: Mapping[int, int] = {}
+    """When each was pinned."""
 
 
 def decode_pins(metadata: Metadata) -> Pins:
@@ -37,7 +40,8 @@ def decode_pins(metadata: Metadata) -> Pins:
         and isinstance(time_ms, int)
         and (hashed := _hash_in(name.removeprefix(_PIN))) is not None
     )
-    return Pins([hashed for _, hashed in timed], _hash_in(metadata.get(_TEMPLATE)))
+    times_ms = {hashed: min(max(time_ms, 0), MAX_TIME_MS) for time_ms, hashed in timed}
+    return Pins([*times_ms], _hash_in(metadata.get(_TEMPLATE)), times_ms)
 
 
 def encode_pin(hashed: int, time_ms: int | None) -> Metadata:

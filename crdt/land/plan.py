@@ -100,6 +100,12 @@ def encode_name(region: int, name: str | None) -> Metadata:
     return {f"{_NAME}{region}": name}
 
 
+def named_regions(metadata: Metadata) -> int:
+    """Return how many regions of the plan have a name that a person gave them."""
+    regions = decode_plan(metadata).regions
+    return sum(_given_name(metadata, each.id) is not None for each in regions)
+
+
 def _given_name(metadata: Metadata, region: int) -> str | None:
     name = metadata.get(f"{_NAME}{region}")
     return name[:MAX_NAME] if isinstance(name, str) else None

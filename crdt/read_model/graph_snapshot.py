@@ -1,14 +1,20 @@
 """Reads a whole graph from one unchanging database snapshot, for exports."""
 
+import sys
 from collections.abc import Iterator
 from types import TracebackType
 from typing import Any, Final, Self, TypeAlias, cast
 
-from crdt.graph.records import Edge, Node
+from crdt.graph.derived import is_derived
+from crdt.graph.records import LAND_KEY, Edge, Metadata, Node
 from crdt.ids import DeviceId, NodeKey
-from crdt.index.graph_index import GraphIndex
-from crdt.read_model.rows import EDGE_COLUMNS, NODE_COLUMNS, to_edge, to_node
+from crdt.index.adjacency import PRESENT, REMOVED
+from crdt.index.graph_index import TRASHED, GraphIndex
+from crdt.read_model.past.node_past import IN_TRASH_SINCE, TRASH_MS
+from crdt.read_model.past.past_blocks import rows_of_steps
+from crdt.read_model.rows import EDGE_COLUMNS, NODE_COLUMNS, read_node, to_edge, to_node
 from crdt.store.bodies import load_body
+from crdt.store.circles.circles import CircleMembershipState, read_circles
 from crdt.store.database import Database, store_errors
 from crdt.store.devices import OWN_DEVICE, device_ids
 
@@ -18,7 +24,7 @@ _EDGES: Final = (
     f"SELECT {EDGE_COLUMNS} FROM (SELECT edge.* FROM edge"
     " JOIN node AS s ON s.id = edge.source AND s.state = 1"
     " JOIN node AS t ON t.id = edge.target AND t.state = 1"
-    " WHERE edge.state = 1 {})"
+    " WHERE edge.state = {} {})"
 )
 
 
@@ -68,7 +74,9 @@ class GraphSnapshot:
     def edges(self) -> Iterator[Edge]:
         """Yield every visible edge, in the order in which they were added here."""
         with store_errors():
-            for row in self._connection.execute(_EDGES.format("ORDER BY edge.id")):
+            for row in self._connection.execute(
+                _EDGES.format(PRESENT, "ORDER BY edge.id")
+            ):
                 yield to_edge(row, self._index)
 
     def edges_from(self, key: NodeKey) -> Iterator[Edge]:
@@ -78,9 +86,49 @@ class GraphSnapshot:
             for number in numbers:
                 row: tuple[Any, ...]
                 for row in self._connection.execute(
-                    _EDGES.format("AND edge.id = ?"), (number,)
+                    _EDGES.format(PRESENT, "AND edge.id = ?"), (number,)
                 ):
                     yield to_edge(row, self._index)
+
+    def removed_edges(self) -> Iterator[Edge]:
+        """Yield the edges between visible nodes that a person has deleted."""
+        with store_errors():
+            for row in self._connection.execute(_EDGES.format(REMOVED, "")):
+                if not is_derived(edge := to_edge(row, self._index)):
+                    yield edge
+
+    def nodes_of_files(self) -> Iterator[Node]:
+        """Yield the visible nodes of the type `file`."""
+        select = f"SELECT {NODE_COLUMNS} FROM node WHERE state = 1 AND type = 'file'"
+        with store_errors():
+            yield from map(to_node, self._connection.execute(select))
+
+    def land(self) -> Metadata:
+        """Return the metadata of the node with the plan of the land and the pins."""
+        with store_errors():
+            node = read_node(self._connection, self._index.keys.number(LAND_KEY))
+        return {} if node is None else node.metadata
+
+    def count_trash(self, now_ms: int) -> int:
+        """Return how many nodes a person can restore."""
+        with store_errors():
+            count: int = self._connection.execute(
+                f"SELECT count(*) FROM node"
+                f" WHERE state = {TRASHED} AND {IN_TRASH_SINCE}",
+                (now_ms - TRASH_MS,) * 2,
+            ).get
+        return count
+
+    def count_changes(self) -> int:
+        """Return how many changes the history of all nodes has."""
+        with store_errors():
+            return sum(1 for _ in rows_of_steps(self._connection, 0, sys.maxsize))
+
+    def count_circles(self) -> int:
+        """Return in how many circles the person takes part."""
+        with store_errors():
+            circles = read_circles(self._connection)
+        return sum(each.state is CircleMembershipState.ACTIVE for each in circles)
 
     def _landmarks(self, number: int) -> Accumulators:
         rows: list[tuple[Any, ...]] = self._connection.execute(

@@ -11,7 +11,20 @@ from daemon.interchange.foreign.rows import with_remark
 from daemon.interchange.foreign.whole_file import ReadOptions
 from daemon.interchange.markdown import reader as markdown_reader
 from daemon.interchange.markdown import writer as markdown_writer
-from daemon.interchange.records import ExportedGraph, Imported, KeepFile, KnownNotes
+from daemon.interchange.records import (
+    ExportedGraph,
+    Imported,
+    KeepFile,
+    KnownNotes,
+    Omission,
+)
+
+_IN_NO_FORMAT: Final[tuple[Omission, ...]] = (
+    "trash",
+    "history",
+    "region_names",
+    "circles",
+)
 
 
 class FormatReader(msgspec.Struct, frozen=True):
@@ -30,6 +43,7 @@ class Format(FormatReader, frozen=True, kw_only=True):
     suffix: str
     """The suffix of file names, with its dot."""
     write: Callable[[ExportedGraph], Iterator[bytes]]
+    leaves_out: tuple[Omission, ...] = _IN_NO_FORMAT
 
 
 def _all(
@@ -45,6 +59,7 @@ FORMATS: Final[Mapping[str, Format]] = {
         media_type="application/x-ndjson",
         suffix=".jsonl",
         write=jsonl.write,
+        leaves_out=("attachments", *_IN_NO_FORMAT),
     ),
     "graphml": Format(
         graphml_reader.read,
@@ -52,6 +67,15 @@ FORMATS: Final[Mapping[str, Format]] = {
         media_type="application/graphml+xml",
         suffix=".graphml",
         write=graphml.write,
+        leaves_out=(
+            "texts",
+            "attachments",
+            "energy",
+            "origins",
+            "pins",
+            "daily_template",
+            *_IN_NO_FORMAT,
+        ),
     ),
     "markdown": Format(
         markdown_reader.read,

@@ -1,8 +1,8 @@
-"""Writes and reads JSON Lines, the lossless format. Each line is one record.
+"""Writes and reads JSON Lines. Each line is one record.
 
     header  {"fractality": "export", "version": 1}
     node    {"key", "label", "type", "metadata", "network", "created_at",
-             "updated_at", "version", "accumulators", "body"}
+             "updated_at", "version", "accumulators", "body"}, and its `extras`
     edge    {"from", "to", "type", "weight", "metadata", "created_at"}
     text    {"text", ...}: data from elsewhere, without keys
 
@@ -32,7 +32,7 @@ from crdt.graph.records import (
     DEFAULT_NODE_TYPE,
     Edge,
 )
-from daemon.interchange import field_times
+from daemon.interchange import extras, field_times
 from daemon.interchange.chunks import as_utf8, numbered_lines
 from daemon.interchange.edges import HeldEdges
 from daemon.interchange.fitting import EdgeCommand, NodeCommand, node_commands
@@ -174,6 +174,7 @@ class LineReader:
             else:
                 yield from self.edges.take(found, place)
         elif self._is_export:
+            yield from _extras(found[0].key, fields, place)
             yield from node_commands(*found)
         else:
             yield from self.edges.with_node(*found, place)
@@ -187,9 +188,19 @@ class LineReader:
             raise InvalidError("line", detail)
 
 
-def _lines(graph: ExportedGraph) -> Iterator[NodeLine | EdgeLine]:
+def _extras(key: str, fields: dict[str, Any], place: str) -> Iterator[Imported]:
+    try:
+        if found := extras.read(key, fields):
+            yield found
+    except InvalidError as error:
+        detail = f"{_reason(error)}. The node was kept, without its origin and pin"
+        yield RecordFailure(place, detail)
+
+
+def _lines(graph: ExportedGraph) -> Iterator[NodeLine | EdgeLine | dict[str, Any]]:
     for exported in graph.nodes(with_bodies=True):
-        yield _node_line(exported)
+        line, more = _node_line(exported), extras.fields_of(exported)
+        yield msgspec.structs.asdict(line) | more if more else line
     for edge in graph.edges():
         yield _edge_line(edge)
 

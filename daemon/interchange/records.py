@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Literal, Protocol, TypeAlias
 
 import msgspec
 
@@ -15,6 +15,19 @@ ROW_FORM: Final = "row"
 """The form of a `NotePlace` for a row in a table of nodes."""
 END_FORM: Final = "end"
 """The same for a node that a table of edges names."""
+Omission: TypeAlias = Literal[
+    "texts",
+    "attachments",
+    "energy",
+    "origins",
+    "pins",
+    "daily_template",
+    "trash",
+    "history",
+    "region_names",
+    "circles",
+]
+"""What a format may leave out, see docs/formats.md."""
 
 
 class ExportedNode(msgspec.Struct, frozen=True):
@@ -26,6 +39,13 @@ class ExportedNode(msgspec.Struct, frozen=True):
     body: str | None = None
     origin: Origin | None = None
     """The folder or file that it comes from."""
+    own: Metadata = {}
+    """Its metadata of the program."""
+    pinned_ms: int | None = None
+    is_template: bool = False
+    """Whether it is the template of daily notes."""
+    removed_links: Sequence[tuple[str, str]] = ()
+    """(type, target) of links and tags that a person has removed from it."""
 
 
 class ExportedGraph(Protocol):
@@ -74,6 +94,21 @@ class WrittenNode(msgspec.Struct, frozen=True):
     node: ImportNode
     text: str
     """The tag of the node's text, see `crdt.read_model.past.node_past.text_tag`."""
+    path: str = ""
+    """Of its note or attachment in the export, if it has one,"""
+    digest: str = ""
+    """and of the bytes of that file."""
+
+
+class NodeExtras(msgspec.Struct, frozen=True):
+    """What an export says of the next node beside its content, see `ExportedNode`."""
+
+    key: str
+    own: Metadata = {}
+    """Its origin and what is known of its file, as metadata of the program."""
+    pinned_ms: int | None = None
+    is_template: bool = False
+    removed_links: Sequence[tuple[str, str]] = ()
 
 
 class NotePlace(msgspec.Struct, frozen=True):
@@ -116,6 +151,8 @@ class KnownNotes(msgspec.Struct):
     """The text of its ignore file, which the reader sets. What it names is not gone."""
     is_legacy: bool = False
     """Whether notes are read as 0.5.0 reads them, see `notes.parse`."""
+    is_source: bool = True
+    """If not, only those pictures and other files are read that an export names."""
 
 
 class RecordFailure(msgspec.Struct, frozen=True):
@@ -140,6 +177,7 @@ Imported: TypeAlias = (
     | PutEdge
     | GoneEdge
     | WrittenNode
+    | NodeExtras
     | NotePlace
     | RecordFailure
 )

@@ -321,6 +321,19 @@ def unpack(stream: Readable, folder: Path) -> Unpacked:
     return outcome
 
 
+def missing_in(path: Path) -> list[str]:
+    """Return the attachments that an exported archive names, but does not have."""
+    from daemon.interchange.markdown.graph_file import MISSING_FILE, read_missing
+
+    with (
+        contextlib.suppress(KeyError, tarfile.TarError),
+        tarfile.open(path, "r:") as archive,
+    ):
+        content = archive.extractfile(MISSING_FILE)
+        return [] if content is None else read_missing(content.read())
+    return []
+
+
 def _meets_link(folder: Path, name: str) -> bool:
     """Whether the file or a folder on the way to it is a symbolic link."""
     path = PurePosixPath(name)

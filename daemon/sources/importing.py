@@ -15,45 +15,23 @@ from collections.abc import (
     Iterator,
     Sequence,
 )
-from functools import partial
 from typing import TYPE_CHECKING, Final, TypeAlias
 
 import msgspec
 
-from crdt.errors import ConflictError, NotFoundError, RefusedError
+from crdt.errors import ConflictError, RefusedError
 from crdt.graph.commands import (
-    AddNode,
-    DeleteEdge,
-    Executable,
-    ImportEdge,
     ImportNode,
-    PutBody,
-    PutEdge,
     PutNode,
 )
 from crdt.graph.limits import is_metadata_name
-from crdt.ids import NodeKey, edge_id
-from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
-from daemon.interchange.records import (
-    GoneEdge,
-    IfAbsent,
-    Imported,
-    NotePlace,
-    RecordFailure,
-    WrittenNode,
-)
 from daemon.owner.owner import Owner
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
 
-    from daemon.interchange.formats import FormatReader
-
-_GROUP: Final = 2_000
 _WAITING_CHUNKS: Final = 8
-_SOURCE: Final = "import"
-"""Texts of files without a name are compared with the last ones of such."""
 
 
 class BrokenOffError(RefusedError):
@@ -124,28 +102,6 @@ class Meanwhile(msgspec.Struct, frozen=True):
     def __call__(self, replica: Replica) -> ImportProgress:
         """Carry out the step."""
         return self.step(replica)
-
-
-async def import_stream(
-    owner: Owner,
-    file_format: "FormatReader",
-    chunks: AsyncIterator[bytes],
-    wall_ms: Callable[[], int],
-    report: Callable[[ImportProgress], Awaitable[None]],
-    *,
-    request: bytes | None = None,
-) -> None:
-    """Add all that a stream has to the graph; `report` is awaited after each step.
-
-    All that is imported with one `request` is undone together. Raises as
-    `take_in_steps` does.
-    """
-
-    def steps(waiting: Iterable[bytes]) -> Iterator[ImportStep]:
-        for group in _groups(file_format.read(waiting)):
-            yield partial(_apply, group=group, now_ms=wall_ms(), request=request)
-
-    await take_in_steps(owner, steps, chunks, report)
 
 
 async def take_in_steps(
@@ -228,46 +184,6 @@ class _Chunks:
             raise BrokenOffError(message)
 
 
-def _groups(items: Iterator[Imported]) -> Iterator[list[Executable | ItemRefusal]]:
-    """Yield the items in groups; those before a fault come before its error."""
-    group: list[Executable | ItemRefusal] = []
-    fault: RefusedError | None = None
-    try:
-        for item in items:
-            group += _commands(item)
-            if len(group) >= _GROUP:
-                yield group
-                group = []
-    except RefusedError as error:
-        fault = error
-    if group:
-        yield group
-    if fault is not None:
-        raise fault
-
-
-def _commands(item: Imported) -> Iterator[Executable | ItemRefusal]:
-    """Yield the command for an item, after what of it cannot be kept."""
-    match item:
-        case IfAbsent(node=node):
-            yield AddNode(node.key, node.label, node.type, node.metadata, node.network)
-        case PutNode() | ImportNode():
-            fitting, refusals = fitting_node(item)
-            yield from refusals
-            yield fitting
-        case PutBody():
-            yield msgspec.structs.replace(item, source=_SOURCE)
-        case RecordFailure(place=place, detail=detail):
-            yield ItemRefusal(place, PassedOverError(detail))
-        case GoneEdge(edge=edge):
-            ends = NodeKey(edge.source), edge.type, NodeKey(edge.target)
-            yield DeleteEdge(edge_id(*ends))
-        case NotePlace() | WrittenNode():
-            pass
-        case _:
-            yield item
-
-
 def fitting_node(
     node: PutNode | ImportNode,
 ) -> tuple[PutNode | ImportNode, list[ItemRefusal]]:
@@ -285,33 +201,3 @@ def fitting_node(
     if not node.label:
         node = msgspec.structs.replace(node, label=node.key)
     return node, refusals
-
-
-def _apply(
-    replica: Replica,
-    group: list[Executable | ItemRefusal],
-    now_ms: int,
-    request: bytes | None,
-) -> ImportProgress:
-    commands = [item for item in group if not isinstance(item, ItemRefusal)]
-    refusals = [item for item in group if isinstance(item, ItemRefusal)]
-    outcomes = replica.apply(commands, now_ms, request)
-    refused = [
-        ItemRefusal(_name(command), outcome)
-        for command, outcome in zip(commands, outcomes, strict=True)
-        if isinstance(outcome, RefusedError)
-        # What is to be removed may be gone already.
-        and not (isinstance(command, DeleteEdge) and isinstance(outcome, NotFoundError))
-    ]
-    changed = sum(isinstance(each, Outcome) and each.is_changed for each in outcomes)
-    return ImportProgress(len(commands) - len(refused), changed, [*refusals, *refused])
-
-
-def _name(command: Executable) -> str:
-    match command:
-        case PutEdge() | ImportEdge():
-            return f"edge from '{command.source}' to '{command.target}'"
-        case PutNode() | AddNode() | ImportNode() | PutBody():
-            return command.key
-        case _:
-            return type(command).__name__

@@ -14,6 +14,7 @@ from daemon.interchange.records import (
     GoneEdge,
     IfAbsent,
     Imported,
+    NodeExtras,
     NotePlace,
     RecordFailure,
     WrittenNode,
@@ -31,6 +32,7 @@ class ReadItem(msgspec.Struct, frozen=True):
     """What an export said of the node, if the file is a note of one."""
     is_only_named: bool = False
     """Whether the file has nothing but edges that begin or end there."""
+    extras: NodeExtras | None = None
 
     @property
     def name(self) -> str:
@@ -98,6 +100,7 @@ def parts(imported: Iterable[Imported]) -> Iterator[Part]:
     item: ReadItem | None = None
     place: NotePlace | None = None
     written: WrittenNode | None = None
+    extras: NodeExtras | None = None
     for each in imported:
         if item is not None:
             is_text = isinstance(each, PutBody) and each.key == item.node.key
@@ -112,9 +115,11 @@ def parts(imported: Iterable[Imported]) -> Iterator[Part]:
                 place = each
             case WrittenNode():
                 written = each
+            case NodeExtras():
+                extras = each
             case PutNode() | ImportNode():
-                item = ReadItem(each, place=place, written=written)
-                place = written = None
+                item = ReadItem(each, place=place, written=written, extras=extras)
+                place = written = extras = None
             case IfAbsent(node=node, is_item=True):
                 yield ReadItem(node, place=place, is_only_named=True)
                 place = None

@@ -45,6 +45,7 @@ from daemon.interchange.records import (
     KnownNotes,
     RecordFailure,
 )
+from daemon.sources.exported_nodes import ExportedNodes
 from daemon.sources.importing import (
     ImportProgress,
     ImportStep,
@@ -55,7 +56,7 @@ from daemon.sources.importing import (
     Vanished,
 )
 from daemon.sources.items import effect_of, taking
-from daemon.sources.likeness import identify
+from daemon.sources.likeness import Sample, identify
 from daemon.sources.linking.linker import Linker, linker_of
 from daemon.sources.linking.placeholders import needed_again, unneeded
 from daemon.sources.linking.upgrade import uses_legacy_rules
@@ -132,6 +133,7 @@ class SourceReading:
         """How many pictures and other files of the source no thought links to."""
         self.own: dict[str, dict[str, object]] = {}
         """Metadata of the program for the nodes of some items, see `TakeItem.own`."""
+        self.export = ExportedNodes()
         self._files: list[NodeKey] = []
         self._affected: set[str] = set()
         self._given: dict[str, int] = {}
@@ -293,6 +295,9 @@ class SourceReading:
             self._begin(replica, items)
         if items and not self.items and not self._new:
             self._find_other_table(replica, items)
+            if self._options.has_only_notes:
+                sample = Sample(replica, self.source, items)
+                self._keys.has_older_nodes = sample.has_older_nodes()
         now: list[ReadItem] = []
         for item in items:
             if item.is_only_named and self._is_there(item):
@@ -357,12 +362,14 @@ class SourceReading:
         """Take items into their nodes."""
         commands: list[SourceCommand] = []
         refused = [*refusals]
-        for item in items:
+        for item in self.export.placed(replica, items, self._given):
             key = self._keys.of_item(item)
+            if item.is_exported:
+                key = key_of(self.export.key(item.node.key))
             self._nodes[item.node.key] = item.name, key
             self._taken_keys.add(item.node.key)
             self._seen.add(item.name)
-            if item.node.type == FILE_TYPE:
+            if item.node.type == FILE_TYPE and not item.is_exported:
                 self._files.append(key)
             elif item.is_note:
                 self._links.notes.add(key)
@@ -449,12 +456,14 @@ class SourceReading:
         return sum(isinstance(each, Outcome) and each.is_changed for each in outcomes)
 
     def _end_links(self, replica: Replica) -> ImportProgress:
-        """Tell the linker which notes have their edges."""
-        if not self._options.is_trial:
-            notes = self._links.notes - self._links.merged
-            linker_of(replica).note_derived([*notes, *self._files], together=True)
-            self._has_more_to_link = bool(self._links.notes or self._files)
-        return ImportProgress(0, 0)
+        """Write the pins of an export; tell the linker which notes have their edges."""
+        if self._options.is_trial:
+            return ImportProgress(0, 0)
+        refusals = self.export.finish(replica, self._wall_ms(), self._request)
+        notes = (self._links.notes | self.export.notes) - self._links.merged
+        linker_of(replica).note_derived([*notes, *self._files], together=True)
+        self._has_more_to_link = bool(notes or self._links.notes or self._files)
+        return ImportProgress(0, 0, refusals)
 
     def _link_others(self, replica: Replica) -> ImportProgress:
         """Let texts that were not read now link to what is new."""

@@ -15,6 +15,7 @@ from crdt.read_model.origins import item_keys
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
+from daemon.interchange.markdown.attachments import FILE_TYPE, told_by
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, key_of
 from daemon.sources.naming import free_key
 from daemon.sources.parts import ReadItem
@@ -36,7 +37,7 @@ class SourceKeys:
         """Read which node each item has."""
         self.source = identity.name
         self._replica = replica
-        self._has_older_nodes = identity.has_older_nodes
+        self.has_older_nodes = identity.has_older_nodes
         self.by_item = replica.read_store(partial(item_keys, source=identity.name))
         self._made: set[NodeKey] = set()
         self.in_other_table: dict[str, NodeKey] = {}
@@ -50,7 +51,7 @@ class SourceKeys:
             self.by_item.setdefault(item.name, self.in_other_table[item.name])
         key = self.by_item.get(item.name)
         if key is None or self._is_mixture(key):
-            key = free_key(self.source, item.wanted_key, self._is_free)
+            key = free_key(self.source, item.wanted_key, partial(self._is_free, item))
             self.by_item[item.name] = key
             self._made.add(key)
         return key
@@ -79,7 +80,7 @@ class SourceKeys:
         node = any_node(self._replica, key) if is_trashed else None
         return node is not None and is_mixture(node)
 
-    def _is_free(self, key: NodeKey) -> bool:
+    def _is_free(self, item: ReadItem, key: NodeKey) -> bool:
         if key in self._made:
             return False
         index = self._replica.index
@@ -89,7 +90,20 @@ class SourceKeys:
         node = self._node(key)
         if node is None or origin_of(node) is not None:
             return False
-        return self._has_older_nodes or node.type == PLACEHOLDER_TYPE
+        if self.has_older_nodes or node.type == PLACEHOLDER_TYPE:
+            return True
+        return self._was_exported(item, node)
+
+    def _was_exported(self, item: ReadItem, node: Node) -> bool:
+        """Whether a node is a note or file that came by an export without origins.
+
+        GraphML has no texts, either.
+        """
+        if node.type != item.node.type or told_by(node) != told_by(item.node):
+            return False
+        if not item.is_note:
+            return node.type == FILE_TYPE
+        return body_text(self._replica, node.key) in ("", item.text)
 
     def _node(self, key: NodeKey) -> Node | None:
         """Return a visible node."""

@@ -96,7 +96,12 @@ class SourceLinks:
                 continue
             is_note = key in self.notes
             found.links = summed(found.links) if is_note else found.links
-            kept = [each for each in found.links if isinstance(each, ImportEdge)]
+            # An edge to a node that is new here cannot have been removed here.
+            kept = [
+                each
+                for each in found.links
+                if isinstance(each, ImportEdge) and each.target in exported
+            ]
             written = [*kept, *self._gone_links[source]] if key in exported else ()
             take = link_taking(keys.source, item, key, found, is_note=is_note)
             takes.append(msgspec.structs.replace(take, written=written))

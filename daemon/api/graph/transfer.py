@@ -2,19 +2,13 @@
 
 import asyncio
 import secrets
-from collections.abc import AsyncIterator, Iterable, Iterator
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from typing import TYPE_CHECKING, Final
 
 import msgspec
 from aiohttp import web
-from msgspec.structs import replace
 
 from crdt.errors import FractalityError
-from crdt.graph.limits import format_accumulator
-from crdt.graph.origin import origin_of, shown_metadata
-from crdt.graph.records import Edge, Node
-from crdt.ids import NodeKey
-from crdt.read_model.graph_snapshot import GraphSnapshot
 from crdt.store.database import DATABASE_NAME
 from daemon.api.graph.batch import NDJSON, REQUEST_BYTES, Answer, Done, encode_line
 from daemon.api.graph.packed_notes import ZIP, unzipped
@@ -24,12 +18,11 @@ from daemon.api.shapes import FormatQuery, ImportQuery
 from daemon.api.streaming import send_chunks
 from daemon.files.described import describe_unkept
 from daemon.files.in_threads import AttachmentsInThreads
-from daemon.interchange.records import ExportedNode
+from daemon.interchange.records import KeepFile, KnownNotes
 from daemon.sources.importing import (
     ImportProgress,
     ImportStep,
     Vanished,
-    import_stream,
     take_in_steps,
 )
 
@@ -91,37 +84,6 @@ class ItemProblem(msgspec.Struct, frozen=True):
     problem: Problem
 
 
-class _Exported:
-    """A snapshot, in the form that the export formats need."""
-
-    def __init__(self, snapshot: GraphSnapshot, files: AttachmentsInThreads) -> None:
-        self._snapshot = snapshot
-        self._files = files
-
-    def nodes(self, *, with_bodies: bool) -> Iterator[ExportedNode]:
-        """Yield every node."""
-        for node, landmarks in self._snapshot.nodes():
-            accumulators = {
-                format_accumulator(*place): value for place, value in landmarks.items()
-            }
-            has_body = with_bodies and node.has_body
-            body = self._snapshot.body(node.key) if has_body else None
-            shown = replace(node, metadata=shown_metadata(node.metadata))
-            yield ExportedNode(shown, accumulators, body, origin_of(node))
-
-    def edges(self) -> Iterator[Edge]:
-        """Yield every edge."""
-        return self._snapshot.edges()
-
-    def edges_from(self, key: NodeKey) -> Iterator[Edge]:
-        """Yield the edges whose source is `key`."""
-        return self._snapshot.edges_from(key)
-
-    def attachment(self, node: Node) -> tuple[int, Iterator[bytes]] | None:
-        """Return the size and the bytes of the file that a node describes."""
-        return self._files.open(node)
-
-
 def _load_format(name: str) -> "Format":
     """Import the code of a format; it is slow, so call this in a thread."""
     from daemon.interchange.formats import FORMATS
@@ -160,15 +122,8 @@ async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
     keep = describe_unkept if query.dry_run else files.add
     try:
         if reading is None:
-            request = secrets.token_bytes(REQUEST_BYTES)
-            await import_stream(
-                service.owner,
-                file_format,
-                chunks,
-                service.wall_ms,
-                report.add,
-                request=request,
-            )
+            plain = await asyncio.to_thread(_plain_steps, call, file_format, files.add)
+            await take_in_steps(service.owner, plain, chunks, report.add)
         else:
 
             def steps(waiting: Iterable[bytes]) -> Iterator[ImportStep]:
@@ -181,6 +136,17 @@ async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
     except FractalityError as error:
         return await report.broken_off(error)
     return await report.finished(reading)
+
+
+def _plain_steps(
+    call: Call, file_format: "FormatReader", keep: KeepFile
+) -> Callable[[Iterable[bytes]], Iterator[ImportStep]]:
+    """Return what imports a file that is to be no source; call this in a thread."""
+    from daemon.sources.plain_import import PlainImport
+
+    plain = PlainImport(call.service.wall_ms, secrets.token_bytes(REQUEST_BYTES))
+    known = KnownNotes(is_source=False)
+    return lambda chunks: plain.steps(file_format.read_again(chunks, known, keep))
 
 
 async def _chunks(
@@ -279,7 +245,7 @@ def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
 
 @route("GET /v1/export", "Export the whole graph as a file", {200: "application/*"})
 async def get_export(call: Call, query: FormatQuery) -> web.StreamResponse:
-    """Return the whole graph, as it is now, as a file."""
+    """Return the whole graph, as it is now; a header counts what is left out."""
     log = call.service.home / f"{DATABASE_NAME}-wal"
 
     def is_in_the_way() -> bool:
@@ -288,6 +254,8 @@ async def get_export(call: Call, query: FormatQuery) -> web.StreamResponse:
 
     service = call.service
     file_format = await asyncio.to_thread(_load_format, query.format)
+    from daemon.sources.exported_graph import SnapshotToExport  # needs the formats
+
     response = web.StreamResponse(
         headers={
             "Content-Type": file_format.media_type,
@@ -298,7 +266,14 @@ async def get_export(call: Call, query: FormatQuery) -> web.StreamResponse:
     files = AttachmentsInThreads(service.files)
     async with service.exports.taken(call.request):
         with service.snapshot() as snapshot:
-            chunks = file_format.write(_Exported(snapshot, files))
+            graph = SnapshotToExport(snapshot, files.open)
+            left_out = await asyncio.to_thread(
+                graph.left_out, file_format.leaves_out, service.wall_ms()
+            )
+            response.headers["Fractality-Left-Out"] = ", ".join(
+                f"{kind}={count}" for kind, count in left_out.items()
+            )
+            chunks = file_format.write(graph)
             await send_chunks(call.request, response, chunks, is_in_the_way)
     await response.write_eof()
     return response

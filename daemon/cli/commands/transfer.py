@@ -5,6 +5,7 @@ import glob
 import hashlib
 import json
 import os
+import re
 import sys
 import tempfile
 from collections.abc import Iterable, Iterator, Mapping
@@ -21,13 +22,13 @@ from daemon.cli.asking import confirm, with_source
 from daemon.cli.exits import Exit
 from daemon.cli.import_report import ImportReport, print_failures
 from daemon.cli.importable import Importable, open_importable
-from daemon.cli.output import print_json
+from daemon.cli.output import hint, print_json
 from daemon.cli.progress import ProgressBar, counted, progress
 from daemon.cli.session import Session, pass_session
 from daemon.cli.text import many, safe_line, size
 from daemon.client import AnswerError, ApiAnswer, Client, ProblemError
 from daemon.interchange.chunks import gathered
-from daemon.packing.folder import Notes, unpack
+from daemon.packing.folder import Notes, missing_in, unpack
 from fractality_client import platform
 
 _Query: TypeAlias = dict[str, str | bool]
@@ -52,6 +53,18 @@ _HOW_TO_DELETE: Final = (
 _NOT_WRITTEN: Final = {
     "left_out": "Not written, because a symbolic link is in the way:",
     "missing": "Not exported, because no device that can be reached has all of them:",
+}
+_LEFT_OUT: Final = {
+    "texts": "text",
+    "attachments": "attachment",
+    "energy": "energy value",
+    "origins": "file origin",
+    "pins": "pin",
+    "daily_template": "daily template",
+    "trash": "deleted node",
+    "history": "history record",
+    "region_names": "region name",
+    "circles": "circle",
 }
 _FORMAT_HELP: Final = "a .jsonl, .graphml or .tar file, or a folder for Markdown notes"
 
@@ -225,9 +238,10 @@ def _digest(given: Importable) -> str:
 def export(session: Session, path: str, *, force: bool) -> None:
     """Export the whole graph to PATH. The result is not encrypted.
 
-    The suffix of PATH chooses the format: .jsonl (keeps everything), .graphml, or .tar
-    (Markdown notes). If PATH is a folder or ends in /, it gets the Markdown notes as
-    files.
+    The suffix of PATH chooses the format: .tar (Markdown notes with attachments, pins
+    and origins), .jsonl (no attachments) or .graphml (only nodes and edges). If PATH is
+    a folder or ends in /, it gets what the .tar file has. No format has the trash, the
+    history or circles; the command counts what it leaves out.
     """
     target = Path(path)
     client = session.client()
@@ -238,7 +252,32 @@ def export(session: Session, path: str, *, force: bool) -> None:
     refuse_existing(target, force=force)
     with client.stream("/v1/export", query) as answer:
         written = save_answer(answer, target, "Exporting")
-    print_saved(session, target, written, "Exported to")
+    left_out = _left_out(answer)
+    missing = missing_in(target) if query["format"] == "markdown" else []
+    if session.as_json:
+        more = {"omitted": left_out, "missing": missing}
+        saved = {"path": str(target), "bytes": written}
+        print_json(saved | {name: each for name, each in more.items() if each})
+    else:
+        print_saved(session, target, written, "Exported to")
+        _print_left_out(left_out)
+        if missing:
+            click.echo(_NOT_WRITTEN["missing"], err=True)
+            print_failures(missing, len(missing))
+
+
+def _left_out(answer: ApiAnswer) -> dict[str, int]:
+    """Return how much of each kind the graph has, and an export has not."""
+    pairs = re.findall(r"(\w+)=(\d+)", answer.header("Fractality-Left-Out"))
+    return {kind: int(count) for kind, count in pairs}
+
+
+def _print_left_out(counts: Mapping[str, int]) -> None:
+    if counts:
+        parts = (many(n, _LEFT_OUT.get(kind, kind)) for kind, n in counts.items())
+        click.echo(f"Not in it: {', '.join(parts)}.", err=True)
+    if "attachments" in counts:
+        hint("To keep the attachments, export to a .tar file or a folder.")
 
 
 def _export_folder(
@@ -259,11 +298,15 @@ def _export_folder(
     failures = {"left_out": outcome.left_out, "missing": outcome.missing}
     failures = {kind: names for kind, names in failures.items() if names}
     if session.as_json:
-        print_json({"path": str(folder), "files": outcome.written, **failures})
+        omitted = {"omitted": left_out} if (left_out := _left_out(answer)) else {}
+        print_json(
+            {"path": str(folder), "files": outcome.written, **failures, **omitted}
+        )
     else:
         others = f" and {many(outcome.others, 'other file')}" if outcome.others else ""
         notes = many(outcome.written, "note")
         click.echo(f"Exported {notes}{others} to {safe_line(folder)}.")
+        _print_left_out(_left_out(answer))
         for kind, names in failures.items():
             click.echo(_NOT_WRITTEN[kind], err=True)
             print_failures(names, len(names))

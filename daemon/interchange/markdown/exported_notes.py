@@ -36,7 +36,13 @@ from daemon.interchange.markdown.note_names import Meant, folded, is_meant
 from daemon.interchange.markdown.note_paths import tag_of
 from daemon.interchange.markdown.note_text import NoteForm, body_of, content_of, part
 from daemon.interchange.markdown.notes import TAGGED, Note, Pointers
-from daemon.interchange.records import Imported, KnownNotes, RecordFailure, WrittenNode
+from daemon.interchange.records import (
+    Imported,
+    KnownNotes,
+    NodeExtras,
+    RecordFailure,
+    WrittenNode,
+)
 from daemon.interchange.tar import ArchivedFile
 
 _FILES: Final = msgspec.json.Decoder(list[ArchivedFile])
@@ -75,8 +81,14 @@ class ExportedNotes:
         for key, node in self._file.nodes.items():
             if key not in with_notes:
                 self._found[key] = None
-                yield WrittenNode(node, text_tag(""))
+                path = self._file.paths.get(key, "")
+                yield from self._extras(key)
+                yield WrittenNode(node, text_tag(""), path, told_by(node))
                 yield node
+
+    def _extras(self, key: str) -> list[NodeExtras]:
+        extras = self._file.extras.get(key)
+        return [] if extras is None else [extras]
 
     @property
     def files(self) -> Mapping[str, NodeKey]:
@@ -103,7 +115,8 @@ class ExportedNotes:
             detail = "it was changed, but its thought has a note and keeps the old file"
             yield RecordFailure(path, detail)
             return
-        yield WrittenNode(node, text_tag(""))
+        yield from self._extras(node.key)
+        yield WrittenNode(node, text_tag(""), path, told_by(changed))
         yield changed
 
     def read(self, file: ArchivedFile) -> Note | None:
@@ -171,13 +184,13 @@ class ExportedNotes:
             self._found[key] = _Edited(old, new, line.left_out)
             node = _changed(node, then, now, label)
         former_tag = text_tag("") if line.shows_label else line.text
-        written = WrittenNode(self._file.nodes[key], former_tag)
+        digest = digest_of(file.content)
+        written = WrittenNode(self._file.nodes[key], former_tag, file.path, digest)
         body = "" if is_same_text and line.shows_label else body
         put = PutBody(key=key, text=body, keeps_time=True)
         names = [*properties.aliases(text.fields)]
-        return Note(
-            [written, node, put], Pointers(path, key, names=names), faults=faults
-        )
+        commands: list[Imported] = [*self._extras(key), written, node, put]
+        return Note(commands, Pointers(path, key, names=names), faults=faults)
 
 
 def _is_untouched(file: ArchivedFile, line: NoteLine) -> bool:

@@ -19,7 +19,12 @@ from crdt.graph.records import Edge, Node
 from crdt.ids import EdgeId, NodeKey
 from daemon.interchange import jsonl
 from daemon.interchange.markdown.note_names import folded
-from daemon.interchange.records import ExportedGraph, ExportedNode, RecordFailure
+from daemon.interchange.records import (
+    ExportedGraph,
+    ExportedNode,
+    NodeExtras,
+    RecordFailure,
+)
 
 GRAPH_FILE: Final = ".fractality/graph.jsonl"
 MISSING_FILE: Final = ".fractality/missing.jsonl"
@@ -87,11 +92,14 @@ class GraphFile:
     def __init__(self, content: bytes = b"") -> None:
         """Read the file; raise `InvalidError` if it is damaged."""
         self.nodes: dict[NodeKey, ImportNode] = {}
+        self.extras: dict[str, NodeExtras] = {}
         self.edges: defaultdict[NodeKey, list[ImportEdge]] = defaultdict(list)
         self.notes: dict[str, NoteLine] = {}
         """The notes by their paths, as `folded` returns them."""
         self.files: dict[str, NodeKey] = {}
         """The nodes of other files by their paths, as `folded` returns them."""
+        self.paths: dict[str, str] = {}
+        """The paths of these files as they were written, by their nodes."""
         self.failures: list[RecordFailure] = []
         lines = content.splitlines(keepends=True)
         decoder = msgspec.json.Decoder(NoteLine)
@@ -104,6 +112,7 @@ class GraphFile:
                 elif line.startswith(_FILE_LINE):
                     file = files.decode(line)
                     self.files[folded(file.file)] = NodeKey(file.key)
+                    self.paths[file.key] = file.file
         except (msgspec.MsgspecError, UnicodeError, RecursionError):
             raise InvalidError(GRAPH_FILE, "the line of a note is damaged") from None
         for item in jsonl.read(
@@ -112,6 +121,8 @@ class GraphFile:
             match item:
                 case ImportNode():
                     self.nodes[NodeKey(item.key)] = item
+                case NodeExtras():
+                    self.extras[item.key] = item
                 case ImportEdge():
                     self.edges[NodeKey(item.source)].append(item)
                 case RecordFailure():

@@ -87,13 +87,15 @@ def attachment_paths(nodes: Iterable[ExportedNode]) -> dict[NodeKey, str]:
             # No file may have the name of a folder.
             folders = [*map(_folder_name, path.split("/")[:-1])]
             names.take("/".join(folders[: end + 1]) for end in range(len(folders)))
-        if _is_attachment(node):
+        if describes_file(node):
             wanted[node.key] = path if is_given else node.label.replace("/", "_")
     paths: dict[NodeKey, str] = {}
     for key, path in wanted.items():
         stem, ending = posixpath.splitext(path)
         if len(ending.encode()) > _MAX_ENDING_BYTES or _UNUSABLE.search(ending):
             stem, ending = path, ""
+        if ending.lower() == SUFFIX:  # it would be read as a note
+            ending += ".txt"
         paths[key] = names.free(_path(stem), ending)
     return paths
 
@@ -118,7 +120,7 @@ def _path_in(origin: Origin, key: NodeKey) -> str:
 def has_note(node: Node) -> bool:
     """Whether a person finds something to read in a node."""
     if node.has_body or node.type not in _NAMES_ONLY:
-        return node.has_body or not _is_attachment(node)
+        return node.has_body or not describes_file(node)
     return node.type == TAG_TYPE and tag_of(node.key) is None
 
 
@@ -127,7 +129,7 @@ def is_file_name(label: str) -> bool:
     return "/" not in label and not _UNLINKABLE.search(label) and _safe(label) == label
 
 
-def _is_attachment(node: Node) -> bool:
+def describes_file(node: Node) -> bool:
     """Whether a node stands for a picture or another file, and describes it."""
     return node.type == FILE_TYPE and isinstance(node.metadata.get("file"), dict)
 

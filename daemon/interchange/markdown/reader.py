@@ -96,7 +96,8 @@ def commands(
         if isinstance(file, RecordFailure):
             yield file
         elif isinstance(file, StreamedFile):
-            if keep is not None:
+            is_wanted = learnt.is_source or folded(file.path) in export.files
+            if keep is not None and is_wanted:
                 yield from vault.attach(file, keep, export)
         elif file.path == GRAPH_FILE:
             known = None  # an export says nothing of what is not read

@@ -21,7 +21,8 @@ from daemon.interchange import tar
 from daemon.interchange.formats import FORMATS
 from daemon.interchange.tar import ArchivedFile
 from daemon.owner.owner import Owner
-from daemon.sources.importing import ImportProgress, import_stream
+from daemon.sources.importing import ImportProgress, take_in_steps
+from daemon.sources.plain_import import PlainImport
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 
 LINES: Final = 5_000
@@ -40,6 +41,14 @@ async def chunked(content: bytes, size: int = 1000) -> AsyncIterator[bytes]:
     """Yield `content` in pieces."""
     for start in range(0, len(content), size):
         yield content[start : start + size]
+
+
+async def import_stream(owner, file_format, chunks, wall_ms, report, *, request=None):
+    """Import a stream that has no name."""
+    plain = PlainImport(wall_ms, request)
+    await take_in_steps(
+        owner, lambda e: plain.steps(file_format.read(e)), chunks, report
+    )
 
 
 class Importer:
