@@ -46,6 +46,8 @@ def graph(exported):
     """
     lines = [*map(json.loads, exported.splitlines()[1:])]
     for line in lines:
+        for name in ("origin", "pinned_at", "daily_template", "removed_links"):
+            line.pop(name, None)  # no release exported them
         if line.pop("derived", False) or "fractality.derived" in line["metadata"]:
             line["metadata"].pop("fractality.derived", None)
             line.pop("version", None)

@@ -167,6 +167,8 @@ class ExportedNotes:
         path = file.path[: -len(notes.SUFFIX)]
         text = part(file.content)
         body = body_of(file.content.decode()) if line.is_raw else text.shown
+        if text.fault is not None and text_tag(text.body) == line.text:
+            body = text.body  # the node had this front matter in its text
         is_same_text = text_tag(body) == line.text
         faults = []
         self._found[key] = None

@@ -17,7 +17,7 @@ from tests.support.replicas.replicas import START_MS
 
 def _vault(rng, name):
     paths = ["index", *(f"{rng.choice(['', 'a/', 'a/b/'])}{name}{n}" for n in range(4))]
-    return {
+    return {"template": f"---\nday: {{{{{name}}}}}\n---\nOf {name}.\n"} | {
         path: f"{name} {rng.random()} [[{rng.choice(paths)}]] #t{rng.randrange(3)}\n"
         for path in paths
     }
@@ -66,7 +66,7 @@ def test_an_export_and_its_folders_make_no_twins(name, seed) -> None:
             graph = SnapshotToExport(snapshot, lambda _: None)
             content = b"".join(FORMATS[name].write(graph))
             counts = graph.left_out(("origins", "pins", "trash"), START_MS)
-        assert counts == {"origins": 10, "pins": 1}
+        assert counts == {"origins": 12, "pins": 1}
         expected = _shown(it)
     places = [*vaults, "/export"]
     rng.shuffle(places)
@@ -77,5 +77,5 @@ def test_an_export_and_its_folders_make_no_twins(name, seed) -> None:
             else:
                 it.file(name, content, place)
 
-        assert it.refusals == []
+        assert {each.item for each in it.refusals} <= {"template.md"}
         assert _shown(it) == expected
