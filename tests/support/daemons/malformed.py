@@ -162,6 +162,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "written": ("", "maybe", "2"),
     "partial": ("", "maybe", "2"),
     "dry_run": ("", "maybe", "2"),
+    "attachments": ("", "maybe", "2"),
     "force_deletions": ("", "maybe", "2"),
     "name": ("", " "),
 }
