@@ -82,7 +82,11 @@ class CheckpointSpool:
         error: BaseException | None,
         trace: TracebackType | None,
     ) -> None:
-        """Close all files, which removes them."""
+        """Drop all checkpoints."""
+        self.clear()
+
+    def clear(self) -> None:
+        """Close all files, which removes them. What is being sent begins anew."""
         for spooled in self._kept.values():
             spooled.close()
         self._kept.clear()

@@ -36,6 +36,7 @@ from daemon.devices.confirmations import Confirmations
 from daemon.devices.device_addresses import Whereabouts
 from daemon.devices.forwarding import SignalForwarder
 from daemon.devices.introduction import Introductions
+from daemon.devices.relay_scrub import RelayScrub
 from daemon.devices.relays import RelayVisits, is_relay
 from daemon.devices.roster_upkeep import provide_keys, state_splits
 from daemon.devices.sessions import Sessions
@@ -102,6 +103,7 @@ class Mesh(RunningPart):
     meetings: Meetings
     whereabouts: Whereabouts
     confirmations: Confirmations
+    scrub: RelayScrub
 
     def __init__(
         self, deps: MeshDeps, *, tell: Notice = lambda kind, peer: None
@@ -140,12 +142,17 @@ class Mesh(RunningPart):
         self._saved_notes = dict(start.notes)
         self._make_links(AddressBook.from_stored(start.addresses))
         self._make_sessions()
+        await self.scrub.read()
         parts.push_async_callback(self._save)
         for part in (self._tasks, self.switchboard, self.links, self.meetings):
             await parts.enter_async_context(part)
         watching = self.whereabouts.watch_network(self._sessions.retry_storing)
         await run_with(
-            parts, self._keep_saving(), watching, self.confirmations.keep_leaving()
+            parts,
+            self._keep_saving(),
+            watching,
+            self.confirmations.keep_leaving(),
+            self.scrub.run(),
         )
         self._tell_pause()
         self._follow_roster()
@@ -200,7 +207,9 @@ class Mesh(RunningPart):
             key_missing=self.help_with_key,
             heard=self._receive,
             tell=self._tell_of_session,
+            checkpoint_given=lambda peer: self.scrub.given(peer),  # noqa: PLW0108  # it is made below
         )
+        self.scrub = RelayScrub(self.view, deps.owner, self._sessions.offer_checkpoint)
         self.confirmations = Confirmations(
             self.view,
             self._sessions,
@@ -232,6 +241,11 @@ class Mesh(RunningPart):
 
     def committed(self, committed: Committed) -> None:
         """Note what became durable here, and let the sessions send it."""
+        if self.is_running and any(
+            e.type == "store.scrubbed" for e in committed.events
+        ):
+            self._deps.threads.submit(self._deps.spool.clear)
+            self.scrub.scrubbed()
         if committed.state is None:
             return
         if not self.is_running:
@@ -296,6 +310,11 @@ class Mesh(RunningPart):
         for each in self._listeners:
             each.sync_now()
 
+    def unscrubbed_relays(self) -> list[str]:
+        """Return the names of relays that may hold content that was scrubbed here."""
+        members = self.view.holding.roster.members
+        return sorted(self.view.name(members[each]) for each in self.scrub.unscrubbed())
+
     def has_agreed(self, peer: DeviceId) -> bool:
         """Whether a linked device or relay has all statements of this one."""
         return self._sessions.has_agreed(peer)
@@ -346,6 +365,8 @@ class Mesh(RunningPart):
     def _tell_of_session(self, kind: str, peer: DeviceId) -> None:
         if kind == "sync.progress":
             self.confirmations.agreed(peer)
+        if self.view.is_relay(peer):
+            self.scrub.wake()
         for each in () if self.view.is_relay(peer) else self._listeners:
             if kind == "sync.progress":
                 each.agreed(peer)
@@ -412,6 +433,7 @@ class Mesh(RunningPart):
         """Send a device what it shall know after its hello."""
         if self.view.is_relay(peer):
             self.confirmations.greeted(peer)
+            self.scrub.session_began(peer)
             self._check_now()  # it may allow other boxes
             self.meetings.hurry()
             return

@@ -64,13 +64,16 @@ class Sessions:
         key_missing: Callable[[DeviceId], None],
         heard: Callable[[DeviceId, SideFrame], None],
         tell: TellDeviceEvent,
+        checkpoint_given: Callable[[DeviceId], None] = lambda _: None,
     ) -> None:
         """Run no session yet.
 
         `roster_changed` is called with new statements, `greeted` with a peer that said
         hello, `key_missing` with a peer that refuses envelopes as it lacks their key,
-        `heard` with frames that are not part of the graph.
+        `heard` with frames that are not part of the graph, `checkpoint_given` with a
+        peer that has stored a whole checkpoint of this device.
         """
+        self._checkpoint_given = checkpoint_given
         self._view = view
         self._space = space
         self._port_of = port_of
@@ -147,6 +150,11 @@ class Sessions:
         """Whether there is a session with a peer, and it has all our statements."""
         exchange = self._exchanges.get(peer)
         return exchange is not None and exchange.has_agreed
+
+    def offer_checkpoint(self, peer: DeviceId) -> bool:
+        """Offer a peer a new checkpoint; return whether that is possible now."""
+        exchange = self._exchanges.get(peer)
+        return exchange is not None and exchange.offer_checkpoint()
 
     async def give_piece(self, peer: DeviceId, piece: FilePiece) -> None:
         """Send a piece of a file when there is nothing else for the peer.
@@ -237,6 +245,10 @@ class Sessions:
                     peer
                 ):
                     self._view.record(peer).note_gap(device, sequence)
+            case CheckpointProgress(done, total, is_incoming=False) if done == total:
+                self._checkpoint_given(peer)
+                self._tell("sync.progress", peer)
+                return
             case Progress() | CheckpointProgress():
                 self._tell("sync.progress", peer)
                 return

@@ -4,7 +4,7 @@ Specification: docs/protocol/folder.md. Each step looks at the folder anew: it r
 what this device lacks, then writes what the folder lacks. Rules of this file:
 
 1. A file is written before the manifest that lists it, and deleted long after the last
-   manifest that listed it: carriers keep no order.
+   manifest that listed it: carriers keep no order. Erased content goes at once.
 2. A fault of the folder ends the step, never more. What was read until then is durable.
 3. A device whose home was copied writes nothing: others could not tell the two apart.
 """
@@ -40,7 +40,9 @@ from transport.folder_sync.reading import (
 from transport.folder_sync.sealed_file import FILE_BYTES, FileKind, bundles
 from transport.folder_sync.view import FolderView, available, view_of
 from transport.folder_sync.writing import (
+    ErasedFiles,
     is_checkpoint_due,
+    is_covered,
     kept_checkpoint,
     kept_envelopes,
     lacking,
@@ -79,6 +81,8 @@ class LocalState(msgspec.Struct, frozen=True):
     may_give_checkpoint: bool
     chainless: frozenset[DeviceId] = frozenset()
     """Removed devices of which envelopes do not count any more."""
+    erased: ErasedFiles | None = None
+    """The files with content that this device has scrubbed."""
 
 
 class FolderPort(Protocol):
@@ -149,6 +153,8 @@ class FolderStanding(msgspec.Struct, frozen=True):
     given: tuple[VersionVector, bytes] | None = None
     """The vector and the roster that this device confirms there, as far as the folder
     brings them."""
+    scrubbed: ErasedFiles | None = None
+    """Files of which the folder has none any more, whichever device wrote them."""
 
 
 class _Memory(msgspec.Struct):
@@ -167,6 +173,10 @@ class _Memory(msgspec.Struct):
     settling_ms: int | None = None
     heard: dict[DeviceId, int] = {}
     """The number of the last manifest of each device that was passed on."""
+    erased: ErasedFiles | None = None
+    """The erased files as of the present step."""
+    deleted: ErasedFiles | None = None
+    """The erased files of which this device has deleted its own."""
 
 
 class FolderExchange:
@@ -205,7 +215,9 @@ class FolderExchange:
             self._pass_on()  # statements may have added their writers
         except FolderFaultError as error:
             return FolderStanding(error.fault)
-        fault = None
+        fault, erased = None, self._port.state().erased
+        if erased != self._memory.erased:
+            self._memory.erased, self._memory.next_write_ms = erased, 0
         if self._port.state().may_write and not self._manifests.is_copied:
             try:
                 await self._give(is_urgent=is_urgent)
@@ -222,7 +234,15 @@ class FolderExchange:
             self._manifests.is_copied,
             frozenset(view.manifests) - {self._device},
             self._given(view),
+            self._scrubbed(view),
         )
+
+    def _scrubbed(self, view: FolderView) -> ErasedFiles | None:
+        erased = self._memory.erased
+        if erased is None or (self._folder.own and self._memory.deleted != erased):
+            return None
+        listed = (erased.to_replace(each) for each in view.manifests.values())
+        return erased if all(each is None for each in listed) else None
 
     def _given(self, view: FolderView) -> tuple[VersionVector, bytes] | None:
         own = view.manifests.get(self._device)
@@ -359,7 +379,16 @@ class FolderExchange:
         own = self._view().manifests.get(self._device)
         listed = set[bytes]() if own is None else {each.name for each in own.files}
         listed |= set() if own is None else self._manifests.names(own)
-        await self._folder.tidy(listed, self._awake_ms(), spare_ms)
+        erased = self._memory.erased
+        is_replaced = (
+            erased is not None
+            and erased != self._memory.deleted
+            and (own is None or erased.to_replace(own) is None)
+        )
+        now_ms = self._awake_ms()
+        await self._folder.tidy(listed, now_ms, 0 if is_replaced else spare_ms)
+        if is_replaced and self._folder.own <= listed:
+            self._memory.deleted = erased
 
     def _nothing(self) -> Manifest:
         """Return the manifest of a device that has no file in the folder yet."""
@@ -392,6 +421,12 @@ class FolderExchange:
         checkpoint = kept_checkpoint(view, own)
         envelopes = kept_envelopes(view, own, state.readers)
         is_due = is_checkpoint_due(view, self._device)
+        erased = self._memory.erased
+        if erased is not None and (needed := erased.to_replace(own)) is not None:
+            is_there = is_covered(view, needed)
+            if is_there or state.may_give_checkpoint:
+                envelopes = tuple(each for each in envelopes if not erased.has(each))
+                is_due = is_due or not is_there
         if not is_due:
             envelopes, is_due = await self._write_envelopes(view, envelopes, held)
         if is_due and state.may_give_checkpoint:

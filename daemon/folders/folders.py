@@ -22,7 +22,7 @@ from daemon.clocks import Clocks
 from daemon.devices.mesh import Mesh
 from daemon.faults import logged
 from daemon.folders.exchange import FolderExchange, FolderStanding
-from daemon.folders.mesh_port import MeshPort
+from daemon.folders.mesh_port import MeshPort, erased_files
 from daemon.folders.report import (
     FolderProgress,
     FolderReport,
@@ -126,6 +126,18 @@ class Folders(RunningPart):
     def reports(self) -> list[FolderReport]:
         """Return how each folder is."""
         return [self._report(each) for each in self._used.values()]
+
+    def unscrubbed(self) -> list[str]:
+        """Return the paths of folders that may hold content that was scrubbed here.
+
+        That includes the files of other devices, which only these delete.
+        """
+        erased, is_current = erased_files(self._mesh), self._mesh.scrub.is_current
+        return [
+            path
+            for path, each in self._used.items()
+            if not is_current or each.standing.scrubbed != erased
+        ]
 
     def sync_now(self) -> None:
         """Look at every folder now, and write what would wait for more."""

@@ -17,10 +17,17 @@ from daemon.devices.sync_port import ReplicaOfPeer
 from daemon.folders.exchange import LocalState
 from daemon.owner.owner import Owner
 from transport.folder_sync.sealed_file import bundles
+from transport.folder_sync.writing import ErasedFiles
 from transport.space_sync.actions import KeepCheckpointParts
 
 _PARTS_AT_ONCE: Final = 4
 """Parts of a checkpoint that are merged in one transaction."""
+
+
+def erased_files(mesh: Mesh) -> ErasedFiles | None:
+    """Return which files hold content that this device has scrubbed, if it ever has."""
+    erased = mesh.scrub.erased
+    return None if erased is None else ErasedFiles(erased.envelopes, erased.erasures)
 
 
 class MeshPort(msgspec.Struct, frozen=True):
@@ -50,6 +57,7 @@ class MeshPort(msgspec.Struct, frozen=True):
             may_write=not here.is_removed and here.device not in here.forked,
             may_give_checkpoint=own is not None and own.may_write,
             chainless=roster.chainless,
+            erased=erased_files(self.mesh),
         )
 
     def digest(self, epoch: bytes) -> bytes | None:

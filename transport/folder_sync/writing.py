@@ -6,13 +6,17 @@ Rules of this file:
    envelopes after it, or all envelopes. So a person can begin anew with the 24 words.
 2. A device deletes only its own files, and envelopes only if a checkpoint covers them.
 3. Several devices may do the same at once. That costs room for a while, nothing else.
+4. Files that may hold erased content go as soon as a checkpoint replaces them.
 """
 
 from collections.abc import Mapping, Sequence
+from functools import reduce
 from typing import Final
 
+import msgspec
+
 from crdt.ids import DeviceId
-from crdt.vectors import VersionVector
+from crdt.vectors import VersionVector, covers, merged
 from transport.folder_sync.manifest import CheckpointFiles, EnvelopeFile, Manifest
 from transport.folder_sync.sealed_file import FILE_BYTES
 from transport.folder_sync.view import FolderView, available, covered
@@ -23,6 +27,41 @@ SMALL_BYTES: Final = 4 * 1024
 """A smaller file costs a disk and a carrier as much as one of this size."""
 PATIENCE: Final = 4
 """So many times more may lie there before a device replaces another's checkpoint."""
+
+
+class ErasedFiles(msgspec.Struct, frozen=True):
+    """Says which files may hold erased content."""
+
+    envelopes: VersionVector
+    """The envelopes up to these may."""
+    erasures: VersionVector
+    """A checkpoint may, unless it covers these."""
+
+    def has(self, file: EnvelopeFile) -> bool:
+        """Whether a file with envelopes is one of them."""
+        return file.first <= self.envelopes.get(DeviceId(file.device), 0)
+
+    def to_replace(self, manifest: Manifest) -> VersionVector | None:
+        """Return what a checkpoint must cover to replace those that a manifest lists.
+
+        Returns None if it lists none.
+        """
+        parts: list[VersionVector] = [
+            {DeviceId(each.device): each.last}
+            for each in manifest.envelopes
+            if self.has(each)
+        ]
+        own = manifest.checkpoint
+        if own is not None and not covers(covered(own), self.erasures):
+            parts.append(covered(own))
+        return reduce(merged, parts, self.erasures) if parts else None
+
+
+def is_covered(view: FolderView, vector: VersionVector) -> bool:
+    """Whether the best checkpoint has arrived whole, and covers these envelopes."""
+    best = view.checkpoint()
+    is_here = best is not None and all(map(view.is_here, best.files))
+    return best is not None and is_here and covers(covered(best), vector)
 
 
 def lacking(view: FolderView, held: VersionVector) -> Mapping[DeviceId, int]:

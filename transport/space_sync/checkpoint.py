@@ -28,7 +28,7 @@ class OutgoingCheckpoint(msgspec.Struct, eq=False):
     """The device and the number up to which its envelopes are pruned here.
     None if the checkpoint is offered because the peer lacks many envelopes."""
     is_wanted: bool = False
-    """Whether the peer asked for it."""
+    """Whether the peer asked for it, or it replaces erased content there."""
     is_accepted: bool = False
     _checkpoint: Checkpoint | None = None
     _total: int = 0

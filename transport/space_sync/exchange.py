@@ -193,6 +193,12 @@ class Exchange:
         now_ms = self._clock_ms()
         self._runner.perform(self._session.condition_changed(condition, now_ms))
 
+    def offer_checkpoint(self) -> bool:
+        """Offer the peer a new checkpoint; return whether that is possible now."""
+        actions = self._session.offer_checkpoint(self._clock_ms())
+        self._runner.perform(actions)
+        return bool(actions)
+
     def checkpoint_possible(self) -> None:
         """Note that no other device sends a checkpoint any more."""
         self._runner.perform(self._session.checkpoint_possible(self._clock_ms()))

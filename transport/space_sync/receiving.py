@@ -127,6 +127,10 @@ class Receiver:
             return []
         if advances(self._acknowledged_vector, vector).keys() <= {self._me}:
             return []
+        return self.acknowledge_all(vector)
+
+    def acknowledge_all(self, vector: Mapping[DeviceId, int]) -> list[Action]:
+        """Tell the peer all that it was not told, also of our own envelopes."""
         news = self._grown(vector)
         return [Send(Acknowledge(self._acknowledged_bytes, news))] if news else []
 

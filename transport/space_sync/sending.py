@@ -318,6 +318,12 @@ class Sender:
         if self._outgoing is not None or is_soon:
             return []
         self._wanted_ms = now_ms
+        return self.offer_checkpoint()
+
+    def offer_checkpoint(self) -> list[Action]:
+        """Offer a checkpoint whatever the peer lacks, unless one is on its way."""
+        if self._outgoing is not None:
+            return []
         self._outgoing = OutgoingCheckpoint(None, is_wanted=True)
         return [Send(CheckpointOffer())]
 

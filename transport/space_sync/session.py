@@ -365,6 +365,13 @@ class SyncSession:
         tells = self.greeted is not None
         return self._follow_up([Send(Changed(condition))] if tells else [], now_ms)
 
+    def offer_checkpoint(self, now_ms: int) -> list[Action]:
+        """Offer a checkpoint that nobody asked for; nothing if that is not possible."""
+        if self.state is not State.SYNCING or not self._sender.may_send:
+            return []
+        offer = self._sender.offer_checkpoint()
+        return self._follow_up(offer, now_ms) if offer else []
+
     def checkpoint_written(self, checkpoint: Checkpoint, now_ms: int) -> list[Action]:
         """Handle the result of `WriteCheckpoint`."""
         self._sender.checkpoint_written(checkpoint)
@@ -480,6 +487,14 @@ class SyncSession:
             actions += self._progress.report(self._holdings.vector, there, now_ms)
         else:
             self._progress.forget()
+        return self._with_vector(actions)
+
+    def _with_vector(self, actions: list[Action]) -> list[Action]:
+        """Tell a relay our vector before an offer: it takes that as what is covered."""
+        offer = Send(CheckpointOffer())
+        if self._is_relay_there and self._sender.is_offering and offer in actions:
+            at = actions.index(offer)
+            actions[at:at] = self._receiver.acknowledge_all(self._holdings.vector)
         return actions
 
     def _check_members(self) -> EndCause | None:
