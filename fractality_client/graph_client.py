@@ -25,7 +25,7 @@ from fractality_client.connection import (
 )
 from fractality_client.errors import FractalityError
 from fractality_client.events import Event
-from fractality_client.new_keys import END_BYTES, new_key
+from fractality_client.new_keys import END_BYTES, new_thought_key
 from fractality_client.tokens import read_program_token
 
 TOKEN_VARIABLE: Final = "FRACTALITY_TOKEN"  # noqa: S105  # the name of the variable
@@ -179,8 +179,8 @@ class GraphClient:
         network: str | None = None,
         metadata: Mapping[str, Any] | None = None,
     ) -> shapes.NodeDocument:
-        """Create a node with a new key, made from its first words."""
-        key = new_key(label, os.urandom(END_BYTES))
+        """Create a node with a new key, made from its first plain words."""
+        key = new_thought_key(label, os.urandom(END_BYTES))
         return self.put(
             key, label, node_type=node_type, network=network, metadata=metadata
         )

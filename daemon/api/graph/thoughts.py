@@ -25,7 +25,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.circles.publishing.bridge import Wisdom
 from daemon.circles.publishing.thinking import Consideration
 from daemon.circles.publishing.thoughts import Job
-from fractality_client.new_keys import END_BYTES, new_key
+from fractality_client.new_keys import END_BYTES, new_thought_key
 
 _ONE: Final = 10_000
 
@@ -50,7 +50,7 @@ async def post_thought(call: Call, body: shapes.ThoughtContent) -> web.Response:
     check_body(body.body)
     key = body.key
     if key is None:
-        key = new_key(body.text, _randomness(call))
+        key = new_thought_key(body.text, _randomness(call))
     key = check_key(key)
     await _add(call, key, body)
     consider = None

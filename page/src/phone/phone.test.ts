@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { NodeDocument } from "../api/schema.ts";
 import { codeIn } from "./code.ts";
@@ -22,9 +23,17 @@ test("a key is made as the daemon makes it", () => {
   const keys = [
     newKey("Cafe\u0301, the old one", Uint8Array.of(0, 1, 2, 3, 4)),
     newKey("?!", Uint8Array.of(24, 25, 26, 27, 28)),
-    newKey("Donaudampfschif fahrt", Uint8Array.of(0, 63, 2, 3, 4)),
+    newKey("Donaudampfschif fahrt heute", Uint8Array.of(0, 63, 2, 3, 4)),
   ];
   assert.deepEqual(keys, ["café-the-abcd2", "thought-2345a", "donaudampfschif-a9cde"]);
+});
+
+test("a key has no word that may be a secret", () => {
+  const vectors = "../tests/vectors/thought_keys.json";
+  const stems: Record<string, string> = JSON.parse(readFileSync(vectors, "utf8"));
+  for (const [label, stem] of Object.entries(stems)) {
+    assert.equal(newKey(label, Uint8Array.of(0, 1, 2, 3, 4)), `${stem}-abcd2`, label);
+  }
 });
 
 test("half of a character does not spoil an entry", () => {

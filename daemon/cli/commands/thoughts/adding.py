@@ -15,7 +15,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items, label_of, node_of
 from daemon.cli.text import safe_line
 from daemon.client import Client, Document, ProblemError, Query, node_path
-from fractality_client.new_keys import END_BYTES, new_key
+from fractality_client.new_keys import END_BYTES, new_thought_key
 
 _ALIKE: Final = 0.9
 """Lowest resonance at which two texts are shown as nearly the same."""
@@ -55,7 +55,7 @@ def add(
     """
     label, body = _texts(words, file)
     client = session.client()
-    key = key or new_key(label, secrets.token_bytes(END_BYTES))
+    key = key or new_thought_key(label, secrets.token_bytes(END_BYTES))
     _refuse_taken(client, key)
     named["type"] = named.pop("node_type")
     content = {"label": label} | {name: value for name, value in named.items() if value}

@@ -5,6 +5,7 @@ import re
 import shlex
 import unicodedata
 from datetime import UTC, datetime
+from pathlib import Path
 
 import pytest
 from hypothesis import example, given
@@ -24,7 +25,7 @@ from daemon.cli.text import (
     width,
 )
 from fractality_client import platform
-from fractality_client.new_keys import key_stem
+from fractality_client.new_keys import key_stem, new_thought_key
 
 ANY_TEXT = st.text(st.characters())
 REORDERING = set("\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069")
@@ -186,3 +187,13 @@ def test_width_counts_columns() -> None:
 def test_a_key_begins_with_the_words(text: str, stem: str) -> None:
     """The readable part of a key holds letters, digits and hyphens of the text."""
     assert stem == key_stem(text)
+
+
+def test_the_key_of_a_thought_has_no_word_that_may_be_a_secret() -> None:
+    """The phone's app is tested with the same labels."""
+    vectors = Path(__file__).parents[3] / "vectors" / "thought_keys.json"
+    stems = json.loads(vectors.read_text(encoding="utf-8"))
+
+    keys = {label: new_thought_key(label, bytes(range(5))) for label in stems}
+
+    assert keys == {label: f"{stem}-abcd2" for label, stem in stems.items()}
