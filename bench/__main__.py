@@ -19,6 +19,7 @@ from bench.open_circle import measure_open_circle
 from bench.relay_links import measure_relay
 from bench.relay_mailbox import measure_mailbox
 from bench.report import Figure, machine, print_table
+from bench.saves import measure_saves
 from bench.vectors import measure_vectors
 
 
@@ -62,6 +63,7 @@ def _measured(arguments: argparse.Namespace) -> Iterator[Figure]:
         yield from measure_circle_sets(size, arguments.seed)
     if arguments.devices:
         yield from measure_devices(arguments.seed)
+        yield from measure_saves(arguments.seed)
         yield from measure_notes_folders(arguments.seed)
         yield from measure_mailbox(arguments.seed)
         yield from measure_relay(arguments.seed)

@@ -155,6 +155,10 @@ class DaemonProcess:
         answer = self._request("POST", path, lines)
         return json.loads(answer.splitlines()[-1])
 
+    def put_text(self, path: str, text: str) -> None:
+        """Send a text, such as the body of a node."""
+        self._request("PUT", path, text.encode(), "text/plain; charset=utf-8")
+
     def metric(self, name: str) -> float:
         """Return a figure of `/metrics`."""
         self.connection.request("GET", "/metrics", headers=self._headers)
@@ -164,9 +168,16 @@ class DaemonProcess:
         message = f"there is no metric {name}"
         raise LookupError(message)
 
-    def _request(self, method: str, path: str, body: bytes | None) -> bytes:
+    def _request(
+        self,
+        method: str,
+        path: str,
+        body: bytes | None,
+        media_type: str = "application/json",
+    ) -> bytes:
         """Return the body of the answer, or raise `RuntimeError`."""
-        self.connection.request(method, path, body, self._headers)
+        headers = self._headers | {"Content-Type": media_type}
+        self.connection.request(method, path, body, headers)
         answer = self.connection.getresponse()
         content = answer.read()
         if answer.status >= 400 and answer.status != 503:

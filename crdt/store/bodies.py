@@ -22,27 +22,34 @@ _READING_BYTES: Final = 8_000_000
 class Bodies:
     """The bodies of a store, with a small cache, for the thread that owns the store.
 
-    It caches the `BodySummary` of the bodies that changed last, because parsing a text
-    that was edited a thousand times takes twenty times as long as loading it. A reading
-    is used only if its row still holds the bytes that were saved with it: after a
-    rollback, or a write by another way, the body is parsed again.
+    It caches the text and `BodySummary` of the bodies that changed last, because
+    parsing a text that was edited a thousand times takes twenty times as long as
+    loading it. A reading is used only if its row still holds the bytes that were saved
+    with it: after a rollback, or a write by another way, the body is parsed again.
     """
 
     def __init__(self, connection: apsw.Connection, client_id: int) -> None:
         self._connection = connection
         self._client_id = client_id
-        self._readings: dict[int, tuple[bytes, BodySummary]] = {}
+        self._readings: dict[int, tuple[bytes, BodySummary, str]] = {}
 
     def load(self, number: int) -> BodyDocument:
         """Return the body of a node row, to change it and then save or drop it."""
         packed = _packed(self._connection, number)
         # Removed from the cache: a change that fails half way leaves it wrong.
-        stored_as, reading = self._readings.pop(number, (b"", None))
+        stored_as, reading, _ = self._readings.pop(number, (b"", None, ""))
         return BodyDocument(
             self._client_id,
             unpack(packed) if packed else (),
             reading if stored_as == packed else None,
         )
+
+    def text(self, number: int) -> str:
+        """Return the text of a node row. Unlike `load`, it leaves it in the cache."""
+        stored_as, _, text = self._readings.get(number, (b"", None, ""))
+        if stored_as == _packed(self._connection, number):
+            return text
+        return load_body(self._connection, number, self._client_id).text()
 
     def has(self, number: int) -> bool:
         """Whether anybody ever wrote into the body of a node row."""
@@ -60,12 +67,12 @@ class Bodies:
     def save(self, number: int, document: BodyDocument) -> tuple[bytes, bytes]:
         """Store a body as `save_body` does, and cache its reading."""
         hashes = save_body(self._connection, number, document)
-        authors = document.summary.authors
-        while authors and document.summary.size > _READING_BYTES:
-            del authors[0]
-        if document.summary.size <= _READING_BYTES:
+        summary, text = document.summary, document.text()
+        while (size := summary.size) > _READING_BYTES and summary.authors:
+            del summary.authors[0]
+        if size + len(text) <= _READING_BYTES:
             packed = _packed(self._connection, number)
-            self._readings[number] = packed, document.summary
+            self._readings[number] = packed, summary, text
             if len(self._readings) > _READINGS:
                 del self._readings[next(iter(self._readings))]
         return hashes

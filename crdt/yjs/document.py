@@ -27,8 +27,9 @@ from crdt.yjs.derived_clients import (
     first_text,
     is_derived,
 )
+from crdt.yjs.library_state import added_deletes, read_state
 from crdt.yjs.order import AuthorText, check_whole
-from crdt.yjs.profile import BODY, BODY_TEXT, EDGES, NODES, SHARD, Profile
+from crdt.yjs.profile import BODY, BODY_TEXT, EDGES, NODES, SHARD
 from crdt.yjs.rewrite import Deletes, encode_deletes, merged_deletes, new_deletes
 from crdt.yjs.seams import Seam, kept_apart
 from crdt.yjs.structs import ItemId, ParsedStructs, TextItem, read_clients
@@ -37,7 +38,6 @@ from crdt.yjs.update import (
     EMPTY_UPDATE,
     MAX_STRUCTS,
     ParsedUpdate,
-    decode_state_vector,
     parse,
 )
 
@@ -57,10 +57,15 @@ class _SavedDocument(Generic[_Root]):
     """What is asked of a document of either kind when it is saved or compared."""
 
     _document: "pycrdt.Doc[_Root]"
+    _state: tuple[bytes, Mapping[int, int]] = b"", {}
+    """The state vector that was read last; one change asks for it many times."""
 
     def clocks(self) -> dict[int, int]:
         """Return how far each client's changes are merged without a gap."""
-        return decode_state_vector(self._document.get_state())
+        encoded = self._document.get_state()
+        if encoded != self._state[0]:
+            self._state = encoded, read_state(encoded)
+        return dict(self._state[1])
 
     def snapshot(self) -> bytes:
         """Return one update that makes this document."""
@@ -95,7 +100,7 @@ class ShardDocument(_SavedDocument["pycrdt.Map[str]"]):
 
     def write(self, entries: Sequence[tuple[str, str, str]]) -> bytes:
         """Set (map, key, value) entries and return the update that does the same."""
-        edit = _Edit(self._document, SHARD)
+        edit = _Edit(self._document)
         with self._document.transaction():
             for name, key, value in entries:
                 self._maps[name][key] = value
@@ -123,7 +128,9 @@ class ShardDocument(_SavedDocument["pycrdt.Map[str]"]):
 
     def has_replaced(self, entries: Sequence[ItemId]) -> bool:
         """Whether one of these entries is not the newest of its key any more."""
-        deletes = _all_deletes(self._document, SHARD)[1] if entries else {}
+        if not entries:
+            return False
+        deletes = parse(_NO_STRUCTS + _delete_set(self._document), SHARD).deletes
         return any(
             first <= clock < end
             for client, clock in entries
@@ -367,7 +374,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
 
     def prepend(self, text: str) -> bytes:
         """Insert a text at the beginning of a draft, and return the update."""
-        edit = _Edit(self._document, BODY)
+        edit = _Edit(self._document)
         if text:
             self._text.insert(0, text)
         return edit.update()
@@ -383,7 +390,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         return update
 
     def _write(self, text: str) -> bytes:
-        edit = _Edit(self._document, BODY)
+        edit = _Edit(self._document)
         old = self.text()
         changes = difference(old, text)
         # The library counts bytes of UTF-8.
@@ -450,24 +457,22 @@ class BodySummary(msgspec.Struct):
 class _Edit:
     """Computes the update of a local edit from the states before and after it."""
 
-    def __init__(self, document: _AnyDocument, profile: Profile) -> None:
+    def __init__(self, document: _AnyDocument) -> None:
         self._document = document
-        self._profile = profile
         self._state = document.get_state()
-        self._deletes = _all_deletes(document, profile)[1]
+        self._deletes = _delete_set(document)
 
     def update(self) -> bytes:
         """Return the update with all changes since this object was made."""
-        encoded, deletes = _all_deletes(self._document, self._profile)
+        deletes = _delete_set(self._document)
         update = self._document.get_update(self._state)
-        structs = update[: len(update) - len(encoded)]
-        return structs + encode_deletes(new_deletes(deletes, self._deletes))
+        structs = update[: len(update) - len(deletes)]
+        return structs + encode_deletes(added_deletes(deletes, self._deletes))
 
 
-def _all_deletes(document: _AnyDocument, profile: Profile) -> tuple[bytes, Deletes]:
-    """Return every deletion of a document, encoded and decoded."""
-    nothing_new = document.get_update(document.get_state())
-    return nothing_new[1:], parse(nothing_new, profile).deletes
+def _delete_set(document: _AnyDocument) -> bytes:
+    """Return every deletion of a document, encoded."""
+    return document.get_update(document.get_state())[len(_NO_STRUCTS) :]
 
 
 def _new_items(

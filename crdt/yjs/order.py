@@ -150,6 +150,8 @@ class AuthorText:
                     raise MalformedError("update: items that need each other")
                 else:
                     path[needed[0]] = needed[1]
+        # Else each update would visit every client under which the author ever wrote.
+        self._waiting = {each: queue for each, queue in self._waiting.items() if queue}
 
     def _place_client(
         self, identity: int, until: int, max_steps: int | None

@@ -205,7 +205,7 @@ def _note_first_text(batch: WriteBatch, command: TakeItem, node: Node) -> None:
     """Note from which text an item was made that was never read."""
     number = batch.index.keys.number(node.key)
     place = batch.connection, command.source, number
-    present_text = batch.bodies.load(number).text()
+    present_text = batch.bodies.text(number)
     if node.deleted_ms is None:
         guess_given_text(*place, command.text, present_text)
     else:  # a new note does not get the text of one that was deleted

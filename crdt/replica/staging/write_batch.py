@@ -184,7 +184,7 @@ class WriteBatch:
 
     def text(self, number: int) -> str:
         """Return the text of a node, with the changes of the batch."""
-        return self.bodies.load(number).text() if self.has_body(number) else ""
+        return self.bodies.text(number) if self.has_body(number) else ""
 
     def has_more(self, number: int) -> bool:
         """Whether a ghost has a text or energy, which came before the node itself."""
