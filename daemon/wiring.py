@@ -471,6 +471,7 @@ def _relayed_deps(store: _Store, mesh: Mesh) -> RelayedDeps:
         linked=lambda: mesh.links.linked,
         wait_quiet=mesh.wait_quiet,
         wall_ms=store.clocks.wall_ms,
+        has_erased=lambda: mesh.scrub.erased is not None,
     )
 
 

@@ -8,6 +8,7 @@ import msgspec
 
 from crdt.confidential import Confidential
 from crdt.ids import DeviceId, NodeKey
+from crdt.store.erasures import ErasedRange, read_erased
 
 KnownAddresses: TypeAlias = Mapping[DeviceId, Sequence[tuple[str, int]]]
 """By device, newest first: (address, time in ms when it last worked or was learnt)."""
@@ -305,4 +306,36 @@ def write_left_behind(connection: apsw.Connection, left: LeftBehind) -> None:
     connection.execute(
         "INSERT INTO setting (name, value) VALUES ('left behind', ?)",
         (msgspec.msgpack.encode(left),),
+    )
+
+
+_SCRUBBED_RELAYS: Final = "scrubbed relays"
+
+
+class RelayProgress(msgspec.Struct, frozen=True):
+    """How far the relays are with one erased range."""
+
+    erased: ErasedRange | None = None
+    checkpoints: dict[DeviceId, int] = {}
+    """How many complete checkpoints each relay got since then."""
+
+
+def read_relay_progress(connection: apsw.Connection) -> RelayProgress:
+    """Return the progress for the present erased range."""
+    erased = read_erased(connection)
+    value = connection.execute(
+        "SELECT value FROM setting WHERE name = ?", (_SCRUBBED_RELAYS,)
+    ).get
+    if value is not None:
+        stored = msgspec.msgpack.decode(value, type=RelayProgress)
+        if stored.erased == erased:
+            return stored
+    return RelayProgress(erased)
+
+
+def write_relay_progress(connection: apsw.Connection, progress: RelayProgress) -> None:
+    """Store the progress, in the caller's transaction."""
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+        (_SCRUBBED_RELAYS, msgspec.msgpack.encode(progress)),
     )

@@ -16,7 +16,7 @@ from crdt.errors import StoreError
 from crdt.ids import DeviceId
 from crdt.replica.replica import Replica
 from crdt.store.erasures import ErasedRange
-from crdt.store.relay_scrubs import (
+from crdt.store.settings import (
     RelayProgress,
     read_relay_progress,
     write_relay_progress,

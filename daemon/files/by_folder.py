@@ -74,6 +74,8 @@ class FilesByFolder:
         self._lists: dict[bytes, Wishes] = {}
         self._tried: dict[FileHash, int] = {}
         """When files were read in vain, in milliseconds since 1970."""
+        self._left: Collection[FileHash] = ()
+        """The files that were to be in the folder at the last step."""
 
     async def step(self) -> None:
         """Take what this device lacks, then give what others lack."""
@@ -182,9 +184,14 @@ class FilesByFolder:
         await self._folder.write(FileKind.PART, records, nonce)
 
     async def _tidy(self, plan: FilePlan) -> None:
-        """Delete own files that nobody needs any more."""
+        """Delete own files that nobody needs any more.
+
+        Those of a file that is gone from this device go at once: it may be erased, and
+        a device that is off would go on asking for it.
+        """
         listed, names = self._own_lists(plan.ask), by_nonce(self._folder.names)
-        for file in plan.keep:
-            size = plan.leave.get(file, 0)
+        for file, size in plan.leave.items():
             listed.update(filter(None, found_parts(names, self._keys, file, size)))
-        await self._folder.tidy(listed, self._wall_ms(), _SPARE_MS)
+        is_gone = any(self._files.held_size(each) is None for each in self._left)
+        await self._folder.tidy(listed, self._wall_ms(), 0 if is_gone else _SPARE_MS)
+        self._left = plan.leave.keys()

@@ -94,7 +94,7 @@ class _Visitor:
             return None
         awaited = known.awaited()
         is_due = awaited and (awaited != self._awaited or clock() >= self._revisit_s)
-        if not (is_due or known.lacking() or known.has_news()):
+        if not (is_due or known.lacking() or known.has_news() or known.undescribed()):
             return self._revisit_s - clock() if awaited else REVISIT_SECONDS
         await self._visit()
         self._awaited, self._revisit_s = known.awaited(), clock() + REVISIT_SECONDS

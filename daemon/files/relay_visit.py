@@ -6,7 +6,7 @@ Specification: docs/protocol/files.md, "By a relay". Rules of this file:
    checked, and what is here in part stays, as with a device.
 2. Texts go first: a piece is given only while nothing else waits for the relay.
 3. Each device says which files it lacks and holds. Who sees that nobody lacks one any
-   more removes its pieces.
+   more removes its pieces. So does who has left one that no node describes any more.
 4. A device says what it has before it removes pieces, and comes again until a visit
    ends in order. So a break at any moment costs nobody news.
 """
@@ -95,6 +95,8 @@ class RelayedDeps(msgspec.Struct, frozen=True):
     wait_quiet: Callable[[DeviceId], Awaitable[None]]
     """Returns when no text waits for a relay; raises `LinkClosedError`."""
     wall_ms: Callable[[], int]
+    has_erased: Callable[[], bool] = lambda: False
+    """Returns whether this device has ever scrubbed its store."""
 
 
 class RelayKnowledge:
@@ -108,6 +110,8 @@ class RelayKnowledge:
         """By device, which files it says that it lacks."""
         self.seen: Final[dict[bytes, float]] = {}
         """When a file was last whole at the relay, by the name of its first piece."""
+        self.left: Final[set[FileHash]] = set()
+        """The files of which this device may have left pieces at the relay."""
         self.told: tuple[EpochKey, frozenset[FileHash]] | None = None
         """The epoch of the last visit, and which files others learn by it are here.
 
@@ -126,8 +130,12 @@ class RelayKnowledge:
         """Whether others may not know which files are here, and have no link to ask."""
         here = self.to_tell()
         if self.told is None or self.told[0] != self.deps.epochs()[-1]:
-            return bool(here)
+            return bool(here) or self.deps.has_erased()
         return bool(self._absent()) and not self.told[1].issuperset(here)
+
+    def undescribed(self) -> set[FileHash]:
+        """Return the files that may be at the relay, and that no node describes."""
+        return {each for each in self.left if each not in self.files.references}
 
     def to_tell(self) -> tuple[FileHash, ...]:
         """Return the files that others shall know to be here, always in one order."""
@@ -221,6 +229,7 @@ class RelayVisit:
         present, worked = epochs()[-1], clock()
         self._known.told = None
         await self._look()
+        await self._remove_undescribed()  # while our former news still names them
         await self._say()  # before pieces take all the room
         while epochs()[-1] == present:
             if await self._work():
@@ -238,6 +247,7 @@ class RelayVisit:
         if self._wake.is_set():
             self._wake.clear()
             await self._look()
+        await self._remove_undescribed()
         if self._asked:
             await self._take(self._asked.popleft())
             return True
@@ -270,6 +280,8 @@ class RelayVisit:
                     said = open_left(self._keys, item)
                     if devices[item.name] == own:
                         self._said[item.name] = said
+                        if isinstance(said, FilesHeld):
+                            self._known.left.update(said.files)
                     else:
                         self._hear(devices[item.name], said)
         await self._use_room()
@@ -343,6 +355,7 @@ class RelayVisit:
         self, file: FileHash, size: int, names: Sequence[bytes]
     ) -> None:
         """Leave the pieces that the relay lacks, until others are wanted here."""
+        self._known.left.add(file)
         for index, name in enumerate(names):
             if name in self._view.names:
                 continue
@@ -366,12 +379,28 @@ class RelayVisit:
         ]
         if not needless:
             return False
-        # The first pieces go last: by them the others are found after a break.
-        further = {name for names in needless for name in names[1:]}
-        await self._client.remove(self._view, further & there)
-        await self._client.remove(self._view, {names[0] for names in needless})
+        await self._remove_pieces(needless)
         await self._use_room()
         return True
+
+    async def _remove_undescribed(self) -> None:
+        """Remove the pieces of files that were deleted or erased."""
+        gone = self._known.undescribed()
+        there = [each for each in gone if self._pieces(each, 0)[0] in self._view.names]
+        if there:
+            # Their sizes are gone with their nodes.
+            await self._remove_pieces(
+                [piece_names(self._keys, each, MAX_LEFT_BYTES) for each in there]
+            )
+        for each in gone:
+            self._known.seen.pop(self._pieces(each, 0)[0], None)  # it may be restored
+        self._known.left.difference_update(gone)
+
+    async def _remove_pieces(self, files: Collection[Sequence[bytes]]) -> None:
+        # The first pieces go last: by them the others are found after a break.
+        further = {name for names in files for name in names[1:]}
+        await self._client.remove(self._view, further & self._view.names)
+        await self._client.remove(self._view, {names[0] for names in files})
 
     def _pieces(self, file: FileHash, size: int) -> Sequence[bytes]:
         """Return the names of the pieces of a file, which are worked out only once."""

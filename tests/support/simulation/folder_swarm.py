@@ -21,6 +21,7 @@ from tests.support.replicas.replicas import START_MS, dice, identity
 from tests.support.simulation.loop import simulate
 from tests.support.simulation.replica import SimReplica
 from transport.folder_sync.sealed_file import folder_keys
+from transport.folder_sync.writing import ErasedFiles
 from transport.space_sync.actions import MemberStatus
 
 Found = TypeVar("Found")
@@ -74,6 +75,7 @@ class SimPort:
 
     replica: SimReplica
     devices: Sequence[DeviceId]
+    erased: Callable[[], ErasedFiles | None] = lambda: None
 
     def state(self) -> LocalState:
         me = self.replica.me
@@ -95,6 +97,7 @@ class SimPort:
             may_write=is_member[me],
             may_give_checkpoint=is_member[me],
             chainless=self.replica.roster(me).chainless,
+            erased=self.erased(),
         )
 
     def digest(self, epoch: bytes) -> bytes | None:
@@ -154,6 +157,7 @@ class Machine:
         self.number = number
         self.replica = replica
         self.files = CarriedFiles()
+        self.erased: ErasedFiles | None = None
         self._swarm = swarm
         self._starts = 0
         self.restart()
@@ -166,7 +170,7 @@ class Machine:
         keys = folder_keys(me.person_secret, me.signing_seed)
         self._exchange = FolderExchange(
             SealedFolder(self.files, at_once, keys, roll),
-            SimPort(self.replica, self._swarm.devices),
+            SimPort(self.replica, self._swarm.devices, lambda: self.erased),
             SPACE,
             me.signing_key(),
             me.device,

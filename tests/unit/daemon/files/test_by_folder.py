@@ -142,3 +142,19 @@ def test_a_part_that_was_cut_is_not_taken() -> None:
     folder.content = whole
     phone.step()
     assert phone.held[file] == b"a picture"
+
+
+def test_a_file_that_is_gone_leaves_the_folder_at_once():
+    """Although a device that is off still asks for it."""
+    folder = CarriedFiles()
+    laptop, phone = Device(0, folder), Device(1, folder)
+    file = given(laptop, phone, b"a picture of three parts")
+    phone.step()
+    wishes = dict(folder.content)
+    laptop.step()
+    assert len(folder.content) == len(wishes) + 3
+
+    del laptop.held[file]
+    laptop.step()
+
+    assert folder.content == wishes

@@ -9,7 +9,7 @@ from typing import Final
 import pytest
 
 from crdt.circle_records.box_keys import SealedItem
-from crdt.graph.commands import PutNode
+from crdt.graph.commands import DeleteNode, PutNode
 from crdt.ids import DeviceId
 from crdt.keys.space_keys import epoch_key
 from daemon.files import by_relay, relay_visit
@@ -165,7 +165,7 @@ async def homes() -> AsyncIterator[tuple[Home, Home]]:
 
 @asynccontextmanager
 async def visiting(
-    home: Home, device: DeviceId, relay: BoxRelay
+    home: Home, device: DeviceId, relay: BoxRelay, *, has_erased: bool = False
 ) -> AsyncIterator[None]:
     """Let a device exchange files by the relay."""
 
@@ -183,6 +183,7 @@ async def visiting(
         linked=tuple,
         wait_quiet=at_once,
         wall_ms=lambda: home.now_ms,
+        has_erased=lambda: has_erased,
     )
     task = asyncio.create_task(FilesByRelays(home.attachments, deps).run())
     yield
@@ -311,3 +312,26 @@ async def test_at_a_full_relay_words_come_before_pieces() -> None:
         await attach(phone, file)
         async with visiting(phone, PHONE, relay):
             await until(lambda: is_tidy(relay))
+
+
+@pytest.mark.parametrize("restarts", [False, True])
+async def test_a_file_that_no_node_describes_leaves_the_relay(*, restarts):
+    """Although a device that is off still lacks it. Other files stay."""
+    relay = BoxRelay(BoxesInMemory())
+    async with asyncio.timeout(60), homes() as (laptop, _), AsyncExitStack() as visit:
+        await added(laptop, FILM)
+        await added(laptop, b"a picture", "picture")
+        await visit.enter_async_context(visiting(laptop, LAPTOP, relay))
+        await until(lambda: len(relay.items) == PIECES + 3)
+        await laptop.owner.write(DeleteNode("picture"))
+        await until(lambda: len(relay.items) == PIECES + 2)
+
+        if restarts:
+            await visit.aclose()
+        await laptop.owner.write(DeleteNode("film"))
+        if restarts:
+            await laptop.attachments.follow_up()
+            again = visiting(laptop, LAPTOP, relay, has_erased=True)
+            await visit.enter_async_context(again)
+
+        await until(lambda: len(relay.items) == 2)

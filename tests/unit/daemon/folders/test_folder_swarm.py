@@ -1,11 +1,13 @@
 """Devices converge by a folder alone, whatever its carrier does."""
 
+from contextlib import suppress
 from copy import deepcopy
 from pathlib import Path
 from typing import Final
 
 import pytest
 
+from crdt.errors import PeerError
 from crdt.ids import DeviceId
 from crdt.vectors import covers
 from daemon.store_and_forward.disk import FolderFault
@@ -14,7 +16,12 @@ from tests.support.simulation.folder_swarm import FolderSwarm, Machine
 from tests.support.simulation.model_replica import ModelReplica
 from tests.support.simulation.stored_replica import StoredReplica
 from transport.folder_sync import writing
-from transport.folder_sync.sealed_file import folder_keys, read_name
+from transport.folder_sync.sealed_file import (
+    FileKind,
+    folder_keys,
+    open_file,
+    read_name,
+)
 from transport.space_sync.actions import MemberStatus
 
 DEVICES: Final = 4
@@ -264,3 +271,44 @@ def test_a_renamed_file_is_good_enough() -> None:
     swarm.settle(20)
 
     assert laptop.files.content == copies
+
+
+@pytest.mark.parametrize("seed", range(4))
+def test_files_from_before_an_erasure_go(seed):
+    """Whatever breaks meanwhile; the folder comes to rest, and stays complete."""
+    *replicas, newcomer = models(DEVICES + 1)
+    swarm = FolderSwarm(seed, replicas)
+    disturb(swarm, 60)
+    swarm.settle(15)
+    first = swarm.machines[0]
+    before = dict(first.replica.vector)
+    tainted = {name for name in first.files.content if holds_content(first, name)}
+    assert tainted
+    first.replica.write(b"the erasure")
+    swarm.settle(3)
+
+    for machine in swarm.machines:
+        machine.erased = writing.ErasedFiles(before, dict(first.replica.vector))
+    disturb(swarm, 40)
+    swarm.settle(25)
+
+    assert not tainted & first.files.content.keys()
+    assert all(each.step().scrubbed == each.erased for each in swarm.machines)
+    resting = dict(first.files.content)
+    swarm.settle(7)
+    assert first.files.content == resting
+    swarm.devices.append(newcomer.me)
+    late = Machine(swarm, DEVICES, newcomer)
+    late.files.content.update(resting)
+    late.step()
+    assert_in_step([*swarm.machines, late])
+
+
+def holds_content(machine, text):
+    """Whether a file of the folder has envelopes or parts of a checkpoint."""
+    keys = folder_keys(identity(0).person_secret, identity(0).signing_seed)
+    name = read_name(keys, text)
+    for kind in (FileKind.ENVELOPES, FileKind.CHECKPOINT) if name else ():
+        with suppress(PeerError):
+            return bool(open_file(keys, name.name, kind, machine.files.content[text]))
+    return False
