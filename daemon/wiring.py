@@ -80,6 +80,7 @@ from daemon.metrics import Metrics
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
 from daemon.operations.backups import ScheduledBackups
+from daemon.operations.erasing import Erasing
 from daemon.owner.event_log import EventLog
 from daemon.owner.graph import Graph
 from daemon.owner.owner import Owner
@@ -174,7 +175,7 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
             store, mesh, notices, circles.circles, files, notes=notes
         )
         graph = access, live, meaning, land, files, notes, links, peering
-        yield _service(store, graph, circles)
+        yield _service(store, graph, circles, await _open_erasing(store, files))
 
 
 async def _open_store(parts: AsyncExitStack, start: DaemonStart) -> _Store:
@@ -392,6 +393,13 @@ async def _open_files(store: _Store, mesh: Mesh) -> Attachments:
     return await store.parts.enter_async_context(files)
 
 
+async def _open_erasing(store: _Store, files: Attachments) -> Erasing:
+    wall_ms, is_on = store.clocks.wall_ms, store.config.empty_trash
+    erasing = Erasing(store.owner, wall_ms, files.tidy, empties_trash=is_on)
+    store.listeners.append(erasing.committed)
+    return await store.parts.enter_async_context(erasing)
+
+
 async def _open_notes_folders(store: _Store, files: Attachments) -> NotesFolders:
     """Start to keep folders with notes in step."""
     folders = NotesFolders(
@@ -532,7 +540,9 @@ def _models(store: _Store, meaning: Meaning) -> tuple[ModelChoice, ModelDownload
     return model, downloads
 
 
-def _service(store: _Store, graph: _GraphParts, circles: _CircleParts) -> Service:
+def _service(
+    store: _Store, graph: _GraphParts, circles: _CircleParts, erasing: Erasing
+) -> Service:
     access, live, meaning, land, files, notes, links, peering = graph
     database, index = store.database, store.owner.replica.index
     model, downloads = _models(store, meaning)
@@ -568,6 +578,7 @@ def _service(store: _Store, graph: _GraphParts, circles: _CircleParts) -> Servic
         wall_ms=store.clocks.wall_ms,
         started_ms=store.started_ms,
         snapshot=lambda: GraphSnapshot(database, index, store.held.identity.device),
+        erasing=erasing,
         file_copies=files.safe_on,
         backups=_backups(store),
     )

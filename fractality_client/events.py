@@ -14,7 +14,8 @@ class Event(msgspec.Struct, frozen=True, omit_defaults=True):
     type: str
     """`node.changed`, `node.deleted`, `edge.changed`, `edge.deleted`, `pulse`,
     `land.changed`, `edit.lost` (another device replaced an edit of this one without
-    knowing it), `peer.online`, `peer.offline`, `sync.state`, `sync.progress`,
+    knowing it), `node.erased`, `history.erased`, `store.scrubbed`,
+    `peer.online`, `peer.offline`, `sync.state`, `sync.progress`,
     `embedding.progress`, `thought.resonance`, `consensus.changed` or
     `circle.changed`."""
     key: str

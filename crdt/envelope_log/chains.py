@@ -234,6 +234,15 @@ class ChainStore:
                 return True
         return False
 
+    def erase(self, through: Mapping[DeviceId, int]) -> bool:
+        """Do the same as `prune`, and empty the proofs of forks up to these numbers."""
+        self._connection.executemany(
+            "UPDATE fork SET held = x'', other = x'' WHERE device = ?"
+            " AND sequence <= ? + 1",
+            [(self.number(device), sequence) for device, sequence in through.items()],
+        )
+        return self.prune(through)
+
     def oldest(self, device: DeviceId) -> int | None:
         """Return the number of a device's first envelope that is stored."""
         row = self._connection.execute(

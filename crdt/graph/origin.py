@@ -21,6 +21,8 @@ _UNUSED: Final = ".fractality/unused"
 """Set while a node is in the trash only because nothing links to it."""
 _BECAME: Final = ".fractality/became"
 """Of a node in the trash whose content another one has: the key of that one."""
+_ERASED: Final = ".fractality/erased"
+"""Of the blank node that an erasure leaves in the trash."""
 _TIME: Final = ".fractality/time"
 """[first digits of the SHA-256 of a file, when it got these bytes]."""
 _FORMER: Final = ".fractality/former"
@@ -40,10 +42,12 @@ _MOST_REPLACED: Final = 32
 _DIGITS: Final = 8
 NOT_SET_ASIDE: Final = f"instr(coalesce(metadata, ''), '\"{_UNUSED}\":') = 0"
 """The condition of SQL for all other nodes in the trash: their JSON lacks this name."""
+NOT_ERASED: Final = f"instr(coalesce(metadata, ''), '\"{_ERASED}\":') = 0"
 UNMARKED: Final = (
-    f"{NOT_SET_ASIDE} AND instr(coalesce(metadata, ''), '\"{_BECAME}\":') = 0"
+    f"{NOT_SET_ASIDE} AND {NOT_ERASED}"
+    f" AND instr(coalesce(metadata, ''), '\"{_BECAME}\":') = 0"
 )
-"""The same for nodes that have not become other ones, either."""
+"""The same for nodes that were neither erased nor have become other ones."""
 _MADE_FOR_LINKS: Final = ("placeholder", "tag")
 
 
@@ -216,13 +220,28 @@ def as_used(metadata: Metadata) -> Metadata:
 
     An edit can have brought it back. Then it still has them.
     """
-    reasons = _UNUSED, _BECAME
+    reasons = _UNUSED, _BECAME, _ERASED
     return {name: value for name, value in metadata.items() if name not in reasons}
 
 
 def as_become(metadata: Metadata, key: NodeKey) -> Metadata:
     """Return the metadata of a node that goes to the trash as another one has all."""
     return {**as_used(metadata), _BECAME: key}
+
+
+def as_erased(metadata: Metadata) -> Metadata:
+    """Return the metadata of the blank node that an erasure leaves."""
+    return {**metadata, _ERASED: True}
+
+
+def is_erased(node: Node) -> bool:
+    """Whether a node is what an erasure left."""
+    return node.deleted_ms is not None and _ERASED in node.metadata
+
+
+def has_outlived_erasure(node: Node) -> bool:
+    """Whether a concurrent edit has brought back an erased node."""
+    return node.deleted_ms is None and _ERASED in node.metadata
 
 
 def is_revived(node: Node) -> bool:

@@ -15,7 +15,7 @@ import apsw
 
 from crdt.errors import NotFoundError
 from crdt.graph.pins import Pins, decode_pins
-from crdt.graph.records import LAND_KEY, Edge, Node
+from crdt.graph.records import LAND_KEY, UNLISTED, Edge, Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import DeviceId, EdgeId, NodeKey
 from crdt.index import traversal
@@ -43,6 +43,7 @@ from crdt.read_model.node_lists import (
     read_liveliest,
     read_recent,
 )
+from crdt.read_model.past.erasure_plan import ErasedNode, ErasureRequest, plan_erasure
 from crdt.read_model.past.history import (
     HistoryEntry,
     NodeVersion,
@@ -50,6 +51,7 @@ from crdt.read_model.past.history import (
     read_version,
 )
 from crdt.read_model.past.node_past import FieldsBefore
+from crdt.read_model.past.trash import trash_start_ms
 from crdt.read_model.past.undo_plan import StoredGraph, UndoPlan, plan_undo
 from crdt.read_model.past_energy import ActiveDay, active_days, energies_at
 from crdt.read_model.rows import (
@@ -65,6 +67,7 @@ from crdt.read_model.streams import Bucket, Point, mean_points
 from crdt.read_model.words.hits import Hit, find_hits
 from crdt.store.bodies import body_updates_since, load_body
 from crdt.store.database import Database, StoreReader, store_errors
+from crdt.store.erasures import ErasureKind, all_pending
 from crdt.vectors import VersionVector
 
 _BY_KEY: Final = f"SELECT {NODE_COLUMNS} FROM node WHERE key = ? AND state = 1"
@@ -220,6 +223,26 @@ class GraphReader(StoreReader):
         with store_errors():
             number = self._known(key)
             return read_version(self._connection, self._index, number, change)
+
+    def erasure_plan(self, request: ErasureRequest) -> list[ErasedNode]:
+        """Return the nodes that an erasure concerns, or raise `NotFoundError`."""
+        with store_errors():
+            return plan_erasure(self._connection, self._index, request)
+
+    def trash_start_ms(self) -> int | None:
+        """Return the time before which no node counts as deleted."""
+        with store_errors():
+            return trash_start_ms(self._connection)
+
+    def pending_erasures(self) -> int:
+        """Return how many erasures by other devices are in their grace period."""
+        with store_errors():
+            return sum(
+                not each.is_confirmed
+                and each.kind is not ErasureKind.EXPIRED
+                and self._index.keys.key(number) not in UNLISTED
+                for number, each in all_pending(self._connection).items()
+            )
 
     def undo_plan(self) -> tuple[UndoPlan, Mapping[int, Node]] | None:
         """Return what an undo would do, with the first of its nodes by number.

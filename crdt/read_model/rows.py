@@ -12,7 +12,7 @@ import apsw
 import msgspec
 
 from crdt.errors import NotFoundError
-from crdt.graph.origin import NOT_SET_ASIDE
+from crdt.graph.origin import NOT_ERASED, NOT_SET_ASIDE
 from crdt.graph.records import UNLISTED, Edge, Metadata, Node
 from crdt.ids import NodeKey, edge_id
 from crdt.index.adjacency import PRESENT, REMOVED
@@ -42,6 +42,7 @@ EDGE_CHANGE: Final = 1
 _READ_NODE: Final = f"SELECT {NODE_COLUMNS} FROM node WHERE id = ? AND state > 0"
 _IN_TRASH: Final = (
     f"SELECT 1 FROM node WHERE id = ? AND state = {TRASHED} AND {NOT_SET_ASIDE}"
+    f" AND {NOT_ERASED}"
 )
 _READ_EDGE: Final = f"SELECT {EDGE_COLUMNS} FROM edge WHERE id = ?"
 _decode_metadata = msgspec.json.Decoder(dict[str, Any]).decode

@@ -41,6 +41,7 @@ from crdt.envelopes.payload import (
 )
 from crdt.envelopes.validation import EnvelopeFault
 from crdt.errors import ForgedError, PeerError
+from crdt.graph.erasure import may_have_marker
 from crdt.ids import (
     FIRST_DEVICE_CLIENT,
     FIRST_FORMER_CLIENT,
@@ -51,12 +52,15 @@ from crdt.ids import (
 from crdt.keys.identity import Identity
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.merge import merge_body, merge_energies, merge_update
+from crdt.replica.staging.mass_deletions import Deletion
 from crdt.replica.staging.new_content import stage_new_shards
+from crdt.replica.staging.real_deletions import real_deletions
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.roster.roster import Roster
 from crdt.store.bodies import holds_body
 from crdt.store.devices import OWN_DEVICE, UNKNOWN_DEVICE
 from crdt.store.editors import claim_editors
+from crdt.store.shards import without_deleted
 from crdt.vectors import EMPTY_CHAIN, merged
 from crdt.yjs.profile import BODY
 from crdt.yjs.update import parse
@@ -112,6 +116,8 @@ class CheckpointInstaller:
         self._chains = chains
         self.present = _read(connection)
         """The checkpoint that is being installed."""
+        self._deleted = list[Deletion]()
+        """What it has moved to the trash. A later part may show that it was renamed."""
 
     def install_all(
         self, parts: Iterable[bytes], roster: Roster, now_ms: int
@@ -147,7 +153,7 @@ class CheckpointInstaller:
         if self.present is None:
             return InstalledPart(EnvelopeFault.GAP)
         if isinstance(content, CheckpointEnd):
-            self._finish(self.present)
+            self._finish(self.present, now_ms)
             return InstalledPart(None, is_finished=True)
         try:
             if isinstance(content, CheckpointEditors):
@@ -230,7 +236,9 @@ class CheckpointInstaller:
                 # Each by itself: for many at once, single calls would keep Python's
                 # interpreter from other threads for long.
                 _stage(batch, piece.changes, writers, version)
+            deleted = real_deletions(batch, batch.deletions)
             _write(self._connection, following)
+        self._deleted += deleted
         batch.rows.forget()
         self.present = following
 
@@ -288,7 +296,11 @@ class CheckpointInstaller:
             self._writer.end_checkpoint()
             self._writer.report()
 
-    def _finish(self, present: IncomingCheckpoint) -> None:
+    def _finish(self, present: IncomingCheckpoint, now_ms: int) -> None:
+        if self._deleted:
+            with self._writer.checkpoint_batch(UNKNOWN_DEVICE, now_ms) as batch:
+                real_deletions(batch, self._deleted)
+            self._deleted = []
         held = self._chains.heads
         heads = {
             device: head
@@ -353,9 +365,10 @@ def _stage(
     parsed = [_parsed(batch, change, writers) for change in others]
     if new:
         allowed = writers.without(batch.client_id)
-        stage_new_shards(batch, [parse_shard(each, allowed) for each in new.values()])
+        wholes = [parse_shard(each, allowed) for each in new.values()]
+        stage_new_shards(batch, [_scrubbed(batch, each, allowed) for each in wholes])
     for each in parsed:
-        _merge_shard(batch, each)
+        _merge_shard(batch, each, writers)
     _stage_others(batch, changes, giver)
 
 
@@ -391,7 +404,22 @@ def _parsed(
     return found
 
 
-def _merge_shard(batch: WriteBatch, parsed: ParsedShardChange) -> None:
+def _scrubbed(
+    batch: WriteBatch, parsed: ParsedShardChange, writers: _Writers
+) -> ParsedShardChange:
+    """Return a change of a shard without erased values, which its giver may have."""
+    shard, update = parsed.change.shard, parsed.change.update
+    held = list(batch.shards.updates(shard))
+    has_marker = any(map(may_have_marker, (update, *held)))
+    if not has_marker or not parsed.fits(batch.shards.clocks(shard)):
+        return parsed
+    return parse_shard(ShardChange(shard, without_deleted(held, update)), writers)
+
+
+def _merge_shard(
+    batch: WriteBatch, parsed: ParsedShardChange, writers: _Writers
+) -> None:
     if list(batch.shards.updates(parsed.change.shard)) != [parsed.change.update]:
+        parsed = _scrubbed(batch, parsed, writers)
         merge_update(batch, batch.shards, parsed)
         batch.changes.append(parsed.change)

@@ -40,6 +40,7 @@ from crdt.envelopes.payload import (
     energy_change,
 )
 from crdt.envelopes.sealed_record import SALT_BYTES
+from crdt.graph.erasure import may_have_marker
 from crdt.ids import SHARD_COUNT, DeviceId, NodeKey, ShardNumber, shard_of
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
@@ -48,7 +49,7 @@ from crdt.store.database import Connection, store_errors
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.editors import editors_by_device
 from crdt.store.journal import Totals, read_totals
-from crdt.store.shards import Shards, unpack
+from crdt.store.shards import Shards, unpack, without_deleted
 from crdt.vectors import ChainHead
 from crdt.yjs.document import merge
 from crdt.yjs.profile import BODY, SHARD, Profile
@@ -160,7 +161,10 @@ def _changes(
     occupied = set(shards.occupied())
     for number in map(ShardNumber, range(SHARD_COUNT)):
         if number in occupied:
-            for update in _small(shards.updates(number), SHARD):
+            layers = list(shards.updates(number))
+            if any(map(may_have_marker, layers)):  # they may not be scrubbed yet
+                layers = [without_deleted((), merge(layers))]
+            for update in _small(layers, SHARD):
                 yield ShardChange(number, update)
         for key, snapshot in connection.executemany(
             "SELECT node.key, body.snapshot FROM body JOIN node ON node.id = body.node"

@@ -2,22 +2,29 @@
 
 from collections.abc import Sequence
 from contextlib import suppress
+from typing import Final
 
 import msgspec
 
 from crdt.errors import StoreError
 from crdt.graph.commands import Executable, RestoreNode
+from crdt.ids import NodeKey
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.checkpoint_reader import CheckpointInstaller
+from crdt.replica.commands.bringing_back import emptied_text, trash_lost_node
 from crdt.replica.commands.crossed_renames import has_crossed, join_crossed
 from crdt.replica.commands.plain_runs import carry_out_all
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.inbox import Inbox
 from crdt.replica.merging_versions import merge_versions
 from crdt.replica.staging.joined_texts import separations
+from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.database import store_errors
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.erasures import read_lost
 from crdt.store.text_versions import unmerged_nodes
+
+_LOST_AT_ONCE: Final = 100
 
 
 class FollowUps(msgspec.Struct, frozen=True):
@@ -29,6 +36,7 @@ class FollowUps(msgspec.Struct, frozen=True):
 
     def write(self, now_ms: int, *, may_write: bool) -> None:
         """Write all that is due; `may_write` is whether others accept that."""
+        self.trash_lost(now_ms, may_write=may_write)
         self.restore_kept(now_ms)
         joined, self.inbox.joined = self.inbox.joined, []
         if may_write:
@@ -37,6 +45,17 @@ class FollowUps(msgspec.Struct, frozen=True):
             # A person did not put these texts apart, and shall not undo it.
             self._apply(puts, now_ms, UNDO_REQUEST)
         self.merge_versions(now_ms, may_write=may_write)
+
+    def trash_lost(self, now_ms: int, *, may_write: bool) -> None:
+        """Put nodes into the trash whose entries another device has deleted."""
+        if not may_write or self.installer.present is not None:
+            return
+        # After a fault they stay noted.
+        with suppress(StoreError), store_errors():
+            while lost := read_lost(self.writer.connection, _LOST_AT_ONCE):
+                with self.writer.batch(OWN_DEVICE, now_ms) as batch:
+                    for number, each in lost.items():
+                        trash_lost_node(batch, number, each)
 
     def restore_kept(self, now_ms: int) -> None:
         """Restore what other devices deleted and the person wants to keep.
@@ -48,6 +67,8 @@ class FollowUps(msgspec.Struct, frozen=True):
             restores = [RestoreNode(key) for key in deletions.to_restore]
             with self.writer.batch(OWN_DEVICE, now_ms) as batch:
                 carry_out_all(batch, restores, b"kept %d" % now_ms)
+                for key in deletions.to_restore:
+                    _refill(batch, key)
                 deletions.write(())
             deletions.saved(())
         elif deletions.is_unsaved:
@@ -59,6 +80,7 @@ class FollowUps(msgspec.Struct, frozen=True):
         """Write the merges of texts whose versions have met, then those of nodes."""
         if self.installer.present is not None:
             return  # more of a text may come
+        self.trash_lost(now_ms, may_write=may_write)
         # After a fault they stay noted, and `Replica.prune` tries again.
         with suppress(StoreError), store_errors():
             while nodes := unmerged_nodes(self.writer.connection):
@@ -76,3 +98,12 @@ class FollowUps(msgspec.Struct, frozen=True):
         if commands:
             with self.writer.batch(OWN_DEVICE, now_ms) as batch:
                 carry_out_all(batch, commands, request)
+
+
+def _refill(batch: WriteBatch, key: NodeKey) -> None:
+    """Give a visible node the text that another device has emptied."""
+    number = batch.index.keys.number(key)
+    if batch.is_visible(number):
+        text = emptied_text(batch, number, is_in_trash=False)
+        if text is not None:
+            batch.write_text(number, key, lambda _: text)

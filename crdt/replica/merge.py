@@ -39,7 +39,9 @@ from crdt.graph.shard_content import (
 from crdt.ids import NodeKey, ShardNumber, is_edge_id
 from crdt.read_model.past.node_past import FieldsBefore, fields_of, made_in
 from crdt.replica.commands.handover import note_merged_node
+from crdt.replica.staging.arrived_erasures import note_erasure, note_lost_node
 from crdt.replica.staging.joined_texts import MAX_CHARACTERS, JoinedText
+from crdt.replica.staging.mass_deletions import Deletion
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors, editors_of
@@ -117,6 +119,17 @@ def stage_content(
         _stage_edge(batch, place, content.edges[place], changed.edges[place])
 
 
+def stage_difference(batch: WriteBatch, shard: ShardNumber, before: AllEntries) -> None:
+    """Stage the nodes and edges whose entries this device has just changed."""
+    after = batch.held_entries(shard)
+    changed = {
+        name: {k: _Written.OTHER if k in before[name] else _Written.NEW for k in keys}
+        for name, keys in difference(before, after).items()
+    }
+    place = shard, batch.keys.shard_secret
+    stage_content(batch, shard_content(after, *place), shard_content(changed, *place))
+
+
 def _hidden(batch: WriteBatch, keys: Iterable[NodeKey]) -> set[NodeKey]:
     """Return which of these nodes are not visible.
 
@@ -159,6 +172,8 @@ def merge_body(
     if merged != text:
         is_typed = not any(map(is_derived, document.writers))
         batch.past.note_text(number, text, is_typed=is_typed)
+        if not merged and batch.is_visible(number):
+            batch.deletions.append(Deletion(batch.now_ms, change.node))
         if is_by_letters and batch.joined_characters < MAX_CHARACTERS:
             _note_joined(batch, JoinedText(change.node, merged, document.text_apart()))
     batch.set_body(number, merged, hashes, (change,))
@@ -421,8 +436,11 @@ def _stage_node(
             if lost and _is_own(batch, number, changes[0], lost):
                 _tell_lost(batch, number, key)
         note_merged_node(batch, (before, after), entries, written)
+        created = [each for each in written if written[each] == _Written.NEW]
+        note_erasure(batch, (before, after), entries, created)
         batch.set_node(number, before, after)
     elif before is not None:
+        note_lost_node(batch, number, before)
         batch.make_ghost(number, before)
 
 

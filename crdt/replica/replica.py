@@ -32,6 +32,7 @@ from crdt.replica.checkpoint_reader import (
 from crdt.replica.checkpoint_writer import write_checkpoint
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.plain_runs import carry_out_all
+from crdt.replica.erasing.erasures import Erasures
 from crdt.replica.follow_ups import FollowUps
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.histories import Histories
@@ -46,7 +47,7 @@ from crdt.store.devices import OWN_DEVICE, write_former
 from crdt.store.journal import Totals
 from crdt.store.settings import ALL_CARRIED, read_carried
 from crdt.store.statements import read_statements, write_keys, write_statements
-from crdt.vectors import ChainHead, VersionVector
+from crdt.vectors import ChainHead, VersionVector, covers
 
 Found = TypeVar("Found")
 _SHRINKING_STEPS: Final = 8
@@ -93,6 +94,13 @@ class Replica:
         """Keeps the store small and fast to open."""
         self.maintenance.index_texts()
         self._pruning = Pruning(self._writer, self._chains, self._acknowledgements)
+        self.erasures = Erasures(
+            database,
+            self._writer,
+            self._chains,
+            vector=lambda: self.vector,
+            is_installing=lambda: self._installer.present is not None,
+        )
         self._enter(self._membership.with_own_enrolment(), None)
         self._follow_splits(self.totals.time_ms)
         self._follow_up(self.totals.time_ms)
@@ -439,6 +447,18 @@ class Replica:
         self._follow_ups.merge_versions(now_ms, may_write=self.may_write)
         with store_errors():
             return self._pruning.step(self.vector, self._membership.keepers, now_ms)
+
+    def settled_ms(self, now_ms: int) -> int:
+        """Return until when all changes of all other devices are known to be here."""
+        others, vector = self._membership.readers, self.vector
+        floor = self._writer.node_changes.floor or {}
+        for device in others:
+            theirs = self.acknowledged.get(device, {})
+            if theirs.get(device, 0) > vector.get(device, 0) or not covers(
+                theirs, floor
+            ):
+                return 0
+        return min([now_ms, *(self.heard_ms.get(each, 0) for each in others)])
 
     def back_up(self, target: Path, now_ms: int) -> None:
         """Write a verified backup of everything into a new file.

@@ -19,6 +19,7 @@ from crdt.ids import DeviceId, format_id
 from crdt.keys.crypto import device_id
 from crdt.keys.identity import Identity, encode_identity
 from crdt.read_model import stream_archive
+from crdt.read_model.past.node_past import TRASH_START
 from crdt.read_model.past.past_blocks import unpack_all
 from crdt.replica.backup import BackupRecord, forget_access, read_record
 from crdt.store.database import (
@@ -100,6 +101,8 @@ def pause_outside(connection: Connection) -> None:
         # They are sent to relays in spite of a pause.
         write_waiting_joins(connection, ())
         forget_access(connection)
+        # What is in the trash gets its whole time again.
+        connection.execute("DELETE FROM setting WHERE name = ?", (TRASH_START,))
 
 
 def _hand_over(

@@ -55,6 +55,10 @@ _LOG_LIMIT_BYTES: Final = 16 * 1024 * 1024
 _MUCH_ROOM_BYTES: Final = 1024 * 1024 * 1024
 _IDLE_LOG_BYTES: Final = 512 * 1024
 _PAGE_BYTES: Final = 4096
+_VACUUM_BYTES: Final = 32 * 1024 * 1024
+"""`VACUUM` takes about 0.3 s for so much, and as much memory."""
+_REWRITE: Final = "rewrite due"
+_COPY_NAME: Final = f"{DATABASE_NAME}.new"
 _FOLD: Final = apsw.SQLITE_CHECKPOINT_PASSIVE
 _SHORTEN: Final = apsw.SQLITE_CHECKPOINT_TRUNCATE
 _RESTORE: Final = (
@@ -122,6 +126,7 @@ class Database:
                 self._prepare(is_new=is_new)
                 platform.make_private(path)
                 self.writer.config(apsw.SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 0)
+                self._rewrite()
             except BaseException:
                 self.writer.close()
                 raise
@@ -189,15 +194,60 @@ class Database:
         """
         with store_errors():
             size = self._log.stat().st_size if self._log.exists() else 0
-            if size <= _IDLE_LOG_BYTES:
-                return
+            if size > _IDLE_LOG_BYTES:
+                self.truncate_log()  # or else when nobody uses the store next time
+
+    def truncate_log(self) -> bool:
+        """Fold the log into the file and empty it; False if a reader needs it."""
+        with store_errors():
             self.writer.set_busy_timeout(0)
             try:
                 self.writer.wal_checkpoint(mode=_SHORTEN)
             except apsw.BusyError:
-                pass  # it is tried again when nobody uses the store next time
+                return False
             finally:
                 self.writer.set_busy_timeout(_BUSY_MS)
+        return True
+
+    def drop_remains(self) -> bool:
+        """Remove what is left of deleted rows from the file; return if more is to do.
+
+        Only `VACUUM` also clears the unused parts of pages that SQLite has rearranged.
+        It blocks all writes, so a large file gets that when it is opened next.
+        """
+        with store_errors(self.home):
+            if self.writer.pragma("freelist_count"):
+                self.writer.execute("PRAGMA incremental_vacuum(1024)").fetchall()
+                return True
+            if self.writer.pragma("page_count") * _PAGE_BYTES <= _VACUUM_BYTES:
+                self.writer.execute("VACUUM")
+            else:
+                insert = "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
+                self.writer.execute(insert, (_REWRITE,))
+        return False
+
+    def _rewrite(self) -> None:
+        """Replace the file by a copy without remains, if that is due and has room."""
+        if not is_rewrite_due(self.writer):
+            return
+        path, copy = self.home / DATABASE_NAME, self.home / _COPY_NAME
+        try:
+            copy.unlink(missing_ok=True)
+            write_copy(self.writer, copy, self._key)
+            platform.make_private(copy)
+            platform.flush_path(copy)
+        except (StoreError, OSError):
+            copy.unlink(missing_ok=True)
+            return
+        if not self.truncate_log():
+            copy.unlink()
+            return
+        self.writer.close()
+        copy.replace(path)
+        platform.flush_path(self.home)
+        self.writer = self._connect(_WRITER_CACHE_KIB)
+        self._prepare(is_new=False)
+        self.writer.execute("DELETE FROM setting WHERE name = ?", (_REWRITE,))
 
     @contextmanager
     def unflushed(self) -> Iterator[None]:
@@ -266,8 +316,8 @@ def connect(
     connection.pragma("key", f"raw:{key.hex()}")
     connection.pragma("cache_size", -cache_kib)
     connection.pragma("temp_store", "memory")
-    # Pages are encrypted: overwriting freed ones protects nothing more.
-    connection.pragma("secure_delete", 0)
+    # Zeroes deleted rows where that costs no write; `drop_remains` does the rest.
+    connection.pragma("secure_delete", "fast")
     # On macOS, fsync leaves the bytes in the cache of the drive. Others ignore these.
     connection.pragma("fullfsync", 1)
     connection.pragma("checkpoint_fullfsync", 1)
@@ -320,6 +370,12 @@ def migrate(connection: Connection) -> None:
         with connection:
             connection.execute(scripts[number].read_text("utf-8"))
             connection.pragma("user_version", number)
+
+
+def is_rewrite_due(connection: Connection) -> bool:
+    """Whether the file is written anew when it is opened next."""
+    query = "SELECT 1 FROM setting WHERE name = ?"
+    return bool(connection.execute(query, (_REWRITE,)).get)
 
 
 def is_legacy(connection: Connection) -> bool:

@@ -5,7 +5,7 @@ compressed together, as a *block*. It is deleted when no shard needs it any more
 """
 
 import zlib
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from typing import Final, TypeAlias
 
 import apsw
@@ -15,6 +15,7 @@ _BLOCK_BYTES: Final = 16 * 1024
 """Of updates in a block: a larger one takes longer to read."""
 _BLOCKS_KEPT: Final = 256
 """So many stay in memory, up to 4 MiB: who changes one shard mostly changes more."""
+_BLANKED_AT_ONCE: Final = 64
 _PLACE_BITS: Final = 10
 _LEVEL: Final = 6
 _QUICK_LEVEL: Final = 2
@@ -95,6 +96,24 @@ class ShardBlocks:
         )
         if self._connection.changes():
             self._read.pop(block, None)  # a new one can have its number
+
+    def blank_all_but(self, used: Container[int], after: int) -> int | None:
+        """Blank all other places in the next blocks; return the id of the last one."""
+        query = "SELECT id, contents FROM shard_block WHERE id > ? ORDER BY id LIMIT ?"
+        last: int | None = None
+        for last, contents in [
+            *self._connection.execute(query, (after, _BLANKED_AT_ONCE))
+        ]:
+            held = _decode(zlib.decompress(contents))
+            places = enumerate(held, last << _PLACE_BITS)
+            kept = [updates if place in used else [] for place, updates in places]
+            if kept != held:
+                self._read.pop(last, None)
+                self._connection.execute(
+                    "UPDATE shard_block SET contents = ? WHERE id = ?",
+                    (zlib.compress(msgspec.msgpack.encode(kept), _LEVEL), last),
+                )
+        return last
 
     def _write(
         self, shards: Sequence[SmallShard], level: int

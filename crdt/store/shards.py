@@ -172,11 +172,16 @@ class Shards:
         self._append(number, creation)
         return update
 
-    def write(self, number: ShardNumber, entries: Sequence[Entry]) -> bytes:
-        """Set entries, whether the shard holds them or not; return the update."""
+    def write(
+        self,
+        number: ShardNumber,
+        entries: Sequence[Entry],
+        deleted: Sequence[EntryKey] = (),
+    ) -> bytes:
+        """Set entries, held or not, and delete others; return the update."""
         document = self.thaw(number)
         self._touch(number)
-        update = document.write(entries)
+        update = document.write(entries, deleted)
         self._keep(number, update)
         clocks = document.clocks()
         self._shards[number].clocks = clocks
@@ -445,6 +450,15 @@ class Shards:
         document = ShardDocument(self._client_id, self._frozen_updates(number))
         self._write_snapshot(number, document.snapshot())
 
+    def blank_left_places(self, after: int) -> int | None:
+        """Blank what shards have left in the next blocks; return the last block's id.
+
+        Returns None if there is none. It writes in the caller's transaction.
+        """
+        places = (each.block_place for each in self._shards.values())
+        used = {each for each in places if each is not None}
+        return self._blocks.blank_all_but(used, after)
+
     def replace(self, number: ShardNumber, update: bytes) -> None:
         """Store an update as the whole content of a shard without fresh updates.
 
@@ -529,6 +543,17 @@ def new_shard(
     if len(update) > _SMALL_BYTES:
         return NewShard(number, clocks, snapshot=pack([update])), entries
     return NewShard(number, clocks, update), entries
+
+
+def without_deleted(held: Iterable[bytes], update: bytes) -> bytes:
+    """Return what an update adds to others, without the values of deleted entries.
+
+    The update fits. Raises `MalformedError` if it does not apply.
+    """
+    document = ShardDocument(_READ_ONLY_CLIENT, held)
+    state = document.state_vector()
+    document.apply(update)
+    return document.difference(state)
 
 
 def _contain(updates: Iterable[bytes], keys: Sequence[bytes]) -> bool:

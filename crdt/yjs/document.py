@@ -98,10 +98,16 @@ class ShardDocument(_SavedDocument["pycrdt.Map[str]"]):
         """
         _apply(self._document, update)
 
-    def write(self, entries: Sequence[tuple[str, str, str]]) -> bytes:
-        """Set (map, key, value) entries and return the update that does the same."""
+    def write(
+        self,
+        entries: Sequence[tuple[str, str, str]],
+        deleted: Sequence[tuple[str, str]] = (),
+    ) -> bytes:
+        """Set (map, key, value) entries and delete others; return the update."""
         edit = _Edit(self._document)
         with self._document.transaction():
+            for name, key in deleted:
+                del self._maps[name][key]
             for name, key, value in entries:
                 self._maps[name][key] = value
         return edit.update()

@@ -37,6 +37,7 @@ from daemon.meaning.model_downloads import ModelDownloads
 from daemon.metrics import Metrics
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
+from daemon.operations.erasing import Erasing
 from daemon.owner.event_log import EventLog
 from daemon.owner.owner import Owner
 from daemon.pairing.joining_home import HomeJoiner
@@ -116,6 +117,7 @@ class Service(ServedHome, kw_only=True):
     """Few at a time: SQLite keeps the descriptor of each closed snapshot for reuse."""
     numbers: ShownNumbers = msgspec.field(default_factory=ShownNumbers)
     backups: BackupSchedule
+    erasing: Erasing
     reader: GraphReader
     """For reads by key on the event loop; they take microseconds."""
     slow_reader: GraphReader

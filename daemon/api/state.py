@@ -23,6 +23,7 @@ from daemon.api.devices.devices import DeviceDocument, NamedId, device_document
 from daemon.api.devices.folders import FolderDocument, folder_document
 from daemon.api.notes_folders import NotesFolderDocument, notes_folder_document
 from daemon.api.problems import ProblemError
+from daemon.api.remnants import trash_notice
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import watch_connection
 from daemon.devices.report import DeviceReport
@@ -97,6 +98,8 @@ class Status(msgspec.Struct, frozen=True):
     backed_up_at: str | None
     """Time of the last backup of this device, null if there was none."""
     relay: RelayStatus
+    pending_erasures: int
+    """How many erasures by other devices can still be undone here."""
     after_upgrade: list[str]
     """What the person still has to do after an upgrade, in sentences."""
     other_versions: list[str]
@@ -159,7 +162,9 @@ async def get_status(call: Call) -> web.Response:
             after_upgrade=[
                 *service.devices.steps_after_upgrade([c.name for c in circles]),
                 *service.text_links.upgrade.advice,
+                *await trash_notice(service),
             ],
+            pending_erasures=await service.read(lambda r: r.pending_erasures()),
             paused=list(_paused(call)),
             other_versions=[node.key for node in others],
         )

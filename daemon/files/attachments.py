@@ -22,6 +22,7 @@ from crdt.keys.crypto import KEY_BYTES, Randomness
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.results import Committed
+from crdt.store.erasures import read_erased_files, write_erased_files
 from crdt.store.settings import (
     read_carried,
     read_files_key,
@@ -458,13 +459,18 @@ class Attachments(RunningPart):
 
     async def tidy(self) -> None:
         """Delete files that no node describes, and those above the limit."""
-        carried = await self._deps.owner.run(lambda r: r.read_store(read_carried))
+        await self._wait_begun()
+        run = self._deps.owner.run
+        carried = await run(lambda r: r.read_store(read_carried))
+        erased = await run(lambda r: r.read_store(read_erased_files))
         # Thoughts of a former device of this home may still come, with their files.
         is_whole = not waiting_stores(self._deps.home, carried)
         described = await self.shelf.run(lambda _: self._all_described())
+        described |= _hashes(await run(lambda r: r.erasures.kept_files()))
         held, limit = self.shelf.held, self._deps.limit
         now_ms = self._deps.clocks.wall_ms()
         removed = unneeded(held.values(), described, now_ms) if is_whole else []
+        removed += (_hashes(erased) & held.keys()).difference(described, removed)
         if limit is not None:
             others = self._deps.others()
             removed += superfluous_files(
@@ -477,6 +483,9 @@ class Attachments(RunningPart):
         for file in removed:
             await self.shelf.remove(file)
         await self.shelf.run(lambda store: store.remove_parts(described))
+        if erased:
+            forget = partial(write_erased_files, files=erased, are_gone=True)
+            await run(lambda replica: replica.write_store(forget))
 
     def _all_described(self) -> set[FileHash]:
         """Return the files of all nodes, also of those in the trash."""
@@ -487,3 +496,7 @@ class Attachments(RunningPart):
             for node in read_files(self._deps.reader, since_ms)
             if (file := described_file(node)) is not None
         }
+
+
+def _hashes(files: Iterable[str]) -> set[FileHash]:
+    return {hash_of(each) for each in files}

@@ -62,6 +62,8 @@ class Config(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     daemon starts in a terminal."""
     backup_folder: str | None = None
     """Folder that gets a backup each day, if it is there; `~` is the person's home."""
+    empty_trash: bool = True
+    """Whether what has been in the trash for 30 days is erased for good."""
     files_mb: Annotated[int, msgspec.Meta(ge=0)] | None = None
     """Megabytes of attachments that this device holds: those that were opened last. By
     default it holds all."""

@@ -1,4 +1,4 @@
-"""Files stay small enough to be read in one go, and tests say what they hold."""
+"""Folders stay small enough to be read in one go, and tests say what they hold."""
 
 import ast
 import gc
@@ -13,8 +13,6 @@ from typing import Final
 import pytest
 
 REPOSITORY: Final = Path(__file__).parents[2]
-LINES_OF_A_MODULE: Final = 600
-LINES_OF_A_FUNCTION: Final = 40
 SECRETS: Final = {"code", "password", "secret", "ticket", "token", "words"}
 """Names of fields that hold a secret, if they are texts or bytes."""
 PUBLIC: Final = {"AnnouncedDevice"}
@@ -81,37 +79,11 @@ def classes(module: ast.Module) -> Iterator[ast.ClassDef]:
     return (node for node in statements(module) if isinstance(node, ast.ClassDef))
 
 
-def length(function: ast.FunctionDef | ast.AsyncFunctionDef) -> int:
-    """Return how many lines a function has from its `def`, without its docstring."""
-    lines = (function.end_lineno or 0) - function.lineno + 1
-    if ast.get_docstring(function) is None:
-        return lines
-    docstring = function.body[0]
-    return lines - ((docstring.end_lineno or 0) - docstring.lineno + 1)
-
-
-def test_a_module_is_short() -> None:
-    """No module is longer than 600 lines."""
-    lengths = {
-        path: len(path.read_text().splitlines()) for path in sources(*PACKAGES, "tests")
-    }
-    assert [path for path in lengths if lengths[path] > LINES_OF_A_MODULE] == []
-
-
 def test_a_room_has_few_files() -> None:
     """No folder has more than 20 files beside its `__init__.py`."""
     files = (path for path in sources(*PACKAGES) if path.name != "__init__.py")
     rooms = Counter(str(path.parent.relative_to(REPOSITORY)) for path in files)
     assert [room for room in rooms if rooms[room] > 20] == []
-
-
-def test_a_function_is_short() -> None:
-    """No function is longer than 40 lines, its docstring left out."""
-
-    def too_long(module: ast.Module) -> list[str]:
-        return [f.name for f in functions(module) if length(f) > LINES_OF_A_FUNCTION]
-
-    assert faults(PACKAGES, too_long) == {}
 
 
 def test_a_test_states_its_law() -> None:

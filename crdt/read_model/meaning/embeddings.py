@@ -195,6 +195,15 @@ def store_vectors(
     return gone, [each for each in kept if each.vector]
 
 
+def drop_vectors(connection: apsw.Connection, node: int) -> None:
+    """Delete the vectors of a node, which may be of former texts, and queue it."""
+    numbers = [each.number for each in stored_models(connection)]
+    rows = [(_row(number, node),) for number in numbers]
+    connection.executemany("DELETE FROM vector WHERE id = ?", rows)
+    drop_passages(connection, numbers, node)
+    queue_nodes(connection, (node,))
+
+
 def finish_model_change(connection: apsw.Connection, model: int) -> bool:
     """Let `model` answer questions, and delete some vectors of other models.
 

@@ -7,7 +7,7 @@ import apsw
 import msgspec
 
 from crdt.errors import NotFoundError
-from crdt.graph.origin import shown_metadata
+from crdt.graph.origin import has_outlived_erasure, shown_metadata
 from crdt.graph.records import Node, is_same
 from crdt.ids import DeviceId
 from crdt.index.adjacency import PRESENT
@@ -25,6 +25,7 @@ from crdt.read_model.past.node_past import (
 from crdt.read_model.rows import read_edge, read_node
 from crdt.store.bodies import load_body
 from crdt.store.devices import OWN_DEVICE, device_ids
+from crdt.store.erasures import ErasureKind, read_pending
 from crdt.yjs.text_difference import difference
 
 CREATION: Final = 0
@@ -81,7 +82,8 @@ def read_entries(
 
     Of its text, only that is told from times when the reader might read it.
     """
-    node, changes = read_node(connection, number), changes_of(connection, number)
+    node = read_node(connection, number)
+    changes = _shown_changes(connection, number, node)
     entries = _entries(connection, number, node, changes)
     page = [entry for entry in entries if entry.id < before][:limit]
     if node is None or not any("body" in entry.changed for entry in page):
@@ -90,6 +92,22 @@ def read_entries(
     wanted = {entry.id for entry in page}
     texts = _excerpts(changes, text, fields_of(node), wanted, may_read)
     return [msgspec.structs.replace(entry, text=texts.get(entry.id)) for entry in page]
+
+
+def _shown_changes(
+    connection: apsw.Connection, number: int, node: Node | None
+) -> list[NodeChange]:
+    """Return the changes of a node without those that wait to be scrubbed.
+
+    Who has edited an erased node needs its past to see what the edit was about.
+    """
+    changes, pending = changes_of(connection, number), read_pending(connection, number)
+    if pending is None or node is None:
+        return changes
+    if has_outlived_erasure(node) and pending.kind is not ErasureKind.VERSIONS:
+        return changes
+    last = pending.last_change
+    return [each for each in changes if last is not None and each.id > last]
 
 
 def _entries(
@@ -166,7 +184,7 @@ def read_version(
 ) -> NodeVersion:
     """Return a node as it was before a change, or raise `NotFoundError`."""
     node = read_node(connection, number)
-    known = {each.id for each in changes_of(connection, number)}
+    known = {each.id for each in _shown_changes(connection, number, node)}
     before = replaced_since(connection, number, change)
     if node is None or change not in known or before.was_absent:
         message = "There is no such version of this node, or it is not kept any more."

@@ -8,7 +8,7 @@ Rules of this file:
 1. Rows are written with the change, by whichever device it was made.
 2. All changes of a week are kept, and can be undone. Of older ones, those of a day are
    joined, then those of a month. If they still take more than `MAX_BYTES`, the oldest
-   ones go.
+   ones go, but none of the trash or of a pending erasure.
 3. `past_blocks` stores the changes, and keeps most of them compressed together.
 """
 
@@ -27,6 +27,7 @@ from crdt.read_model.past.past_blocks import (
     MANY_ROWS,
     ChangeRow,
     packed,
+    rewrite_changes,
     rows_by_id,
     rows_of_node,
     rows_of_steps,
@@ -35,6 +36,7 @@ from crdt.read_model.past.past_blocks import (
     write_blocks,
 )
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.erasures import IS_KEPT
 
 DAY_MS: Final = 24 * 3600 * 1000
 WEEK_MS: Final = 7 * DAY_MS
@@ -47,8 +49,12 @@ DELETED_BY_SOMEBODY: Final = (
     f" (SELECT 1 FROM setting WHERE name = '{_DELETED}' || node.key))"
 )
 """The condition of SQL for nodes in the trash that took something with them."""
+TRASH_START: Final = "trash start"
+"""The setting with the time before which no node counts as deleted."""
 IN_TRASH_SINCE: Final = (
-    "(deleted_ms >= ? OR EXISTS (SELECT 1 FROM node_past WHERE node_past.node = node.id"
+    "(max(deleted_ms, ifnull((SELECT value FROM setting WHERE name ="
+    f" '{TRASH_START}'), 0)) >= ?"
+    " OR EXISTS (SELECT 1 FROM node_past WHERE node_past.node = node.id"
     f" AND time_ms >= ?)) AND {DELETED_BY_SOMEBODY}"
 )
 """The condition of SQL for what `last_heard_ms` says, and that a person can restore."""
@@ -165,6 +171,28 @@ def replaced_since(connection: apsw.Connection, node: int, change: int) -> Befor
         if each.id >= change:
             found = found.joined(each.before)
     return found
+
+
+def forget_changes_of(connection: apsw.Connection, node: int, last: int | None) -> None:
+    """Delete the changes of a node up to an id, or all, in the caller's transaction."""
+    rewrite_changes(
+        connection, node, lambda row: None if last is None or row[0] <= last else row[6]
+    )
+
+
+def blank_edges_to(
+    connection: apsw.Connection, source: int, target: str, last: int | None
+) -> None:
+    """Forget the edges to a target in the changes of a node up to an id, or in all."""
+
+    def rewritten(row: ChangeRow) -> bytes:
+        before = _decode(row[6])
+        edges = tuple(each for each in before.edges if each.target != target)
+        if edges == before.edges or (last is not None and row[0] > last):
+            return row[6]
+        return _encode(msgspec.structs.replace(before, edges=edges))
+
+    rewrite_changes(connection, source, rewritten)
 
 
 def made_in(connection: apsw.Connection, node: int) -> int | None:
@@ -364,7 +392,7 @@ def thin(connection: apsw.Connection, now_ms: int, most_bytes: int = MAX_BYTES) 
         "DELETE FROM step WHERE time_ms < ? AND id < (SELECT max(id) FROM step)",
         (now_ms - MONTH_MS,),
     )
-    return _drop_oldest(connection, most_bytes)
+    return _drop_oldest(connection, most_bytes, now_ms)
 
 
 def _due(connection: apsw.Connection, now_ms: int) -> list[tuple[int, int]]:
@@ -372,8 +400,8 @@ def _due(connection: apsw.Connection, now_ms: int) -> list[tuple[int, int]]:
     rows = connection.execute(
         "SELECT earlier, id FROM (SELECT id, time_ms,"
         " lag(id) OVER each AS earlier, lag(time_ms) OVER each AS earlier_ms"
-        " FROM node_past WHERE time_ms < ?1 WINDOW each AS (PARTITION BY node"
-        " ORDER BY id)) WHERE earlier IS NOT NULL AND"
+        f" FROM node_past WHERE time_ms < ?1 AND NOT {IS_KEPT}"
+        " WINDOW each AS (PARTITION BY node ORDER BY id)) WHERE earlier IS NOT NULL AND"
         " (time_ms / ?3 = earlier_ms / ?3 OR"
         " (time_ms < ?2 AND time_ms / ?4 = earlier_ms / ?4)) LIMIT ?5",
         (now_ms - WEEK_MS, now_ms - MONTH_MS, DAY_MS, MONTH_MS, _THINNED_AT_ONCE),
@@ -387,7 +415,7 @@ def _due(connection: apsw.Connection, now_ms: int) -> list[tuple[int, int]]:
     return pairs
 
 
-def _drop_oldest(connection: apsw.Connection, most_bytes: int) -> bool:
+def _drop_oldest(connection: apsw.Connection, most_bytes: int, now_ms: int) -> bool:
     sizes: list[tuple[int]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
         "SELECT coalesce(sum(length(before)), 0) FROM node_past UNION ALL"
         " SELECT coalesce(sum(length(changes)), 0) FROM past_block"
@@ -397,7 +425,10 @@ def _drop_oldest(connection: apsw.Connection, most_bytes: int) -> bool:
     oldest = [
         int(row[0])
         for row in connection.execute(
-            "SELECT id FROM node_past ORDER BY id LIMIT ?", (_THINNED_AT_ONCE,)
+            f"SELECT id FROM node_past WHERE NOT {IS_KEPT} AND (time_ms < ? OR"
+            " (SELECT deleted_ms FROM node WHERE node.id = node_past.node) IS NULL)"
+            " ORDER BY id LIMIT ?",
+            (now_ms - TRASH_MS, _THINNED_AT_ONCE),
         )
     ]
     if not oldest or unpack_before(connection, oldest[-1]):

@@ -11,7 +11,7 @@ once go there directly. Rules of this file:
 """
 
 import zlib
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from operator import itemgetter
 from typing import Any, Final, TypeAlias
 
@@ -99,7 +99,7 @@ def rows_by_id(connection: apsw.Connection, ids: Iterable[int]) -> list[ChangeRo
 def is_packing_due(connection: apsw.Connection) -> bool:
     """Whether `pack_changes` has something to do."""
     due = _packed_through(connection) + PACKED_ROWS + KEPT_ROWS
-    return _newest(connection) >= due
+    return newest_change(connection) >= due
 
 
 def pack_changes(connection: apsw.Connection, typed_since_ms: int) -> None:
@@ -133,7 +133,7 @@ def write_blocks(connection: apsw.Connection, rows: list[ChangeRow]) -> None:
 
     They are such as `pack_changes` takes. Their ids are not used.
     """
-    first = _newest(connection) + 1
+    first = newest_change(connection) + 1
     numbered = [(number, *row[1:]) for number, row in enumerate(rows, first)]
     _insert_rows(connection, [numbered.pop()])  # new ids follow from it
     numbered.sort(key=itemgetter(1))
@@ -160,7 +160,36 @@ def unpack_all(connection: apsw.Connection) -> None:
         pass
 
 
-def _newest(connection: apsw.Connection) -> int:
+def rewrite_changes(
+    connection: apsw.Connection,
+    node: int,
+    rewritten: Callable[[ChangeRow], bytes | None],
+) -> None:
+    """Replace what the changes of a node hold, in the caller's transaction.
+
+    `rewritten` returns the new JSON of a change, or None to delete it.
+    """
+    newest = newest_change(connection)
+    for stored in connection.execute(_OF_NODE, (node,)).fetchall():
+        rows = list(_read([stored]))
+        new = [(row, rewritten(row) if row[1] == node else row[6]) for row in rows]
+        if all(row[6] == content for row, content in new):
+            continue
+        kept = [(*row[:6], content) for row, content in new if content is not None]
+        if stored[1] is None:
+            connection.execute("DELETE FROM past_block WHERE id = ?", stored[:1])
+            if kept:
+                _insert_block(connection, kept)
+        elif kept:
+            update = "UPDATE node_past SET before = ? WHERE id = ?"
+            connection.execute(update, (packed(kept[0][6]), stored[0]))
+        else:
+            connection.execute("DELETE FROM node_past WHERE id = ?", stored[:1])
+            if stored[0] == newest:  # new ids follow from it
+                _insert_rows(connection, [(*rows[0][:5], 0, b"[]")])
+
+
+def newest_change(connection: apsw.Connection) -> int:
     """Return the id of the last change, 0 if there is none."""
     newest = connection.execute("SELECT max(id) FROM node_past").fetchall()[0][0]
     return int(newest or 0)

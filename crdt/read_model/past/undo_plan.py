@@ -20,7 +20,13 @@ from typing import Final, Literal, Protocol, TypeAlias
 import apsw
 import msgspec
 
-from crdt.graph.origin import as_unused, is_unused, program_metadata, shown_metadata
+from crdt.graph.origin import (
+    as_unused,
+    is_erased,
+    is_unused,
+    program_metadata,
+    shown_metadata,
+)
 from crdt.graph.records import Edge, Metadata, Node, has_same, is_same
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE, GraphIndex
@@ -181,7 +187,7 @@ def _plan(
     for number, before in befores.items():
         # Another step can lie between those of an import, which then changed its own.
         node = None if number in made else graph.node(number)
-        if node is None:
+        if node is None or is_erased(node):
             continue
         since = Before()
         if number in later:

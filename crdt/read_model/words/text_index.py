@@ -92,6 +92,16 @@ def merge_texts(connection: apsw.Connection) -> bool:
     return connection.total_changes() - before > _CHANGES_IF_NONE
 
 
+def merge_all_texts(connection: apsw.Connection, *, is_first: bool) -> bool:
+    """Merge the whole index, which drops deleted terms; return whether more is left.
+
+    A negative number of pages begins that (documentation of FTS5, "optimize").
+    """
+    before = connection.total_changes()
+    connection.execute(_MERGE, (8 * (-_MERGED_PAGES if is_first else _MERGED_PAGES),))
+    return connection.total_changes() - before > _CHANGES_IF_NONE
+
+
 def has_older_texts(connection: apsw.Connection) -> bool:
     """Whether `index_older_texts` has something to do."""
     return connection.execute(_UNINDEXED).fetchone() is not None

@@ -44,6 +44,7 @@ from crdt.graph.origin import (
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.past.undo_plan import plan_undo
 from crdt.replica.commands.bodies import edit_body, put_body
+from crdt.replica.commands.bringing_back import restore
 from crdt.replica.commands.derived_edges import derive_edges
 from crdt.replica.commands.edges import delete_edge, import_edge, keep_edges, put_edge
 from crdt.replica.commands.nodes import (
@@ -81,7 +82,9 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return derive_edges(batch, command)
         case DeleteNode() | SetAside():
             return delete_node(batch, command)
-        case RestoreNode() | Revive():
+        case RestoreNode():
+            return restore(batch, command)
+        case Revive():
             return restore_node(batch, command)
         case RenameNode():
             return rename_node(batch, command)

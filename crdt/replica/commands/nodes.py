@@ -26,6 +26,7 @@ from crdt.graph.commands import (
 from crdt.graph.origin import (
     as_unused,
     as_used,
+    is_erased,
     is_unused,
     program_metadata,
     shown_metadata,
@@ -39,7 +40,8 @@ from crdt.graph.records import (
 )
 from crdt.graph.schema import body_stamp, next_version
 from crdt.ids import NodeKey, check_key
-from crdt.read_model.past.node_past import TRASH_MS, UNDO_REQUEST, last_heard_ms
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.read_model.past.trash import expiry_ms
 from crdt.read_model.rows import absence_of
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.text_merging import forget_given_text
@@ -158,8 +160,7 @@ def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
     if isinstance(command, Revive):
         revive(batch, number, before)
         return Outcome(before.key)
-    heard_ms = last_heard_ms(batch.connection, number)
-    if batch.now_ms - max(before.deleted_ms, heard_ms) > TRASH_MS:
+    if batch.now_ms > expiry_ms(batch.connection, number, before.deleted_ms):
         message = f"The node '{command.key}' was deleted more than 30 days ago."
         raise NotFoundError(message)
     return from_trash(batch, number, before)
@@ -248,6 +249,7 @@ def absence(batch: WriteBatch, number: int, key: str, field: str = "") -> NotFou
         and node.deleted_ms is not None
         and node.key not in UNLISTED
         and not is_unused(node)
+        and not is_erased(node)
     )
     return absence_of(key, field, is_in_trash=is_in_trash)
 

@@ -39,7 +39,7 @@ from crdt.graph.items import (
     link_changes,
     merged_fields,
 )
-from crdt.graph.origin import Origin, origin_of, shown_metadata, with_origin
+from crdt.graph.origin import Origin, is_erased, origin_of, shown_metadata, with_origin
 from crdt.graph.records import Edge, Metadata, Node, is_same
 from crdt.graph.schema import next_version
 from crdt.ids import NodeKey, edge_id
@@ -148,7 +148,9 @@ def _own_node(batch: WriteBatch, number: int, origin: Origin | None) -> Node | N
     node = batch.node(number)
     if node is None or node.deleted_ms is None:
         return node
-    return node if origin and _is_from(node, origin.source, origin.item) else None
+    if origin is None or is_erased(node):
+        return None
+    return node if _is_from(node, origin.source, origin.item) else None
 
 
 def _is_from(node: Node, source: str, item: str) -> bool:

@@ -36,7 +36,7 @@ def undo(batch: WriteBatch, plan: UndoPlan) -> None:
         else:
             _set_node(batch, number, node, deleted_ms=batch.now_ms)
     for number, former in plan.reverted.items():
-        _revert(batch, number, former)
+        revert(batch, number, former)
     batch.connection.executemany(
         "UPDATE step SET is_undone = 1 WHERE id = ?", [(each,) for each in plan.passed]
     )
@@ -56,10 +56,10 @@ def bring_back(batch: WriteBatch, number: int, change: int) -> None:
     if before.was_absent:
         message = "The node did not exist then. To remove it, use 'fractality rm'."
         raise ConflictError(message)
-    _revert(batch, number, former_node(batch, number, node, before, None))
+    revert(batch, number, former_node(batch, number, node, before, None))
 
 
-def _revert(batch: WriteBatch, number: int, former: FormerNode) -> None:
+def revert(batch: WriteBatch, number: int, former: FormerNode) -> None:
     """Turn a node back to what it was."""
     node = batch.node(number)
     if node is None:

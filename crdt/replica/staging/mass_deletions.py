@@ -162,7 +162,9 @@ class MassDeletions:
         answer = _Answer(now_ms + ANSWER_MS, is_kept)
         self._change(answers={**self._stored.answers, device: answer})
         if is_kept:
-            keys = [each.key for each in self._read(number, since_ms)]
+            # Only the memory knows of texts that were emptied.
+            found = *self._read(number, since_ms), *self._known.get(device, ())
+            keys = {each.key: None for each in found if each.time_ms >= since_ms}
             self._change(to_restore=(*self._stored.to_restore, *keys))
             self._known.pop(device, None)  # they are not deleted any more
 

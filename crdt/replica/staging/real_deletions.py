@@ -2,14 +2,15 @@
 
 Placeholders and tags are set aside when nothing links to them, and a renamed node or a
 duplicate lives on in another one. The author of an envelope marks such nodes, but may
-lie. So a mark counts only if what this device held of the node bears it out.
+lie. So a mark counts only if what this device held of the node bears it out. A node
+that lost its entries or its whole text counts as deleted, too.
 """
 
 from collections import Counter
 from collections.abc import Iterable
 from itertools import chain
 
-from crdt.graph.origin import is_made_for_link, is_marked
+from crdt.graph.origin import is_erased, is_made_for_link, is_marked
 from crdt.graph.records import Node
 from crdt.read_model.past.node_past import fields_of, write_deleted
 from crdt.replica.staging.mass_deletions import Deletion
@@ -21,13 +22,17 @@ def real_deletions(batch: WriteBatch, trashed: Iterable[Deletion]) -> list[Delet
 
     Those that are deleted in spite of a mark are noted, so that the trash lists them.
     """
-    return [each for each in trashed if _is_deleted(batch, each)]
+    once = {each.key: each for each in trashed}
+    return [each for each in once.values() if _is_deleted(batch, each)]
 
 
 def _is_deleted(batch: WriteBatch, deletion: Deletion) -> bool:
     number = batch.index.keys.number(deletion.key)
     node = batch.node(number)
-    if node is None or not is_marked(node):
+    if node is not None and node.deleted_ms is None:
+        fields, _ = batch.past.replaced_now(number)
+        return not batch.has_body(number) and not (fields and fields.is_deleted)
+    if node is None or not is_marked(node) or is_erased(node):
         return True
     if _was_always_empty(batch, number, node):
         return False

@@ -20,7 +20,7 @@ from crdt.envelopes.payload import BodyChange, Change, ShardChange, energy_chang
 from crdt.graph import digest, energy
 from crdt.graph.events import Event, with_origin
 from crdt.graph.handovers import Handovers, generation_entry
-from crdt.graph.origin import as_unused, became, is_marked, is_unused
+from crdt.graph.origin import as_unused, became, is_erased, is_marked, is_unused
 from crdt.graph.records import UNLISTED, Edge, Node, is_same
 from crdt.graph.schema import (
     SEPARATOR,
@@ -337,7 +337,8 @@ class WriteBatch:
         self._note_change(number)
         self.energy.change_node(number, before, after, is_new=is_new)
         self.counts.count_node(number, before, after)
-        is_hidden = before is not None and is_marked(after) and not is_marked(before)
+        is_hidden = before and is_marked(after) and not is_marked(before)
+        is_hidden = is_hidden and not is_erased(after)  # it was in the trash already
         if after.deleted_ms is not None and (was_visible or is_hidden):
             time_ms = after.updated_ms if is_marked(after) else after.deleted_ms
             self.deletions.append(Deletion(time_ms, after.key))

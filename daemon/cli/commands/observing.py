@@ -61,6 +61,9 @@ def _print_parts(answer: Document) -> None:
     print_paused(answer.get("paused", ()))
     for step in answer.get("after_upgrade", ()):
         click.echo(f"\n{safe_line(step)}")
+    if count := answer.get("pending_erasures"):
+        click.echo(f"\nOther devices erased content of {many(count, 'node')}.")
+        click.echo("'fractality erasures' shows it, and can bring it back.")
     if answer.get("other_versions"):
         click.echo(
             "\nTwo devices changed the same thing, and both versions were kept."

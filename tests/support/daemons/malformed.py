@@ -267,6 +267,9 @@ EXAMPLES: Final = {
     "GET /v1/nodes/{key}/history": Example("a"),
     "GET /v1/nodes/{key}/history/{change}": Example("a", refusal=404),
     "POST /v1/nodes/{key}/history/{change}/restore": Example("a", refusal=404),
+    "POST /v1/erasures": Example(document={"keys": ["a"], "dry_run": True}),
+    "GET /v1/erasures": Example(),
+    "POST /v1/erasures/pending": Example(document={"keep": True}),
     "GET /v1/deletions": Example(),
     "POST /v1/deletions/{id}": Example(
         ABSENT_DEVICE, document={"keep": True}, refusal=404

@@ -1,0 +1,132 @@
+"""Computes which entries an erasure deletes and writes.
+
+An erasure is an ordinary Yjs update, so it deletes only what its author knew. Its
+*marker* is an entry that tells other devices to scrub their copies. Specification:
+docs/protocol/shard.md.
+"""
+
+from collections.abc import Mapping
+from typing import Final
+
+import msgspec
+
+from crdt.graph.derived import without_mark
+from crdt.graph.origin import (
+    ORIGIN,
+    Origin,
+    as_become,
+    as_erased,
+    became,
+    origin_of,
+)
+from crdt.graph.records import Metadata, Node
+from crdt.graph.schema import (
+    SEPARATOR,
+    TOMBSTONE,
+    Entries,
+    fold_edge,
+    new_edge_value,
+    new_node_entry,
+    next_version,
+    node_changes,
+)
+from crdt.graph.shard_content import EdgePlace
+
+ERASED_LABEL: Final = "(erased)"
+MARKER: Final = "x."
+"""The suffixes of markers begin with it."""
+NO_SCRUB: Final = "none"
+PLAIN_MARKER: Final = f'[0,0,"{NO_SCRUB}"]'
+"""The value of a marker that only says that its shard has had an erasure."""
+_OF_HANDOVERS: Final = ("h.", "g.", "j")
+_METADATA: Final = "m."
+
+
+def erased_entries(
+    node: Node, held: Entries, *, client: int, now_ms: int, written: int, expired: bool
+) -> Entries:
+    """Return all entries of a node after its erasure: a blank node in the trash.
+
+    `written` is how many characters were ever written into its body. A node that has
+    `expired` in the trash still says which one it became: nobody can edit it any more.
+    """
+    metadata: Metadata = {}
+    label, origin, heir = ERASED_LABEL, origin_of(node), became(node)
+    if expired and heir is not None:
+        metadata = as_become(metadata, heir)
+    if not expired and origin is not None:
+        # A concurrent edit brings the note back, and then it needs its file.
+        label = origin.item.rpartition("/")[2].removesuffix(".md")[:255] or label
+        metadata[ORIGIN] = msgspec.to_builtins(Origin(origin.source, origin.item))
+    blank = msgspec.structs.replace(
+        node,
+        label=label,
+        metadata=as_erased(metadata),
+        version=next_version(node.version),
+        deleted_ms=None,
+    )
+    deleted_ms = node.deleted_ms if expired else max(node.updated_ms, now_ms)
+    deleted = msgspec.structs.replace(blank, deleted_ms=deleted_ms)
+    kept = {s: v for s, v in held.items() if expired and s.startswith(_OF_HANDOVERS)}
+    return {
+        **kept,
+        **dict([new_node_entry(blank, client)]),
+        **node_changes(blank, deleted, written),
+        **_marker(blank, held, client, "expired" if expired else "node"),
+    }
+
+
+def present_entries(node: Node, held: Entries, client: int) -> Entries:
+    """Return the entries of a visible node without any value that it does not show."""
+    kept = {
+        suffix: value
+        for suffix, value in held.items()
+        if not suffix.startswith(("@", MARKER))
+        and not _is_hidden(suffix, node.metadata)
+        and not (suffix.startswith(TOMBSTONE) and suffix != TOMBSTONE)
+    }
+    base = dict([new_node_entry(node, client)])
+    return kept | base | _marker(node, held, client, "versions")
+
+
+def present_edge_entries(place: EdgePlace, held: Entries) -> Entries:
+    """Return the entries of an edge without any metadata that it does not show."""
+    edge, first = fold_edge(*place, held), fold_edge(*place, {"": held.get("", "")})
+    if edge is None or first is None or len(held) == 1:
+        return held
+    has_values = without_mark(edge.metadata) or without_mark(first.metadata)
+    if not has_values and not any(each.startswith(_METADATA) for each in held):
+        return held
+    if edge.is_deleted:
+        return {}
+    kept = {s: v for s, v in held.items() if not _is_hidden(s, edge.metadata)}
+    return kept | {"": new_edge_value(edge)}
+
+
+def marked_kind(entries: Mapping[str, str], suffix: str) -> str:
+    """Return what a marker says that was erased; empty if it is invalid."""
+    try:
+        return _decode_marker(entries.get(suffix, ""))[2]
+    except (msgspec.DecodeError, UnicodeError):
+        return ""
+
+
+def may_have_marker(update: bytes) -> bool:
+    """Whether an update of a shard may create a marker; it is not parsed."""
+    return (SEPARATOR + MARKER).encode() in update
+
+
+def _marker(node: Node, held: Entries, client: int, kind: str) -> Entries:
+    """Return a marker with a new suffix. It changes neither time nor version."""
+    counts = (each.split(".")[1] for each in held if each.startswith(MARKER))
+    count = max((int(n) for n in counts if n.isdecimal() and len(n) < 16), default=0)
+    value = msgspec.json.encode((node.updated_ms, node.version, kind)).decode()
+    return {f"{MARKER}{count + 1}.{client % 0x1000000:x}": value}
+
+
+def _is_hidden(suffix: str, metadata: Metadata) -> bool:
+    name = suffix.removeprefix(_METADATA)
+    return suffix.startswith(_METADATA) and name not in metadata
+
+
+_decode_marker: Final = msgspec.json.Decoder(tuple[int, int, str]).decode

@@ -1,0 +1,84 @@
+"""Says how long nodes stay in the trash, and which have expired."""
+
+from typing import Final
+
+import apsw
+
+from crdt.graph.origin import NOT_ERASED, NOT_SET_ASIDE
+from crdt.graph.records import Node
+from crdt.graph.schema import MAX_TIME_MS
+from crdt.index.graph_index import TRASHED
+from crdt.read_model.past.node_past import (
+    DELETED_BY_SOMEBODY,
+    IN_TRASH_SINCE,
+    TRASH_MS,
+    TRASH_START,
+    last_heard_ms,
+)
+from crdt.read_model.rows import NODE_COLUMNS, to_node
+
+_HAS_CONTENT: Final = (
+    f"state = {TRASHED} AND ({NOT_ERASED}) AND ({NOT_SET_ASIDE} OR"
+    f" {DELETED_BY_SOMEBODY})"
+)
+"""The condition of SQL for what was deleted, or left behind by a rename."""
+
+
+def trash_start_ms(connection: apsw.Connection) -> int | None:
+    """Return the time before which no node counts as deleted; None if it is not set."""
+    query = "SELECT value FROM setting WHERE name = ?"
+    value = connection.execute(query, (TRASH_START,)).get
+    return None if value is None else int(value)
+
+
+def set_emptying(connection: apsw.Connection, now_ms: int, *, is_on: bool) -> None:
+    """Store whether the trash empties itself, in the caller's transaction.
+
+    When that begins, what is in the trash gets the whole time from now.
+    """
+    start_ms = trash_start_ms(connection) if is_on else MAX_TIME_MS
+    if is_on and start_ms in (None, MAX_TIME_MS):
+        query = f"SELECT 1 FROM node WHERE {_HAS_CONTENT} LIMIT 1"
+        start_ms = now_ms if connection.execute(query).get else 0
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+        (TRASH_START, start_ms),
+    )
+
+
+def expiry_ms(connection: apsw.Connection, number: int, deleted_ms: int) -> int:
+    """Return until when a node can be restored from the trash."""
+    heard_ms = last_heard_ms(connection, number)
+    return max(deleted_ms, heard_ms, trash_start_ms(connection) or 0) + TRASH_MS
+
+
+def expired_nodes(
+    connection: apsw.Connection, before_ms: int, limit: int
+) -> list[Node]:
+    """Return nodes that this device has had in the trash since before a time.
+
+    Other devices have acknowledged their last change.
+    """
+    start_ms = trash_start_ms(connection)
+    if start_ms is None or start_ms >= before_ms:
+        return []
+    rows = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE {_HAS_CONTENT} AND updated_ms < ?1"
+        " AND deleted_ms < ?1 AND id NOT IN (SELECT node FROM node_change)"
+        " AND NOT EXISTS (SELECT 1 FROM node_past WHERE node = node.id AND"
+        " time_ms >= ?1) LIMIT ?2",
+        (before_ms, limit),
+    )
+    return [to_node(row) for row in rows]
+
+
+def trashed_nodes(connection: apsw.Connection) -> list[tuple[str, str]]:
+    """Return key and label of all that is in the trash, also if it is not listed."""
+    rows = connection.execute(f"SELECT key, label FROM node WHERE {_HAS_CONTENT}")
+    return [(key, label) for key, label in rows]
+
+
+def count_restorable(connection: apsw.Connection, now_ms: int) -> int:
+    """Return how many nodes the trash lists."""
+    query = f"SELECT count(*) FROM node WHERE state = {TRASHED} AND {IN_TRASH_SINCE}"
+    return int(connection.execute(query, (now_ms - TRASH_MS,) * 2).get)

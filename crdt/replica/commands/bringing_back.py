@@ -1,0 +1,93 @@
+"""Brings back from the past what another device erased, emptied or deleted bare."""
+
+from msgspec.structs import replace
+
+from crdt.errors import NotFoundError
+from crdt.graph.commands import RestoreNode
+from crdt.graph.erasure import MARKER, PLAIN_MARKER
+from crdt.graph.origin import as_used, is_erased
+from crdt.graph.records import UNLISTED, Node
+from crdt.read_model.past.node_past import changes_of, replaced_since
+from crdt.read_model.past.undo_plan import FormerNode
+from crdt.replica.commands.nodes import restore_node, to_trash
+from crdt.replica.commands.outcome import Outcome
+from crdt.replica.commands.undo import revert
+from crdt.replica.staging.write_batch import WriteBatch
+from crdt.store.devices import OWN_DEVICE
+from crdt.store.erasures import (
+    LostNode,
+    read_pending,
+    write_lost,
+    write_pending,
+)
+
+
+def restore(batch: WriteBatch, command: RestoreNode) -> Outcome:
+    """Stage that a node comes back from the trash, or within the grace period."""
+    number = batch.index.keys.number(command.key)
+    node = batch.node(number)
+    if node is not None and is_erased(node):
+        return _restore_erased(batch, number, node)
+    text = None if node is None else emptied_text(batch, number, is_in_trash=True)
+    outcome = restore_node(batch, command)
+    if node is not None and text is not None:
+        batch.write_text(number, node.key, lambda _: text)
+    return outcome
+
+
+def emptied_text(batch: WriteBatch, number: int, *, is_in_trash: bool) -> str | None:
+    """Return the text of a node that another device has emptied, if it still is empty.
+
+    With `is_in_trash`, only if that came with the deletion of the node, or later.
+    """
+    if batch.has_body(number) or not batch.bodies.has(number):
+        return None
+    for change in changes_of(batch.connection, number):
+        text, fields = change.before.text, change.before.fields
+        if text is not None:
+            return text if text and change.device != OWN_DEVICE else None
+        if is_in_trash and fields is not None and not fields.is_deleted:
+            break
+    return None
+
+
+def trash_lost_node(batch: WriteBatch, number: int, lost: LostNode) -> None:
+    """Stage a node that has lost its entries as it was, and move it to the trash."""
+    write_lost(batch.connection, number, None)
+    before = replaced_since(batch.connection, number, lost.first_change)
+    fields, key = before.fields, batch.index.keys.key(number)
+    if fields is None or batch.node(number) is not None:
+        return
+    batch.past.device = (
+        lost.device
+    )  # it is that device's deletion, and nobody's to undo
+    batch.past.begin()
+    content = fields.label, fields.type, as_used(fields.metadata), fields.network
+    batch.create_node(Node(key, *content, lost.created_ms, batch.now_ms, 1))
+    if key in UNLISTED:
+        return
+    revert(batch, number, FormerNode(None, before.text, before.edges))
+    if (node := batch.node(number)) is not None:
+        to_trash(batch, number, node, fields.metadata)
+
+
+def _restore_erased(batch: WriteBatch, number: int, node: Node) -> Outcome:
+    store = batch.connection
+    pending = read_pending(store, number)
+    before = pending and replaced_since(store, number, pending.first_change)
+    if not pending or not before or before.fields is None:
+        message = f"The node '{node.key}' was erased, and cannot be restored."
+        raise NotFoundError(message)
+    metadata = as_used(before.fields.metadata)
+    fields = replace(before.fields, metadata=metadata, is_deleted=False)
+    revert(batch, number, FormerNode(fields, before.text, before.edges))
+    edges = batch.index.edges
+    for source in {edges.sources[each] for each in edges.incoming(number)} - {number}:
+        former = replaced_since(store, source, pending.first_change).edges
+        incoming = [each for each in former if each.target == node.key]
+        revert(batch, source, FormerNode(edges=incoming))
+    write_pending(store, number, None)
+    held = batch.handovers.entries(node.key)
+    markers = (each for each in held if each.startswith(MARKER))
+    batch.write_entries(node.key, dict.fromkeys(markers, PLAIN_MARKER))
+    return Outcome(node.key, is_created=True)

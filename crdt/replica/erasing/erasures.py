@@ -1,0 +1,306 @@
+"""Erases nodes, and decides when this device scrubs what was erased.
+
+Rules of this file:
+1. The device that was asked scrubs at once. Any other waits for the grace period by its
+   own clock, and for the person's answer if the erasures look like an attack.
+2. Nothing of a node is scrubbed that a concurrent edit has brought back.
+3. The trash is emptied only of nodes that no device can have edited unseen.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from enum import Enum, auto
+from typing import Final, Literal
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.envelope_log.chains import ChainStore
+from crdt.errors import ConflictError, NotFoundError
+from crdt.graph.commands import RestoreNode
+from crdt.graph.origin import has_outlived_erasure
+from crdt.graph.records import UNLISTED, Node
+from crdt.ids import DeviceId, NodeKey, shard_of
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.read_model.past.past_blocks import newest_change
+from crdt.read_model.past.trash import count_restorable, expired_nodes
+from crdt.read_model.rows import read_node
+from crdt.replica.commands.plain_runs import carry_out_all
+from crdt.replica.erasing.erasure_commit import stage_erasure
+from crdt.replica.erasing.node_scrub import former_files, scrub_node, sources_of
+from crdt.replica.erasing.region_names import drop_unused_words
+from crdt.replica.erasing.store_scrub import StoreScrub
+from crdt.replica.graph_writer import GraphWriter
+from crdt.replica.staging.mass_deletions import AT_LEAST, SHARE
+from crdt.store.database import Database, store_errors
+from crdt.store.devices import OWN_DEVICE, device_ids
+from crdt.store.erasures import (
+    ErasedRange,
+    ErasureKind,
+    PendingErasure,
+    ScrubProgress,
+    ScrubStage,
+    all_pending,
+    read_erased,
+    read_pending,
+    read_progress,
+    removed_devices,
+    write_erased,
+    write_pending,
+    write_progress,
+)
+from crdt.vectors import VersionVector, merged
+
+AT_ONCE: Final = 50
+"""So many nodes are erased or scrubbed in one transaction."""
+_EXPIRED_EVERY_MS: Final = 7 * 24 * 3600 * 1000
+"""The whole store is scrubbed at most this often for what expired in the trash."""
+
+
+class ScrubState(Enum):
+    """The result of a step."""
+
+    IDLE = auto()
+    WORKING = auto()
+    WAITING = auto()
+    """For a reader or a checkpoint to end."""
+
+
+class ErasureState(msgspec.Struct, frozen=True):
+    """An erasure that this device has not scrubbed yet."""
+
+    key: NodeKey
+    kind: ErasureKind
+    device: DeviceId | None
+    """Who erased; None for this device, and if a checkpoint brought it."""
+    due_ms: int
+    waits_for: Literal["edit", "answer"] | None
+
+
+class Erasures:
+    """The erasures of one store, for the thread that owns it."""
+
+    def __init__(
+        self,
+        database: Database,
+        writer: GraphWriter,
+        chains: ChainStore,
+        *,
+        vector: Callable[[], VersionVector],
+        is_installing: Callable[[], bool],
+    ) -> None:
+        """`is_installing` says whether a checkpoint is being installed."""
+        self._connection = database.writer
+        self._writer = writer
+        self._vector = vector
+        self._is_installing = is_installing
+        self._store_scrub = StoreScrub(database, writer, chains)
+        self._due: list[int] = []
+
+    def erase(self, keys: Collection[str], kind: ErasureKind, now_ms: int) -> None:
+        """Erase nodes or their earlier versions, in one commit. `step` scrubs.
+
+        Raises `NotFoundError` or `ConflictError`; then nothing is changed.
+        """
+        with store_errors():
+            nodes = [self._erasable(key, kind) for key in dict.fromkeys(keys)]
+        self._erase(nodes, kind, now_ms)
+
+    def erase_region_words(self, now_ms: int) -> None:
+        """Take words out of the names of regions that no label has any more."""
+        with store_errors():
+            land = drop_unused_words(self._writer, now_ms)
+        if land is not None:
+            self._erase([land], ErasureKind.VERSIONS, now_ms)
+
+    def empty_trash(self, before_ms: int, now_ms: int) -> bool:
+        """Erase some nodes that are in the trash since before a time.
+
+        Returns whether there were any.
+        """
+        with store_errors():
+            nodes = expired_nodes(self._connection, before_ms, AT_ONCE)
+        if nodes:
+            self._erase(nodes, ErasureKind.EXPIRED, now_ms)
+        return bool(nodes)
+
+    def pending(self, now_ms: int) -> list[ErasureState]:
+        """Return the erasures of which this device still has the content."""
+        with store_errors():
+            return [
+                each for _, each in self._states(now_ms) if each.key not in UNLISTED
+            ]
+
+    def kept_files(self) -> set[str]:
+        """Return the hashes of attachments that pending erasures may bring back."""
+        with store_errors():
+            nodes = all_pending(self._connection)
+            return {file for n in nodes for file in former_files(self._connection, n)}
+
+    def answer(self, keys: Collection[str], now_ms: int, *, is_kept: bool) -> None:
+        """End the grace period of some erasures, or bring back what they erased."""
+        index, store = self._writer.index, self._connection
+        with self._writer.batch(OWN_DEVICE, now_ms) as batch:
+            for key in keys:
+                number = index.keys.number(key)
+                pending = read_pending(store, number)
+                if pending is None:
+                    raise NotFoundError(f"No erasure of '{key}' is pending here.")
+                if not is_kept:
+                    write_pending(store, number, replace(pending, is_confirmed=True))
+                    continue
+                if pending.kind is not ErasureKind.VERSIONS:
+                    carry_out_all(batch, [RestoreNode(key)], b"kept %d" % now_ms)
+                write_pending(store, number, None)
+
+    def step(self, now_ms: int, *, scrubs_expired: bool = True) -> ScrubState:
+        """Do a short step of what is due."""
+        if self._is_installing():
+            return ScrubState.WAITING
+        with store_errors():
+            if not self._due:
+                self._close_ranges()
+                self._due = [
+                    number
+                    for number, each in self._states(now_ms)
+                    if each.waits_for is None
+                    and each.due_ms <= now_ms
+                    and (scrubs_expired or each.kind is not ErasureKind.EXPIRED)
+                ]
+            if self._due:
+                some, self._due = self._due[-AT_ONCE:], self._due[:-AT_ONCE]
+                self._scrub(some, now_ms)
+                return ScrubState.WORKING
+            progress = read_progress(self._connection)
+            if progress.stage is ScrubStage.DONE or now_ms < progress.not_before_ms:
+                return ScrubState.IDLE
+            has_worked = self._store_scrub.step(progress, now_ms)
+        return ScrubState.WORKING if has_worked else ScrubState.WAITING
+
+    def _erasable(self, key: str, kind: ErasureKind) -> Node:
+        node = read_node(self._connection, self._writer.index.keys.number(key))
+        if node is None or key in UNLISTED:
+            raise NotFoundError(f"There is no node '{key}'. Nothing was erased.")
+        if kind is ErasureKind.VERSIONS and node.deleted_ms is not None:
+            message = (
+                f"The node '{key}' is in the trash. Nothing was erased. Erase all of"
+                " it, or restore it first."
+            )
+            raise ConflictError(message)
+        return node
+
+    def _erase(self, nodes: Sequence[Node], kind: ErasureKind, now_ms: int) -> None:
+        # The envelope of the erasure has no content, so it can stay for other devices.
+        self._writer.seal()
+        envelopes, store = dict(self._vector()), self._connection
+        with self._writer.batch(OWN_DEVICE, now_ms) as batch:
+            batch.past.begin(UNDO_REQUEST)
+            stage_erasure(batch, nodes, kind)
+            batch.past.write()
+            own = PendingErasure(
+                kind,
+                due_ms=0,
+                device=OWN_DEVICE,
+                removed_devices=0,
+                first_change=0,
+                last_change=newest_change(store),
+                envelopes=envelopes,
+                is_confirmed=True,
+            )
+            for node in nodes:
+                write_pending(store, batch.index.keys.number(node.key), own)
+
+    def _close_ranges(self) -> None:
+        """Note which changes and envelopes belong to the erasures that have arrived."""
+        store = self._connection
+        found = all_pending(store).items()
+        new = {number: each for number, each in found if each.last_change is None}
+        if not new:
+            return
+        self._writer.seal()
+        last, envelopes = newest_change(store), dict(self._vector())
+        with self._writer.transaction():
+            for number, each in new.items():
+                closed = replace(each, last_change=last, envelopes=envelopes)
+                write_pending(store, number, closed)
+
+    def _states(self, now_ms: int) -> Iterator[tuple[int, ErasureState]]:
+        store = self._connection
+        found = all_pending(store)
+        if not found:
+            return
+        devices, removed = device_ids(store), removed_devices(store)
+        are_many = self._are_many(found.values(), now_ms)
+        for number, each in found.items():
+            node = read_node(store, number)
+            waits_for: Literal["edit", "answer"] | None = None
+            if node is None or _is_outlived(node, each):
+                waits_for = "edit"
+            elif not each.is_confirmed and (
+                removed > each.removed_devices
+                or (are_many and each.kind is not ErasureKind.EXPIRED)
+            ):
+                waits_for = "answer"
+            key, device = self._writer.index.keys.key(number), devices.get(each.device)
+            due_ms = 0 if each.is_confirmed else each.due_ms
+            yield number, ErasureState(key, each.kind, device, due_ms, waits_for)
+
+    def _are_many(self, found: Iterable[PendingErasure], now_ms: int) -> bool:
+        """Whether others erased as large a part of the graph as a mass deletion."""
+        kinds = [each.kind for each in found if not each.is_confirmed]
+        whole = kinds.count(ErasureKind.NODE)
+        count = whole + kinds.count(ErasureKind.VERSIONS)
+        if count < AT_LEAST:
+            return False
+        others = self._writer.totals.nodes + count_restorable(self._connection, now_ms)
+        return count * SHARE > others + whole
+
+    def _scrub(self, numbers: Iterable[int], now_ms: int) -> None:
+        """Scrub the rows and shards of some nodes; plan the passes over the store."""
+        writer, store = self._writer, self._connection
+        writer.seal()
+        writer.freeze()
+        index, changed, scrubbed = writer.index, set[int](), list[PendingErasure]()
+        with writer.transaction():
+            for number in numbers:
+                node, pending = read_node(store, number), read_pending(store, number)
+                if not node or not pending or not _is_still_due(node, pending, now_ms):
+                    continue
+                scrub_node(store, index, node, pending)
+                write_pending(store, number, None)
+                changed |= {number, *sources_of(index, number)}
+                scrubbed.append(pending)
+            secret = writer.keys.shard_secret
+            for shard in {shard_of(secret, index.keys.key(each)) for each in changed}:
+                writer.shards.compact(shard)
+            if scrubbed:
+                self._plan_passes(scrubbed, now_ms)
+
+    def _plan_passes(self, scrubbed: Iterable[PendingErasure], now_ms: int) -> None:
+        store = self._connection
+        progress = read_progress(store)
+        asked = [each for each in scrubbed if each.kind is not ErasureKind.EXPIRED]
+        if asked:
+            before = read_erased(store)
+            envelopes: VersionVector = before.envelopes if before else {}
+            for each in asked:
+                envelopes = merged(envelopes, each.envelopes)
+            erased = ErasedRange(dict(envelopes), dict(self._vector()), now_ms)
+            write_erased(store, erased)
+            not_before_ms = 0
+        elif progress.stage is ScrubStage.DONE:
+            not_before_ms = min(progress.finished_ms, now_ms) + _EXPIRED_EVERY_MS
+        else:
+            not_before_ms = progress.not_before_ms
+        write_progress(store, ScrubProgress(ScrubStage.ENVELOPES, 0, not_before_ms))
+
+
+def _is_outlived(node: Node, pending: PendingErasure) -> bool:
+    """Whether a concurrent edit has brought a node back, and nobody has answered."""
+    is_whole = pending.kind is not ErasureKind.VERSIONS
+    return is_whole and has_outlived_erasure(node) and not pending.is_confirmed
+
+
+def _is_still_due(node: Node, pending: PendingErasure, now_ms: int) -> bool:
+    is_over = pending.is_confirmed or pending.due_ms <= now_ms
+    is_closed = pending.last_change is not None
+    return is_over and is_closed and not _is_outlived(node, pending)

@@ -1,0 +1,48 @@
+"""Takes the words of erased labels out of the names of the land's regions."""
+
+from typing import Final
+
+import apsw
+from msgspec.structs import replace
+
+from crdt.graph.commands import PutUnlisted
+from crdt.graph.records import LAND_KEY, Node
+from crdt.land.plan import decode_plan, encode_plan
+from crdt.read_model.rows import read_node
+from crdt.read_model.words.terms import index_text
+from crdt.replica.commands.nodes import put_unlisted
+from crdt.replica.graph_writer import GraphWriter
+from crdt.store.devices import OWN_DEVICE
+
+_AND: Final = ", "
+
+
+def drop_unused_words(writer: GraphWriter, now_ms: int) -> Node | None:
+    """Write the plan without words that no label has.
+
+    Returns the node of the land if it has changed.
+    """
+    store, number = writer.connection, writer.index.keys.number(LAND_KEY)
+    land = read_node(store, number)
+    # Without the names that the person gave.
+    plan = decode_plan({"plan": land and land.metadata.get("plan")})
+    regions = [
+        replace(each, name=_AND.join(_used(store, each.name.split(_AND))))
+        for each in plan.regions
+    ]
+    if regions == list(plan.regions):
+        return None
+    metadata = encode_plan(replace(plan, regions=regions))
+    with writer.batch(OWN_DEVICE, now_ms) as batch:
+        put_unlisted(batch, PutUnlisted(key=LAND_KEY, metadata=metadata))
+    return read_node(store, number)
+
+
+def _used(connection: apsw.Connection, words: list[str]) -> list[str]:
+    query = "SELECT 1 FROM node_text WHERE node_text MATCH ? LIMIT 1"
+    quoted = {word: index_text(word).replace('"', '""') for word in words}
+    return [
+        word
+        for word in words
+        if connection.execute(query, (f'label: "{quoted[word]}"',)).get
+    ]

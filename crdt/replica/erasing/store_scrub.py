@@ -1,0 +1,73 @@
+"""Removes remains of deleted rows from the whole store, in short steps.
+
+Rule: the progress is stored with each step, and each step can be repeated. So a scrub
+goes on after a kill at any moment.
+"""
+
+from typing import Final
+
+from msgspec.structs import replace
+
+from crdt.envelope_log.chains import ChainStore
+from crdt.graph.events import Event
+from crdt.read_model.words.text_index import merge_all_texts
+from crdt.replica.graph_writer import GraphWriter
+from crdt.store.database import Database
+from crdt.store.erasures import (
+    ScrubProgress,
+    ScrubStage,
+    read_erased,
+    write_progress,
+)
+
+_STAGES: Final = tuple(ScrubStage)
+
+
+class StoreScrub:
+    """The passes over one store."""
+
+    def __init__(
+        self, database: Database, writer: GraphWriter, chains: ChainStore
+    ) -> None:
+        """Take an open store and its writer."""
+        self._database = database
+        self._connection = database.writer
+        self._writer = writer
+        self._chains = chains
+
+    def step(self, progress: ScrubProgress, now_ms: int) -> bool:
+        """Do the next step; return False if a reader has to end first."""
+        # These two cannot be part of a transaction.
+        if progress.stage is ScrubStage.PAGES and self._database.drop_remains():
+            return True
+        if progress.stage is ScrubStage.LOG and not self._database.truncate_log():
+            return False
+        with self._writer.transaction() as totals:
+            following = self._advance(progress)
+            if following.stage is ScrubStage.DONE:
+                following = ScrubProgress(finished_ms=now_ms)
+                totals.events += 1
+            write_progress(self._connection, following)
+        if following.stage is ScrubStage.DONE:
+            self._writer.report([Event("store.scrubbed", "")])
+        return True
+
+    def _advance(self, progress: ScrubProgress) -> ScrubProgress:
+        """Work on a stage, and return the progress after that."""
+        match progress.stage:
+            case ScrubStage.ENVELOPES:
+                erased = read_erased(self._connection)
+                if erased is not None and self._chains.erase(erased.envelopes):
+                    return progress
+            case ScrubStage.BLOCKS:
+                last = self._writer.shards.blank_left_places(progress.last_block)
+                if last is not None:
+                    return replace(progress, last_block=last)
+            case ScrubStage.INDEX_BEGIN:
+                merge_all_texts(self._connection, is_first=True)
+            case ScrubStage.INDEX:
+                if merge_all_texts(self._connection, is_first=False):
+                    return progress
+            case _:
+                pass
+        return replace(progress, stage=_STAGES[_STAGES.index(progress.stage) + 1])

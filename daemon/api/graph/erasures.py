@@ -1,0 +1,161 @@
+"""Routes that erase for good. Neither programs nor phones may use them."""
+
+from http import HTTPStatus
+from typing import Final
+
+import msgspec
+from aiohttp import web
+
+from crdt.errors import ConflictError, InvalidError
+from crdt.graph.schema import MAX_TIME_MS
+from crdt.read_model.past.erasure_plan import ErasedNode, ErasureRequest
+from crdt.replica.erasing.erasures import ErasureState
+from crdt.store.erasures import ErasureKind
+from daemon.api import shapes
+from daemon.api.remnants import Remnant, remnants
+from daemon.api.routing import Call, json_response, route
+from daemon.api.service import Service
+from daemon.interchange.timestamps import format_time
+
+_SHOWN: Final = 100
+_SETTLE_MS: Final = 10_000
+_SILENT_MS: Final = 3_000
+
+
+class ErasureContent(shapes.Request, frozen=True):
+    """What to erase for good."""
+
+    keys: tuple[str, ...] = ()
+    versions: bool = False
+    """Erase only the earlier versions of these nodes."""
+    trash: bool = False
+    """Erase all that is in the trash."""
+    related: bool = True
+    """Also erase their other versions, and attachments that no other node has."""
+    dry_run: bool = False
+
+
+class ErasureDocument(msgspec.Struct, frozen=True):
+    """What an erasure concerns, and what remains of it."""
+
+    count: int
+    items: list[ErasedNode]
+    """The first 100."""
+    is_scrubbed: bool
+    """Whether this device is done. If not, it goes on by itself."""
+    remains: list[Remnant]
+
+
+class PendingDocument(msgspec.Struct, frozen=True):
+    """An erasure of which this device still has the content."""
+
+    key: str
+    kind: str
+    """`node`, `versions` or `expired`."""
+    device: str | None
+    """The name of the device that erased, if it is known and not this one."""
+    due: str | None
+    """When it is scrubbed here; null if it waits."""
+    waits_for: str | None
+    """`edit`: a concurrent edit has brought the node back. `answer`: very much was
+    erased, or a device was removed since."""
+
+
+class PendingList(msgspec.Struct, frozen=True):
+    """The state of erasures on this device."""
+
+    count: int
+    pending: list[PendingDocument]
+    """The first 100."""
+    is_scrubbed: bool
+    remains: list[Remnant]
+
+
+class PendingAnswer(shapes.Request, frozen=True):
+    """Whether to bring back what other devices erased, or to scrub it now."""
+
+    keep: bool
+    keys: list[str] | None = None
+    """Without it, all pending erasures."""
+
+
+@route(
+    "POST /v1/erasures",
+    "Erase nodes, their earlier versions or the trash for good",
+    {200: ErasureDocument},
+)
+async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
+    """Erase on all devices; this cannot be undone here."""
+    service = call.service
+    if not body.keys and (body.versions or not body.trash):
+        raise InvalidError("keys", "must name a node")
+    request = ErasureRequest(body.keys, body.versions, body.trash, body.related)
+    if not body.dry_run:
+        await _settle_notes(service)
+    nodes = await service.read(lambda reader: reader.erasure_plan(request))
+    if body.dry_run:
+        return json_response(
+            ErasureDocument(len(nodes), nodes[:_SHOWN], is_scrubbed=False, remains=[])
+        )
+    if not service.owner.replica.may_write:
+        raise ConflictError("This device may not write. Nothing was erased.")
+    kept = set(body.keys if body.versions else ())
+    await service.erasing.erase(list(kept), ErasureKind.VERSIONS)
+    whole = [each.key for each in nodes if each.key not in kept]
+    await service.erasing.erase(whole, ErasureKind.NODE)
+    await _settle_notes(service)
+    await service.erasing.scrub()
+    is_scrubbed, remains = service.erasing.is_scrubbed, await remnants(service)
+    return json_response(
+        ErasureDocument(len(nodes), nodes[:_SHOWN], is_scrubbed, remains)
+    )
+
+
+@route(
+    "GET /v1/erasures",
+    "List pending erasures, and what remains of erased content",
+    {200: PendingList},
+)
+async def get_erasures(call: Call) -> web.Response:
+    """Return what other devices erased and this one can still bring back."""
+    service = call.service
+    found = await _pending_erasures(service)
+    shown = [_pending(service, each) for each in found[:_SHOWN]]
+    is_scrubbed, remains = service.erasing.is_scrubbed, await remnants(service)
+    return json_response(PendingList(len(found), shown, is_scrubbed, remains))
+
+
+@route(
+    "POST /v1/erasures/pending",
+    "Bring back what other devices erased, or scrub it now",
+    {204: None},
+)
+async def post_pending(call: Call, body: PendingAnswer) -> web.Response:
+    """End the grace period of erasures, in one way or the other."""
+    service, keys = call.service, body.keys
+    if keys is None:
+        keys = [each.key for each in await _pending_erasures(service)]
+    await service.erasing.answer(keys, is_kept=body.keep)
+    if not body.keep:
+        await service.erasing.scrub()
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+async def _pending_erasures(service: Service) -> list[ErasureState]:
+    """Return the erasures of other devices that are not scrubbed here."""
+    found = await service.owner.run(lambda r: r.erasures.pending(service.wall_ms()))
+    return [each for each in found if each.due_ms]
+
+
+async def _settle_notes(service: Service) -> None:
+    """Wait until files and graph agree, or the store would keep a copy of a file."""
+    service.notes_folders.scan()
+    await service.notes_folders.scanned(_SETTLE_MS, _SILENT_MS)
+
+
+def _pending(service: Service, state: ErasureState) -> PendingDocument:
+    view = service.mesh.view
+    member = state.device and view.member(state.device)
+    due = None if state.waits_for else format_time(min(state.due_ms, MAX_TIME_MS))
+    name = view.name(member) if member else None
+    return PendingDocument(state.key, state.kind, name, due, state.waits_for)

@@ -1,0 +1,119 @@
+"""Says where erased content may still be, and what the person can do about it."""
+
+import asyncio
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from crdt.read_model.past.node_past import TRASH_MS
+from crdt.replica.replica import Replica
+from crdt.replica.staging.arrived_erasures import GRACE_MS
+from crdt.roster.roster import Role
+from crdt.store.database import is_rewrite_due
+from crdt.store.erasures import ErasedRange, read_erased
+from crdt.store.sources.note_rules import read_note_rules
+from crdt.vectors import covers
+from daemon.api.service import Service
+from daemon.home.home import BEFORE_UPGRADE_NAME
+from daemon.home.home_exchange import former_stores
+from daemon.interchange.timestamps import format_time
+from daemon.operations.backups import scheduled_backups
+
+_TEXTS: Final = {
+    "device-pending": (
+        "{} has hidden it, and scrubs it 7 days after it heard of the erasure."
+        " 'fractality erasures --now' there does it at once."
+    ),
+    "device-off": (
+        "{} has not heard of the erasure yet. It scrubs 7 days after its next sync."
+    ),
+    "device-old": "{} runs an older release, and keeps it until it is upgraded.",
+    "device-removed": "{} was removed, and keeps what it had.",
+    "relay": "The relay {} keeps it, encrypted, until this device has synced with it.",
+    "folder": (
+        "The shared folder {} keeps it, encrypted, until this device has written there."
+    ),
+    "notes-folder": "The notes folder {} is paused, so its file may still have it.",
+    "backups": "Scheduled backups from before the erasure have it: {}.",
+    "old-store": "The old store in {} has it. Delete that if you do not need it.",
+    "rewrite": (
+        "Unused parts of the store's file may hold fragments until the daemon's next"
+        " start."
+    ),
+    "outside": (
+        "The key of the node and the name of its file stay. So do exports, backups that"
+        " you made, and what you published in circles. Change a password anyway."
+    ),
+}
+
+
+class Remnant(msgspec.Struct, frozen=True):
+    """A place that may still have erased content."""
+
+    code: str
+    """`device-pending`, `device-off`, `device-old`, `device-removed`, `relay`,
+    `folder`, `notes-folder`, `backups`, `old-store`, `rewrite` or `outside`."""
+    name: str
+    """The name of a device, a path or a count."""
+    text: str
+    """The same as a sentence in English."""
+
+
+async def remnants(service: Service) -> list[Remnant]:
+    """Return what remains of the erasures that this device has scrubbed."""
+    erased = await service.owner.run(lambda replica: replica.read_store(read_erased))
+    if erased is None:
+        return []
+    found = await service.owner.run(lambda r: list(_in_stores(service, r, erased)))
+    found += (("relay", each) for each in service.mesh.unscrubbed_relays())
+    found += (("folder", each) for each in service.peering.folders.unscrubbed())
+    notes = service.notes_folders.reports()
+    found += (("notes-folder", each.path) for each in notes if each.is_paused)
+    found += await asyncio.to_thread(lambda: list(_on_disk(service, erased)))
+    found.append(("outside", ""))
+    return [Remnant(code, name, _TEXTS[code].format(name)) for code, name in found]
+
+
+async def trash_notice(service: Service) -> list[str]:
+    """Return the notice for a trash that has begun to empty itself."""
+    start_ms = await service.read(lambda reader: reader.trash_start_ms())
+    if not start_ms or not start_ms <= service.wall_ms() < start_ms + TRASH_MS:
+        return []
+    notice = (
+        "The trash now empties itself after 30 days. What was in it already is erased"
+        f" for good from {format_time(start_ms + TRASH_MS)[:10]} on. To keep it, set"
+        " empty_trash = false in config.toml on each device."
+    )
+    return [notice]
+
+
+def _in_stores(
+    service: Service, replica: Replica, erased: ErasedRange
+) -> Iterator[tuple[str, str]]:
+    rules = replica.read_store(read_note_rules)
+    for device, member in replica.roster.members.items():
+        if device == replica.identity.device or member.role is Role.RELAY:
+            continue
+        name = service.mesh.view.name(member)
+        if member.is_removed:
+            yield "device-removed", name
+        elif rules is not None and rules.seen.get(device) is False:
+            yield "device-old", name
+        elif not covers(replica.acknowledged.get(device, {}), erased.erasures):
+            yield "device-off", name
+        elif service.wall_ms() < erased.time_ms + GRACE_MS:
+            yield "device-pending", name
+    if replica.read_store(is_rewrite_due):
+        yield "rewrite", ""
+
+
+def _on_disk(service: Service, erased: ErasedRange) -> Iterator[tuple[str, str]]:
+    folder = service.backups.folder or service.backups.paused_folder
+    backups = scheduled_backups(Path(folder).expanduser()) if folder else []
+    if count := sum(each.time_ms <= erased.time_ms for each in backups):
+        yield "backups", f"{count} in {folder}"
+    for path in (service.home / BEFORE_UPGRADE_NAME, *former_stores(service.home)):
+        if path.exists():
+            yield "old-store", str(path)

@@ -1,0 +1,115 @@
+"""Commands that erase for good."""
+
+import time
+
+import click
+
+from daemon.cli.asking import confirm
+from daemon.cli.commands.completion import NODE_KEY
+from daemon.cli.exits import Exit
+from daemon.cli.output import hint, print_json
+from daemon.cli.session import Session, pass_session
+from daemon.cli.text import many, safe_line
+from daemon.client import Document
+
+_WAITS = {
+    "edit": "somebody edited it meanwhile, so it is back: erase it again?",
+    "answer": "waits for your answer",
+}
+
+
+@click.command(short_help="Erase a node, its history or the trash for good.")
+@click.argument("keys", metavar="[KEY]...", nargs=-1, type=NODE_KEY)
+@click.option("--versions", is_flag=True, help="Erase only the earlier versions.")
+@click.option("--trash", is_flag=True, help="Erase all that is in the trash.")
+@click.option("--only", is_flag=True, help="Keep attachments and other versions.")
+@click.option("--yes", is_flag=True, help="Do not ask.")
+@pass_session
+def erase(
+    session: Session,
+    *,
+    keys: tuple[str, ...],
+    versions: bool,
+    trash: bool,
+    only: bool,
+    yes: bool,
+) -> None:
+    """Erase nodes with their history, on all devices. This cannot be undone here.
+
+    With --versions a node stays as it is now, and loses its history. Other devices
+    hide the content at once, and scrub it after 7 days.
+    """
+    if not keys and (versions or not trash):
+        raise click.UsageError("Name a node, or give --trash.")
+    client = session.client()
+    asked = {"keys": keys, "versions": versions, "trash": trash, "related": not only}
+    if not yes:
+        plan = client.call("POST", "/v1/erasures", {**asked, "dry_run": True})
+        click.echo(_plan(plan, versions=versions), err=True)
+        if plan["count"] and not confirm("Erase this for good?"):
+            click.echo("Nothing was erased.", err=True)
+            click.get_current_context().exit(Exit.FAILED)
+    answer = state = client.call("POST", "/v1/erasures", asked)
+    while not state["is_scrubbed"]:
+        time.sleep(1)
+        state = client.get("/v1/erasures")
+    answer = {**answer, "is_scrubbed": True, "remains": state["remains"]}
+    if session.as_json:
+        print_json(answer)
+        return
+    what = "the earlier versions of " if versions else ""
+    count = len(keys) if versions else answer["count"]
+    click.echo(f"Erased {what}{many(count, 'node')} on this device.")
+    _print_remains(answer)
+
+
+def _plan(plan: Document, *, versions: bool) -> str:
+    lines = [f"This concerns {many(plan['count'], 'node')}:"]
+    for node in plan["items"]:
+        named = "earlier versions" if versions else "with its history"
+        reason = named if node["reason"] == "named" else node["reason"]
+        lines.append(
+            f"  {safe_line(node['key'])}  {safe_line(node['label'])} ({reason})"
+        )
+    if plan["count"] > len(plan["items"]):
+        lines.append(f"  … and {plan['count'] - len(plan['items']):,} more")
+    return "\n".join(lines)
+
+
+def _print_remains(answer: Document) -> None:
+    if answer["remains"]:
+        click.echo("What remains:")
+    for remnant in answer["remains"]:
+        click.echo(f"  {safe_line(remnant['text'])}")
+
+
+@click.command(short_help="Show or answer erasures by other devices.")
+@click.argument("keys", metavar="[KEY]...", nargs=-1)
+@click.option("--keep", "answer", flag_value="keep", help="Bring the content back.")
+@click.option("--now", "answer", flag_value="now", help="Scrub it here at once.")
+@pass_session
+def erasures(session: Session, *, keys: tuple[str, ...], answer: str | None) -> None:
+    """List what other devices erased and this one still has, and what else remains.
+
+    --keep and --now concern the given keys, or all.
+    """
+    client = session.client()
+    if answer is not None:
+        content = {"keep": answer == "keep", "keys": keys or None}
+        client.call("POST", "/v1/erasures/pending", content)
+    state = client.get("/v1/erasures")
+    if session.as_json:
+        print_json(state)
+        return
+    for item in state["pending"]:
+        what = "earlier versions of " if item["kind"] == "versions" else ""
+        who = safe_line(item["device"] or "another device")
+        end = _WAITS.get(item["waits_for"]) or f"scrubbed here on {item['due'][:10]}"
+        click.echo(f"{who} erased {what}{safe_line(item['key'])}: {end}")
+    if state["count"] > len(state["pending"]):
+        click.echo(f"… and {state['count'] - len(state['pending']):,} more")
+    if state["count"]:
+        hint("To bring it back: fractality erasures --keep [KEY] (or --now)")
+    else:
+        click.echo("No erasure is pending here.")
+    _print_remains(state)

@@ -1,0 +1,144 @@
+"""Erases on request, scrubs the store when that is due, and empties the trash."""
+
+import asyncio
+import logging
+from collections.abc import Awaitable, Callable, Collection, Sequence
+from contextlib import AsyncExitStack
+from functools import partial
+from typing import Final
+
+from crdt.errors import FractalityError
+from crdt.read_model.past.node_past import DAY_MS, TRASH_MS
+from crdt.read_model.past.trash import set_emptying
+from crdt.replica.erasing.erasures import AT_ONCE, ScrubState
+from crdt.replica.replica import Replica
+from crdt.replica.results import Committed
+from crdt.store.erasures import ErasureKind
+from crdt.store.sources.note_rules import read_note_rules
+from daemon.faults import logged
+from daemon.owner.owner import Owner
+from transport.lifetime import RunningPart, run_apart
+from transport.waiting import wait_at_most
+
+logger = logging.getLogger(__name__)
+
+_FIRST_SECONDS: Final = 2.0
+_LONGEST_SECONDS: Final = 3600.0
+"""The time between two looks doubles from the first to the longest."""
+_RETRY_SECONDS: Final = 0.5
+_ANSWER_SECONDS: Final = 15.0
+"""So long a request waits for the end of its scrub."""
+_EVENTS: Final = frozenset({"node.erased", "history.erased"})
+
+
+class Erasing(RunningPart):
+    """Does all that in short steps between other writes, while its context is open."""
+
+    def __init__(
+        self,
+        owner: Owner,
+        wall_ms: Callable[[], int],
+        tidy_files: Callable[[], Awaitable[None]],
+        *,
+        empties_trash: bool,
+    ) -> None:
+        """`tidy_files` deletes the attachments of erased nodes."""
+        self._owner = owner
+        self._wall_ms = wall_ms
+        self._tidy_files = tidy_files
+        self._empties_trash = empties_trash
+        self._has_news = asyncio.Event()
+        self._is_scrubbed = asyncio.Event()
+        self._is_asked = False
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        run_apart(parts, self._keep())
+
+    def committed(self, committed: Committed) -> None:
+        """Note erasures, after a commit."""
+        if any(each.type in _EVENTS for each in committed.events):
+            self._has_news.set()
+
+    @property
+    def is_scrubbed(self) -> bool:
+        """Whether all that is due is scrubbed."""
+        return self._is_scrubbed.is_set()
+
+    async def erase(self, keys: Sequence[str], kind: ErasureKind) -> None:
+        """Erase nodes or their versions; call `scrub` then. Raises the refusal."""
+        for first in range(0, len(keys), AT_ONCE):
+            some = keys[first : first + AT_ONCE]
+            await self._owner.run(partial(self._erase, some, kind))
+
+    async def answer(self, keys: Collection[str], *, is_kept: bool) -> None:
+        """Bring back what other devices erased, or end its grace period."""
+        await self._owner.run(
+            lambda replica: replica.erasures.answer(
+                keys, self._wall_ms(), is_kept=is_kept
+            )
+        )
+
+    async def scrub(self) -> None:
+        """Scrub what is due; return when that is done, or goes on for long."""
+        await self._owner.run(lambda r: r.erasures.erase_region_words(self._wall_ms()))
+        self._is_asked = True
+        self._is_scrubbed.clear()
+        self._has_news.set()
+        await wait_at_most(self._is_scrubbed, _ANSWER_SECONDS)
+
+    def _erase(self, keys: Sequence[str], kind: ErasureKind, replica: Replica) -> None:
+        replica.erasures.erase(keys, kind, self._wall_ms())
+
+    async def _keep(self) -> None:
+        seconds, has_begun = _FIRST_SECONDS, False
+        while True:
+            self._has_news.clear()
+            self._is_asked = False
+            try:
+                if not has_begun:
+                    await self._owner.run(self._begin)
+                    has_begun = True
+                await self._work()
+            except FractalityError as error:
+                logger.warning("erased content is not scrubbed yet: %s", logged(error))
+            await wait_at_most(self._has_news, seconds)
+            seconds = min(2 * seconds, _LONGEST_SECONDS)
+            if not self._is_asked:
+                await asyncio.sleep(_RETRY_SECONDS)  # the rest of an erasure may follow
+
+    def _begin(self, replica: Replica) -> None:
+        now_ms, is_on = self._wall_ms(), self._empties_trash
+        replica.write_store(lambda store: set_emptying(store, now_ms, is_on=is_on))
+
+    async def _work(self) -> None:
+        while self._empties_trash and await self._owner.run(self._empty_trash):
+            pass
+        has_worked = False
+        while (state := await self._owner.run(self._step)) is not ScrubState.IDLE:
+            if state is ScrubState.WAITING:
+                await asyncio.sleep(_RETRY_SECONDS)
+            else:
+                has_worked = True
+                self._is_scrubbed.clear()
+        if has_worked:
+            await self._tidy_files()
+        if not self._is_asked:
+            self._is_scrubbed.set()
+
+    def _step(self, replica: Replica) -> ScrubState:
+        now_ms = self._wall_ms()
+        return replica.erasures.step(now_ms, scrubs_expired=self._empties_trash)
+
+    def _empty_trash(self, replica: Replica) -> bool:
+        """Erase some expired nodes; return whether there were any."""
+        rules = replica.read_store(read_note_rules)
+        # The trash of an older release would fill with blank nodes.
+        if not replica.may_write or (rules is not None and rules.waiting):
+            return False
+        # One device is enough, so each waits a day longer than the one before it.
+        members = replica.roster.members.values()
+        own = replica.identity.device
+        rank = sum(each.may_write and each.device < own for each in members)
+        now_ms = self._wall_ms()
+        before_ms = replica.settled_ms(now_ms) - TRASH_MS - rank * DAY_MS
+        return replica.erasures.empty_trash(before_ms, now_ms)

@@ -1,0 +1,412 @@
+"""What is erased is gone, another device can bring it back, and no edit is lost."""
+
+import itertools
+import random
+
+import pytest
+
+from crdt.envelopes.payload import ShardChange
+from crdt.envelopes.validation import EnvelopeFault
+from crdt.errors import ConflictError, NotFoundError
+from crdt.graph.commands import (
+    DeleteNode,
+    PatchNode,
+    PutBody,
+    PutEdge,
+    PutNode,
+    RenameNode,
+    RestoreNode,
+)
+from crdt.ids import shard_of
+from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.past.erasure_plan import ErasureRequest
+from crdt.read_model.past.node_past import DAY_MS, TRASH_MS
+from crdt.read_model.past.trash import set_emptying
+from crdt.replica.erasing.erasures import ScrubState
+from crdt.store import database
+from crdt.store.devices import OWN_DEVICE
+from crdt.store.erasures import ErasureKind
+from tests.support.replicas.exchanging import (
+    check_rebuilt,
+    checkpoint_of,
+    give,
+    running,
+)
+from tests.support.replicas.remains import in_device
+from tests.support.replicas.replicas import Device, content, scratch_folder
+
+FIRST, LATER, VALUE, TEXT, OUT, IN = MARKERS = tuple(
+    f"zzq{name}secret" for name in ("first", "later", "value", "text", "out", "in")
+)
+LINES = f"one\n{TEXT}\nthree\nfour\nfive\n"
+
+
+def do(device, *commands):
+    for outcome in device.replica.apply(commands, device.now_ms):
+        assert not isinstance(outcome, Exception), outcome
+    device.replica.seal()
+
+
+def write_secrets(device):
+    do(device, PutNode("a", FIRST, metadata={"pin": VALUE}), PutNode("b", "Berries"))
+    do(device, PutEdge("a", "b", metadata={"why": OUT}))
+    do(device, PutEdge("b", "a", metadata={"why": IN}))
+    device.replica.freeze()
+    do(device, PatchNode("a", LATER), PutBody("a", LINES))
+
+
+def sync(*devices):
+    """Exchange envelopes, and checkpoints where these are deleted."""
+    for _ in range(3):
+        for giver, taker in itertools.permutations(devices, 2):
+            giver.replica.seal()
+            give(giver, taker)
+            theirs = taker.replica.vector
+            if any(n > theirs.get(d, 0) for d, n in giver.replica.vector.items()):
+                parts = checkpoint_of(giver)
+                installed = taker.replica.install_checkpoint_parts(parts, taker.now_ms)
+                assert installed.is_finished
+    assert len({each.replica.digest for each in devices}) == 1
+
+
+def scrub(device, days=0):
+    device.now_ms += days * DAY_MS
+    while (state := device.replica.erasures.step(device.now_ms)) is not ScrubState.IDLE:
+        assert state is ScrubState.WORKING
+
+
+def erase(device, *keys, kind=ErasureKind.NODE):
+    device.replica.erasures.erase(keys, kind, device.now_ms)
+    scrub(device)
+
+
+def reader(device):
+    return GraphReader(device.database, device.replica.index)
+
+
+def shown(device, key):
+    with reader(device) as graph:
+        node = graph.node(key)
+        return node.label, node.metadata, graph.body(key)
+
+
+def trash(device):
+    with reader(device) as graph:
+        since = device.now_ms - TRASH_MS
+        found = graph.nodes(limit=1000, in_trash=True, deleted_since_ms=since)
+    return {node.key: node.label for node in found}
+
+
+def pending(device):
+    return {e.key: e.waits_for for e in device.replica.erasures.pending(device.now_ms)}
+
+
+def test_an_erased_node_leaves_every_table_and_page():
+    """At once where it was asked, and after the grace period elsewhere."""
+    with running(3) as (laptop, desk, away):
+        write_secrets(laptop)
+        sync(laptop, desk, away)
+        held = in_device(laptop, *MARKERS)
+        assert held >= {"body", "edge", "envelope", "journal", "node", "node_past"}
+        assert held >= {"node_text_data", "shard_block", "pages"}
+
+        erase(laptop, "a")
+        sync(laptop, desk)
+
+        assert in_device(laptop, *MARKERS) == set()
+        scrub(desk, days=6)
+        assert (trash(desk), pending(desk)) == ({}, {"a": None})
+        with reader(desk) as graph:
+            assert [each.changed for each in graph.history("a", limit=9)] == [
+                ("created",)
+            ]
+        scrub(desk, days=2)
+        away.now_ms += 400 * DAY_MS
+        sync(laptop, desk, away)
+        scrub(away, days=8)
+        for device in (laptop, desk, away):
+            assert in_device(device, *MARKERS) == set()
+            assert shown(device, "b")[0] == "Berries"
+            (refusal,) = device.replica.apply([RestoreNode("a")], device.now_ms)
+            assert isinstance(refusal, NotFoundError)
+
+
+def test_earlier_versions_go_and_the_node_stays():
+    """Nothing that is shown changes, not even the digest."""
+    with running(2) as devices:
+        laptop, desk = devices
+        write_secrets(laptop)
+        do(laptop, PutNode("a", "Apples"), PutBody("a", "one\nthree\n"))
+        do(laptop, PutEdge("a", "b"))
+        sync(*devices)
+        before = content(laptop)
+        assert all(in_device(desk, each) for each in MARKERS)
+
+        erase(laptop, "a", kind=ErasureKind.VERSIONS)
+        sync(*devices)
+        scrub(desk)
+        do(desk, PutBody("a", "afterwards"), PutBody("a", "one\nthree\n"))
+        scrub(desk, days=8)
+
+        assert content(laptop) == before
+        assert "node_past" in in_device(desk, "afterwards")
+        for device in devices:
+            assert in_device(device, FIRST, LATER, VALUE, TEXT, OUT) == set()
+        check_rebuilt(laptop)
+
+
+def test_a_checkpoint_neither_gives_nor_brings_back_erased_values():
+    """The giver is in its grace period, or has not heard of the erasure."""
+    with running(4) as (laptop, desk, away, new):
+        write_secrets(laptop)
+        sync(laptop, desk, away)
+        erase(laptop, "a")
+        sync(laptop, desk)
+
+        new.replica.install_checkpoint_parts(checkpoint_of(desk), new.now_ms)
+        laptop.replica.install_checkpoint_parts(checkpoint_of(away), laptop.now_ms)
+
+        assert in_device(new, *MARKERS) == in_device(laptop, *MARKERS) == set()
+
+
+@pytest.mark.parametrize("by_checkpoint", [False, True])
+def test_another_device_brings_it_back_whole(by_checkpoint):
+    """Also after a second erasure; and then nobody scrubs it."""
+    with running(3) as devices:
+        laptop, desk, phone = devices
+        write_secrets(laptop)
+        sync(*devices)
+        before = shown(desk, "a"), content(desk).edges.keys()
+        for _ in range(2):
+            erase(laptop, "a")
+            if by_checkpoint:
+                desk.replica.install_checkpoint_parts(
+                    checkpoint_of(laptop), desk.now_ms
+                )
+            sync(*devices)
+
+        desk.replica.erasures.answer(["a"], desk.now_ms, is_kept=True)
+        sync(*devices)
+
+        for device in devices:
+            assert (shown(device, "a"), content(device).edges.keys()) == before
+            assert pending(device) == {}
+        assert in_device(phone, IN)
+
+
+def test_a_concurrent_edit_outlives_the_erasure():
+    """The node returns with the edited line, and its editor keeps the rest."""
+    with running(2) as (laptop, desk):
+        write_secrets(laptop)
+        sync(laptop, desk)
+        do(desk, PutBody("a", LINES.replace("five", "five and six")))
+        erase(laptop, "a")
+        sync(laptop, desk)
+        scrub(desk, days=400)
+
+        assert "and six" in shown(laptop, "a")[2]
+        assert TEXT not in shown(laptop, "a")[2]
+        assert pending(desk) == {"a": "edit"}
+        assert "node_past" in in_device(desk, TEXT)
+
+
+@pytest.mark.parametrize("seed", range(12))
+def test_erasures_converge_with_whatever_crosses_them(seed):
+    """Devices end equal, and the last edit of a device that was apart is shown."""
+    roll = random.Random(seed)
+    with running(3) as devices:
+        write_secrets(devices[0])
+        for turn in range(4):
+            sync(*devices)
+            editor, *others = roll.sample(devices, 3)
+            if not editor.replica.index.is_visible("a"):
+                do(editor, PutNode("a", "again"))
+                sync(*devices)
+            do(editor, PatchNode("a", metadata={f"turn{turn}": turn}))
+            for device in others:
+                for _ in range(2):
+                    act = roll.choice(
+                        (*ErasureKind, DeleteNode("a"), RestoreNode("a"), None)
+                    )
+                    if act in (ErasureKind.NODE, ErasureKind.VERSIONS):
+                        try:
+                            erase(device, "a", kind=act)
+                        except ConflictError:
+                            assert not device.replica.index.is_visible("a")
+                    elif isinstance(act, DeleteNode | RestoreNode):
+                        device.replica.apply([act], device.now_ms)
+            sync(*devices)
+            assert shown(others[0], "a")[1][f"turn{turn}"] == turn
+        for device in devices:
+            check_rebuilt(device)
+
+
+def many(device, count=30):
+    keys = [f"n{number}" for number in range(count)]
+    do(device, *(PutNode(key, f"Label {key}") for key in keys))
+    do(device, *(PutBody(key, f"Text {key}") for key in keys))
+    do(device, PutEdge("n0", "n1"))
+    return keys
+
+
+def texts(device):
+    return {
+        key: text
+        for key, (_, text) in content(device).nodes.items()
+        if device.replica.index.is_visible(key)
+    }
+
+
+def test_a_device_that_erases_everything_destroys_nothing():
+    """A checkpoint passes the question about mass deletions, so the scrub waits."""
+    with running(2) as (thief, desk):
+        keys = many(desk)
+        sync(thief, desk)
+        before = texts(desk)
+        thief.now_ms -= 100 * DAY_MS
+        erase(thief, *keys, kind=ErasureKind.NODE)
+        desk.replica.install_checkpoint_parts(checkpoint_of(thief), desk.now_ms)
+        scrub(desk, days=400)
+        while desk.replica.maintenance.thin_past(desk.now_ms):
+            pass
+
+        assert pending(desk) == dict.fromkeys(keys, "answer")
+        desk.replica.erasures.answer(keys, desk.now_ms, is_kept=True)
+        assert texts(desk) == before
+
+
+def delete_bare(device, keys):
+    """Delete entries and letters without a tombstone, as a changed program can."""
+    writer = device.replica._writer  # noqa: SLF001  # no command does this
+    with writer.batch(OWN_DEVICE, device.now_ms) as batch:
+        for key in keys:
+            shard = shard_of(batch.keys.shard_secret, key)
+            held = batch.held_entries(shard).items()
+            gone = [
+                (m, k) for m, some in held for k in some if k.startswith(f"{key}\x1f")
+            ]
+            batch.created.append(
+                ShardChange(shard, batch.shards.write(shard, [], gone))
+            )
+            batch.write_text(batch.index.keys.number(key), key, lambda _: "")
+    device.replica.seal()
+
+
+@pytest.mark.parametrize("by_checkpoint", [False, True])
+def test_entries_deleted_without_a_tombstone_go_to_the_trash(by_checkpoint):
+    """They come back with their texts and edges."""
+    with running(3) as (thief, desk, phone):
+        many(desk)
+        sync(thief, desk, phone)
+        before = texts(desk), content(desk).edges.keys()
+        delete_bare(thief, ["n0", "n1"])
+        for device in (desk, phone):
+            if by_checkpoint:
+                parts = checkpoint_of(thief)
+                device.replica.install_checkpoint_parts(parts, device.now_ms)
+            else:
+                assert not give(thief, device)
+        sync(desk, phone)
+
+        assert trash(desk) == trash(phone) == {"n0": "Label n0", "n1": "Label n1"}
+        do(desk, RestoreNode("n0"), RestoreNode("n1"))
+        sync(desk, phone)
+        assert (texts(phone), content(phone).edges.keys()) == before
+        check_rebuilt(desk)
+
+
+@pytest.mark.parametrize("way", ["entries", "letters", "erasure"])
+def test_every_way_to_remove_much_is_asked_about(way):
+    """And the answer to keep it brings all back."""
+    with running(2) as (thief, desk):
+        keys = many(desk)
+        sync(thief, desk)
+        before = texts(desk)
+        if way == "entries":
+            delete_bare(thief, keys)
+        elif way == "letters":
+            do(thief, *(PutBody(key, "") for key in keys))
+        else:
+            erase(thief, *keys)
+
+        assert {each.cause for each in give(thief, desk)} == {EnvelopeFault.HELD}
+        desk.replica.answer_deletion(thief.identity.device, desk.now_ms, is_kept=True)
+        assert not give(thief, desk)
+        assert texts(desk) == before
+
+
+def test_a_rename_leaves_a_copy_that_the_plan_finds():
+    """Also through several renames."""
+    with running(1) as (laptop,):
+        write_secrets(laptop)
+        do(laptop, RenameNode("a", "c"), RenameNode("c", "d"))
+        with reader(laptop) as graph:
+            keys = [each.key for each in graph.erasure_plan(ErasureRequest(["d"]))]
+        erase(laptop, *keys)
+
+        assert keys == ["d", "c", "a"]
+        assert in_device(laptop, *MARKERS) == set()
+
+
+def empty_trash(device, days):
+    device.now_ms += days * DAY_MS
+    before_ms = device.replica.settled_ms(device.now_ms) - TRASH_MS
+    while device.replica.erasures.empty_trash(before_ms, device.now_ms):
+        pass
+    scrub(device)
+
+
+def start_emptying(device, *, is_on=True):
+    device.replica.write_store(lambda s: set_emptying(s, device.now_ms, is_on=is_on))
+
+
+def test_the_trash_of_an_upgraded_store_gets_its_whole_time():
+    """It is listed for 30 days, and then erased; the setting keeps it for good."""
+    with scratch_folder() as folder:
+        laptop = Device(folder, members=())
+        with laptop.running():
+            write_secrets(laptop)
+            do(laptop, DeleteNode("a"))
+            start_emptying(laptop, is_on=False)
+            empty_trash(laptop, 400)
+            assert trash(laptop) == {"a": LATER}
+            start_emptying(laptop)
+            empty_trash(laptop, 29)
+            assert trash(laptop) == {"a": LATER}
+            empty_trash(laptop, 2)
+            assert in_device(laptop, *MARKERS) == set()
+
+
+def test_the_trash_waits_for_devices_that_may_have_edited():
+    """A device that is off may have restored the node."""
+    with running(2) as (laptop, desk):
+        start_emptying(laptop)
+        write_secrets(laptop)
+        do(laptop, DeleteNode("a"))
+        sync(laptop, desk)
+        empty_trash(laptop, 400)
+        assert "node" in in_device(laptop, LATER)
+
+
+@pytest.mark.parametrize("is_large", [False, True])
+def test_a_scrub_goes_on_after_a_kill_at_every_step(is_large, monkeypatch):
+    """A large file is written anew at its next start."""
+    if is_large:
+        monkeypatch.setattr(database, "_VACUUM_BYTES", 0)
+    with scratch_folder() as folder:
+        laptop, steps = Device(folder), 0
+        with laptop.running(clean=False):
+            write_secrets(laptop)
+            laptop.replica.erasures.erase(["a"], ErasureKind.NODE, laptop.now_ms)
+            digest = laptop.replica.digest
+        state, rewrites = None, 0
+        while state is not ScrubState.IDLE:
+            with laptop.running(clean=False) as replica:
+                state, steps = replica.erasures.step(laptop.now_ms), steps + 1
+                rewrites += database.is_rewrite_due(laptop.database.writer)
+        with laptop.running():
+            assert (steps > 6, rewrites) == (True, is_large)
+            assert in_device(laptop, *MARKERS) == set()
+            assert laptop.replica.digest == digest
+            assert database.integrity_faults(laptop.database.writer) == []
+            check_rebuilt(laptop)
