@@ -1,5 +1,6 @@
 """Stores the phones of this device, and how much of their outboxes it has taken."""
 
+import hashlib
 from collections.abc import Sequence
 
 import apsw
@@ -7,6 +8,7 @@ import msgspec
 
 from crdt.confidential import Confidential
 from crdt.keys.crypto import device_id
+from crdt.store.erasures import ErasureKind, all_pending, read_erased
 
 
 class Phone(Confidential, frozen=True, array_like=True):
@@ -63,3 +65,20 @@ def write_taken(connection: apsw.Connection, phone: Phone, number: int) -> None:
 
 def _taken(phone: Phone) -> str:
     return f"phone outbox {phone.outbox.hex()}"
+
+
+def read_erasure_tag(connection: apsw.Connection) -> int:
+    """Return a number that changes when this device hears of an erasure or scrubs.
+
+    It is 0 before the first erasure. The daily emptying of the trash does not count.
+    """
+    pending = sorted(
+        (node, each.first_change)
+        for node, each in all_pending(connection).items()
+        if each.kind is not ErasureKind.EXPIRED
+    )
+    erased = read_erased(connection)
+    if not pending and erased is None:
+        return 0
+    digest = hashlib.sha256(msgspec.msgpack.encode((pending, erased))).digest()
+    return int.from_bytes(digest[:6])  # JavaScript holds this exactly

@@ -536,3 +536,23 @@ def test_a_relay_that_tampers_changes_and_loses_nothing(home: PhoneHome) -> None
     # Playwright runs the sockets of `pass_on` in the page, and sends on closed ones.
     late = "WebSocket is already in CLOSING or CLOSED state."
     phone.faults[:] = [each for each in phone.faults if each != late]
+
+
+def test_what_was_erased_leaves_a_phone_that_was_off(home: PhoneHome) -> None:
+    """The note goes, and so do the answers that were kept before."""
+    api = home.desk.api
+    home.write("bank", "Bank", "The PIN is 4711.")
+    home.write("bread", "Bread", LIST)
+    phone = home.paired_phone()
+    phone.wait_stored("notes", has_text("bank"))
+    phone.read("4711")
+    phone.wait_stored("answers", lambda kept: "/v1/nodes/bank/" in str(kept))
+    phone.tab("Say")
+    phone.close()
+
+    assert api.request("POST", "/v1/erasures", {"keys": ["bank"]}).status == 200
+    phone.open()
+
+    phone.wait_stored("notes", lambda notes: "4711" not in str(notes))
+    assert "/v1/nodes/bank/" not in str(phone.stored("answers"))
+    assert has_text("bread")(phone.stored("notes"))

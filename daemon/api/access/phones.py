@@ -12,7 +12,7 @@ from aiohttp import web
 from crdt.confidential import Confidential
 from crdt.errors import ConflictError, InvalidError, PeerError
 from crdt.graph.commands import AddNode, Executable, PutEdge
-from crdt.store.phones import Phone, read_taken
+from crdt.store.phones import Phone, read_erasure_tag, read_taken
 from daemon.access.programs import NotGrantedError
 from daemon.api.files import key_of_file
 from daemon.api.phones.app_files import app_address, check_host
@@ -81,6 +81,13 @@ class OutboxDocument(msgspec.Struct, frozen=True):
     """How far the outbox of a phone is on this device's disk."""
 
     taken: int
+
+
+class ErasureTagDocument(msgspec.Struct, frozen=True):
+    """Tells a phone whether the answers that it keeps may hold erased content."""
+
+    tag: int
+    """Another number after each erasure; 0 before the first one."""
 
 
 @route("POST /v1/phones/invitation", "Get a code for a phone", {201: PhoneCode})
@@ -171,6 +178,17 @@ async def post_outbox(call: Call) -> web.Response:
             taken.key, entry.label, taken.request, placeholders=False
         )
     return json_response(OutboxDocument(await _taken(call)))
+
+
+@route(
+    "GET /v1/phones/erasures",
+    "Get a number that changes with each erasure",
+    {200: ErasureTagDocument},
+)
+async def get_erasure_tag(call: Call) -> web.Response:
+    """Return what a phone compares with the number that it got last."""
+    tag = await call.service.owner.run(lambda each: each.read_store(read_erasure_tag))
+    return json_response(ErasureTagDocument(tag))
 
 
 async def _file(call: Call, entry: OutboxEntry, file: bytes) -> AddNode:

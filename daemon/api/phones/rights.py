@@ -19,7 +19,7 @@ _GRANTED: Final = {
         {_NODE}/history {_NODE}/history/{{change}} {_NODE}/meant {_NODE}/completions
         {_NODE}/backlinks circles {_CIRCLE}/consensus {_CIRCLE}/consensus/{{key}}
         {_CIRCLE}/contributions {_CIRCLE}/preview/{{key}} {_CIRCLE}/round
-        {_CIRCLE}/report phones/outbox
+        {_CIRCLE}/report phones/outbox phones/erasures
     """,
     "POST": f"""
         phones/outbox nodes/read near named batch undo daily-notes

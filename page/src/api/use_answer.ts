@@ -99,6 +99,11 @@ export function changesNodes(key?: string): (event: DaemonEvent) => boolean {
     /^(?:node\.|pulse$)/.test(event.type) && (key === undefined || event.key === key);
 }
 
+/** Whether an event tells of an erasure, or that this device has finished one. */
+export function erases({ type }: DaemonEvent): boolean {
+  return ["node.erased", "history.erased", "store.scrubbed"].includes(type);
+}
+
 /** Whether an event changes an edge of a node. */
 export function changesEdges(key: string): (event: DaemonEvent) => boolean {
   return (event) => event.type.startsWith("edge.") && (event.from === key || event.to === key);

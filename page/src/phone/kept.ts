@@ -3,7 +3,7 @@
 import { signal } from "@preact/signals";
 import type { IDBPTransaction } from "idb";
 import { paced } from "../api/pace.ts";
-import type { NodeDocument } from "../api/schema.ts";
+import type { ErasureTagDocument, NodeDocument } from "../api/schema.ts";
 import type { Link } from "./link.ts";
 import { DURABLE, type Entry, type Note, type Stores, opening } from "./storage.ts";
 
@@ -11,6 +11,7 @@ import { DURABLE, type Entry, type Note, type Stores, opening } from "./storage.
 const FOR_NOTES = 0.75;
 const MOST_LISTED = 1000;
 const ALIVE = 100;
+const NOT_FOUND = 404;
 export const READ = "/v1/nodes/read";
 const FROM_DAEMON = ["pairing", "notes", "answers", "numbers"] as const;
 const store = await opening;
@@ -78,6 +79,7 @@ export async function keptAnswer(address: string): Promise<Blob | undefined> {
 /** Reads the pinned, alive and recent notes anew: those changed up to some days before the last time. */
 export async function refresh(link: Link, days: number | null): Promise<void> {
   const began = Date.now();
+  await followErasures(link);
   const notes = await keptNotes();
   const list = async (path: string, request?: RequestInit): Promise<NodeDocument[]> =>
     (await (await answerOf(link, path, request)).json()).items;
@@ -105,6 +107,20 @@ export async function refresh(link: Link, days: number | null): Promise<void> {
   }
   await fill(link, [...fresh.values()]);
   await noteFresh(began);
+}
+
+/** Drops all kept answers if something was erased since the last time: any list or picture may show it. */
+async function followErasures(link: Link): Promise<void> {
+  const response = await link.fetch("/v1/phones/erasures");
+  if (response.status === NOT_FOUND) {
+    return; // an older daemon erases nothing
+  }
+  const { tag }: ErasureTagDocument = response.ok ? await response.json() : await Promise.reject(new TypeError("The daemon has refused."));
+  if (tag !== ((await store.get("numbers", "erasureTag")) ?? 0)) {
+    await whilePaired((transaction) =>
+      Promise.all([transaction.objectStore("answers").clear(), transaction.objectStore("numbers").put(tag, "erasureTag")]),
+    );
+  }
 }
 
 /** Reads the texts that have changed, the most wanted first, as long as there is room. */
@@ -145,7 +161,7 @@ export async function erase(): Promise<void> {
   const transaction = store.transaction(FROM_DAEMON, "readwrite", DURABLE);
   await Promise.all([
     ...(["pairing", "notes", "answers"] as const).map((name) => transaction.objectStore(name).clear()),
-    ...(["keptAt", "firstKeptAt"] as const).map((name) => transaction.objectStore("numbers").delete(name)),
+    ...(["keptAt", "firstKeptAt", "erasureTag"] as const).map((name) => transaction.objectStore("numbers").delete(name)),
     transaction.done,
   ]);
 }

@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import { isReachable } from "../api/client.ts";
 import { afterEvents, deliver } from "../api/events.ts";
 import { session } from "../api/session.ts";
-import { changesNodes } from "../api/use_answer.ts";
+import { changesNodes, erases } from "../api/use_answer.ts";
 import { erase, forget, noteFresh, refresh } from "./kept.ts";
 import { Link, type Standing } from "./link.ts";
 import { handIn, inTurn, leaveAtRelay, waiting } from "./outbox.ts";
@@ -121,7 +121,7 @@ async function use(made: Link, first: Standing, name: Way): Promise<void> {
   await follow(first, made);
   let isFresh = false;
   let days = LATE_DAYS;
-  const stop = afterEvents(changesNodes(), () => (isFresh = false));
+  const stop = afterEvents((event) => changesNodes()(event) || erases(event), () => (isFresh = false));
   const stayFresh = async () => {
     for (; link.value === made; await sleep(REFRESH_MS)) {
       await send();

@@ -47,7 +47,7 @@ export interface Stores extends DBSchema {
   pairing: { key: 0; value: Pairing };
   /** The id of the outbox. It outlives a pairing, so that a daemon knows what it has taken. */
   id: { key: 0; value: string };
-  numbers: { key: "entries" | "megabytes" | "keptAt" | "firstKeptAt"; value: number };
+  numbers: { key: "entries" | "megabytes" | "keptAt" | "firstKeptAt" | "erasureTag"; value: number };
   outbox: { key: number; value: Entry };
   notes: { key: string; value: Note };
   answers: { key: string; value: { address: string; body: Blob; time: number } };

@@ -241,6 +241,7 @@ EXAMPLES: Final = {
     "POST /v1/phones": Example(
         document={"check": "123456"}, refusal=409, broken={"check": (1, None, "1" * 7)}
     ),
+    "GET /v1/phones/erasures": Example(),
     "GET /v1/phones/outbox": Example(refusal=403),
     "POST /v1/phones/outbox": Example(refusal=403),
     "GET /v1/sessions": Example(),
