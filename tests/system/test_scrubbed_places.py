@@ -14,7 +14,7 @@ from tests.support.daemons.folder_groups import (
     wait_through_folder,
 )
 from tests.support.relay.running import relays
-from tests.support.relay.seen import add, wait_safe
+from tests.support.relay.seen import add, dial_now, wait_safe
 from tests.support.replicas.homes import open_home
 from tests.support.replicas.replicas import START_MS, scratch_folder
 
@@ -31,6 +31,11 @@ def note_scrub(daemon: Daemon, key: str) -> None:
         replica.seal()
         erased = ErasedRange(before, dict(replica.state.vector))
         replica.write_store(partial(write_erased, erased=erased))
+
+
+def remnants(daemon: Daemon) -> set[str]:
+    """Return the kinds of places that still hold erased content."""
+    return {each["code"] for each in daemon.api.get("/v1/erasures")["remains"]}
 
 
 def test_a_relay_loses_its_envelopes_after_each_scrub():
@@ -52,7 +57,8 @@ def test_a_relay_loses_its_envelopes_after_each_scrub():
             note_scrub(laptop, key)
             start(laptop)
 
-            wait_until(lambda: relay.sql(ENVELOPES) == 0)
+            wait_until(lambda: "relay" not in remnants(laptop))
+            assert relay.sql(ENVELOPES) == 0
             assert relay.sql(CHECKPOINT) != former
         expected = laptop.api.space()["digest"]
         laptop.stop()
@@ -77,9 +83,39 @@ def test_a_folder_loses_its_files_at_once_and_stays_complete():
             note_scrub(laptop, "weir")
             laptop.start(*ALONE)
 
-            wait_until(lambda: not tainted & set(drop.iterdir()))
+            wait_until(lambda: "folder" not in remnants(laptop))
+            assert not tainted & set(drop.iterdir())
             use(desk, drop)
             wait_through_folder(laptop, desk)
             assert desk.api.request("GET", node_path("mill")).status == 200
         finally:
             desk.kill()
+
+
+def test_a_relay_that_was_off_is_scrubbed_when_it_is_back():
+    """It never got what was written last, and the device has none of it any more."""
+    with (
+        scratch_folder() as folder,
+        relays() as (relay,),
+        devices(folder, "laptop") as (laptop,),
+    ):
+        add(laptop, relay)
+        laptop.api.put_node("bank", "The PIN")
+        wait_safe(laptop, relay)
+        relay.stop()
+        laptop.api.put_node("bank", "The PIN is 4711")
+        laptop.api.request("POST", "/v1/erasures", {"keys": ["bank"]})
+        assert "relay" in remnants(laptop)
+
+        relay.start()
+        dial_now(laptop)
+
+        wait_until(lambda: "relay" not in remnants(laptop))
+        assert relay.sql(ENVELOPES) == 0
+        wait_safe(laptop, relay)
+        given = relay.sql(CHECKPOINT)
+        laptop.stop()
+        start(laptop)
+        assert "relay" not in remnants(laptop)
+        wait_safe(laptop, relay)
+        assert relay.sql(CHECKPOINT) == given
