@@ -36,6 +36,12 @@ export function afterEvents(concerns: (event: DaemonEvent) => boolean, work: () 
   };
 }
 
+/** Calls a function with each event, at once. Returns how to end this. */
+export function atEvents(listener: (event: DaemonEvent) => void): () => void {
+  listeners.add(listener);
+  return () => void listeners.delete(listener);
+}
+
 /** Begins to listen, in this tab or by way of another one. */
 export function followEvents(): void {
   const channel = new BroadcastChannel(NAME);

@@ -2,6 +2,7 @@
 
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Problem } from "../api/client.ts";
+import { atEvents } from "../api/events.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer, useSecondTry } from "../api/use_answer.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
@@ -87,6 +88,8 @@ function useEditor(host: { current: HTMLDivElement | null }, { key, label, metad
       setEditor(null);
     };
   }, [key, count]);
+  // The editor holds what was deleted from the text, to undo that.
+  useEffect(() => atEvents((event) => event.key === key && event.type.endsWith(".erased") && retry()), [key]);
   useSecondTry(problem, retry);
   return { editor: problem === null ? editor : null, problem, retry };
 }

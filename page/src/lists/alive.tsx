@@ -1,9 +1,12 @@
 // All lists as a screen of their own: alive now, today, by time, and the trash.
 
 import { useEffect, useRef, useState } from "preact/hooks";
+import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
+import { erasing } from "../erasing/erasing.ts";
+import { words as erasingWords } from "../erasing/texts.ts";
 import type { ScreenProps } from "../screens.ts";
-import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
+import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { ago, clock, dayName, texts } from "../texts/texts.ts";
 import { Choice, type Filter } from "./choice.tsx";
 import { type Day, byDay, midnight } from "./days.ts";
@@ -20,7 +23,7 @@ const SCRIPTS: Record<Kind, string> = {
   now: ARRANGING,
   today: `fractality today\n${ARRANGING}`,
   time: `fractality log --limit 100\n${ARRANGING}`,
-  trash: "fractality list --trash\nfractality restore KEY",
+  trash: "fractality list --trash\nfractality restore KEY\nfractality erase --trash",
 };
 
 export function Alive({ names: [name] }: ScreenProps) {
@@ -39,6 +42,11 @@ export function Alive({ names: [name] }: ScreenProps) {
       <ListParts current={kind} />
       {kind !== "now" && all.current && (
         <Choice nodes={all.current} filter={filter} onChoose={(next) => setChosen({ kind, filter: next })} />
+      )}
+      {kind === "trash" && !phone && !isEmpty && (
+        <p>
+          <Button onClick={() => (erasing.value = { what: "trash", keys: [] })}>{erasingWords.buttons.trash}</Button>
+        </p>
       )}
       <ErrorLine problem={pages.problem} />
       {isEmpty || <Thoughts key={kind} kind={kind} pages={pages} />}

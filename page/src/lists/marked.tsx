@@ -2,8 +2,11 @@
 
 import { useId, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
+import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
+import { erasing } from "../erasing/erasing.ts";
+import { words as erasingWords } from "../erasing/texts.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Finder, ThoughtChoice } from "../shell/finder.tsx";
 import { useFinding } from "../shell/finding.ts";
@@ -49,6 +52,9 @@ export function Marked({ nodes, isTrash, onDone }: MarkedProps) {
           {keys.length > 1 && <Button onClick={() => setQuestion("merge")}>{several.merge}</Button>}
           <Button onClick={each("delete_node", several.deleted(keys.length))}>{several.delete}</Button>
         </>
+      )}
+      {isTrash && !phone && (
+        <Button onClick={() => (erasing.value = { what: "thoughts", keys, afterwards: onDone })}>{erasingWords.buttons.thoughts}</Button>
       )}
       <Button onClick={onDone}>{several.unmark}</Button>
       {question === "tag" && <Tag {...asked} />}

@@ -6,6 +6,8 @@ import { Problem } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
 import { Resting, useAnswer } from "../api/use_answer.ts";
+import { ErasureCard } from "../erasing/card.tsx";
+import { erasing } from "../erasing/erasing.ts";
 import { isReady, setup } from "../first_run/setup.ts";
 import { Land } from "../land/land.tsx";
 import { Lists } from "../lists/lists.tsx";
@@ -69,12 +71,14 @@ function SignedIn() {
         {screen && <Opened key={name} screen={screen} names={names} />}
         <div class="cards" hidden={screen !== undefined}>
           <OtherVersions />
+          {screen === undefined && !phone && <ErasureCard />}
           {screen === undefined && !phone && <FolderCards />}
           {screen === undefined && !phone && <ModelCard />}
         </div>
       </main>
       {dialog.value === "palette" && <Later load={async () => (await import("../palette/palette.tsx")).Palette} />}
       {dialog.value === "keys" && <Later load={async () => (await import("../palette/palette.tsx")).Keys} />}
+      {erasing.value && <Later load={async () => (await import("../erasing/erase.tsx")).Erase} />}
       {phone && <phone.Standing />}
       <NoticeLine />
       <Tabs current={name} />

@@ -9,6 +9,8 @@ import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import { AskingMap } from "../circles/asking_map.tsx";
 import { words } from "../circles/map_texts.ts";
 import { Tell } from "../circles/tell.tsx";
+import { erasing } from "../erasing/erasing.ts";
+import { words as erasingWords } from "../erasing/texts.ts";
 import { Backlinks } from "../links/backlinks.tsx";
 import { useRenaming } from "../links/renaming.tsx";
 import { networkOf } from "../lists/network.ts";
@@ -93,6 +95,8 @@ function Ways({ node, devices, circles }: WaysProps) {
     requestAnimationFrame(focusLand);
     await tellUndoable(texts.several.deleted(1), () => go("thought", node.key));
   };
+  const erase = () => (erasing.value = { what: "thoughts", keys: [node.key], afterwards: () => go("land") });
+  const eraseVersions = () => (erasing.value = { what: "versions", keys: [node.key] });
   return (
     <div class="thought-ways">
       {circles.map((circle) => (
@@ -103,6 +107,8 @@ function Ways({ node, devices, circles }: WaysProps) {
       {!phone && <Button onClick={() => setOpen("map")}>{words.ask}</Button>}
       <Button onClick={() => setOpen("past")}>{texts.past.title}</Button>
       <Button onClick={remove}>{texts.several.delete}</Button>
+      {!phone && <Button onClick={erase}>{erasingWords.buttons.thoughts}</Button>}
+      {!phone && <Button onClick={eraseVersions}>{erasingWords.buttons.versions}</Button>}
       {open === "past" && <Past node={node} devices={devices} onClose={close} />}
       {open === "map" && <AskingMap of={node.key} circles={circles} onClose={close} />}
       {open !== null && typeof open !== "string" && <Tell node={node} circle={open} onClose={close} />}

@@ -1,0 +1,81 @@
+// Asks before an erasure, with a list of what goes. Afterwards it says where copies remain.
+
+import { useState } from "preact/hooks";
+import { type Answer, ask } from "../api/client.ts";
+import { erases, useAnswer, useReading } from "../api/use_answer.ts";
+import { Dialog } from "../shell/dialogs.tsx";
+import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { texts } from "../texts/texts.ts";
+import { type Erasing, erasing } from "./erasing.ts";
+import { words } from "./texts.ts";
+
+type Erased = Answer<"POST /v1/erasures">;
+
+const close = () => (erasing.value = null);
+
+export function Erase() {
+  const [erased, setErased] = useState<Erased | null>(null);
+  if (erasing.value === null) {
+    return null;
+  }
+  return erased ? <Remains erased={erased} /> : <Confirm wanted={erasing.value} onErased={setErased} />;
+}
+
+function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Erased) => void }) {
+  const { what, keys, afterwards } = wanted;
+  const body = { keys, versions: what === "versions", trash: what === "trash" };
+  const dryRun = (signal: AbortSignal) => ask("POST /v1/erasures", { body: { ...body, dry_run: true }, signal });
+  const { value, problem, refresh } = useReading(JSON.stringify(body), dryRun, ({ type }) => type === "node.deleted");
+  const erase = async () => {
+    onErased(await ask("POST /v1/erasures", { body }));
+    afterwards?.();
+  };
+  return (
+    <Dialog title={words.titles[what]} onClose={close}>
+      <ErrorLine problem={problem} onRetry={refresh} />
+      {value?.count === 0 && <p class="soft">{words.nothing}</p>}
+      {value !== null && value.count > 0 && (
+        <>
+          <p class="soft">{what === "versions" ? words.countVersions : words.count(value.count)}</p>
+          <ul class="erasing-list" tabIndex={0}>
+            {value.items.map(({ key, label, reason }) => (
+              <li key={key} dir="auto">
+                {label || key} <span class="faint">{words.reasons[reason]}</span>
+              </li>
+            ))}
+            {value.count > value.items.length && <li class="faint">{words.more(value.count - value.items.length)}</li>}
+          </ul>
+          <p class="soft">{words.noUndo}</p>
+        </>
+      )}
+      <div class="dialog-ways">
+        <Button onClick={close}>{texts.common.cancel}</Button>
+        <Button kind="main" disabled={!value?.count} onClick={erase}>
+          {words.erase}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}
+
+/** Relays and folders leave the list while it is shown. */
+function Remains({ erased }: { erased: Erased }) {
+  const now = useAnswer("GET /v1/erasures", {}, (event) => erases(event) || event.type.startsWith("sync."));
+  const { remains, is_scrubbed: isScrubbed } = now.value ?? erased;
+  return (
+    <Dialog title={words.erased} onClose={close}>
+      {!isScrubbed && <p class="soft">{words.isScrubbing}</p>}
+      {remains.length > 0 && <p class="soft">{words.remains}</p>}
+      <ul class="erasing-list" tabIndex={0}>
+        {remains.map(({ code, name, text }) => (
+          <li key={`${code} ${name}`}>{words.remnants[code]?.(name ?? "") ?? text}</li>
+        ))}
+      </ul>
+      <div class="dialog-ways">
+        <Button kind="main" onClick={close}>
+          {words.close}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}
