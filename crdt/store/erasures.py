@@ -20,6 +20,7 @@ _LOST: Final = "lost node "
 _FILE: Final = "erased file "
 _ERASED: Final = "erased range"
 _SCRUB: Final = "scrub"
+_SEARCHED: Final = "shards searched for erasures"
 IS_KEPT: Final = (
     "EXISTS (SELECT 1 FROM setting WHERE name IN"
     f" ('{_PENDING}' || node_past.node, '{_LOST}' || node_past.node))"
@@ -159,6 +160,16 @@ def write_erased_files(
     """Store that attachments are to be deleted, or that this is done."""
     for file in files:
         _write(connection, _FILE + file, None if are_gone else True)
+
+
+def read_searched_shards(connection: apsw.Connection) -> int:
+    """Return below which number the markers in shards are all known."""
+    return _read(connection, _SEARCHED, int) or 0
+
+
+def write_searched_shards(connection: apsw.Connection, end: int) -> None:
+    """Store below which number the markers in shards are all known."""
+    _write(connection, _SEARCHED, end)
 
 
 def removed_devices(connection: apsw.Connection) -> int:

@@ -111,6 +111,10 @@ class Erasing(RunningPart):
         replica.write_store(lambda store: set_emptying(store, now_ms, is_on=is_on))
 
     async def _work(self) -> None:
+        while await self._owner.run(
+            lambda r: r.erasures.search_earlier(self._wall_ms())
+        ):
+            pass
         while self._empties_trash and await self._owner.run(self._empty_trash):
             pass
         has_worked = False

@@ -25,6 +25,7 @@ from crdt.read_model.past.past_blocks import newest_change
 from crdt.read_model.past.trash import count_restorable, expired_nodes
 from crdt.read_model.rows import read_node
 from crdt.replica.commands.plain_runs import carry_out_all
+from crdt.replica.erasing.earlier_erasures import search_shards
 from crdt.replica.erasing.erasure_commit import stage_erasure
 from crdt.replica.erasing.node_scrub import former_files, scrub_node, sources_of
 from crdt.replica.erasing.region_names import drop_unused_words
@@ -111,6 +112,11 @@ class Erasures:
             land = drop_unused_words(self._writer, now_ms)
         if land is not None:
             self._erase([land], ErasureKind.VERSIONS, now_ms)
+
+    def search_earlier(self, now_ms: int) -> bool:
+        """Look for some erasures that an older release merged; return if it did."""
+        with store_errors():
+            return search_shards(self._writer, now_ms)
 
     def empty_trash(self, before_ms: int, now_ms: int) -> bool:
         """Erase some nodes that are in the trash since before a time.

@@ -1,12 +1,21 @@
 """Finds texts in all that a store holds, with its keys: in every table and raw page."""
 
 import zlib
-from contextlib import suppress
+from contextlib import closing, suppress
 
 import msgspec
 
+from crdt.envelopes.checkpoint_part import decode_part, open_part
 from crdt.envelopes.envelope import decode, open_payload
-from crdt.store.database import DATABASE_NAME
+from crdt.errors import PeerError
+from crdt.store.database import DATABASE_NAME, connect
+from daemon.home.setup import load_secrets, open_key
+from transport.folder_sync.sealed_file import (
+    FileKind,
+    folder_keys,
+    open_file,
+    read_name,
+)
 
 
 def unpacked(value, keys):
@@ -21,10 +30,15 @@ def unpacked(value, keys):
         for start in (0, 1):
             with suppress(zlib.error):
                 yield from unpacked(zlib.decompress(value[start:]), keys)
-        with suppress(Exception):
+        with suppress(PeerError):
             envelope = decode(value)
             payload = open_payload(envelope, keys.epoch(envelope.header.epoch_key_id))
             yield msgspec.msgpack.encode(payload)
+        with suppress(PeerError):
+            part = decode_part(value)
+            yield msgspec.msgpack.encode(
+                open_part(part, keys.epoch(part.place.epoch_key_id))
+            )
 
 
 def places(connection, keys, marker):
@@ -49,7 +63,40 @@ def in_device(device, *markers):
     return {place for each in markers for place in places(store, keys, each)}
 
 
-def log_bytes(home):
-    """Return the size of the write-ahead log of a home."""
-    log = home / f"{DATABASE_NAME}-wal"
-    return log.stat().st_size if log.exists() else 0
+def in_home(home, *markers):
+    """Return where the store of a home holds any of the markers; its daemon may run."""
+    key = open_key(home, None, environment={}).key
+    with closing(connect(home / DATABASE_NAME, key, is_read_only=True)) as store:
+        store.execute("BEGIN")
+        keys = load_secrets(store).keys
+        return {place for each in markers for place in places(store, keys, each)}
+
+
+def secrets_of(home):
+    """Return the identity and the keys of a home."""
+    key = open_key(home, None, environment={}).key
+    with closing(connect(home / DATABASE_NAME, key, is_read_only=True)) as store:
+        return load_secrets(store)
+
+
+def in_records(records, keys, *markers):
+    """Return which markers are in some envelopes or parts of checkpoints."""
+    found = list(unpacked(list(records), keys))
+    return {each for each in markers if any(each[3:].encode() in x for x in found)}
+
+
+def of_relay(relay):
+    """Return all envelopes and parts of checkpoints in the database of a relay."""
+    tables = ("envelope", "checkpoint_part")
+    found = (relay.sql(f"SELECT array_agg(encoded) FROM relay.{e}") for e in tables)
+    return [record for some in found for record in some or ()]
+
+
+def of_folder(folder, identity):
+    """Yield the records in all files of a shared folder."""
+    keys = folder_keys(identity.person_secret, identity.signing_seed)
+    for path in folder.iterdir():
+        name = read_name(keys, path.name)
+        for kind in FileKind if name else ():
+            with suppress(PeerError, FileNotFoundError):
+                yield from open_file(keys, name.name, kind, path.read_bytes())
