@@ -71,6 +71,9 @@ def test_a_folder_is_imported_and_exported(
             page.get_by_role("button", name="Markdown notes").click()
         with tarfile.open(download.value.path()) as archive:
             assert {path: archive.extractfile(path).read() for path in files} == files
+        with page.expect_download():
+            page.get_by_role("button", name="JSON Lines").click()
+        expect(page.get_by_text("Not in this export")).to_contain_text("one attachment")
 
         for path in ("Mühle/Dach.md", "Mühle/plan.png", "Salt.md"):
             (folder / path).unlink()

@@ -100,7 +100,7 @@ export function addressOf(
 }
 
 /** Makes a `Problem` of a connection that failed or broke, unless the page has ended it. */
-function whenBroken(signal: AbortSignal | undefined): (error: unknown) => never {
+export function whenBroken(signal: AbortSignal | undefined): (error: unknown) => never {
   return (error) => {
     if (signal?.aborted || !(error instanceof TypeError)) {
       throw error;

@@ -1,6 +1,7 @@
 // Gives all thoughts as a file that other programs read.
 
-import { ask } from "../api/client.ts";
+import { useState } from "preact/hooks";
+import { send, whenBroken } from "../api/client.ts";
 import { Part } from "../devices/parts.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
@@ -10,8 +11,12 @@ const SUFFIXES = { markdown: ".tar", jsonl: ".jsonl", graphml: ".graphml" } as c
 type Format = keyof typeof SUFFIXES;
 
 export function Export() {
+  const [leftOut, setLeftOut] = useState<string[]>([]);
   const give = async (format: Format) => {
-    download(await ask("GET /v1/export", { query: { format } }), SUFFIXES[format]);
+    setLeftOut([]);
+    const response = await send("GET /v1/export", { query: { format } });
+    download(await response.blob().catch(whenBroken(undefined)), SUFFIXES[format]);
+    setLeftOut(leftOutOf(response));
     tell(words.export.done);
   };
   return (
@@ -23,8 +28,16 @@ export function Export() {
           </Button>
         ))}
       </div>
+      <div aria-live="polite">{leftOut.length > 0 && <p class="soft">{words.export.leftOut(leftOut.join(", "))}</p>}</div>
     </Part>
   );
+}
+
+/** Returns in words what the graph has, and an export has not. */
+function leftOutOf(response: Response): string[] {
+  const kinds: Record<string, (count: number) => string> = words.export.kinds;
+  const pairs = (response.headers.get("Fractality-Left-Out") ?? "").matchAll(/(\w+)=(\d+)/g);
+  return [...pairs].map(([pair, kind = "", count]) => kinds[kind]?.(Number(count)) ?? pair);
 }
 
 /** Puts a file among the downloads of the browser, named after the day. */
