@@ -28,7 +28,6 @@ from crdt.store.sources.notes_folders import (
     FileMark,
     content_digest,
 )
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.disk.errors import HELD, HELD_MS
@@ -190,10 +189,7 @@ class Mirror:
         """Learn what was agreed, and compare everything with it."""
         self._agreed.clear()
         self._question.gone = None
-        self._graph.join(
-            lambda: self._disk.scan(is_kept_note),
-            lambda paths: self._disk.contents(paths, MAX_NOTE_BYTES),
-        )
+        self._graph.join(self._disk)
         for each in self._graph.agreed():
             known = self._writes.after_kill(each)
             if known is not None:

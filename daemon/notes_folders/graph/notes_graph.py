@@ -23,14 +23,17 @@ from crdt.store.sources.notes_folders import (
     read_agreed,
     read_content,
 )
+from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.graph import first_meetings, old_copies
 from daemon.notes_folders.graph.attached_files import adopted
+from daemon.notes_folders.graph.exported_thoughts import adopt_exported
 from daemon.notes_folders.graph.file_intake import FileIntake
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.graph.former_texts import FormerText
 from daemon.notes_folders.graph.note_names import NewNames
 from daemon.notes_folders.in_owner import InOwner
-from daemon.notes_folders.note_paths import item_at
+from daemon.notes_folders.note_paths import is_kept_note, item_at
+from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import GiveItem, NodeNow
 from daemon.sources.linking.linker import linker_of
 from daemon.sources.linking.placeholders import needed_again
@@ -68,21 +71,19 @@ class NotesGraph:
         read = partial(read_agreed, folder=self._source.folder)
         return self._in_owner(lambda replica: replica.read_store(read))
 
-    def join(
-        self,
-        paths: Callable[[], Collection[str]],
-        read: Callable[[Collection[str]], dict[str, bytes]],
-    ) -> None:
-        """Agree on those files of a new folder that are old versions of nodes."""
+    def join(self, disk: NotesDisk) -> None:
+        """Agree on those files of a new folder that are old or exported nodes."""
         if not self._settings.is_joining:
             return
         if not self.agreed():
             nodes = old_copies.possible_nodes(
-                self._in_owner, self._source.name, paths()
+                self._in_owner, self._source.name, disk.scan(is_kept_note)
             )
+            read = partial(disk.contents, max_bytes=MAX_NOTE_BYTES)
             old_copies.agree_on_old_notes(
                 self._in_owner, self._source.folder, nodes, read
             )
+        adopt_exported(self._in_owner, self._source, disk)
         note = partial(note_joined, number=self._source.folder)
         self._in_owner(lambda replica: replica.write_store(note))
         self._settings = msgspec.structs.replace(self._settings, is_joining=False)
