@@ -65,6 +65,8 @@ class ExportedNodes:
         """Read nothing yet."""
         self.notes: set[NodeKey] = set()
         """New nodes with an origin. The export has their edges."""
+        self.files: set[str] = set()
+        """`told_by` of each node of a file. Some formats lack the bytes of files."""
         self._items: dict[str, dict[str, NodeKey]] | None = None
         """The nodes of each source that the graph had before."""
         self._sources: dict[str, str] = {}
@@ -85,6 +87,7 @@ class ExportedNodes:
 
         Items that are `known` were imported before: their pins may be removed since.
         """
+        self.files.update(told_by(e.node) for e in items if e.node.type == FILE_TYPE)
         exported = [each for each in items if each.is_exported]
         if exported:
             self._find_sources(replica, exported)

@@ -1,5 +1,6 @@
 """Pictures and other files of a folder of notes: they come in, and go out again."""
 
+import json
 import os
 from collections.abc import Iterator
 from pathlib import Path
@@ -8,7 +9,13 @@ from typing import Any
 import pytest
 
 from tests.support.daemons.command_line import CommandLine
-from tests.support.daemons.daemons import Daemon, make_home, node_path, serving
+from tests.support.daemons.daemons import (
+    Daemon,
+    make_home,
+    node_path,
+    serving,
+    wait_until,
+)
 from tests.support.replicas.replicas import scratch_folder
 
 FILM = os.urandom(12_000_000)
@@ -70,6 +77,73 @@ def test_an_export_has_the_pictures_and_comes_back(folder: Path) -> None:
             if kind == "file":
                 route = f"/v1/files/{metadata['file']['hash']}"
                 assert other.api.request("GET", route).status == 200
+
+
+def test_only_a_tar_file_brings_all_back(folder: Path) -> None:
+    """Other formats lack the attachments, and their import and export say so."""
+    make_home(folder / "home")
+    with serving(folder / "home") as daemon:
+        (folder / "vault" / "film.mp4").write_bytes(b"film")
+        run(daemon, "import", str(folder / "vault"))
+        assert daemon.api.request("PUT", "/v1/pins/Trip").status < 300
+        for suffix in ("tar", "jsonl", "graphml"):
+            run(daemon, "export", str(folder / f"all.{suffix}"))
+        graph = shown(daemon)
+    make_home(folder / "other")
+    with serving(folder / "other") as other:
+        for suffix in ("graphml", "jsonl"):
+            told = run(other, "import", str(folder / f"all.{suffix}"))
+            assert "Attachments whose content is missing: 3." in told
+            assert "Kept" not in told
+        for path in ("lacking.tar", "lacking/"):
+            result = CommandLine(other.home).run("export", f"{folder}/{path}")
+            assert (result.exit_code, "film.mp4" in result.stderr) == (1, True)
+    make_home(folder / "third")
+    with serving(folder / "third") as third:
+        assert "missing" not in run(third, "import", str(folder / "all.tar"))
+
+        assert shown(third) == graph
+        assert '"Trip"' in third.api.request("GET", "/v1/pins").content.decode()
+        film = third.api.get(node_path("film.mp4"))["metadata"]["file"]["hash"]
+        assert third.api.request("GET", f"/v1/files/{film}").content == b"film"
+        run(third, "export", str(folder / "again.jsonl"))
+        assert len(origins(folder / "all.jsonl")) == 4
+        assert origins(folder / "again.jsonl") == origins(folder / "all.jsonl")
+
+
+def origins(export: Path) -> dict[str, Any]:
+    """Return the origins in a JSON Lines export, by key."""
+    lines = map(json.loads, export.read_text().splitlines())
+    return {line["key"]: line["origin"] for line in lines if "origin" in line}
+
+
+def test_an_imported_export_is_added_without_twins(folder: Path) -> None:
+    """Thoughts become the notes of their files; edits on either side are kept."""
+    out = folder / "out"
+    make_home(folder / "home")
+    with serving(folder / "home") as daemon:
+        run(daemon, "add", "Buy paint", "--key", "buy-x7k2q", "--tag", "shop")
+        run(daemon, "add", "Boat\nIt leaks.\n", "--key", "b-x7k2q", "--link", "buy")
+        run(daemon, "add", "Oars\nTwo.\n", "--key", "o-x7k2q")
+        run(daemon, "attach", str(folder / "vault/images/boat.png"), "--to", "b-x7k2q")
+        run(daemon, "export", f"{out}/")
+    make_home(folder / "other")
+    with serving(folder / "other") as other:
+        run(other, "import", str(out))
+        graph, paint = shown(other), (out / "Buy paint.md").read_bytes()
+        files = sorted(out.glob("*.*"))
+        boat, oars = (node_path(key, "/body") for key in ("b-x7k2q", "o-x7k2q"))
+        (out / "Boat.md").write_text((out / "Boat.md").read_text() + "Mended.\n")
+        other.api.request("PUT", oars, content=b"Oars\nThree.\n")
+
+        run(other, "folder", "add", str(out))
+
+        wait_until(lambda: b"Mended." in other.api.request("GET", boat).content)
+        wait_until(lambda: "Three." in (out / "Oars.md").read_text())
+        run(other, "sync")
+        assert shown(other) == graph
+        assert (out / "Buy paint.md").read_bytes() == paint
+        assert sorted(out.glob("*.*")) == files
 
 
 def shown(daemon: Daemon) -> tuple[list[Any], list[Any]]:

@@ -2,13 +2,14 @@
 
 import asyncio
 import secrets
-from collections.abc import AsyncIterator, Callable, Iterable, Iterator
+from collections.abc import AsyncIterator, Callable, Collection, Iterable, Iterator
+from contextlib import suppress
 from typing import TYPE_CHECKING, Final
 
 import msgspec
 from aiohttp import web
 
-from crdt.errors import FractalityError
+from crdt.errors import FractalityError, NotFoundError, StoreError
 from crdt.store.database import DATABASE_NAME
 from daemon.api.graph.batch import NDJSON, REQUEST_BYTES, Answer, Done, encode_line
 from daemon.api.graph.packed_notes import ZIP, unzipped
@@ -16,7 +17,8 @@ from daemon.api.problems import Problem, problem_of
 from daemon.api.routing import Call, route
 from daemon.api.shapes import FormatQuery, ImportQuery
 from daemon.api.streaming import send_chunks
-from daemon.files.described import describe_unkept
+from daemon.files.attachments import Attachments
+from daemon.files.described import describe_unkept, hash_of
 from daemon.files.in_threads import AttachmentsInThreads
 from daemon.interchange.records import KeepFile, KnownNotes
 from daemon.sources.importing import (
@@ -122,9 +124,12 @@ async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
     keep = describe_unkept if query.dry_run else files.add
     try:
         if reading is None:
-            plain = await asyncio.to_thread(_plain_steps, call, file_format, files.add)
+            plain, described = await asyncio.to_thread(
+                _plain_steps, call, file_format, files.add
+            )
             await take_in_steps(service.owner, plain, chunks, report.add)
         else:
+            described = reading.export.files
 
             def steps(waiting: Iterable[bytes]) -> Iterator[ImportStep]:
                 if is_read:
@@ -135,18 +140,45 @@ async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
             await take_in_steps(service.owner, steps, chunks, report.add)
     except FractalityError as error:
         return await report.broken_off(error)
+    if described and not query.dry_run:
+        report.remarks += await _missing_content(service.files, described)
     return await report.finished(reading)
+
+
+async def _missing_content(files: Attachments, hashes: Collection[str]) -> list[str]:
+    """Return a remark if no device is known to have some files of an import."""
+    described = []
+    for each in hashes:
+        with suppress(NotFoundError):  # a node of this type need not have a file
+            described.append(hash_of(each))
+    try:
+        lacking = await files.lacking(described)
+    except StoreError:  # the status tells why attachments cannot be used
+        return []
+    count = sum(not files.copies(each).holders for each in lacking)
+    remark = (
+        f"Attachments whose content is missing: {count}. The import had only their"
+        " names. An export to a .tar file or a folder has the content."
+    )
+    return [remark] if count else []
 
 
 def _plain_steps(
     call: Call, file_format: "FormatReader", keep: KeepFile
-) -> Callable[[Iterable[bytes]], Iterator[ImportStep]]:
-    """Return what imports a file that is to be no source; call this in a thread."""
+) -> tuple[Callable[[Iterable[bytes]], Iterator[ImportStep]], set[str]]:
+    """Return what imports a file that is to be no source; call this in a thread.
+
+    The set gets the hashes of its attachments.
+    """
     from daemon.sources.plain_import import PlainImport
 
     plain = PlainImport(call.service.wall_ms, secrets.token_bytes(REQUEST_BYTES))
     known = KnownNotes(is_source=False)
-    return lambda chunks: plain.steps(file_format.read_again(chunks, known, keep))
+
+    def steps(chunks: Iterable[bytes]) -> Iterator[ImportStep]:
+        return plain.steps(file_format.read_again(chunks, known, keep))
+
+    return steps, plain.export.files
 
 
 async def _chunks(

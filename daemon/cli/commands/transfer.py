@@ -264,6 +264,8 @@ def export(session: Session, path: str, *, force: bool) -> None:
         if missing:
             click.echo(_NOT_WRITTEN["missing"], err=True)
             print_failures(missing, len(missing))
+    if missing:
+        click.get_current_context().exit(Exit.FAILED)
 
 
 def _left_out(answer: ApiAnswer) -> dict[str, int]:
