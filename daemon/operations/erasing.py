@@ -8,12 +8,13 @@ from functools import partial
 from typing import Final
 
 from crdt.errors import FractalityError
+from crdt.graph.schema import MAX_TIME_MS
 from crdt.read_model.past.node_past import DAY_MS, TRASH_MS
-from crdt.read_model.past.trash import set_emptying
+from crdt.read_model.past.trash import set_emptying, trash_start_ms
 from crdt.replica.erasing.erasures import AT_ONCE, ScrubState
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
-from crdt.store.erasures import ErasureKind
+from crdt.store.erasures import ErasureKind, read_erased_files
 from crdt.store.sources.note_rules import read_note_rules
 from daemon.faults import logged
 from daemon.owner.owner import Owner
@@ -99,16 +100,19 @@ class Erasing(RunningPart):
                     await self._owner.run(self._begin)
                     has_begun = True
                 await self._work()
-            except FractalityError as error:
-                logger.warning("erased content is not scrubbed yet: %s", logged(error))
+            except FractalityError as error:  # the owner has logged a fault
+                logger.debug("erased content is not scrubbed yet: %s", logged(error))
             await wait_at_most(self._has_news, seconds)
-            seconds = min(2 * seconds, _LONGEST_SECONDS)
+            is_news = self._has_news.is_set()
+            seconds = _FIRST_SECONDS if is_news else min(2 * seconds, _LONGEST_SECONDS)
             if not self._is_asked:
                 await asyncio.sleep(_RETRY_SECONDS)  # the rest of an erasure may follow
 
     def _begin(self, replica: Replica) -> None:
         now_ms, is_on = self._wall_ms(), self._empties_trash
-        replica.write_store(lambda store: set_emptying(store, now_ms, is_on=is_on))
+        start_ms = replica.read_store(trash_start_ms)
+        if start_ms is None or is_on == (start_ms == MAX_TIME_MS):
+            replica.write_store(lambda store: set_emptying(store, now_ms, is_on=is_on))
 
     async def _work(self) -> None:
         while await self._owner.run(
@@ -124,7 +128,9 @@ class Erasing(RunningPart):
             else:
                 has_worked = True
                 self._is_scrubbed.clear()
-        if has_worked:
+        if has_worked or await self._owner.run(
+            lambda r: r.read_store(read_erased_files)
+        ):
             await self._tidy_files()
         if not self._is_asked:
             self._is_scrubbed.set()

@@ -63,7 +63,7 @@ class ScrubState(Enum):
     IDLE = auto()
     WORKING = auto()
     WAITING = auto()
-    """For a reader or a checkpoint to end."""
+    """For a reader to end."""
 
 
 class ErasureState(msgspec.Struct, frozen=True):
@@ -160,16 +160,15 @@ class Erasures:
 
     def step(self, now_ms: int, *, scrubs_expired: bool = True) -> ScrubState:
         """Do a short step of what is due."""
-        if self._is_installing():
-            return ScrubState.WAITING
         with store_errors():
             if not self._due:
-                self._close_ranges()
+                arriving = self._close_ranges()
                 self._due = [
                     number
                     for number, each in self._states(now_ms)
                     if each.waits_for is None
                     and each.due_ms <= now_ms
+                    and number not in arriving
                     and (scrubs_expired or each.kind is not ErasureKind.EXPIRED)
                 ]
             if self._due:
@@ -215,19 +214,23 @@ class Erasures:
             for node in nodes:
                 write_pending(store, batch.index.keys.number(node.key), own)
 
-    def _close_ranges(self) -> None:
-        """Note which changes and envelopes belong to the erasures that have arrived."""
+    def _close_ranges(self) -> Collection[int]:
+        """Note which changes and envelopes belong to the erasures that have arrived.
+
+        Returns the nodes of those of which a checkpoint may bring more.
+        """
         store = self._connection
         found = all_pending(store).items()
         new = {number: each for number, each in found if each.last_change is None}
-        if not new:
-            return
+        if not new or self._is_installing():
+            return new
         self._writer.seal()
         last, envelopes = newest_change(store), dict(self._vector())
         with self._writer.transaction():
             for number, each in new.items():
                 closed = replace(each, last_change=last, envelopes=envelopes)
                 write_pending(store, number, closed)
+        return ()
 
     def _states(self, now_ms: int) -> Iterator[tuple[int, ErasureState]]:
         store = self._connection

@@ -1,5 +1,7 @@
 """Routes that erase for good. Neither programs nor phones may use them."""
 
+from collections.abc import Iterable
+from functools import partial
 from http import HTTPStatus
 from typing import Final
 
@@ -9,13 +11,16 @@ from aiohttp import web
 from crdt.errors import ConflictError, InvalidError
 from crdt.graph.schema import MAX_TIME_MS
 from crdt.read_model.past.erasure_plan import ErasedNode, ErasureRequest
+from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.erasing.erasures import ErasureState
+from crdt.replica.replica import Replica
 from crdt.store.erasures import ErasureKind
 from daemon.api import shapes
 from daemon.api.remnants import Remnant, remnants
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.interchange.timestamps import format_time
+from daemon.sources.linking.placeholders import unneeded
 
 _SHOWN: Final = 100
 _SETTLE_MS: Final = 10_000
@@ -103,6 +108,7 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
     await service.erasing.erase(list(kept), ErasureKind.VERSIONS)
     whole = [each.key for each in nodes if each.key not in kept]
     await service.erasing.erase(whole, ErasureKind.NODE)
+    await service.owner.run(partial(_set_aside, whole, service.wall_ms()))
     await _settle_notes(service)
     await service.erasing.scrub()
     is_scrubbed, remains = service.erasing.is_scrubbed, await remnants(service)
@@ -145,6 +151,14 @@ async def _pending_erasures(service: Service) -> list[ErasureState]:
     """Return the erasures of other devices that are not scrubbed here."""
     found = await service.owner.run(lambda r: r.erasures.pending(service.wall_ms()))
     return [each for each in found if each.due_ms]
+
+
+def _set_aside(erased: Iterable[str], now_ms: int, replica: Replica) -> None:
+    """Remove the placeholders and tags that only erased nodes linked to."""
+    keys, edges = replica.index.keys, replica.index.edges
+    outgoing = (each for key in erased for each in edges.outgoing(keys.number(key)))
+    targets = {keys.key(edges.targets[each]) for each in outgoing}
+    replica.apply(unneeded(replica, targets), now_ms, UNDO_REQUEST)
 
 
 async def _settle_notes(service: Service) -> None:
