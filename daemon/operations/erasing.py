@@ -121,16 +121,13 @@ class Erasing(RunningPart):
             pass
         while self._empties_trash and await self._owner.run(self._empty_trash):
             pass
-        has_worked = False
         while (state := await self._owner.run(self._step)) is not ScrubState.IDLE:
             if state is ScrubState.WAITING:
                 await asyncio.sleep(_RETRY_SECONDS)
             else:
-                has_worked = True
                 self._is_scrubbed.clear()
-        if has_worked or await self._owner.run(
-            lambda r: r.read_store(read_erased_files)
-        ):
+        files = await self._owner.run(lambda r: r.read_store(read_erased_files))
+        if files:
             await self._tidy_files()
         if not self._is_asked:
             self._is_scrubbed.set()
