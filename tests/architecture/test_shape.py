@@ -15,7 +15,7 @@ import pytest
 REPOSITORY: Final = Path(__file__).parents[2]
 SECRETS: Final = {"code", "password", "secret", "ticket", "token", "words"}
 """Names of fields that hold a secret, if they are texts or bytes."""
-PUBLIC: Final = {"AnnouncedDevice"}
+PUBLIC: Final = {"AnnouncedDevice", "Remnant"}
 """Structs with such a field that is not secret."""
 
 FUNCTION: Final = (ast.FunctionDef, ast.AsyncFunctionDef)

@@ -15,7 +15,7 @@ from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
 from crdt.read_model.past.trash import trashed_nodes
 from crdt.read_model.rows import NODE_COLUMNS, read_node, to_node
 
-Reason: TypeAlias = Literal[
+ErasureReason: TypeAlias = Literal[
     "named", "trash", "former key", "other version", "attachment"
 ]
 
@@ -35,7 +35,7 @@ class ErasedNode(msgspec.Struct, frozen=True):
 
     key: str
     label: str
-    reason: Reason
+    reason: ErasureReason
 
 
 def plan_erasure(
@@ -45,7 +45,7 @@ def plan_erasure(
     named = [_known(connection, index, key) for key in request.keys]
     found = {each.key: ErasedNode(each.key, each.label, "named") for each in named}
 
-    def add(node: Node, reason: Reason) -> None:
+    def add(node: Node, reason: ErasureReason) -> None:
         found.setdefault(node.key, ErasedNode(node.key, node.label, reason))
 
     if request.has_related and not request.only_versions:

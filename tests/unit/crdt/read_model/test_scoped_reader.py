@@ -34,7 +34,10 @@ NOT_SCOPED: Final = {
     "missing_nodes",
     "network_days",
     "networks",
+    "erasure_plan",
+    "pending_erasures",
     "pins",
+    "trash_start_ms",
     "trends",
     "undo_plan",
 }

@@ -20,7 +20,7 @@ from crdt.envelopes.payload import (
 )
 from crdt.envelopes.validation import EnvelopeFault
 from crdt.errors import ForgedError, MalformedError, PeerError
-from crdt.graph.commands import PatchNode, PutBody, PutEdge, PutNode
+from crdt.graph.commands import PatchNode, PutBody, PutEdge, PutNode, RestoreNode
 from crdt.ids import NodeKey, ShardNumber, edge_id, shard_of
 from crdt.keys.identity import Identity
 from crdt.replica.rebuild import rebuild
@@ -172,7 +172,7 @@ def test_entries_in_the_shard_of_others_are_left_out() -> None:
 
 
 def test_whoever_may_write_may_delete() -> None:
-    """Without its base a node is no node; put again, it is there for everyone."""
+    """Without its base a node is in the trash; restored, it is there for everyone."""
     document: Doc[Map[str]] = Doc(client_id=SENDER.client_id)
     nodes, edges = (document.get(name, type=Map) for name in (NODES, EDGES))
     with scratch_folder() as home:
@@ -185,12 +185,10 @@ def test_whoever_may_write_may_delete() -> None:
             edges.clear()
             erased = document.get_update(document.get_state())
             receive(device, ShardChange(SHARD_OF_KEY, erased))
-            assert content(device).nodes.keys() == {"node-0"}
+            assert not device.replica.index.is_visible("a")
             assert content(device).counts == (1, 0)
 
-            device.replica.apply([PutNode("a", "a")], device.now_ms)
-            for target in ("a", "node-0"):
-                device.replica.apply([PutEdge("a", target)], device.now_ms)
+            device.replica.apply([RestoreNode("a")], device.now_ms)
             assert content(device).counts == shown.counts
             assert content(device).nodes["a"][1] == "one 😀 two"
         check_shards_say_so(home)

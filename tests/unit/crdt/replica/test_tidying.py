@@ -241,17 +241,30 @@ def test_many_changes_at_once_are_compressed_at_once(
 def test_the_oldest_changes_go_first(
     folder: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """What takes too much room is forgotten in order, packed or not, with its steps."""
+    """What takes too much room is forgotten in order, packed or not, with its steps.
+
+    The past of what is in the trash stays.
+    """
     monkeypatch.setattr("crdt.read_model.past.node_past._THINNED_AT_ONCE", 20)
     device = Device(folder / "home", members=(identity(0),))
     with device.running():
         write(device)
         tidy(device)
-        known = sorted((c.id, c.step) for all_ in past(device).values() for c in all_)
         store = device.database.writer
+        query = "SELECT id FROM node WHERE deleted_ms IS NOT NULL"
+        trash = {number for (number,) in store.execute(query)}
+
+        def changes(*, in_trash: bool) -> list[tuple[int, int]]:
+            found = (each for some in past(device).values() for each in some)
+            return sorted(
+                (c.id, c.step) for c in found if (c.node in trash) == in_trash
+            )
+
+        known, kept = changes(in_trash=False), changes(in_trash=True)
         while thin(store, device.now_ms, most_bytes=5_000):
             pass
-        left = sorted((c.id, c.step) for all_ in past(device).values() for c in all_)
+        left = changes(in_trash=False)
+        assert changes(in_trash=True) == kept != []
         assert 20 < len(left) < len(known) / 2
         assert left == known[-len(left) :]
         for _ in range(2 * len(left)):
