@@ -1,5 +1,5 @@
 """Erases nodes and their versions for good, and scrubs the store of their remains.
 
-How another device's erasure is noted is in `crdt.replica.staging`, and how it is undone
-in `crdt.replica.commands`. Begin with `erasures.py`.
+How another device's erasure is noted or undone is in the neighbouring folders. Begin
+with `erasures.py`.
 """
