@@ -109,6 +109,7 @@ def test_what_another_device_erased_is_brought_back_or_erased_now(browser, tmp_p
 
         laptop.api.request("POST", "/v1/erasures", {"keys": ["kept"]})
         expect(card).to_contain_text("kept erased on")
+        expect(page.get_by_text("Kept", exact=True)).to_have_count(0)
         keep_picture(page, "pending-erasures")
         assert barriers(page) == []
         press(card, "Bring back")

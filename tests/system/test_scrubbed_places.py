@@ -2,6 +2,8 @@
 
 from functools import partial
 
+import pytest
+
 from crdt.graph.commands import PutNode
 from crdt.store.erasures import ErasedRange, write_erased
 from tests.support.daemons.daemons import Daemon, node_path, wait_until
@@ -92,7 +94,8 @@ def test_a_folder_loses_its_files_at_once_and_stays_complete():
             desk.kill()
 
 
-def test_a_relay_that_was_off_is_scrubbed_when_it_is_back():
+@pytest.mark.parametrize("is_paused", [False, True])
+def test_a_relay_that_was_off_or_paused_is_scrubbed_later(is_paused):
     """It never got what was written last, and the device has none of it any more."""
     with (
         scratch_folder() as folder,
@@ -102,13 +105,19 @@ def test_a_relay_that_was_off_is_scrubbed_when_it_is_back():
         add(laptop, relay)
         laptop.api.put_node("bank", "The PIN")
         wait_safe(laptop, relay)
-        relay.stop()
+        if is_paused:
+            laptop.api.request("POST", "/v1/sync", {"paused": True})
+        else:
+            relay.stop()
         laptop.api.put_node("bank", "The PIN is 4711")
         laptop.api.request("POST", "/v1/erasures", {"keys": ["bank"]})
         assert "relay" in remnants(laptop)
 
-        relay.start()
-        dial_now(laptop)
+        if is_paused:
+            laptop.api.request("POST", "/v1/sync", {"paused": False})
+        else:
+            relay.start()
+            dial_now(laptop)
 
         wait_until(lambda: "relay" not in remnants(laptop))
         assert relay.sql(ENVELOPES) == 0
