@@ -1,10 +1,16 @@
 """Erasing in the page: it says what goes, and then what remains."""
 
+from io import BytesIO
+
+import segno
 from playwright.sync_api import expect
 
 from tests.support.daemons.browser import barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.device_groups import devices, wait_in_step
+
+IS_CACHED = """(path) => fetch(path, {cache: "only-if-cached", mode: "same-origin"})
+    .then((response) => response.ok, () => false)"""
 
 
 def write(api, key, text):
@@ -122,3 +128,19 @@ def test_what_another_device_erased_is_brought_back_or_erased_now(browser, tmp_p
         press(page.locator("dialog"), "Erase")
         expect(card).to_have_count(0)
         wait_until(lambda: desk.api.get("/v1/erasures")["count"] == 0)
+
+
+def test_a_picture_is_not_kept_in_the_cache_of_the_browser(browser, api):
+    """No erasure would reach it there."""
+    picture = BytesIO()
+    segno.make("a scan").save(picture, kind="png")
+    write(api, "passport", "")
+    path = node_path("passport", "/files?name=scan.png")
+    png = {"Content-Type": "image/png"}
+    api.request("POST", path, content=picture.getvalue(), headers=png)
+    (file,) = api.get(node_path("passport", "/files"))["items"]
+    with signed_in(browser, api) as page:
+        show(page, "#/thought/passport")
+        expect(page.get_by_role("img", name="scan.png")).to_be_visible()
+
+        assert not page.evaluate(IS_CACHED, f"/v1/files/{file['hash']}")

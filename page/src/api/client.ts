@@ -75,6 +75,7 @@ export async function send<R extends Route>(route: R, given: Given<R>): Promise<
   const [method = "GET", pattern = ""] = route.split(" ");
   const request: RequestInit = {
     method,
+    cache: "no-store", // an erased picture would stay in the browser's cache
     headers: { ...headers, Authorization: `Bearer ${session.value?.token ?? ""}` },
     ...(body === undefined ? {} : { body: encoded(body) }),
     ...(signal === undefined ? {} : { signal }),
