@@ -33,7 +33,8 @@ _TEXTS: Final = {
     "device-removed": "{} was removed, and keeps what it had.",
     "relay": "The relay {} keeps it, encrypted, until this device has synced with it.",
     "folder": (
-        "The shared folder {} keeps it, encrypted, until this device has written there."
+        "The shared folder {} keeps it, encrypted, until all devices that use it have"
+        " scrubbed."
     ),
     "notes-folder": "The notes folder {} is paused, so its file may still have it.",
     "backups": "Scheduled backups from before the erasure have it: {}.",
@@ -44,7 +45,8 @@ _TEXTS: Final = {
     ),
     "outside": (
         "The key of the node and the name of its file stay. So do exports, backups that"
-        " you made, and what you published in circles. Change a password anyway."
+        " you made, files in a browser's cache, and what you published in circles."
+        " Change a password anyway."
     ),
 }
 

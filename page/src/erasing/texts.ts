@@ -77,7 +77,7 @@ export const words = inLanguage(
       backups: (name) => `Geplante Sicherungen aus der Zeit davor enthalten es: ${name}.`,
       "old-store": (name) => `Der frühere Datenbestand in ${name} enthält es. Lösche ihn, wenn du ihn nicht brauchst.`,
       rewrite: () => "Ungenutzte Teile der Datei des Datenbestands können bis zum nächsten Start Reste enthalten.",
-      outside: () => "Der Schlüssel des Gedankens und der Name seiner Datei bleiben, ebenso Exporte, deine eigenen Sicherungen und was du Kreisen erzählt hast. War es ein Passwort, ändere es trotzdem.",
+      outside: () => "Der Schlüssel des Gedankens und der Name seiner Datei bleiben, ebenso Exporte, deine eigenen Sicherungen, Dateien im Cache eines Browsers und was du Kreisen erzählt hast. War es ein Passwort, ändere es trotzdem.",
     },
   },
 );

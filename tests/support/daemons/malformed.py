@@ -268,9 +268,17 @@ EXAMPLES: Final = {
     "GET /v1/nodes/{key}/history": Example("a"),
     "GET /v1/nodes/{key}/history/{change}": Example("a", refusal=404),
     "POST /v1/nodes/{key}/history/{change}/restore": Example("a", refusal=404),
-    "POST /v1/erasures": Example(document={"keys": ["a"], "dry_run": True}),
+    "POST /v1/erasures": Example(
+        document={"keys": ["a"], "dry_run": True},
+        broken={
+            "keys": (1, None, "a", []),
+            **dict.fromkeys(("versions", "trash", "related"), (1, None, "yes")),
+        },
+    ),
     "GET /v1/erasures": Example(),
-    "POST /v1/erasures/pending": Example(document={"keep": True}),
+    "POST /v1/erasures/pending": Example(
+        document={"keep": True}, broken={"keys": (1, "a")}
+    ),
     "GET /v1/deletions": Example(),
     "POST /v1/deletions/{id}": Example(
         ABSENT_DEVICE, document={"keep": True}, refusal=404
