@@ -16,6 +16,7 @@ from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.erasures import (
     LostNode,
+    PendingErasure,
     read_pending,
     write_lost,
     write_pending,
@@ -33,6 +34,20 @@ def restore(batch: WriteBatch, command: RestoreNode) -> Outcome:
     if node is not None and text is not None:
         batch.write_text(number, node.key, lambda _: text)
     return outcome
+
+
+def cancel_erasure(batch: WriteBatch, number: int, pending: PendingErasure) -> None:
+    """Stage a node as it was before its erasure, which may be in the trash.
+
+    A node that was edited or made anew since stays as it is, and keeps its past.
+    """
+    node = batch.node(number)
+    fields = replaced_since(batch.connection, number, pending.first_change).fields
+    if node is not None and is_erased(node) and fields is not None:
+        _restore_erased(batch, number, node)
+        if fields.is_deleted and (restored := batch.node(number)) is not None:
+            to_trash(batch, number, restored, fields.metadata)
+    write_pending(batch.connection, number, None)
 
 
 def emptied_text(batch: WriteBatch, number: int, *, is_in_trash: bool) -> str | None:

@@ -16,7 +16,6 @@ from msgspec.structs import replace
 
 from crdt.envelope_log.chains import ChainStore
 from crdt.errors import ConflictError, NotFoundError
-from crdt.graph.commands import RestoreNode
 from crdt.graph.origin import has_outlived_erasure
 from crdt.graph.records import UNLISTED, Node
 from crdt.ids import DeviceId, NodeKey, shard_of
@@ -24,7 +23,7 @@ from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.past.past_blocks import newest_change
 from crdt.read_model.past.trash import count_restorable, expired_nodes
 from crdt.read_model.rows import read_node
-from crdt.replica.commands.plain_runs import carry_out_all
+from crdt.replica.commands.bringing_back import cancel_erasure
 from crdt.replica.erasing.earlier_erasures import search_shards
 from crdt.replica.erasing.erasure_commit import stage_erasure
 from crdt.replica.erasing.node_scrub import former_files, scrub_node, sources_of
@@ -151,12 +150,11 @@ class Erasures:
                 pending = read_pending(store, number)
                 if pending is None:
                     raise NotFoundError(f"No erasure of '{key}' is pending here.")
-                if not is_kept:
+                if is_kept:
+                    batch.past.begin(b"kept %d" % now_ms)
+                    cancel_erasure(batch, number, pending)
+                else:
                     write_pending(store, number, replace(pending, is_confirmed=True))
-                    continue
-                if pending.kind is not ErasureKind.VERSIONS:
-                    carry_out_all(batch, [RestoreNode(key)], b"kept %d" % now_ms)
-                write_pending(store, number, None)
 
     def step(self, now_ms: int, *, scrubs_expired: bool = True) -> ScrubState:
         """Do a short step of what is due."""

@@ -50,7 +50,7 @@ def note_erasure(
         kinds.add(ErasureKind.NODE)
     if not kinds:
         if is_erased(before) and not is_erased(after):
-            _note_kept(batch, number, after, entries)
+            _note_kept(batch, number, entries)
         return
     kind, due_ms = ErasureKind.NODE, batch.now_ms + GRACE_MS
     if kinds == {ErasureKind.VERSIONS}:
@@ -88,10 +88,10 @@ def _is_blank(node: Node) -> bool:
     return is_erased(node) or has_outlived_erasure(node)
 
 
-def _note_kept(batch: WriteBatch, number: int, node: Node, entries: Entries) -> None:
+def _note_kept(batch: WriteBatch, number: int, entries: Entries) -> None:
     """Cancel the scrub of a node that another device has brought back."""
     kinds = {marked_kind(entries, each) for each in entries if each.startswith(MARKER)}
-    if node.deleted_ms is None and kinds <= {NO_SCRUB}:
+    if kinds == {NO_SCRUB}:
         write_pending(batch.connection, number, None)
 
 

@@ -19,6 +19,12 @@ from crdt.graph.commands import (
 )
 from crdt.ids import shard_of
 from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.meaning.embeddings import (
+    NewVector,
+    add_model,
+    next_in_queue,
+    store_vectors,
+)
 from crdt.read_model.past.erasure_plan import ErasureRequest
 from crdt.read_model.past.node_past import DAY_MS, TRASH_MS
 from crdt.read_model.past.trash import set_emptying
@@ -33,7 +39,7 @@ from tests.support.replicas.exchanging import (
     running,
 )
 from tests.support.replicas.remains import in_device
-from tests.support.replicas.replicas import Device, content, scratch_folder
+from tests.support.replicas.replicas import Device, content, identity, scratch_folder
 
 FIRST, LATER, VALUE, TEXT, OUT, IN = MARKERS = tuple(
     f"zzq{name}secret" for name in ("first", "later", "value", "text", "out", "in")
@@ -192,6 +198,25 @@ def test_another_device_brings_it_back_whole(by_checkpoint):
             assert (shown(device, "a"), content(device).edges.keys()) == before
             assert pending(device) == {}
         assert in_device(phone, IN)
+
+
+def test_what_was_in_the_trash_comes_back_there():
+    """The old key of a renamed node does not become its twin."""
+    with running(3) as devices:
+        laptop, desk, _ = devices
+        write_secrets(laptop)
+        do(laptop, RenameNode("a", "c"), DeleteNode("b"))
+        sync(*devices)
+        before = texts(desk), trash(desk)
+        erase(laptop, "a", "b", "c")
+        sync(*devices)
+
+        desk.replica.erasures.answer(["a", "b", "c"], desk.now_ms, is_kept=True)
+        sync(*devices)
+
+        for device in devices:
+            assert (texts(device), trash(device), pending(device)) == (*before, {})
+            check_rebuilt(device)
 
 
 def test_a_concurrent_edit_outlives_the_erasure():
@@ -378,14 +403,46 @@ def test_the_trash_of_an_upgraded_store_gets_its_whole_time():
 
 
 def test_the_trash_waits_for_devices_that_may_have_edited():
-    """A device that is off may have restored the node."""
-    with running(2) as (laptop, desk):
-        start_emptying(laptop)
-        write_secrets(laptop)
-        do(laptop, DeleteNode("a"))
-        sync(laptop, desk)
-        empty_trash(laptop, 400)
-        assert "node" in in_device(laptop, LATER)
+    """A device that is off may have restored the node. Then both scrub it."""
+    with scratch_folder() as folder:
+        members = identity(0), identity(1)
+        laptop, desk = (Device(folder / f"{n}", n, members=members) for n in (0, 1))
+        with laptop.running(), desk.running():
+            start_emptying(laptop)
+            write_secrets(laptop)
+            do(laptop, DeleteNode("a"))
+            sync(laptop, desk)
+            while laptop.replica.prune(laptop.now_ms):
+                pass
+            empty_trash(laptop, 400)
+            assert "node" in in_device(laptop, LATER)
+
+            desk.now_ms = laptop.now_ms
+            sync(laptop, desk)
+            empty_trash(laptop, 0)
+            sync(laptop, desk)
+            scrub(desk)
+
+            assert in_device(laptop, *MARKERS) == set()
+            assert in_device(desk, *MARKERS) <= {"envelope"}  # until it is pruned
+
+
+def test_one_node_of_many_leaves_the_text_index_and_the_vectors():
+    """SQLite by itself merges only an index of which much is deleted."""
+    with running(1) as (laptop,):
+        others = (PutNode(f"n{number}", f"Label {number}") for number in range(200))
+        do(laptop, PutNode("a", TEXT), *others)
+        store, number = laptop.database.writer, laptop.replica.index.keys.number("a")
+        model = add_model(store, b"tag", "folder").number
+        (queued,) = (e for e in next_in_queue(store, model, 999) if e.node == number)
+        store_vectors(
+            store, model, [NewVector(number, queued.text_hash, TEXT.encode())]
+        )
+        assert in_device(laptop, TEXT) >= {"node_text_data", "vector"}
+
+        erase(laptop, "a")
+
+        assert in_device(laptop, TEXT) == set()
 
 
 @pytest.mark.parametrize("is_large", [False, True])
