@@ -84,7 +84,8 @@ def test_what_is_left_behind_is_said_before_and_after(tmp_path, ending):
     for command in (["pair"], ["relay", "add", tmp_path], ["relay", "add", "a:1#b"]):
         assert "words --enrol" in TODAY.run(home, *command, check=False).stderr
     ask(daemon, "POST", "/v1/circles", {"name": "The old mill", "alias": "Ada"})
-    (left,) = daemon.api.get("/v1/status")["after_upgrade"]
+    steps = daemon.api.get("/v1/status")["after_upgrade"]
+    (left,) = (each for each in steps if "empty_trash" not in each)
     assert "phone" in left
 
 

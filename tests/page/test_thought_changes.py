@@ -141,7 +141,7 @@ def test_an_earlier_version_comes_back(browser: Browser, mill: Api) -> None:
     mill.request("PUT", node_path("rye", "/body"), content=b"Who knows?")
     with signed_in(browser, mill, color_scheme="dark") as page:
         sheet = opened(page, mill, "rye")
-        sheet.get_by_role("button", name="Earlier versions").click()
+        sheet.get_by_role("button", name="Earlier versions", exact=True).click()
         dialog = page.get_by_role("dialog")
         dialog.get_by_role("button", name="Text changed").first.click()
         expect(dialog).to_contain_text("in the cellar")

@@ -14,6 +14,11 @@ def erase(daemon, **content):
     return {each["key"]: each["reason"] for each in answer.document["items"]}
 
 
+def held_files(daemon):
+    files = daemon.api.get("/v1/files")["items"]
+    return sum(each["received"] == each["size"] for each in files)
+
+
 def keys(daemon, **query):
     return {each["key"] for each in daemon.api.get("/v1/nodes", **query)["items"]}
 
@@ -34,6 +39,7 @@ def test_a_note_goes_with_its_file_and_what_only_it_had():
         wait_until(lambda: {"Bank", "Mine", "mine.png", "ours.png"} <= keys(desk))
         wait_until(lambda: erase(laptop, keys=["Bank"], dry_run=True) == concerned)
         wait_in_step(*both)
+        wait_until(lambda: held_files(desk) == 2)
 
         assert erase(laptop, keys=["Bank"]) == concerned
 

@@ -98,7 +98,7 @@ def test_an_emptied_relay_is_noticed() -> None:
         wait_until(lambda: "does not know" in str(relay_of(laptop, relay)["cause"]))
         assert not relay_of(laptop, relay)["safe"]
         said = CommandLine(laptop.home).run("why", relay.name).stdout
-        assert "fractality relay add" in " ".join(said.split())
+        assert f"{laptop.home} relay add" in " ".join(said.split())
         add(laptop, relay)
         assert relay.sql("SELECT count(*) FROM relay.chain") == 1
 

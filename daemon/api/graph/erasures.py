@@ -20,7 +20,6 @@ from daemon.api.remnants import Remnant, remnants
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.interchange.timestamps import format_time
-from daemon.sources.linking.placeholders import unneeded
 
 _SHOWN: Final = 100
 _SETTLE_MS: Final = 10_000
@@ -155,6 +154,8 @@ async def _pending_erasures(service: Service) -> list[ErasureState]:
 
 def _set_aside(erased: Iterable[str], now_ms: int, replica: Replica) -> None:
     """Remove the placeholders and tags that only erased nodes linked to."""
+    from daemon.sources.linking.placeholders import unneeded  # it loads YAML
+
     keys, edges = replica.index.keys, replica.index.edges
     outgoing = (each for key in erased for each in edges.outgoing(keys.number(key)))
     targets = {keys.key(edges.targets[each]) for each in outgoing}
