@@ -77,13 +77,14 @@ def test_a_device_pairs_through_the_relay_with_two_tries() -> None:
         assert "No device invites under the number 7" in join("7-orbit-ladder")
         opened = laptop.api.request("POST", "/v1/pairing", {}).document
         assert opened["relay"] == place
-        stored = relay.dump()
+        # The laptop's own confirmation may still be on its way.
+        stored = relay.dump(without="confirmation")
         wrong = opened["code"].split("-")[0] + "-zoo-zoo"
         assert not any(
             "Joined" in join(each) for each in (wrong, wrong, opened["code"])
         )
         assert laptop.api.get("/v1/pairing")["tries_left"] == 3
-        assert relay.dump() == stored
+        assert relay.dump(without="confirmation") == stored
 
         code = laptop.api.request("POST", "/v1/pairing", {}).document["code"]
         assert "Joined" in join(code)

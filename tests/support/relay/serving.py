@@ -23,8 +23,11 @@ class ServedRelay(msgspec.Struct, frozen=True):
     """With the access code."""
     folder: Path
 
-    def dump(self) -> str:
-        """Return all rows of its database as text; bytes are hexadecimal digits."""
+    def dump(self, *, without: str = "") -> str:
+        """Return all rows of its database as text, `without` those of one table.
+
+        Bytes are hexadecimal digits.
+        """
         database = self.folder / "database"
         password = (database / "password").read_text().strip()
         dsn = f"postgresql://relay:{password}@/postgres?host={database / 'socket'}"
@@ -32,7 +35,9 @@ class ServedRelay(msgspec.Struct, frozen=True):
         found = asyncio.run(run_sql(dsn, f"{tables} WHERE schemaname = 'relay'"))
         rows = "SELECT coalesce(string_agg(row::text, ' '), '') FROM relay."
         return " ".join(
-            asyncio.run(run_sql(dsn, f"{rows}{each} AS row")) for each in found.split()
+            asyncio.run(run_sql(dsn, f"{rows}{each} AS row"))
+            for each in found.split()
+            if each != without
         )
 
 
