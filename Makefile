@@ -70,7 +70,7 @@ assistants: $(ASSISTING) ## Install what lets assistants use the graph (MCP).
 test: format lint types layers unit ## Check everything that CI checks.
 
 .PHONY: quick
-quick: format lint ## Check in two minutes, with Python packages alone; ROOM=crdt/replica.
+quick: format lint ## Check in two minutes; ROOM=crdt/replica.
 	@$(MAKE) --no-print-directory --jobs 2 --keep-going --output-sync .quick-types .quick-tests
 
 .PHONY: .quick-types .quick-tests
@@ -82,12 +82,14 @@ quick: format lint ## Check in two minutes, with Python packages alone; ROOM=crd
 		--hypothesis-profile=quick $(if $(ROOM),--with-long tests/unit/$(ROOM)) $(PYTEST)
 
 .PHONY: format
-format: $(DEVELOPING) ## Check that ruff would not format anything anew.
+format: $(DEVELOPING) $(NODE_PACKAGES) ## Check formatting with ruff and Biome.
 	$(VENV)/bin/ruff format --check .
+	cd page && node_modules/.bin/biome format
 
 .PHONY: lint
-lint: $(DEVELOPING) ## Look for faults with ruff.
+lint: $(DEVELOPING) $(NODE_PACKAGES) ## Lint with ruff and Biome.
 	$(VENV)/bin/ruff check .
+	cd page && node_modules/.bin/biome check --formatter-enabled=false --error-on-warnings
 
 .PHONY: types
 types: $(DEVELOPING) $(API_TYPES) ## Check the types with mypy for each system, and those of the page.

@@ -18,14 +18,23 @@ export function Erase() {
   if (erasing.value === null) {
     return null;
   }
-  return erased ? <Remains erased={erased} /> : <Confirm wanted={erasing.value} onErased={setErased} />;
+  return erased ? (
+    <Remains erased={erased} />
+  ) : (
+    <Confirm wanted={erasing.value} onErased={setErased} />
+  );
 }
 
 function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Erased) => void }) {
   const { what, keys, afterwards } = wanted;
   const body = { keys, versions: what === "versions", trash: what === "trash" };
-  const dryRun = (signal: AbortSignal) => ask("POST /v1/erasures", { body: { ...body, dry_run: true }, signal });
-  const { value, problem, refresh } = useReading(JSON.stringify(body), dryRun, ({ type }) => type === "node.deleted");
+  const dryRun = (signal: AbortSignal) =>
+    ask("POST /v1/erasures", { body: { ...body, dry_run: true }, signal });
+  const { value, problem, refresh } = useReading(
+    JSON.stringify(body),
+    dryRun,
+    ({ type }) => type === "node.deleted",
+  );
   const erase = async () => {
     onErased(await ask("POST /v1/erasures", { body }));
     afterwards?.();
@@ -37,13 +46,16 @@ function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Era
       {value !== null && value.count > 0 && (
         <>
           <p class="soft">{what === "versions" ? words.countVersions : words.count(value.count)}</p>
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
           <ul class="erasing-list" tabIndex={0}>
             {value.items.map(({ key, label, reason }) => (
               <li key={key} dir="auto">
                 {label || key} <span class="faint">{words.reasons[reason]}</span>
               </li>
             ))}
-            {value.count > value.items.length && <li class="faint">{words.more(value.count - value.items.length)}</li>}
+            {value.count > value.items.length && (
+              <li class="faint">{words.more(value.count - value.items.length)}</li>
+            )}
           </ul>
           <p class="soft">{words.noUndo}</p>
         </>
@@ -60,12 +72,17 @@ function Confirm({ wanted, onErased }: { wanted: Erasing; onErased: (erased: Era
 
 /** Relays and folders leave the list while it is shown. */
 function Remains({ erased }: { erased: Erased }) {
-  const now = useAnswer("GET /v1/erasures", {}, (event) => erases(event) || event.type.startsWith("sync."));
+  const now = useAnswer(
+    "GET /v1/erasures",
+    {},
+    (event) => erases(event) || event.type.startsWith("sync."),
+  );
   const { remains, is_scrubbed: isScrubbed } = now.value ?? erased;
   return (
     <Dialog title={words.erased} onClose={close}>
       {!isScrubbed && <p class="soft">{words.isScrubbing}</p>}
       {remains.length > 0 && <p class="soft">{words.remains}</p>}
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
       <ul class="erasing-list" tabIndex={0}>
         {remains.map(({ code, name, text }) => (
           <li key={`${code} ${name}`}>{words.remnants[code]?.(name ?? "") ?? text}</li>

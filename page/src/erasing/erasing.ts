@@ -12,6 +12,9 @@ export interface Erasing {
 export const erasing = signal<Erasing | null>(null);
 
 /** Whether the person has a say. What has expired in the trash goes by itself. */
-export function asksPerson({ kind, waits_for: waitsFor }: Answer<"GET /v1/erasures">["pending"][number]): boolean {
+export function asksPerson({
+  kind,
+  waits_for: waitsFor,
+}: Answer<"GET /v1/erasures">["pending"][number]): boolean {
   return waitsFor !== null || kind !== "expired";
 }

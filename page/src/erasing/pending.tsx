@@ -19,25 +19,35 @@ export function Pending({ value, refresh }: PendingProps) {
   const pending = value.pending.filter(asksPerson);
   const unlisted = value.count - value.pending.length;
   const answer = async (keep: boolean) => {
-    await ask("POST /v1/erasures/pending", { body: unlisted > 0 ? { keep } : { keep, keys: pending.map(({ key }) => key) } });
+    await ask("POST /v1/erasures/pending", {
+      body: unlisted > 0 ? { keep } : { keep, keys: pending.map(({ key }) => key) },
+    });
     refresh();
   };
   return (
     <section class="card erasing-card" aria-label={words.pendingName}>
       <p>{words.pending(pending.length + unlisted)}</p>
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
       <ul class="erasing-list" tabIndex={0}>
         {pending.map(({ key, kind, device, due, waits_for: waitsFor }) => {
           const when = waitsFor ? words.waitsFor[waitsFor] : due && words.due(day(due));
           return (
             <li key={key}>
-              {key} <span class="faint">{[kind === "versions" && words.ofVersions, device && words.by(device), when].filter(Boolean).join(", ")}</span>
+              {key}{" "}
+              <span class="faint">
+                {[kind === "versions" && words.ofVersions, device && words.by(device), when]
+                  .filter(Boolean)
+                  .join(", ")}
+              </span>
             </li>
           );
         })}
         {unlisted > 0 && <li class="faint">{words.more(unlisted)}</li>}
       </ul>
       <div class="dialog-ways">
-        <Button onClick={() => answer(true).then(() => tell(words.broughtBack))}>{words.bringBack}</Button>
+        <Button onClick={() => answer(true).then(() => tell(words.broughtBack))}>
+          {words.bringBack}
+        </Button>
         <Button onClick={() => setAsking(true)}>{words.eraseNow}</Button>
       </div>
       {isAsking && (

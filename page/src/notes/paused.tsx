@@ -14,7 +14,8 @@ const words = inLanguage(
     notes_folder: "This notes folder is paused:",
     backup_schedule: "Daily backups to this folder are paused:",
     resume: "Resume",
-    lacking: (count: number) => `Attachments that the backup lacked: ${count}. They come back from a notes folder or a device that has them.`,
+    lacking: (count: number) =>
+      `Attachments that the backup lacked: ${count}. They come back from a notes folder or a device that has them.`,
     close: "Close",
   },
   {
@@ -23,7 +24,8 @@ const words = inLanguage(
     notes_folder: "Dieser Notizordner ist angehalten:",
     backup_schedule: "Die täglichen Sicherungen in diesen Ordner sind angehalten:",
     resume: "Fortsetzen",
-    lacking: (count) => `Anhänge, die der Sicherung fehlten: ${count}. Sie kommen aus einem Notizordner oder von einem Gerät zurück, das sie hat.`,
+    lacking: (count) =>
+      `Anhänge, die der Sicherung fehlten: ${count}. Sie kommen aus einem Notizordner oder von einem Gerät zurück, das sie hat.`,
     close: "Schließen",
   },
 );
@@ -42,12 +44,20 @@ export function PausedCards() {
     <>
       {lacking > 0 && (
         <p class="card">
-          {words.lacking(lacking)} <Button onClick={() => void (restored.value = null)}>{words.close}</Button>
+          {words.lacking(lacking)}{" "}
+          <Button
+            onClick={() => {
+              restored.value = null;
+            }}
+          >
+            {words.close}
+          </Button>
         </p>
       )}
       {value?.paused?.map(({ kind, path, command }) => (
         <p key={command} class="card" title={command}>
-          {words[kind]} {path} <Button onClick={() => RESUME[kind](path ?? "").then(refresh)}>{words.resume}</Button>
+          {words[kind]} {path}{" "}
+          <Button onClick={() => RESUME[kind](path ?? "").then(refresh)}>{words.resume}</Button>
         </p>
       ))}
     </>

@@ -4,7 +4,13 @@ import type { SourceChoice } from "../api/client.ts";
 import { Button } from "../shell/pieces.tsx";
 import { words } from "./texts.ts";
 
-export function WhichSource({ choice, onChoose }: { choice: SourceChoice; onChoose: (source: string) => unknown }) {
+export function WhichSource({
+  choice,
+  onChoose,
+}: {
+  choice: SourceChoice;
+  onChoose: (source: string) => unknown;
+}) {
   return (
     <>
       <p class="device-behind" role="alert">
@@ -16,7 +22,9 @@ export function WhichSource({ choice, onChoose }: { choice: SourceChoice; onChoo
             {words.source.join(source)}
           </Button>
         ))}
-        <Button onClick={() => onChoose(choice.new_source)}>{words.source.apart(choice.new_source)}</Button>
+        <Button onClick={() => onChoose(choice.new_source)}>
+          {words.source.apart(choice.new_source)}
+        </Button>
       </div>
     </>
   );

@@ -10,7 +10,10 @@ export function newThought(typed: string): { text: string; body: string } {
   const body = whole.slice(first.length).replace(/^\s*\n/, "");
   const text = (body === "" ? first : first.replace(/^#{1,6}\s+(?=\S)/, "")).trimEnd();
   if (new TextEncoder().encode(text).length > MOST_TITLE_BYTES) {
-    return { text: `${[...text.slice(0, 2 * SHORT_TITLE)].slice(0, SHORT_TITLE).join("")}…`, body: whole };
+    return {
+      text: `${[...text.slice(0, 2 * SHORT_TITLE)].slice(0, SHORT_TITLE).join("")}…`,
+      body: whole,
+    };
   }
   return { text, body };
 }
