@@ -1,4 +1,4 @@
-"""Measures the cells of the collective map on real texts: `python -m bench.cells`.
+"""Measures the collective map's cells on real texts: `python -m bench.cells FOLDER`.
 
 Each text is a voice of one of 300 circles. Cells grow and split as at a relay. Their
 nodes are compared with those of the rule over all voices at once.
@@ -16,6 +16,7 @@ from typing import Final
 
 import numpy as np
 
+from bench.public_data import ARGKP, BANKING77, CLINC150, POLIS_COMMENTS, DataParser
 from bench.report import Figure, machine
 from bench.resonance import embed, published, read_rows
 from consensus.collective.cells import COPIES, SEARCHED, CellCentres, closest, halves
@@ -26,7 +27,7 @@ from consensus.embedding.published_models import ENGLISH
 from crdt.index.quantised_vectors import Vectors, quantise
 from relay.collective.computing import MAX_HOME_VOICES
 
-_SETS: Final = ("polis_comments", "banking77_test", "clinc150_val")
+_SETS: Final = (POLIS_COMMENTS, BANKING77, CLINC150)
 _CIRCLES: Final = 300
 _QUESTIONS: Final = 1_000
 _NEAR: Final = 20
@@ -34,31 +35,34 @@ _NEAR: Final = 20
 
 def main() -> None:
     """Measure and print the figures."""
-    parser = argparse.ArgumentParser(prog="python -m bench.cells")
-    add_real_texts(parser)
-    arguments = parser.parse_args()
+    parser = real_texts_parser("bench.cells")
+    real = real_vectors(parser, parser.parse_args())
     sys.stdout.write(machine() + "\n")
-    for figure in measure_cells(real_vectors(arguments.folder, arguments.vectors)):
+    for figure in measure_cells(real):
         sys.stdout.write(figure.line() + "\n")
 
 
-def add_real_texts(parser: argparse.ArgumentParser) -> None:
-    """Add the arguments of `real_vectors`."""
-    parser.add_argument("folder", nargs="?", type=Path, default="../shared/data")
+def real_texts_parser(module: str) -> DataParser:
+    """Return a parser with the arguments of `real_vectors`."""
+    parser = DataParser(module, *_SETS, ARGKP)
     parser.add_argument("--vectors", type=Path, help="keep the embeddings in this .npy")
+    return parser
 
 
-def real_vectors(folder: Path, kept: Path | None) -> Vectors:
+def real_vectors(parser: DataParser, arguments: argparse.Namespace) -> Vectors:
     """Return the vectors of all texts in a folder; to make them takes minutes."""
+    kept: Path | None = arguments.vectors
     if kept is not None and kept.exists():
         known: Vectors = np.load(kept)
         return known
+    folder = parser.checked(arguments.folder)
+    for each in _SETS:
+        if not (folder / each.path).is_file():
+            sys.exit(f"Missing: {each.missing_from(folder)}")
     model = find_model(None)
-    if model is None or not folder.is_dir():
-        sys.exit(f"This needs the English model, and the texts in {folder}.")
-    texts = [
-        row["text"] for name in _SETS for row in read_rows(folder / f"{name}.jsonl")
-    ]
+    if model is None:
+        sys.exit("This needs the English model: fractality model --download english")
+    texts = [row["text"] for each in _SETS for row in read_rows(folder / each.path)]
     for path in sorted(folder.glob("argkp/arguments_*.csv")):
         with path.open(encoding="utf-8", newline="") as file:
             texts += [row["argument"] for row in csv.DictReader(file)]

@@ -1,4 +1,4 @@
-"""Measures a relay with many circles on its map: `python -m bench.collective_map`.
+"""Measures a relay with many mapped circles: `python -m bench.collective_map FOLDER`.
 
 The relay, its workers and its database are real processes with default settings.
 Circles bring signed records as devices do. Only their founding is put into the
@@ -6,7 +6,6 @@ database: one address may found few.
 A million contributions take a quarter of an hour.
 """
 
-import argparse
 import asyncio
 import os
 import re
@@ -24,7 +23,7 @@ from urllib.parse import quote
 
 import numpy as np
 
-from bench.cells import add_real_texts, real_vectors
+from bench.cells import real_texts_parser, real_vectors
 from bench.mapped_circles import SAYING, MappedCircle, subjects
 from bench.process import PROGRAM, DaemonProcess
 from bench.report import Figure, machine, spread
@@ -59,12 +58,11 @@ _SIZE: Final = (
 
 def main() -> None:
     """Measure and print the figures."""
-    parser = argparse.ArgumentParser(prog="python -m bench.collective_map")
-    add_real_texts(parser)
+    parser = real_texts_parser("bench.collective_map")
     parser.add_argument("--sizes", default=f"{_SMALL},1000000")
     parser.add_argument("--cases", default="sizes,workers,full")
     arguments = parser.parse_args()
-    real = real_vectors(arguments.folder, arguments.vectors)
+    real = real_vectors(parser, arguments)
     sizes = [int(each) for each in arguments.sizes.split(",")]
     sys.stdout.write(machine() + "\n")
     asyncio.run(_print(real, sizes, arguments.cases.split(",")))

@@ -1,10 +1,9 @@
-"""Measures the land: `python -m bench.land [FOLDER]` tells how well it keeps meaning.
+"""Measures the land: `python -m bench.land FOLDER` tells how well it keeps meaning.
 
 *Kept* is the share of the ten thoughts nearest in meaning that are among the hundred
 nearest on the land. It is measured on real texts, for thoughts that are no beacons.
 """
 
-import argparse
 import json
 import sys
 import time
@@ -16,6 +15,7 @@ import numpy as np
 import numpy.typing as npt
 
 from bench.process import DaemonProcess
+from bench.public_data import BANKING77, CLINC150, POLIS_COMMENTS, DataParser
 from bench.report import Figure, machine, spread
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.numpy_encoder import NumpyEncoder
@@ -24,7 +24,7 @@ from crdt.index.quantised_vectors import quantise
 from crdt.land.land_table import LandTable, unit_vectors
 from crdt.land.planning import Unplanned, draw_plan
 
-TEXTS: Final = ("polis_comments.jsonl", "banking77_test.jsonl", "clinc150_val.jsonl")
+TEXTS: Final = (POLIS_COMMENTS, BANKING77, CLINC150)
 LEAST_KEPT: Final = 0.6
 _NEAR: Final = 10
 _AROUND: Final = 100
@@ -58,16 +58,19 @@ def measure_land(home: Path, nodes: int) -> Iterator[Figure]:
 
 def main() -> int:
     """Measure and print a line of JSON; return 1 if too little is kept."""
-    parser = argparse.ArgumentParser(prog="python -m bench.land")
-    parser.add_argument("folder", nargs="?", type=Path, default="../shared/data")
-    folder: Path = parser.parse_args().folder
+    parser = DataParser("bench.land", *TEXTS)
+    folder = parser.checked(parser.parse_args().folder)
     sys.stdout.write(machine() + "\n")
     model = find_model(None)
-    present = [folder / name for name in TEXTS if (folder / name).is_file()]
-    if model is None or not present:
-        absent = "the english model" if model is None else str(folder / TEXTS[0])
-        sys.stdout.write(json.dumps({"absent": absent}) + "\n")
+    if model is None:
+        sys.stdout.write(json.dumps({"absent": "the english model"}) + "\n")
         return 0
+    present = []
+    for each in TEXTS:
+        if (folder / each.path).is_file():
+            present.append(folder / each.path)
+        else:
+            sys.stdout.write(json.dumps({"absent": each.missing_from(folder)}) + "\n")
     texts = [text for path in present for text in _texts(path)]
     vectors = _embedded(NumpyEncoder(model), texts)
     started = time.process_time()

@@ -1,9 +1,8 @@
-"""Measures consensus across languages: `python -m bench.languages [FOLDER]`.
+"""Measures consensus across languages: `python -m bench.languages FOLDER`.
 
-FOLDER (default `../shared/data`) may have `xsid`, with the files `en.test.conll`,
-`de.test.conll` and so on of the repository mainlp/xsid: requests that people
-translated, each with its intent. Each request is drawn from one of four languages, ten
-times. The figures are B-cubed F and precision.
+It reads xSID (`--help` says where to get it): requests that people translated, each
+with its intent. Each request is drawn from one of four languages, ten times. The
+figures are B-cubed F and precision.
 
 What is tried against the gap would be a new rule, or a view above the nodes:
 
@@ -13,7 +12,6 @@ What is tried against the gap would be a new rule, or a view above the nodes:
 - `merged`: nodes whose centroids are close are shown as one.
 """
 
-import argparse
 import json
 import sys
 from collections import Counter
@@ -24,6 +22,7 @@ from typing import Final
 
 import numpy as np
 
+from bench.public_data import XSID, DataParser
 from bench.resonance import CIRCLE, FOUNDERS, bcubed, embed, records_of
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.published_models import MULTILINGUAL
@@ -46,14 +45,14 @@ _WAYS: Final = {
 
 def main() -> int:
     """Measure and print a line of JSON for each way; return the exit status."""
-    parser = argparse.ArgumentParser(prog="python -m bench.languages")
-    parser.add_argument("folder", nargs="?", type=Path, default="../shared/data")
-    folder, model = parser.parse_args().folder / "xsid", find_model(MULTILINGUAL.name)
-    if model is None or not (folder / "en.test.conll").is_file():
-        absent = "the multilingual model" if model is None else str(folder)
+    parser = DataParser("bench.languages", XSID)
+    data = parser.checked(parser.parse_args().folder)
+    model = find_model(MULTILINGUAL.name)
+    files = {each: data / XSID.path / f"{each}.test.conll" for each in _LANGUAGES}
+    if model is None or not all(each.is_file() for each in files.values()):
+        absent = "the multilingual model" if model is None else XSID.missing_from(data)
         sys.stdout.write(json.dumps({"what": "languages", "absent": absent}) + "\n")
         return 0
-    files = {each: folder / f"{each}.test.conll" for each in _LANGUAGES}
     intents = _field(files["en"], "intent")
     vectors = {each: embed(model, _field(path, "text")) for each, path in files.items()}
     for way in _WAYS:

@@ -1,7 +1,6 @@
-"""Measures facets and sides on real opinions: `python -m bench.opinions [FOLDER]`.
+"""Measures facets and sides on real opinions: `python -m bench.opinions FOLDER`.
 
-FOLDER (default `../shared/data`) has `argkp`, and may have `polis`: a copy of the
-repository compdemocracy/openData. `--polis` names another place of it.
+It reads ArgKP and the votes of Polis; `--help` says where to get them.
 
 - Facets: the arguments of ArgKP, each of its own author, in circles of four topics.
   Arguments that people matched to exactly one key point are scored.
@@ -10,7 +9,6 @@ repository compdemocracy/openData. `--polis` names another place of it.
 - The time and memory of a report of 128 members with 64,000 votes.
 """
 
-import argparse
 import csv
 import json
 import random
@@ -25,6 +23,7 @@ from pathlib import Path
 from statistics import fmean
 from typing import Any, Final, TypeAlias
 
+from bench.public_data import ARGKP, POLIS_VOTES, DataParser
 from bench.report import machine
 from bench.resonance import CIRCLE, FOUNDERS, embed, records_of
 from consensus.embedding.model_folder import find_model
@@ -48,25 +47,28 @@ _LEAST: Final = 3
 
 def main() -> int:
     """Measure and print a line of JSON per figure; return the exit status."""
-    parser = argparse.ArgumentParser(prog="python -m bench.opinions")
-    parser.add_argument("folder", nargs="?", type=Path, default="../shared/data")
-    parser.add_argument("--polis", type=Path)
+    parser = DataParser("bench.opinions", ARGKP, POLIS_VOTES)
+    parser.add_argument("--polis", type=Path, help="use this instead of FOLDER/polis")
     arguments = parser.parse_args()
+    folder = parser.checked(arguments.folder)
     sys.stdout.write(machine() + "\n")
     model = find_model(None)
     for split in ("train", "dev"):
-        path = arguments.folder / "argkp" / f"arguments_{split}.csv"
+        path = folder / ARGKP.path / f"arguments_{split}.csv"
         if model is None or not path.is_file():
-            _tell("facets", absent="the model" if model is None else str(path))
+            _tell(
+                "facets",
+                absent="the model" if model is None else ARGKP.missing_from(folder),
+            )
         else:
             _facets(model, path.parent, split)
-    polis = arguments.polis or arguments.folder / "polis"
+    polis = arguments.polis or folder / POLIS_VOTES.path
     conversations = [*map(read_polis, sorted(polis.glob("*/participants-votes.csv")))]
     for people in (20, 50, 128):
         if conversations:
             _sides(conversations, people)
         else:
-            _tell("sides", absent=str(polis))
+            _tell("sides", absent=f"{polis}: get it from {POLIS_VOTES.address}")
     for texts in (500, 8_000, 64_000):
         _cost(texts)
     return 0

@@ -17,23 +17,35 @@ from typing import Final
 
 from bench.opinions import name_of, read_polis, read_table, top_of_polis
 from bench.process import DaemonProcess
+from bench.public_data import POLIS_VOTES
 from bench.resonance import published
 from daemon.cli.circle_report import markdown_of
 from daemon.home.setup import initialise
 
 _AUTHORS: Final = 4
 _PATIENCE_SECONDS: Final = 600
+_FILES: Final = ("comments.csv", "participants-votes.csv")
+_SOURCE: Final = (
+    f"The folder is one conversation of {POLIS_VOTES.address} (CC BY 4.0),"
+    f" with the files {' and '.join(_FILES)}."
+)
 
 
 def main() -> int:
     """Replay and print; return the exit status."""
-    parser = argparse.ArgumentParser(prog="python -m bench.polis_replay")
-    parser.add_argument("folder", type=Path)
+    parser = argparse.ArgumentParser(
+        prog="python -m bench.polis_replay", epilog=_SOURCE
+    )
+    parser.add_argument("folder", nargs="?", type=Path)
     parser.add_argument("--people", type=int, default=24)
     parser.add_argument(
         "--hold", type=int, default=0, help="seconds to stay, at the end"
     )
     arguments = parser.parse_args()
+    if arguments.folder is None:
+        sys.exit(f"Name a folder. {_SOURCE}")
+    if not all((arguments.folder / each).is_file() for each in _FILES):
+        sys.exit(f"No conversation was found in {arguments.folder}. {_SOURCE}")
     cast, groups = read_polis(arguments.folder / "participants-votes.csv")
     people = sorted(cast, key=lambda each: (-len(cast[each]), each))[: arguments.people]
     texts = {

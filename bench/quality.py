@@ -1,6 +1,6 @@
-"""Measures the quality of search on real texts: `python -m bench.quality [FOLDER]`.
+"""Measures the quality of search on real texts: `python -m bench.quality FOLDER`.
 
-Reads data sets from FOLDER (default `../shared/data`), reports missing ones, and
+Reads data sets from FOLDER (`--help` says where to get them), reports missing ones, and
 measures with a real daemon, once with each installed model:
 
 - the processor time until the model is awake, its memory, and how many of 512
@@ -17,7 +17,6 @@ stands a table with both models. Each text is embedded once, because that takes 
 the time.
 """
 
-import argparse
 import asyncio
 import json
 import sys
@@ -31,6 +30,7 @@ from urllib.parse import quote
 import numpy as np
 
 from bench.process import DaemonProcess, processor_seconds, resident_megabytes
+from bench.public_data import BANKING77, POLIS_COMMENTS, DataParser
 from bench.report import Beside, machine
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.model_folder import find_model
@@ -43,8 +43,6 @@ from crdt.index.sign_index import SignIndex
 from crdt.read_model.meaning.ranking import CANDIDATES
 from daemon.home.setup import initialise
 
-STATEMENTS: Final = "polis_comments.jsonl"
-INTENTS: Final = "banking77_test.jsonl"
 QUESTIONS: Final = (
     "people sleeping in the streets",
     "cheaper homes for young families",
@@ -70,9 +68,8 @@ _TIMED: Final = 8 * MAX_TEXTS
 
 def main() -> int:
     """Measure and print a line of JSON per figure; return the exit status."""
-    parser = argparse.ArgumentParser(prog="python -m bench.quality")
-    parser.add_argument("folder", nargs="?", type=Path, default="../shared/data")
-    folder: Path = parser.parse_args().folder
+    parser = DataParser("bench.quality", BANKING77, POLIS_COMMENTS)
+    folder = parser.checked(parser.parse_args().folder)
     sys.stdout.write(machine() + "\n")
     beside = Beside()
     for model in PUBLISHED:
@@ -81,11 +78,11 @@ def main() -> int:
             _tell(model, absent=f"'fractality model --download {model}' installs it")
             continue
         _tell("model", name=model)
-        for name, measure in ((INTENTS, _intents), (STATEMENTS, _statements)):
-            if (folder / name).is_file():
-                measure(_rows(folder / name), at, beside)
+        for data, measure in ((BANKING77, _intents), (POLIS_COMMENTS, _statements)):
+            if (folder / data.path).is_file():
+                measure(_rows(folder / data.path), at, beside)
             else:
-                _tell(name, absent=str(folder / name))
+                _tell(data.path, absent=data.missing_from(folder))
     beside.print()
     return 0
 

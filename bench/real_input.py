@@ -1,12 +1,11 @@
 """Checks that real notes and statements survive an import and export without loss.
 
-`python -m bench.real_input [FOLDER]` reads data sets from FOLDER (default
-`../shared/data`), reports missing ones, and prints figures only. It imports a folder of
-notes and a file of statements, searches them and reads their edges, exports everything,
+`python -m bench.real_input FOLDER` reads data sets from FOLDER (`--help` says where to
+get them), reports missing ones, and prints figures only. It imports a folder of notes
+and a file of statements, searches them and reads their edges, exports everything,
 imports that into a second daemon and compares the two graphs.
 """
 
-import argparse
 import json
 import sys
 import time
@@ -16,20 +15,18 @@ from tempfile import TemporaryDirectory
 from typing import Any, Final
 
 from bench.process import DaemonProcess
+from bench.public_data import FOAM_NOTES, POLIS_COMMENTS, DataParser
 from daemon.home.setup import initialise
 from daemon.packing.folder import find_notes
 
-_STATEMENTS: Final = "polis_comments.jsonl"
-_NOTES: Final = "vault"
 _LABEL_CHARACTERS: Final = 1000
 _CHUNK_BYTES: Final = 64 * 1024
 
 
 def main() -> int:
     """Run the check; return the exit status, 1 if the two graphs differ."""
-    parser = argparse.ArgumentParser(prog="python -m bench.real_input")
-    parser.add_argument("folder", nargs="?", type=Path, default="../shared/data")
-    folder: Path = parser.parse_args().folder
+    parser = DataParser("bench.real_input", FOAM_NOTES, POLIS_COMMENTS)
+    folder = parser.checked(parser.parse_args().folder)
     with TemporaryDirectory(prefix="fractality-real-") as scratch:
         homes = [Path(scratch) / name for name in ("first", "second")]
         for home in homes:
@@ -49,15 +46,17 @@ def main() -> int:
 
 
 def _take_in(daemon: DaemonProcess, folder: Path) -> None:
-    if (folder / _NOTES).is_dir():
-        notes = find_notes(folder / _NOTES)
+    if (folder / FOAM_NOTES.path).is_dir():
+        notes = find_notes(folder / FOAM_NOTES.path)
         _import(daemon, "notes", "markdown", notes.stream())
     else:
-        _tell("notes", absent=str(folder / _NOTES))
-    if (folder / _STATEMENTS).is_file():
-        _import(daemon, "statements", "jsonl", _statements(folder / _STATEMENTS))
+        _tell("notes", absent=FOAM_NOTES.missing_from(folder))
+    if (folder / POLIS_COMMENTS.path).is_file():
+        _import(
+            daemon, "statements", "jsonl", _statements(folder / POLIS_COMMENTS.path)
+        )
     else:
-        _tell("statements", absent=str(folder / _STATEMENTS))
+        _tell("statements", absent=POLIS_COMMENTS.missing_from(folder))
     space = _space(daemon)
     _tell("graph", nodes=space["nodes"], edges=space["edges"])
 

@@ -1,6 +1,6 @@
-"""Measures quality and stability of consensus: `python -m bench.resonance [FOLDER]`.
+"""Measures quality and stability of consensus: `python -m bench.resonance FOLDER`.
 
-Reads data sets from FOLDER (default `../shared/data`), reports missing ones, and
+Reads data sets from FOLDER (`--help` says where to get them), reports missing ones, and
 measures with the real model. In the labelled sets each text has an author of its own;
 the statements have their real authors. The figures are:
 
@@ -31,6 +31,7 @@ from typing import Any, Final
 
 import numpy as np
 
+from bench.public_data import BANKING77, CLINC150, POLIS_COMMENTS, DataParser
 from bench.report import Beside, machine
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.numpy_encoder import NumpyEncoder
@@ -53,7 +54,7 @@ FOUNDERS: Final = InviteTree({})
 OUT_OF_SCOPE: Final = "oos"
 ORDERS: Final = 20
 _WEEK_MS: Final = 604_800_000
-_SETS: Final = ("banking77_test", "clinc150_val", "polis_comments")
+_SETS: Final = (BANKING77, CLINC150, POLIS_COMMENTS)
 _SINGLY: Final = 300
 """So many records of each order come one by one."""
 _BASELINE: Final = 0.70
@@ -66,24 +67,25 @@ _LARGE: Final = 4_000
 
 def main() -> int:
     """Measure and print a line of JSON per figure; return the exit status."""
-    parser = argparse.ArgumentParser(prog="python -m bench.resonance")
-    parser.add_argument("folder", nargs="?", type=Path, default="../shared/data")
+    parser = DataParser("bench.resonance", *_SETS)
     parser.add_argument("--orders", type=int, default=ORDERS)
     parser.add_argument("--one-order", type=int, help=argparse.SUPPRESS)
     arguments = parser.parse_args()
     if arguments.one_order is not None:
         sys.stdout.write(_one_order(arguments.folder, arguments.one_order))
         return 0
+    folder = parser.checked(arguments.folder)
     sys.stdout.write(machine() + "\n")
     model = find_model(None)
     if model is None:
         _tell("model", absent="'fractality model' installs it")
         return 1
     agreed, beside = True, Beside()
-    for name in _SETS:
-        path = arguments.folder / f"{name}.jsonl"
+    for data in _SETS:
+        path = folder / data.path
+        name = path.stem
         if not path.is_file():
-            _tell(name, absent=str(path))
+            _tell(name, absent=data.missing_from(folder))
             continue
         rows = read_rows(path)
         floats = embed(model, [row["text"] for row in rows])

@@ -1,13 +1,11 @@
-"""Runs a circle of twelve persons as real daemons: `python -m bench.twelve [FOLDER]`.
+"""Runs a circle of twelve persons as real daemons: `python -m bench.twelve FOLDER`.
 
-Reads statements from FOLDER (default `../shared/data`), reports it if they are missing,
-and lets twelve persons publish an equal share each. The results must be equal on all
-devices at first, after some were offline, after one person was removed, and after one
-joined late; otherwise the exit status is 1. The real model embeds all texts once,
-beforehand.
+Reads statements from FOLDER (`--help` says where to get them), and lets twelve persons
+publish an equal share each. The results must be equal on all devices at first, after
+some were offline, after one person was removed, and after one joined late; otherwise
+the exit status is 1. The real model embeds all texts once, beforehand.
 """
 
-import argparse
 import json
 import sys
 import time
@@ -20,13 +18,13 @@ from typing import Any, Final
 
 from bench.known_model import PROGRAM, VECTORS, Known, write_known
 from bench.process import DaemonProcess
+from bench.public_data import POLIS_COMMENTS, DataParser
 from bench.report import machine
 from bench.resonance import embed, published, read_rows
 from consensus.embedding.model_folder import find_model, folder_tag
 from crdt.index.quantised_vectors import quantise
 from daemon.home.setup import initialise
 
-STATEMENTS: Final = "polis_comments.jsonl"
 PERSONS: Final = 12
 OFFLINE: Final = 4
 _TIMEOUT_SECONDS: Final = 900.0
@@ -35,16 +33,15 @@ _POLL_SECONDS: Final = 0.2
 
 def main() -> int:
     """Run all parts, print a line of JSON for each, and return the exit status."""
-    parser = argparse.ArgumentParser(prog="python -m bench.twelve")
-    parser.add_argument("folder", nargs="?", type=Path, default="../shared/data")
+    parser = DataParser("bench.twelve", POLIS_COMMENTS)
     parser.add_argument("--statements", type=int, default=None)
     arguments = parser.parse_args()
+    path = parser.checked(arguments.folder) / POLIS_COMMENTS.path
     sys.stdout.write(machine() + "\n")
-    path = arguments.folder / STATEMENTS
     model = find_model(None)
-    if not path.is_file() or model is None:
-        _tell("twelve persons", absent=str(path if model else "fractality model"))
-        return 0 if model else 1
+    if model is None:
+        _tell("twelve persons", absent="fractality model")
+        return 1
     texts = list(dict.fromkeys(published(row["text"]) for row in read_rows(path)))
     texts = texts[: arguments.statements]
     with TemporaryDirectory(prefix="fractality-bench-") as folder, ExitStack() as stack:
