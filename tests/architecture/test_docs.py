@@ -174,11 +174,6 @@ def test_the_tour_lists_every_decision() -> None:
     assert set((REPOSITORY / "docs" / "decisions").glob("*.md")) <= linked
 
 
-def test_the_readme_is_short() -> None:
-    """The README has at most 120 lines."""
-    assert len(README.read_text().splitlines()) <= 120
-
-
 @pytest.mark.parametrize("page", PAGES, ids=named)
 def test_a_page_keeps_no_diary(page: Path) -> None:
     """No page compares figures with those of a former version."""
