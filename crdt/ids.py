@@ -41,7 +41,7 @@ FIRST_FORMER_CLIENT: Final = 30 << 48
 """From here on are the client ids of histories of former devices."""
 FIRST_DERIVED_CLIENT: Final = 29 << 48
 """From here on are client ids that follow from a change of a text. Editors are stored
-under smaller ones (`crdt.yjs.stand_ins`)."""
+under smaller ones (`crdt.yjs.client_aliases`)."""
 SHARD_COUNT: Final = 4096
 MAX_KEY_BYTES: Final = 255
 KEY_END: Final = "\U0010ffff" * (MAX_KEY_BYTES // 4 + 1)

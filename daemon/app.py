@@ -26,7 +26,6 @@ from daemon.api.routes import ROUTES
 from daemon.api.server import ApiServer, bound_socket
 from daemon.api.service import Service
 from daemon.clocks import Clocks
-from daemon.first_start import FirstRunEnd, make_device
 from daemon.home.config import Config, load_config
 from daemon.home.home import RunRecord, has_store, locked, run_record_kept
 from daemon.home.home_exchange import install_joined_device
@@ -39,7 +38,7 @@ from daemon.services.keyring_wait import wait_for_key
 from daemon.services.notify import (
     ALIVE,
     STOPPING,
-    has_keeper,
+    has_supervisor,
     is_service,
     notify,
     patience,
@@ -47,6 +46,7 @@ from daemon.services.notify import (
     status,
     watchdog_interval,
 )
+from daemon.setup_server import FirstRunEnd, make_device
 from daemon.version import VERSION
 from daemon.wiring import DaemonStart, open_daemon
 from fractality_client import platform
@@ -227,10 +227,10 @@ async def _run(service: Service, url: str, stop: asyncio.Event) -> None:
 
 
 async def _keep_watchdog(stop: asyncio.Event) -> None:
-    """Say regularly that the event loop works; stop if the keeper was killed."""
+    """Say regularly that the event loop works; stop if the supervisor was killed."""
     interval = watchdog_interval(os.environ, os.getpid())
     while interval is not None:
-        if not notify(os.environ, ALIVE) and has_keeper(os.environ):
+        if not notify(os.environ, ALIVE) and has_supervisor(os.environ):
             stop.set()
         await asyncio.sleep(interval)
 

@@ -32,9 +32,15 @@ from crdt.store.key_sources import StoreKey
 from daemon.access.access import Access, open_access
 from daemon.access.browsers import Browsers
 from daemon.api.openapi import openapi_document
-from daemon.api.phones.companions import AppSetting, Companions
 from daemon.api.routes import ROUTES
 from daemon.api.service import Peering, Service
+from daemon.attachments.attachments import AttachmentDeps, Attachments, files_key
+from daemon.attachments.by_folder import FilesByFolder
+from daemon.attachments.by_relay import FilesByRelays
+from daemon.attachments.file_store import FileStore
+from daemon.attachments.in_threads import AttachmentsInThreads
+from daemon.attachments.local_files import LocalFiles
+from daemon.attachments.relay_visit import RelayedDeps
 from daemon.circles.consensus.vector_checks import VectorCheckers
 from daemon.circles.members.circles import Circles
 from daemon.circles.members.joining import JoinCircleDeps
@@ -46,6 +52,8 @@ from daemon.circles.publishing.publishing import Publishing
 from daemon.circles.publishing.thoughts import Thoughts
 from daemon.circles.records.store import OwnerStore
 from daemon.clocks import Clocks
+from daemon.connections.answering import link_stream
+from daemon.connections.outer_address import OuterAddress, OuterWish
 from daemon.devices.checkpoint_spool import CheckpointSpool
 from daemon.devices.mesh import Mesh, MeshDeps
 from daemon.devices.notices import Notices
@@ -54,20 +62,9 @@ from daemon.devices.presences import (
     Presences,
     presence_frame,
 )
-from daemon.files.attachments import AttachmentDeps, Attachments, files_key
-from daemon.files.by_folder import FilesByFolder
-from daemon.files.by_relay import FilesByRelays
-from daemon.files.file_store import FileStore
-from daemon.files.in_threads import AttachmentsInThreads
-from daemon.files.relay_visit import RelayedDeps
-from daemon.files.shelf import Shelf
-from daemon.folders.folders import Folders, FolderStep
-from daemon.folders.handover import Handover
 from daemon.home.config import Config, change_settings
 from daemon.home.home import home_token_check
 from daemon.home.setup import Secrets, load_secrets
-from daemon.links.answering import link_stream
-from daemon.links.outer_address import OuterAddress, OuterWish
 from daemon.live.aliases import SECRET_BYTES
 from daemon.live.bodies import LiveBodies
 from daemon.live.room import BodyStore
@@ -90,12 +87,15 @@ from daemon.pairing.carrying_over import CarryingOver
 from daemon.pairing.joining_home import HomeJoiner
 from daemon.pairing.nearby import nearby_deps, own_addresses
 from daemon.pairing.pairing import Pairing
+from daemon.phones.server import AppSetting, PhoneServer
 from daemon.recovery.roster_request import HANDLER_NAME as RECOVER
 from daemon.recovery.roster_request import answer_recovery
+from daemon.shared_folders.handover import Handover
+from daemon.shared_folders.shared_folders import FolderStep, SharedFolders
 from daemon.store_and_forward.box_client import meet_at_box, reaching_as
 from daemon.store_and_forward.sealed_folder import SealedFolder
-from daemon.text_links.text_links import TextLinks
 from daemon.version import VERSION
+from daemon.wikilinks.wikilinks import Wikilinks
 from transport.dialing.endpoint import Endpoint, Stream
 from transport.discovery.discovery import Discovery
 from transport.discovery.local_addresses import local_networks
@@ -105,7 +105,7 @@ from transport.relay.allowances import SpaceDevice
 from transport.relay.meeting_frames import LINK
 
 _GraphParts: TypeAlias = tuple[
-    Access, LiveBodies, Meaning, Land, Attachments, NotesFolders, TextLinks, Peering
+    Access, LiveBodies, Meaning, Land, Attachments, NotesFolders, Wikilinks, Peering
 ]
 
 
@@ -164,7 +164,7 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
         access = await _open_access(store)
         notices = Notices(store.events.is_awaited)
         mesh = _make_mesh(store, notices)
-        links = await _open_text_links(store, mesh)
+        links = await _open_wikilinks(store, mesh)
         live = await _open_live(store, mesh)
         meaning = await _open_meaning(store)
         land = await _open_land(store, meaning)
@@ -266,9 +266,9 @@ def _outer_address(store: _Store) -> OuterAddress:
     return OuterAddress(wish, store.peer_port, store.held.identity.signing_seed, keep)
 
 
-async def _open_text_links(store: _Store, mesh: Mesh) -> TextLinks:
+async def _open_wikilinks(store: _Store, mesh: Mesh) -> Wikilinks:
     """Start to give the links in texts their edges."""
-    links = TextLinks(store.owner, store.clocks)
+    links = Wikilinks(store.owner, store.clocks)
     store.listeners.append(links.committed)
     mesh.register(links.upgrade)
     return await store.parts.enter_async_context(links)
@@ -386,8 +386,10 @@ async def _open_files(store: _Store, mesh: Mesh) -> Attachments:
         clocks=clocks,
         limit=None if megabytes is None else megabytes * 1_000_000,
     )
-    shelf = Shelf(FileStore(store.home, key, clocks.randomness), clocks.wall_ms)
-    files = Attachments(shelf, mesh, deps)
+    local_files = LocalFiles(
+        FileStore(store.home, key, clocks.randomness), clocks.wall_ms
+    )
+    files = Attachments(local_files, mesh, deps)
     store.listeners.append(files.committed)
     mesh.register(files.exchange)
     return await store.parts.enter_async_context(files)
@@ -428,7 +430,9 @@ async def _serve_peers(
     await enter(mesh.outer)
     await enter(circles)
     step = partial(_files_by_folder, store, files)
-    folders = await enter(Folders(home, identity, owner, mesh, clocks, inner_step=step))
+    folders = await enter(
+        SharedFolders(home, identity, owner, mesh, clocks, inner_step=step)
+    )
     discovery = _discovery(store) if store.config.discovery else None
     at_relays = await enter(WaitingAtRelays(mesh.relays.meetings))
     pairing = _pairing(store, mesh, discovery, at_relays)
@@ -440,7 +444,7 @@ async def _serve_peers(
     )
     if discovery is not None:
         await enter(discovery)
-        await run_with(store.parts, mesh.whereabouts.follow_discovery(discovery))
+        await run_with(store.parts, mesh.device_addresses.follow_discovery(discovery))
     joiner = HomeJoiner(home, store.key, owner, nearby_deps(), clocks.wall_ms)
     handover = Handover(overview, folders, notes, clocks.awake_ms)
     return Peering(mesh, overview, pairing, joiner, folders, handover)
@@ -573,7 +577,7 @@ def _service(
         peering=peering,
         phones=_companions(store, access, peering.mesh),
         notes_folders=notes,
-        text_links=links,
+        wikilinks=links,
         openapi=cache(lambda: openapi_document(ROUTES, VERSION)),
         wall_ms=store.clocks.wall_ms,
         started_ms=store.started_ms,
@@ -584,13 +588,13 @@ def _service(
     )
 
 
-def _companions(store: _Store, access: Access, mesh: Mesh) -> Companions:
+def _companions(store: _Store, access: Access, mesh: Mesh) -> PhoneServer:
     def keep(address: str) -> None:
         change_settings(store.home, store.read_config, {"phone_app": address})
 
     own = SpaceDevice(store.held.keys.space, store.held.identity)
     app = AppSetting(store.config.phone_app, keep)
-    phones = Companions(access, mesh, own, store.clocks, port=store.peer_port, app=app)
+    phones = PhoneServer(access, mesh, own, store.clocks, port=store.peer_port, app=app)
     mesh.register(phones)
     return phones
 

@@ -1,4 +1,4 @@
-"""Stand-ins for the writer, the events and the search by meaning, for programs.
+"""Restricted views of the writer, the events and the search by meaning, for programs.
 
 Each has the methods that routes for programs use, and no others. So a route that wants
 more fails instead of showing too much. `crdt.read_model.scoped_reader` reads.
@@ -26,7 +26,7 @@ from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import parse_edge_id
 from crdt.read_model.meaning.passages import Passage
-from crdt.read_model.meaning.vector_search import MeantNode
+from crdt.read_model.meaning.vector_search import SimilarNode
 from crdt.read_model.scoped_reader import ScopedReader
 from crdt.replica.commands.outcome import Outcome
 from daemon.access.programs import NotGrantedError
@@ -148,12 +148,12 @@ class ProgramMeaning:
 
     async def find(
         self, question: EmbeddedQuestion, limit: int, *scopes: NodeScope
-    ) -> list[MeantNode]:
+    ) -> list[SimilarNode]:
         """Return the nodes of which the label or a passage is nearest, best first."""
         return await self._meaning.find(question, limit, self._reader.scope, *scopes)
 
     async def passages(
-        self, question: EmbeddedQuestion, found: Sequence[MeantNode]
+        self, question: EmbeddedQuestion, found: Sequence[SimilarNode]
     ) -> dict[str, Passage]:
         """Return the passages by which nodes were found, by the keys of the nodes."""
         granted = [each for each in found if self._includes(each.node)]

@@ -20,7 +20,7 @@ from daemon.api.paging import page_of
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
-from daemon.files.described import (
+from daemon.attachments.described import (
     UNKNOWN_TYPE,
     DescribedFile,
     describe,
@@ -230,6 +230,7 @@ def _attached(node: Node) -> shapes.AttachedFile | None:
     {200: "*/*", 206: "*/*"},
     takes_ticket=True,
     programs="read",
+    phones=True,
 )
 async def get_file(call: Call) -> web.StreamResponse:
     """Return the bytes of a file, or a range of them."""

@@ -16,7 +16,7 @@ from crdt.store.programs import Program
 from daemon.access.program_view import ProgramEvents, ProgramMeaning, ProgramWriter
 from daemon.access.programs import NotGrantedError, ProgramRight
 from daemon.api.service import Service
-from daemon.files.granted_files import GrantedFiles
+from daemon.attachments.granted_files import GrantedFiles
 
 
 async def serve_program(

@@ -18,11 +18,11 @@ from aiohttp.typedefs import Middleware
 
 from crdt.errors import FractalityError
 from crdt.store.browsers import BrowserSession
+from crdt.store.phones import Phone
 from crdt.store.programs import Program
 from daemon.access.access import MAX_CONNECTIONS, Holder
-from daemon.access.programs import ProgramRight
+from daemon.access.programs import NotGrantedError, ProgramRight
 from daemon.api import program_calls
-from daemon.api.phones.rights import check_phone
 from daemon.api.problems import ProblemError, problem_response
 from daemon.api.service import Service
 from daemon.api.shapes import NoQuery, TicketQuery
@@ -72,6 +72,9 @@ class Route(msgspec.Struct, frozen=True):
     """Whether `?ticket=` is accepted in place of the token."""
     programs: ProgramRight | None = None
     """The right that a program with a token of its own needs; None refuses it."""
+    phones: bool = False
+    """Whether a paired phone may use it. A phone reads and edits thoughts and takes
+    part in circles; it adds no device, member or token, and gets no export."""
     is_idempotent: bool = False
     """Whether a request with an `Idempotency-Key` is carried out only once. Others run
     in parts, or do something new each time."""
@@ -86,6 +89,7 @@ def route(
     needs_token: bool = True,
     takes_ticket: bool = False,
     programs: ProgramRight | None = None,
+    phones: bool = False,
     is_idempotent: bool = False,
 ) -> Callable[[Handler], Route]:
     """Make a handler the route for `request`, which is a method and a path.
@@ -104,11 +108,12 @@ def route(
             handler,
             kinds.get("query", TicketQuery if takes_ticket else NoQuery),
             answers,
-            kinds.get("body", stream),
-            needs_token,
-            takes_ticket,
-            programs,
-            is_idempotent,
+            body=kinds.get("body", stream),
+            needs_token=needs_token,
+            takes_ticket=takes_ticket,
+            programs=programs,
+            phones=phones,
+            is_idempotent=is_idempotent,
         )
 
     return declare
@@ -284,7 +289,9 @@ def _check_access(
             headers={hdrs.CONNECTION: "close"},
         )
     prove(request.transport)
-    check_phone(holder, route.method, route.path)
+    if isinstance(holder, Phone) and not route.phones:
+        message = "A phone may not do this. Do it on your computer."
+        raise NotGrantedError(message)
     return holder
 
 

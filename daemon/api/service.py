@@ -16,8 +16,8 @@ from crdt.read_model.graph_snapshot import GraphSnapshot
 from crdt.store.database import DATABASE_NAME
 from crdt.store.key_sources import KeySource
 from daemon.access.access import Access
-from daemon.api.phones.companions import Companions
 from daemon.api.streaming import Turns
+from daemon.attachments.attachments import Attachments
 from daemon.circles.consensus.vector_checks import CheckStatus
 from daemon.circles.members.circles import Circles
 from daemon.circles.publishing.bridge import Bridge
@@ -26,10 +26,7 @@ from daemon.circles.publishing.publishing import Publishing
 from daemon.circles.publishing.thoughts import Thoughts
 from daemon.devices.mesh import Mesh
 from daemon.devices.overview import Overview
-from daemon.files.attachments import Attachments
 from daemon.first_run.first_run import FirstRun
-from daemon.folders.folders import Folders
-from daemon.folders.handover import Handover
 from daemon.live.bodies import LiveBodies
 from daemon.meaning.land import Land
 from daemon.meaning.meaning import Meaning
@@ -42,8 +39,11 @@ from daemon.owner.event_log import EventLog
 from daemon.owner.owner import Owner
 from daemon.pairing.joining_home import HomeJoiner
 from daemon.pairing.pairing import Pairing
+from daemon.phones.server import PhoneServer
+from daemon.shared_folders.handover import Handover
+from daemon.shared_folders.shared_folders import SharedFolders
 from daemon.shown_numbers import ShownNumbers
-from daemon.text_links.text_links import TextLinks
+from daemon.wikilinks.wikilinks import Wikilinks
 from transport.rate_limit import TokenBucket
 
 Result = TypeVar("Result")
@@ -81,7 +81,7 @@ class Peering(msgspec.Struct, frozen=True):
     overview: Overview
     pairing: Pairing
     joiner: HomeJoiner
-    folders: Folders
+    folders: SharedFolders
     handover: Handover
 
 
@@ -106,9 +106,9 @@ class Service(ServedHome, kw_only=True):
     """Returns how many contributions of a circle are checked."""
     events: EventLog
     peering: Peering
-    phones: Companions
+    phones: PhoneServer
     notes_folders: NotesFolders
-    text_links: TextLinks
+    wikilinks: Wikilinks
     openapi: Callable[[], bytes]
     """Returns the OpenAPI document; the first call generates it."""
     started_ms: int

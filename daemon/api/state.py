@@ -127,7 +127,7 @@ async def get_health(call: Call) -> web.Response:
     return json_response(Health("serving"))
 
 
-@route("GET /v1/status", "Get the state of this device", {200: Status})
+@route("GET /v1/status", "Get the state of this device", {200: Status}, phones=True)
 async def get_status(call: Call) -> web.Response:
     """Return the state of this device."""
     service = call.service
@@ -161,7 +161,7 @@ async def get_status(call: Call) -> web.Response:
             relay=_relay_status(service.devices.relays()),
             after_upgrade=[
                 *service.devices.steps_after_upgrade([c.name for c in circles]),
-                *service.text_links.upgrade.advice,
+                *service.wikilinks.upgrade.advice,
                 *await trash_notice(service),
             ],
             pending_erasures=await service.read(lambda r: r.pending_erasures()),
@@ -249,6 +249,7 @@ async def get_metrics(call: Call) -> web.Response:
     {200: "text/event-stream"},
     takes_ticket=True,
     programs="read",
+    phones=True,
 )
 async def get_events(call: Call) -> web.StreamResponse:
     """Stream events as they happen, until the client disconnects."""

@@ -12,8 +12,8 @@ from typing import IO, Final
 from crdt.errors import InvalidError
 from crdt.graph.records import Metadata
 from crdt.ids import has_control_characters
+from daemon.attachments.described import FILE_FIELD
 from daemon.client import Client
-from daemon.files.described import FILE_FIELD
 from daemon.interchange.ignore_rules import IGNORE_FILE
 from daemon.interchange.markdown import reader
 from daemon.interchange.markdown.graph_file import GRAPH_FILE, MAX_GRAPH_FILE_BYTES

@@ -5,10 +5,10 @@ from typing import Final
 
 from crdt.ids import DeviceId
 from daemon.clocks import Clocks
+from daemon.connections.connections import Connections
+from daemon.connections.outer_address import OuterAddress
 from daemon.devices.relays import relay_address
 from daemon.devices.space_view import SpaceView
-from daemon.links.links import Links
-from daemon.links.outer_address import OuterAddress
 from transport.addresses import Address
 from transport.dialing.address_book import AddressBook, AddressOrigin
 from transport.discovery.discovery import Discovery, PeerFound
@@ -22,13 +22,13 @@ _ANNOUNCE_MS: Final = 24 * 60 * 60 * 1000
 """Peers forget addresses after a month, and a link may last longer."""
 
 
-class Whereabouts:
+class DeviceAddresses:
     """Keeps the address book, and passes addresses on to the links."""
 
     def __init__(
         self,
         view: SpaceView,
-        links: Links,
+        links: Connections,
         book: AddressBook,
         clocks: Clocks,
         *,

@@ -30,7 +30,7 @@ from crdt.roster.roster import Roster
 from crdt.roster.statement import Statement, decode_statement, statement_hash
 from crdt.roster.statement_kinds import Enrol
 from daemon.clocks import Clocks
-from daemon.links.shown_statements import (
+from daemon.connections.shown_statements import (
     COMPLAINT,
     MAX_HASHES,
     Heads,

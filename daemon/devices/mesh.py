@@ -31,9 +31,15 @@ from crdt.store.settings import (
     write_peer_notes,
 )
 from daemon.clocks import Clocks
+from daemon.connections.answering import attendee_of
+from daemon.connections.calling import ENROL, SIGNAL, Dialler, Reached
+from daemon.connections.connections import Connections
+from daemon.connections.meetings import Meetings
+from daemon.connections.mesh_listener import MeshListener
+from daemon.connections.outer_address import OuterAddress
 from daemon.devices.checkpoint_spool import CheckpointSpool
 from daemon.devices.confirmations import Confirmations
-from daemon.devices.device_addresses import Whereabouts
+from daemon.devices.device_addresses import DeviceAddresses
 from daemon.devices.forwarding import SignalForwarder
 from daemon.devices.introduction import Introductions
 from daemon.devices.relay_scrub import RelayScrub
@@ -42,12 +48,6 @@ from daemon.devices.roster_upkeep import provide_keys, state_splits
 from daemon.devices.sessions import Sessions
 from daemon.devices.space_view import SpaceView, read_start_state
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
-from daemon.links.answering import attendee_of
-from daemon.links.calling import ENROL, SIGNAL, Dialler, Reached
-from daemon.links.links import Links
-from daemon.links.meetings import Meetings
-from daemon.links.mesh_listener import MeshListener
-from daemon.links.outer_address import OuterAddress
 from daemon.owner.owner import Owner
 from daemon.version import VERSION
 from transport.addresses import Address, parse_address
@@ -99,9 +99,9 @@ class Mesh(RunningPart):
 
     view: SpaceView
     switchboard: Switchboard
-    links: Links
+    links: Connections
     meetings: Meetings
-    whereabouts: Whereabouts
+    device_addresses: DeviceAddresses
     confirmations: Confirmations
     scrub: RelayScrub
 
@@ -146,7 +146,7 @@ class Mesh(RunningPart):
         parts.push_async_callback(self._save)
         for part in (self._tasks, self.switchboard, self.links, self.meetings):
             await parts.enter_async_context(part)
-        watching = self.whereabouts.watch_network(self._sessions.retry_storing)
+        watching = self.device_addresses.watch_network(self._sessions.retry_storing)
         await run_with(
             parts,
             self._keep_saving(),
@@ -177,14 +177,14 @@ class Mesh(RunningPart):
             self.roster_changed,
             deps.clocks,
         )
-        self.links = Links(
+        self.links = Connections(
             DialPolicy(deps.identity.device, deps.clocks.dice, self.view.is_relay),
             self._call,
             self.switchboard.accept,
             self._converse,
             now_ms=deps.clocks.steady_ms,
         )
-        self.whereabouts = Whereabouts(
+        self.device_addresses = DeviceAddresses(
             self.view,
             self.links,
             book,
@@ -290,7 +290,7 @@ class Mesh(RunningPart):
         """
         address = parse_address(text)
         for device in self.view.other_devices - self.links.linked:
-            self.whereabouts.learn(device, (address,))
+            self.device_addresses.learn(device, (address,))
         self.links.sync_now()
         return str(address)
 
@@ -339,7 +339,7 @@ class Mesh(RunningPart):
     def addresses(self, peer: DeviceId) -> Sequence[Address]:
         """Return where a device may be reached directly; none if only TURN may."""
         is_hidden = self._deps.servers.is_relay_only
-        return () if is_hidden else self.whereabouts.known(peer)
+        return () if is_hidden else self.device_addresses.known(peer)
 
     def break_off(self, peer: DeviceId) -> None:
         """End the session with a device that breaks the rules about files."""
@@ -355,7 +355,7 @@ class Mesh(RunningPart):
             each.network_changed()
 
     def _announce(self) -> None:
-        self.broadcast(self.whereabouts.announcement())
+        self.broadcast(self.device_addresses.announcement())
         self._check_now()
 
     def _check_now(self) -> None:
@@ -416,7 +416,7 @@ class Mesh(RunningPart):
         """Keep links to the members of the space, and end those to removed devices."""
         # A running session first tells a removed device that it was removed.
         self.links.set_wanted(self.view.others | self._sessions.peers)
-        self.whereabouts.follow_roster()
+        self.device_addresses.follow_roster()
         self.meetings.attend(self.relays.meetings() if self.view.others else {})
         self._check_now()
         if self.view.other_devices:
@@ -438,7 +438,7 @@ class Mesh(RunningPart):
             self.meetings.hurry()
             return
         self._sessions.send(ProgramVersion(VERSION), peer)
-        self._sessions.send(self.whereabouts.announcement(), peer)
+        self._sessions.send(self.device_addresses.announcement(), peer)
         for each in self._listeners:
             each.greeted(peer)
             for frame in each.greeting():
@@ -452,7 +452,7 @@ class Mesh(RunningPart):
             self.view.record(peer).version = frame.version
         match frame:
             case Addresses():
-                self.whereabouts.receive(peer, frame)
+                self.device_addresses.receive(peer, frame)
             case Confirmed() | KeepsConfirmations():
                 self.confirmations.receive(peer, frame)
             case Forward():
@@ -504,8 +504,8 @@ class Mesh(RunningPart):
 
     async def _save(self) -> None:
         """Store what peers acknowledged, and their addresses."""
-        self.whereabouts.note_reached()
-        unsaved, book = set(self._sessions.unsaved), self.whereabouts.book
+        self.device_addresses.note_reached()
+        unsaved, book = set(self._sessions.unsaved), self.device_addresses.book
         vectors = {peer: dict(self.view.record(peer).vector) for peer in unsaved}
         self._sessions.unsaved.clear()
         now_ms = self._deps.clocks.wall_ms()

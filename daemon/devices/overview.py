@@ -141,7 +141,7 @@ class Overview(msgspec.Struct, frozen=True):
         found = []
         for member in self._others():
             link = self.mesh.links.link(member.device)
-            known = self.mesh.whereabouts.known(member.device)
+            known = self.mesh.device_addresses.known(member.device)
             found.append(
                 PeerReport(
                     device=member.device,
@@ -259,8 +259,8 @@ class Overview(msgspec.Struct, frozen=True):
         mesh, members = self.mesh, self.mesh.view.holding.roster.members
         relays = mesh.view.others - mesh.view.other_devices
         lost = () if relays & mesh.links.linked else relays
-        there, here = mesh.whereabouts.outer_of(peer), mesh.outer.state
-        known = [each.ip for each in mesh.whereabouts.known(peer)]
+        there, here = mesh.device_addresses.outer_of(peer), mesh.outer.state
+        known = [each.ip for each in mesh.device_addresses.known(peer)]
         return Surroundings(
             lost_relay=min(
                 (mesh.view.name(members[each]) for each in lost), default=None

@@ -12,7 +12,7 @@ import msgspec
 
 from crdt.errors import PeerError, RefusedError
 from crdt.ids import MAX_KEY_BYTES, DeviceId, NodeKey, check_key
-from daemon.links.mesh_listener import MeshListener
+from daemon.connections.mesh_listener import MeshListener
 from daemon.live.bodies import LiveBodies
 from transport.space_sync.frames import MAX_PRESENCE_BYTES, Presence, SideFrame
 

@@ -27,10 +27,10 @@ from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Member, Role
 from crdt.roster.statement import Applicant
 from daemon.clocks import Clocks
+from daemon.connections.calling import Reached
 from daemon.devices.roster_upkeep import remove_device, rename_device
 from daemon.devices.sync_port import STATEMENTS_AT_ONCE
 from daemon.home.upgrade import check_enrolled
-from daemon.links.calling import Reached
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.statements import ask_statements
 from transport.dialing.reasons import FIXES, FailedDial, FailureCause, RelayFailure

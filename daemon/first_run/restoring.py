@@ -30,9 +30,9 @@ from crdt.store.settings import (
     read_schedule,
     write_schedule,
 )
-from daemon.files.described import described_file, hash_of
-from daemon.files.file_store import FileStore, disk_errors
-from daemon.files.sealed_file import verified_chunks
+from daemon.attachments.described import described_file, hash_of
+from daemon.attachments.file_store import FileStore, disk_errors
+from daemon.attachments.sealed_file import verified_chunks
 from daemon.home import setup
 from daemon.home.backup_archive import BackupArchive, open_archive
 from daemon.home.home import BACKUP_NAME, FILES_NAME, locked, make_private

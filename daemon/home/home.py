@@ -1,7 +1,7 @@
 """The home: the folder that holds everything of one device. Its files and its lock.
 
 store.db, -wal, -shm   the encrypted store        crdt.store.database
-files                  attachments, sealed       daemon.files
+files                  attachments, sealed       daemon.attachments
 streams-N.archive      old histories, sealed      crdt.read_model.stream_archive
 store.check, store.mark, store-key.json, store.key
                        open and guard the store   crdt.store

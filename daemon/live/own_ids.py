@@ -1,7 +1,7 @@
 """The client ids that an editor knows, where they differ from the stored ones.
 
-Rule: an editor never gets the same letters under both an id and its stand-in
-(`crdt.yjs.stand_ins`), for it would show them twice.
+Rule: an editor never gets the same letters under both an id and its alias
+(`crdt.yjs.client_aliases`), for it would show them twice.
 """
 
 from collections.abc import Collection, Iterable
@@ -9,9 +9,9 @@ from typing import Final, TypeAlias
 
 from crdt.errors import MalformedError
 from crdt.ids import FIRST_DERIVED_CLIENT
-from crdt.yjs.stand_ins import (
+from crdt.yjs.client_aliases import (
+    alias,
     large_clients,
-    stand_in,
     translated_state,
     translated_update,
 )
@@ -25,18 +25,18 @@ class OwnIds:
     """Translates the messages of one editor."""
 
     def __init__(self, clients: Iterable[int] = ()) -> None:
-        self.stand_ins: dict[int, int] = {}
+        self.aliases: dict[int, int] = {}
         """By the id that the editor knows."""
         self.originals: dict[int, int] = {}
-        """The same, by stand-in."""
+        """The same, by alias."""
         self._has_asked = False
         self.add(clients)
 
     def add(self, clients: Iterable[int]) -> None:
-        """Let the editor know these ids instead of their stand-ins."""
+        """Let the editor know these ids instead of their aliases."""
         for client in clients:
-            self.stand_ins[client] = stand_in(client)
-            self.originals[stand_in(client)] = client
+            self.aliases[client] = alias(client)
+            self.originals[alias(client)] = client
 
     def asks_with(self, held: Collection[int]) -> bool:
         """Note the ids in its state vector; False if it holds letters twice."""
@@ -44,7 +44,7 @@ class OwnIds:
         for each in self.originals.keys() & held:
             if self.originals[each] in held:
                 return False
-            del self.stand_ins[self.originals.pop(each)]
+            del self.aliases[self.originals.pop(each)]
         return True
 
     def can_get(self, update: bytes) -> bool:
@@ -58,10 +58,10 @@ class OwnIds:
         )
 
     def to_store(self, message: SyncMessage) -> SyncMessage:
-        """Return a message of the editor with stand-ins, or raise `MalformedError`."""
-        if len(self.stand_ins) > MAX_OWN_IDS:
+        """Return a message of the editor with aliases, or raise `MalformedError`."""
+        if len(self.aliases) > MAX_OWN_IDS:
             raise MalformedError("message: more client ids than allowed")
-        return _translated(message, self.stand_ins)
+        return _translated(message, self.aliases)
 
     def to_editor(self, message: SyncMessage) -> SyncMessage:
         """Return a message of the store with the ids that the editor knows."""
@@ -69,7 +69,7 @@ class OwnIds:
 
 
 def clients_in(message: SyncMessage) -> set[int]:
-    """Return the reserved ids and the stand-ins that a message names."""
+    """Return the reserved ids and the aliases that a message names."""
     if isinstance(message, StateVector):
         return large_clients(message.encoded)
     return large_clients(message.update)

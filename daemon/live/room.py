@@ -11,7 +11,7 @@ Rules of this file:
 4. Some keyboards give a pictograph in two halves. Yjs sends U+FFFD for each half, but
    the whole once it has both. So an edit with this sign waits, and the client is asked
    again what it has.
-5. An editor with a reserved client id is stored under a stand-in. If that puts letters
+5. An editor with a reserved client id is stored under an alias. If that puts letters
    into another order than the editor shows, the editor is told to reload.
 """
 
@@ -33,7 +33,7 @@ from crdt.errors import (
 from crdt.graph.commands import EditBody
 from crdt.ids import FIRST_DERIVED_CLIENT, NodeKey
 from crdt.replica.commands.outcome import Outcome
-from crdt.yjs.stand_ins import large_clients, reads_alike, stand_in
+from crdt.yjs.client_aliases import alias, large_clients, reads_alike
 from crdt.yjs.update import EMPTY_UPDATE
 from daemon.faults import places
 from daemon.live.aliases import hide_clients
@@ -127,9 +127,9 @@ class Room:
     _waiting_bytes: int = 0
     _halves: dict[Editor, _Half] = field(default_factory=dict)
     _stored_ids: set[int] = field(default_factory=set)
-    """Reserved client ids and stand-ins that the body is known to have."""
+    """Reserved client ids and aliases that the body is known to have."""
     _shared_ids: set[int] = field(default_factory=set)
-    """Ids of editors that all clients get instead of the stand-ins: tabs of a browser
+    """Ids of editors that all clients get instead of the aliases: tabs of a browser
     also give their letters to each other directly."""
     _compare_at_ms: int | None = None
     _arrived: asyncio.Event = field(default_factory=asyncio.Event)
@@ -253,14 +253,14 @@ class Room:
         named = clients_in(message)
         own = {each for each in named if each >= FIRST_DERIVED_CLIENT}
         own -= self._stored_ids
-        own -= editor.ids.stand_ins.keys()
+        own -= editor.ids.aliases.keys()
         if own:
             if (found := await self._missing(editor, _NOTHING)) is None:
                 return False
             self._stored_ids |= large_clients(found[1])
             own -= self._stored_ids
             editor.ids.add(own)
-            new = {each for each in own if stand_in(each) not in self._stored_ids}
+            new = {each for each in own if alias(each) not in self._stored_ids}
             self._shared_ids |= new
             for each in self.editors:
                 each.ids.add(new)

@@ -29,7 +29,7 @@ from crdt.graph.scope import NodeScope
 from crdt.read_model.meaning.embeddings import StoredModel
 from crdt.read_model.meaning.passages import Passage
 from crdt.read_model.meaning.ranking import VectorQuery
-from crdt.read_model.meaning.vector_search import MeantNode, VectorSearch
+from crdt.read_model.meaning.vector_search import SimilarNode, VectorSearch
 from crdt.replica.results import Committed
 from daemon.meaning.embedding_queue import PROGRESS, EmbeddingQueue
 from daemon.owner.owner import Owner
@@ -233,7 +233,7 @@ class Meaning(RunningPart):
 
     async def find(
         self, question: EmbeddedQuestion, limit: int, *scopes: NodeScope
-    ) -> list[MeantNode]:
+    ) -> list[SimilarNode]:
         """Return the nodes of which the label or a passage is nearest, best first.
 
         They are in each of the scopes.
@@ -242,7 +242,7 @@ class Meaning(RunningPart):
         return await self.read(lambda reader: reader.find(query, limit))
 
     async def passages(
-        self, question: EmbeddedQuestion, found: Sequence[MeantNode]
+        self, question: EmbeddedQuestion, found: Sequence[SimilarNode]
     ) -> dict[str, Passage]:
         """Return the passages by which nodes were found, by the keys of the nodes."""
         keys = {each.passage: each.node.key for each in found if each.passage}

@@ -129,8 +129,10 @@ class NotesDisk:
             found = os.lstat(f"{self._root}/{path}")
         except OSError:
             return None
-        is_meant = stat.S_ISREG(found.st_mode) and (not mark or _is_marked(found, mark))
-        return found.st_mode & PERMISSIONS if is_meant else None
+        is_same_file = stat.S_ISREG(found.st_mode) and (
+            not mark or _is_marked(found, mark)
+        )
+        return found.st_mode & PERMISSIONS if is_same_file else None
 
     def set_mode(self, path: str, mark: FileMark, mode: int) -> None:
         """Give the marked file a mode, or raise `NoteChangedError`."""
@@ -154,9 +156,9 @@ class NotesDisk:
         with folder_faults():
             for path, entry in files_below(self._root, passed, self.ignore.rules):
                 self._advance()
-                if (meant := foreign_files.stands_for(path)) is not None:
-                    if not self.ignore.rules.ignores(meant):
-                        passed[meant] = foreign_files.PLACEHOLDER
+                if (original := foreign_files.stands_for(path)) is not None:
+                    if not self.ignore.rules.ignores(original):
+                        passed[original] = foreign_files.PLACEHOLDER
                 elif entry.name.startswith("."):
                     continue
                 elif is_wanted(path):

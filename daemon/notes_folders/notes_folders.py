@@ -24,8 +24,8 @@ from crdt.store.sources.notes_folders import (
     read_notes_folders,
     write_notes_folder,
 )
+from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.clocks import Clocks
-from daemon.files.in_threads import AttachmentsInThreads
 from daemon.notes_folders.report import NotesFolderReport, report_of, scan_report
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.scan_report import ScanReport

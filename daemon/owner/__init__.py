@@ -1,4 +1,4 @@
 """Runs the thread that owns the graph's replica, and all work on it.
 
-Other rooms give the owner work and wait for it. Read first: `owner`, then `upkeep`.
+Other packages give the owner work and wait for it. Read first: `owner`, then `upkeep`.
 """

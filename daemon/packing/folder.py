@@ -209,12 +209,12 @@ def find_notes(folder: Path) -> Notes:
                 state = os.lstat(f"{place}/{name}")
             except FileNotFoundError:
                 continue  # it was just removed
-            meant = foreign_files.stands_for(name)
+            original = foreign_files.stands_for(name)
             is_foreign = not is_export and foreign_files.is_foreign(
                 (inner / name).as_posix()
             )
-            if meant is not None and not os.path.lexists(f"{place}/{meant}"):
-                others.append((inner / meant, 0))  # as an unreadable one
+            if original is not None and not os.path.lexists(f"{place}/{original}"):
+                others.append((inner / original, 0))  # as an unreadable one
             elif name.startswith(".") or is_foreign or not stat.S_ISREG(state.st_mode):
                 notes.left_out += 1
             elif name.lower().endswith(NOTE):
@@ -236,10 +236,10 @@ def _walk(
         shown = [name for name in folders if not name.startswith(".")]
         folders[:] = sorted(e for e in shown if not rules.ignores_folder(start + e))
         files = [name for name in names if start + name != IGNORE_FILE]
-        meant = {
+        original = {
             name: start + (foreign_files.stands_for(name) or name) for name in files
         }
-        kept = sorted(name for name in files if not rules.ignores(meant[name]))
+        kept = sorted(name for name in files if not rules.ignores(original[name]))
         notes.ignored += len(shown) - len(folders) + len(files) - len(kept)
         yield place, inner, kept
 

@@ -20,7 +20,7 @@ from crdt.vectors import EMPTY_CHAIN
 from daemon.home.upgrade import check_enrolled
 from daemon.owner.owner import Owner
 from daemon.version import VERSION
-from transport.pairing.messages import DeviceGift, Newcomer, Proposal
+from transport.pairing.messages import DeviceProvisioning, Newcomer, Proposal
 
 
 class RosterAdmission(msgspec.Struct, frozen=True):
@@ -48,15 +48,17 @@ class RosterAdmission(msgspec.Struct, frozen=True):
             version=VERSION,
         )
 
-    async def admit(self, newcomer: Newcomer) -> DeviceGift:
+    async def admit(self, newcomer: Newcomer) -> DeviceProvisioning:
         """Add a device durably, and return the keys and statements for it.
 
         Raises `ConflictError` if the rules of the roster forbid it, `ForgedError` if
         the device has not signed its consent.
         """
-        change, gift = await self.owner.run(lambda each: self._admit(each, newcomer))
+        change, provisioning = await self.owner.run(
+            lambda each: self._admit(each, newcomer)
+        )
         self.tell(change)
-        return gift
+        return provisioning
 
     async def dismiss(self, newcomer: Newcomer) -> None:
         """Remove a device that was added but did not keep its keys."""
@@ -66,7 +68,7 @@ class RosterAdmission(msgspec.Struct, frozen=True):
 
     def _admit(
         self, replica: Replica, newcomer: Newcomer
-    ) -> tuple[RosterChange, DeviceGift]:
+    ) -> tuple[RosterChange, DeviceProvisioning]:
         applicant = Applicant(
             public_key=newcomer.public_key,
             hpke_key=newcomer.hpke_key,
@@ -82,13 +84,13 @@ class RosterAdmission(msgspec.Struct, frozen=True):
         device, version = device_id(newcomer.public_key), newcomer.version
         with suppress(FractalityError):  # the first connection tells it, too
             replica.write_store(lambda store: write_version(store, device, version))
-        gift = DeviceGift(
+        provisioning = DeviceProvisioning(
             person_secret=self.identity.person_secret,
             space_keys=encode_space_keys(replica.keys),
             statements=tuple(replica.statements),
             addresses=tuple(self.addresses()),
         )
-        return change, gift
+        return change, provisioning
 
     def _dismiss(self, replica: Replica, newcomer: Newcomer) -> RosterChange | None:
         device = device_id(newcomer.public_key)

@@ -13,7 +13,7 @@ from typing import Final, TypeAlias
 
 import msgspec
 
-from daemon.links.meetings import Meetings
+from daemon.connections.meetings import Meetings
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError, PostFailure, post
 from transport.dialing.reasons import RelayFailure

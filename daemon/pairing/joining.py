@@ -33,15 +33,9 @@ from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError
 from transport.dialing.reasons import FIXES, RelayFailure
 from transport.pairing.causes import PairingError, too_old
-from transport.pairing.gift import (
-    CheckedGift,
-    check_gift,
-    new_device_identity,
-    newcomer,
-)
 from transport.pairing.joiner import (
     AskInviter,
-    CheckGift,
+    CheckProvisioning,
     Consent,
     Joiner,
     JoinerAction,
@@ -51,6 +45,12 @@ from transport.pairing.joiner import JoinedSpace as Finished
 from transport.pairing.messages import ATTEMPT_BYTES, PairingFault, Proposal
 from transport.pairing.pairing_code import PairingLink
 from transport.pairing.password_agreement import load_spake2
+from transport.pairing.provisioning import (
+    CheckedProvisioning,
+    check_provisioning,
+    new_device_identity,
+    newcomer,
+)
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import RelayAddress, parse_relay_address
 
@@ -59,7 +59,7 @@ FIND_SECONDS: Final = 20.0
 
 PostToInviter: TypeAlias = Callable[[InviterPlace, str, bytes], Awaitable[bytes]]
 """`daemon.pairing.afar.post_to_inviter`."""
-_Expected = TypeVar("_Expected", Consent, CheckGift, Finished)
+_Expected = TypeVar("_Expected", Consent, CheckProvisioning, Finished)
 
 
 class Finder(Protocol):
@@ -91,14 +91,14 @@ class JoiningDevice(msgspec.Struct, frozen=True):
 
     name: str
     randomness: Callable[[int], bytes]
-    keep: Callable[[CheckedGift], Awaitable[None]]
+    keep: Callable[[CheckedProvisioning], Awaitable[None]]
     """Stores the device durably, but does not make it this home's device yet."""
     deps: JoinDeps
 
 
 async def join(
     applicant: JoiningDevice, link: PairingLink, address: TypedPlace | None
-) -> CheckedGift:
+) -> CheckedProvisioning:
     """Join at the first address where an inviter answers.
 
     Raises `PairingError`, `NoInviterError` or `PairingLostError`, each with a text for
@@ -163,8 +163,8 @@ class _Attempt(msgspec.Struct, frozen=True):
     inviter: InviterPlace
     joining: Joiner
 
-    async def finish(self, welcome: bytes) -> CheckedGift:
-        """Carry the protocol out; return the gift once the inviter has confirmed."""
+    async def finish(self, welcome: bytes) -> CheckedProvisioning:
+        """Run the protocol; return the data once the inviter has confirmed."""
         try:
             consent = await self._until(self.joining.receive(welcome), Consent)
             proposal = consent.proposal
@@ -174,9 +174,9 @@ class _Attempt(msgspec.Struct, frozen=True):
                 self.applicant.name,
             )
             introduction = self.joining.introduce(newcomer(proposal, identity, VERSION))
-            given = await self._gift(introduction, proposal)
+            given = await self._provisioning(introduction, proposal)
             try:
-                joined = check_gift(given.gift, proposal, identity)
+                joined = check_provisioning(given.provisioning, proposal, identity)
                 if isinstance(self.inviter, Address) and self.inviter.is_outer:
                     # The inviter need not know that its port is forwarded.
                     known = dict.fromkeys((*joined.addresses, str(self.inviter)))
@@ -191,7 +191,9 @@ class _Attempt(msgspec.Struct, frozen=True):
             raise PairingLostError(f"{error} {_AGAIN}") from None
         return joined
 
-    async def _gift(self, introduction: AskInviter, proposal: Proposal) -> CheckGift:
+    async def _provisioning(
+        self, introduction: AskInviter, proposal: Proposal
+    ) -> CheckProvisioning:
         """Return the answer to the introduction.
 
         The release 52c76a9 names no version, and drops an introduction of today. It
@@ -207,7 +209,7 @@ class _Attempt(msgspec.Struct, frozen=True):
                 f"{too_old(proposal.device_name)} Nothing was kept on this device."
             )
             raise ConflictError(message) from None
-        return await self._until(self.joining.receive(answer), CheckGift)
+        return await self._until(self.joining.receive(answer), CheckProvisioning)
 
     async def _until(self, action: JoinerAction, kind: type[_Expected]) -> _Expected:
         """Exchange messages until the joiner returns `kind`; raise if it fails."""

@@ -46,8 +46,8 @@ from daemon.home.upgrade import upgrade_home
 from daemon.owner.owner import Owner
 from daemon.pairing.afar import TypedPlace
 from daemon.pairing.joining import JoinDeps, JoiningDevice, join
-from transport.pairing.gift import CheckedGift
 from transport.pairing.pairing_code import PairingLink
+from transport.pairing.provisioning import CheckedProvisioning
 
 Found = TypeVar("Found")
 
@@ -64,7 +64,7 @@ class JoinResult(msgspec.Struct, frozen=True):
     key_source: KeySource
 
 
-def join_result(joined: CheckedGift, key_source: KeySource) -> JoinResult:
+def join_result(joined: CheckedProvisioning, key_source: KeySource) -> JoinResult:
     """Return the report on a device that joined."""
     identity = joined.identity
     return JoinResult(
@@ -78,7 +78,9 @@ def join_result(joined: CheckedGift, key_source: KeySource) -> JoinResult:
     )
 
 
-def new_device_of(joined: CheckedGift, former: FormerStore | None = None) -> NewDevice:
+def new_device_of(
+    joined: CheckedProvisioning, former: FormerStore | None = None
+) -> NewDevice:
     """Return what the store of a device that joined begins with.
 
     `former` is the store of this home if it joins anew. Raises `ConflictError` if that
@@ -155,7 +157,7 @@ async def join_home(
             key = new_home_key(home, key_source, ask_passphrase, environment)
         with unfinished_folder(home) as folder:
 
-            async def keep(joined: CheckedGift) -> None:
+            async def keep(joined: CheckedProvisioning) -> None:
                 made = new_device_of(joined, former)
                 write_device(folder, key.key, made, _wall_ms())
 
@@ -189,7 +191,7 @@ class HomeJoiner(msgspec.Struct):
         name: str,
         *,
         is_again: bool = False,
-    ) -> CheckedGift:
+    ) -> CheckedProvisioning:
         """Join with a new device of this name.
 
         `is_again` says that a device of the same person joins anew, and keeps what it
@@ -204,7 +206,7 @@ class HomeJoiner(msgspec.Struct):
             former = await self.owner.run(prepare)
             with unfinished_folder(self.home) as folder:
 
-                async def keep(joined: CheckedGift) -> None:
+                async def keep(joined: CheckedProvisioning) -> None:
                     made = new_device_of(joined, former)
                     await asyncio.to_thread(
                         write_device, folder, self.key.key, made, self.wall_ms()

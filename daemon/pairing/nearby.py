@@ -2,7 +2,7 @@
 
 from collections.abc import AsyncIterator, Sequence
 
-from daemon.links.outer_address import OuterAddress
+from daemon.connections.outer_address import OuterAddress
 from daemon.pairing.joining import JoinDeps
 from transport.addresses import Address
 from transport.discovery.causes import MulticastError

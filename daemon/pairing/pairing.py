@@ -34,7 +34,12 @@ from transport.pairing.inviter import (
     RemoveNewcomer,
     Reply,
 )
-from transport.pairing.messages import DeviceGift, Newcomer, PairingFault, Proposal
+from transport.pairing.messages import (
+    DeviceProvisioning,
+    Newcomer,
+    PairingFault,
+    Proposal,
+)
 from transport.pairing.pairing_code import (
     CODE_RANDOMNESS_BYTES,
     PairingCode,
@@ -59,7 +64,7 @@ class DeviceAdmission(Protocol):
     async def proposal(self) -> Proposal:
         """Return the space and the person that a device would join."""
 
-    async def admit(self, newcomer: Newcomer) -> DeviceGift:
+    async def admit(self, newcomer: Newcomer) -> DeviceProvisioning:
         """Add a device durably, and return the keys and statements for it.
 
         Raises `RefusedError` if it cannot be added.
@@ -248,7 +253,7 @@ class Pairing:
         self, invitation: DeviceInvitation, newcomer: Newcomer
     ) -> bytes:
         try:
-            gift = await self._admission.admit(newcomer)
+            provisioning = await self._admission.admit(newcomer)
         except RefusedError:
             return invitation.rejected(PairingFault.CLASH)
         except FractalityError as error:
@@ -257,7 +262,7 @@ class Pairing:
         except Exception as error:  # noqa: BLE001  # the joiner must be told either way
             logger.error("a device could not be added: %s", places(error))  # noqa: TRY400  # no content
             return invitation.rejected(PairingFault.FAILED)
-        return invitation.admitted(gift, self._monotonic_ms())
+        return invitation.admitted(provisioning, self._monotonic_ms())
 
     def _changed_state(self) -> None:
         """Wake watchers, and stop announcing an invitation that has ended."""

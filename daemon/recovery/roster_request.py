@@ -29,7 +29,7 @@ from crdt.keys.crypto import (
 from crdt.keys.identity import Enrolment, Identity, verify_enrolment
 from crdt.roster.roster import Roster
 from crdt.roster.statement import Statement, read_statement
-from daemon.links.shown_statements import (
+from daemon.connections.shown_statements import (
     COMPLAINT,
     MAX_HASHES,
     Heads,

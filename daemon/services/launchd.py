@@ -1,4 +1,4 @@
-"""The service on macOS: an agent of launchd, which runs the `keeper`.
+"""The service on macOS: an agent of launchd, which runs the `supervisor`.
 
 Specification: launchd.plist(5), launchctl(1).
 """
@@ -14,7 +14,6 @@ from typing import Final, Self
 
 import msgspec
 
-from daemon.services.keeper import LOG_NAME, kept_state, start_keeper, stop_keeper
 from daemon.services.manager import (
     ServiceError,
     ServiceState,
@@ -23,6 +22,12 @@ from daemon.services.manager import (
     read_file,
     wait_until,
     write_file,
+)
+from daemon.services.supervisor import (
+    LOG_NAME,
+    start_supervisor,
+    stop_supervisor,
+    supervisor_state,
 )
 from fractality_client import platform
 
@@ -78,7 +83,7 @@ class Launchd(msgspec.Struct, frozen=True):
             "Label": LABEL,
             "ProgramArguments": self._command("service", "run"),
             "RunAtLoad": True,
-            "KeepAlive": {"Crashed": True},  # the keeper decides about the daemon
+            "KeepAlive": {"Crashed": True},  # the supervisor decides about the daemon
             "ExitTimeOut": 20,
             "ProcessType": "Interactive",  # others are throttled, but a person waits
             "StandardErrorPath": self.log,
@@ -102,10 +107,10 @@ class Launchd(msgspec.Struct, frozen=True):
         self.stop()
         call(self.launchctl, "enable", f"{self._domain}/{LABEL}")
         bootstrap = ("bootstrap", self._domain, self.place)
-        start_keeper(self.home, lambda: call(self.launchctl, *bootstrap))
+        start_supervisor(self.home, lambda: call(self.launchctl, *bootstrap))
 
     def stop(self) -> None:
-        stop_keeper(self.home)
+        stop_supervisor(self.home)
         if self._is_loaded():
             call(self.launchctl, "bootout", f"{self._domain}/{LABEL}")
         # It may return before launchd has let go; a bootstrap would fail then.
@@ -115,7 +120,7 @@ class Launchd(msgspec.Struct, frozen=True):
     def state(self) -> ServiceState:
         switches = call(self.launchctl, "print-disabled", self._domain)
         is_off = re.search(rf'"{re.escape(LABEL)}" => (disabled|true)', switches)
-        return kept_state(self.home, starts_itself=not is_off)
+        return supervisor_state(self.home, starts_itself=not is_off)
 
     def set_menu_entry(self, *, is_there: bool) -> None:
         contents = self.own_folder / "Applications" / "Fractality.app" / "Contents"

@@ -1,4 +1,4 @@
-"""The service on Windows: the person's login starts the `keeper`, without a window.
+"""The service on Windows: the person's login starts the `supervisor`, without a window.
 
 A service of Windows would need an administrator, and would not have the person's
 credential store. Specification: Microsoft, "Run and RunOnce Registry Keys".
@@ -13,8 +13,13 @@ from typing import Final, Protocol, Self
 
 import msgspec
 
-from daemon.services.keeper import LOG_NAME, kept_state, start_keeper, stop_keeper
 from daemon.services.manager import ServiceError, ServiceState, check_program
+from daemon.services.supervisor import (
+    LOG_NAME,
+    start_supervisor,
+    stop_supervisor,
+    supervisor_state,
+)
 
 _NAME: Final = "Fractality"
 _RUN: Final = r"Software\Microsoft\Windows\CurrentVersion\Run"
@@ -92,15 +97,17 @@ class LoginStart(msgspec.Struct, frozen=True):
             for name, value in os.environ.items()
             if not name.startswith("FRACTALITY_")
         }
-        start_keeper(self.home, lambda: self.shell.launch(self.read() or "", variables))
+        start_supervisor(
+            self.home, lambda: self.shell.launch(self.read() or "", variables)
+        )
 
     def stop(self) -> None:
-        stop_keeper(self.home)
+        stop_supervisor(self.home)
 
     def state(self) -> ServiceState:
         switch = self.shell.read_value(_APPROVED, _NAME)
         is_off = isinstance(switch, bytes) and int.from_bytes(switch[:1]) % 2 == 1
-        return kept_state(self.home, starts_itself=not is_off)
+        return supervisor_state(self.home, starts_itself=not is_off)
 
     def set_menu_entry(self, *, is_there: bool) -> None:
         file = self.menu_folder / f"{_NAME}.lnk"

@@ -1,4 +1,4 @@
-"""Tells systemd, or else the `keeper`, the state of this process.
+"""Tells systemd, or else the `supervisor`, the state of this process.
 
 Specification: sd_notify(3), sd_watchdog_enabled(3).
 
@@ -13,10 +13,11 @@ from typing import Final
 READY: Final = "READY=1"
 STOPPING: Final = "STOPPING=1"
 ALIVE: Final = "WATCHDOG=1"
-KEEPER_VARIABLE: Final = "FRACTALITY_NOTIFY_KEEPER"
-KEEPER_MARK: Final = "\x1e"
-"""Stands before a state in the output, which the keeper reads."""
-_KEEPER_SECONDS: Final = 5.0
+SUPERVISOR_VARIABLE: Final = "FRACTALITY_NOTIFY_KEEPER"
+"""Keeps its released name: a running supervisor starts the upgraded daemon."""
+SUPERVISOR_MARK: Final = "\x1e"
+"""Stands before a state in the output, which the supervisor reads."""
+_SUPERVISOR_SECONDS: Final = 5.0
 
 
 def ready() -> tuple[str, str]:
@@ -24,9 +25,9 @@ def ready() -> tuple[str, str]:
     return f"MAINPID={os.getpid()}", READY
 
 
-def has_keeper(environment: Mapping[str, str]) -> bool:
-    """Whether the keeper has started this process."""
-    return KEEPER_VARIABLE in environment
+def has_supervisor(environment: Mapping[str, str]) -> bool:
+    """Whether the supervisor has started this process."""
+    return SUPERVISOR_VARIABLE in environment
 
 
 def status(text: str) -> str:
@@ -41,8 +42,8 @@ def patience(seconds: int) -> str:
 
 def notify(environment: Mapping[str, str], *states: str) -> bool:
     """Tell systemd of `states`; return whether it was told."""
-    if has_keeper(environment):
-        lines = "".join(f"{KEEPER_MARK}{each}\n" for each in states)
+    if has_supervisor(environment):
+        lines = "".join(f"{SUPERVISOR_MARK}{each}\n" for each in states)
         try:
             return os.write(1, lines.encode(errors="replace")) > 0
         except OSError:
@@ -69,8 +70,8 @@ def watchdog_interval(environment: Mapping[str, str], process_id: int) -> float 
 
     It is half of systemd's limit, so that one delay of the event loop does no harm.
     """
-    if has_keeper(environment):
-        return _KEEPER_SECONDS
+    if has_supervisor(environment):
+        return _SUPERVISOR_SECONDS
     microseconds = environment.get("WATCHDOG_USEC", "")
     if environment.get("WATCHDOG_PID", str(process_id)) != str(process_id):
         return None  # meant for the process that started this one
@@ -81,7 +82,7 @@ def watchdog_interval(environment: Mapping[str, str], process_id: int) -> float 
 
 def is_service(environment: Mapping[str, str], descriptor: int) -> bool:
     """Whether a service manager runs this process, whose output is `descriptor`."""
-    return has_keeper(environment) or writes_to_journal(environment, descriptor)
+    return has_supervisor(environment) or writes_to_journal(environment, descriptor)
 
 
 def writes_to_journal(environment: Mapping[str, str], descriptor: int) -> bool:

@@ -141,10 +141,10 @@ class SourceNotes:
         `former` is its last name on this device, as in `mend_links`.
         """
 
-        def is_meant(link: MarkdownLink, found: NodeKey | None) -> bool:
+        def is_match(link: MarkdownLink, found: NodeKey | None) -> bool:
             return found == key or (found is None and is_mixed(link, former, name))
 
-        return self._relinked(key, name, former, is_meant)
+        return self._relinked(key, name, former, is_match)
 
     def mend_links(self, key: NodeKey, name: str, former: str) -> Iterator[Executable]:
         """Yield what changes in the notes that link to one which has another name now.
@@ -153,21 +153,21 @@ class SourceNotes:
         devices gave it names while they were apart, a link may have both at once.
         """
 
-        def is_meant(link: MarkdownLink, found: NodeKey | None) -> bool:
+        def is_match(link: MarkdownLink, found: NodeKey | None) -> bool:
             return found is None and is_mixed(link, former, name)
 
-        return self._relinked(key, name, former, is_meant)
+        return self._relinked(key, name, former, is_match)
 
     def _relinked(
         self,
         key: NodeKey,
         name: str,
         former: str,
-        is_meant: Callable[[MarkdownLink, NodeKey | None], bool],
+        is_match: Callable[[MarkdownLink, NodeKey | None], bool],
     ) -> Iterator[Executable]:
         """Yield what gives links to a note a name.
 
-        `is_meant` tells them by what they say and which note that is.
+        `is_match` tells them by what they say and which note that is.
         """
         names = self._linker.names
         # A link that has lost its note leads to a placeholder by now.
@@ -182,7 +182,7 @@ class SourceNotes:
             scope = scope_of(node)
 
             def is_wanted(link: MarkdownLink, path: str = scope.path) -> bool:
-                return is_meant(link, self._index.resolve(link, path))
+                return is_match(link, self._index.resolve(link, path))
 
             if scope.source == self.source:
                 yield from rewritten(

@@ -1,7 +1,7 @@
 """All that differs between Linux, macOS and Windows, behind one interface.
 
 No other code asks which system it runs on. Each system has a file with the same names.
-The room lies here because the client needs it, too; programs must not use it. Every
+The package lies here because the client needs it, too; programs must not use it. Every
 command imports it, so slow libraries are imported where they are used.
 Read first: `posix`, which says what each name does, then `linux`.
 """

@@ -93,7 +93,7 @@ class Mailbox(RunningPart):
 
     @property
     def connections(self) -> tuple[DatabaseWriter, DatabaseReader]:
-        """A new writer and a new reader, for a room with tables of its own.
+        """A new writer and a new reader, for a package with tables of its own.
 
         Whoever takes them enters them. So nothing there holds up an envelope.
         """

@@ -12,10 +12,10 @@ _STATEMENT_END: Final = ";\n\n"
 async def migrate(
     connection: PostgresConnection,
     schema: str = SCHEMA,
-    room: str = "relay.database",
+    package: str = "relay.database",
     until: int | None = None,
 ) -> None:
-    """Run the migrations of a room that the database lacks, each in one transaction.
+    """Run the migrations of a package that the database lacks, each in one transaction.
 
     The caller is the only one who does. Raises `NewerStoreError` if the database is
     ahead of this program. With `until`, it stops at that version.
@@ -26,7 +26,7 @@ async def migrate(
     await connection.execute(
         f"CREATE TABLE IF NOT EXISTS {done} (version integer PRIMARY KEY)"
     )
-    scripts = migrations(room)
+    scripts = migrations(package)
     version = await connection.fetchval(f"SELECT max(version) FROM {done}") or 0
     if version > max(scripts):
         message = (
@@ -44,9 +44,9 @@ async def migrate(
             await connection.execute(f"INSERT INTO {done} VALUES ($1)", number)
 
 
-def migrations(room: str = "relay.database") -> dict[int, list[str]]:
+def migrations(package: str = "relay.database") -> dict[int, list[str]]:
     """Return the statements of each migration, by the version to which it leads."""
-    folder = resources.files(room) / "migrations"
+    folder = resources.files(package) / "migrations"
     return {
         int(entry.name.partition("_")[0]): entry.read_text().split(_STATEMENT_END)
         for entry in folder.iterdir()

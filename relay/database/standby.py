@@ -93,7 +93,7 @@ class StandbyReader(RunningPart):
         self._age = CopyAge()
         self.answers = 0
         """Of the standby."""
-        self.passed_on = 0
+        self.fallbacks = 0
         """Questions that the primary had to answer."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
@@ -130,7 +130,7 @@ class StandbyReader(RunningPart):
                 if found:
                     self.answers += 1
                     return found
-        self.passed_on += 1
+        self.fallbacks += 1
         return await self._primary.read(read, *arguments)
 
     async def compare(self) -> None:

@@ -1,4 +1,4 @@
-"""Brings devices together that are on at the same time: calls, and passed-on links.
+"""Brings devices together that are on at the same time: calls, and relayed links.
 
 Nothing here is stored, and nothing can be read. Read first: `meetings`, then `passing`.
 """

@@ -4,7 +4,7 @@ Specification: docs/protocol/meeting.md. Rules of this file:
 
 1. A device that does not read holds up nobody: few frames wait for it, then it is out.
 2. A device that was removed from its space is told nothing more, and nothing of it is
-   passed on.
+   relayed.
 3. Who wants to be paired is a stranger. It sees only the inviter, and not for long.
 """
 
@@ -161,7 +161,7 @@ class RelayMeetings:
                     self._pass_on(one, frame)
 
     def _pass_on(self, one: _Attendant, frame: MeetingCall | MeetingReply) -> None:
-        """Give a frame to its receiver; refuse a call that cannot be passed on."""
+        """Give a frame to its receiver; refuse a call that cannot be relayed."""
         other = self._meetings.get(one.seat.meeting, {}).get(DeviceId(frame.peer))
         if other is not None and other.sees(one) and self._allows(one.seat, frame):
             other.tell(replace(frame, peer=one.seat.device))

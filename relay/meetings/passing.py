@@ -54,7 +54,7 @@ class PassedLinks:
         self._counts: Counter[bytes] = Counter()
         """By account, the streams that are expected or run."""
         self._paid_until: dict[bytes, float] = {}
-        """By account, until when the bytes that were passed on use up its rate."""
+        """By account, until when the bytes that were relayed use up its rate."""
 
     @property
     def links(self) -> int:

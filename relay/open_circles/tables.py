@@ -1,4 +1,4 @@
-"""The tables of open circles, as the rest of the room uses them.
+"""The tables of open circles, as the rest of the package uses them.
 
 Everything is durable when a method returns. Each method raises `StoreError` if the
 database does not answer.

@@ -50,7 +50,7 @@ class _PassedVisit(msgspec.Struct, frozen=True, array_like=True, tag=0):
 
 
 class _PassedEnd(msgspec.Struct, frozen=True, array_like=True, tag=1):
-    """Asks a process whether it expects the end of a passed-on link."""
+    """Asks a process whether it expects the end of a relayed link."""
 
     number: bytes
 
@@ -72,7 +72,7 @@ class Dispatcher:
         self._keys = keys
         self._leases = leases
         self._passing = passing
-        self.passed_on = 0
+        self.relayed = 0
         """How many visitors other processes serve through this one."""
 
     async def dispatch(self, visit: GreetedVisit, address: str, serve: Serve) -> None:
@@ -122,7 +122,7 @@ class Dispatcher:
         return False
 
     async def pass_elsewhere(self, number: bytes, socket: MessageSocket) -> None:
-        """Bring the end of a passed-on link to the process that expects it, if any."""
+        """Bring the end of a relayed link to the process that expects it, if any."""
         with suppress(StoreError):
             others, request = await self._leases.others(), _PassedEnd(number)
             await asyncio.gather(*(self._offer(x, request, socket) for x in others))
@@ -175,12 +175,12 @@ class Dispatcher:
         return there if is_taken else None
 
     async def _join(self, visitor: MessageSocket, there: MessageSocket) -> None:
-        self.passed_on += 1
+        self.relayed += 1
         try:
             async with aclosing(there):
                 await join_sockets(visitor, there)
         finally:
-            self.passed_on -= 1
+            self.relayed -= 1
 
 
 def _lease_key(keys: RelayKeys, wish: Visit) -> bytes | None:

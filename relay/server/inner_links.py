@@ -48,7 +48,7 @@ class PacketSocket:
         await self.connection.aclose()
 
 
-def inner_door(keys: RelayKeys) -> str:
+def inner_token(keys: RelayKeys) -> str:
     """Return the end of the path. Who does not know it costs no handshake."""
     return derive(keys.hpke_seed, "door of processes").hex()
 
@@ -57,7 +57,7 @@ async def call_process(keys: RelayKeys, address: str) -> PacketSocket:
     """Return a connection to another process, or raise `OSError`."""
     try:
         async with asyncio.timeout(OPEN_SECONDS):
-            url = f"ws://{address}{INNER_PATH}{inner_door(keys)}"
+            url = f"ws://{address}{INNER_PATH}{inner_token(keys)}"
             socket = await WebSocket.connect_directly(url)
     except RelayError:
         raise ConnectionError from None

@@ -19,8 +19,8 @@ from relay.graphql.serving import PATH, MapView
 from relay.open_circles.anchor_tables import NewAnchor
 from relay.open_circles.open_circles import OpenCircles
 from relay.open_circles.work import measure_queue
+from relay.server.access_control import AccessControl
 from relay.server.map_web import MapForDevices, MapWeb
-from relay.server.reception import Reception
 from relay.server.web import Routes, visitor_address
 from transport.rate_limit import TokenBuckets
 from transport.relay.greeting import RefusalCause
@@ -60,9 +60,13 @@ class OpenWeb:
     """Serves the open circles of a relay."""
 
     def __init__(
-        self, reception: Reception, circles: OpenCircles, *, is_behind_proxy: bool
+        self,
+        access_control: AccessControl,
+        circles: OpenCircles,
+        *,
+        is_behind_proxy: bool,
     ) -> None:
-        self._reception = reception
+        self._access_control = access_control
         self._circles = circles
         self._is_behind_proxy = is_behind_proxy
         self._questions: TokenBuckets[str] = TokenBuckets(
@@ -124,9 +128,9 @@ class OpenWeb:
         members[address] += 1
         try:
             socket, response = await WebSocket.accept(request)
-            member = SharingMember(self._reception, self._circles, address)
+            member = SharingMember(self._access_control, self._circles, address)
             answer = partial(self._answer, member, address)
-            await receive_member(socket, self._reception.keys, answer)
+            await receive_member(socket, self._access_control.keys, answer)
         finally:
             members[address] -= 1
             if not members[address]:
@@ -139,7 +143,7 @@ class OpenWeb:
         """Answer everybody about the map, and pass other requests on."""
         if not isinstance(request, AskCells | AskNodes):
             return await member.answer(request)
-        while not self._questions.take(address, self._reception.steady_ms()):  # noqa: ASYNC110  # tokens come by the clock
+        while not self._questions.take(address, self._access_control.steady_ms()):  # noqa: ASYNC110  # tokens come by the clock
             await asyncio.sleep(1 / QUESTIONS_PER_SECOND)
         try:
             return await self._map.answer(request)
@@ -147,7 +151,7 @@ class OpenWeb:
             return SharingRefused(RefusalCause.BUSY)
 
     def _check_rate(self, request: web.Request) -> None:
-        now_ms = self._reception.steady_ms()
+        now_ms = self._access_control.steady_ms()
         if not self._questions.take(self._address(request), now_ms):
             raise web.HTTPTooManyRequests(headers={"Retry-After": "1"})
 
@@ -159,9 +163,9 @@ class SharingMember:
     """Somebody who brings records of an open circle."""
 
     def __init__(
-        self, reception: Reception, circles: OpenCircles, address: str
+        self, access_control: AccessControl, circles: OpenCircles, address: str
     ) -> None:
-        self._reception = reception
+        self._access_control = access_control
         self._circles = circles
         self._address = address
         self._circle: CircleId | None = None
@@ -199,16 +203,18 @@ class SharingMember:
         """Take a circle whose founder chose this relay to read it."""
         statement = decode_founding(founding)
         reader = reading_relay(statement)
-        if reader is None or reader.key != self._reception.keys.public_key:
+        if reader is None or reader.key != self._access_control.keys.public_key:
             return SharingRefused(RefusalCause.UNKNOWN)
         circle = CircleId(statement.hash)
         if not await self._circles.is_kept(circle):
             sponsor = (
-                sponsor_of(self._reception.keys, code) if reader.is_on_map else None
+                sponsor_of(self._access_control.keys, code)
+                if reader.is_on_map
+                else None
             )
             # Many have the access code, so it brings no circle to the map.
             given = "" if reader.is_on_map else code
-            refusal = self._reception.judge_code(
+            refusal = self._access_control.judge_code(
                 self._address, given, is_right=bool(sponsor)
             )
             if refusal is not None:
@@ -225,7 +231,7 @@ class SharingMember:
         anchor = read_anchor(request.anchor)
         circle, tables = CircleId(anchor.circle), self._circles.tables
         if not await self._circles.has_member(circle, AuthorKey(anchor.author)):
-            refusal = self._reception.judge_code(self._address, request.code)
+            refusal = self._access_control.judge_code(self._address, request.code)
             if refusal is not None:
                 return SharingRefused(refusal)
         await tables.add_anchor(NewAnchor(anchor, request.anchor))

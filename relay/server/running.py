@@ -23,8 +23,8 @@ from relay.mailbox.open_space import RelayClocks
 from relay.mailbox.spaces import Spaces
 from relay.meetings.meetings import RelayMeetings
 from relay.meetings.passing import PassedLinks, PassLimits
+from relay.server.access_control import AccessControl
 from relay.server.dispatching import Dispatcher
-from relay.server.reception import Reception
 from relay.server.relay_home import RelayHome
 from relay.server.web import MoreWeb, RelayWeb
 from relay.server.workers import WorkerOrder, running_workers
@@ -136,14 +136,16 @@ async def serving_relay(options: RelayOptions) -> AsyncIterator[RunningRelay]:
         boxes = Boxes(mailbox.boxes, quota_bytes, clocks, options.attachment_bytes)
         passing = PassedLinks(options.pass_limits)
         meetings = RelayMeetings(passing, spaces.is_member, _steady_ms)
-        reception = Reception(
+        access_control = AccessControl(
             keys, code, quota_bytes, spaces, mailbox, boxes, _steady_ms, meetings
         )
         more = None
         if options.has_open_circles:
-            more = await stack.enter_async_context(_open_circles(options, reception))
+            more = await stack.enter_async_context(
+                _open_circles(options, access_control)
+            )
         web = RelayWeb(
-            reception,
+            access_control,
             spaces,
             is_behind_proxy=options.is_behind_proxy,
             more=more,
@@ -180,14 +182,14 @@ async def _inner_address(options: RelayOptions, port: int, leases: Leases) -> st
 
 @asynccontextmanager
 async def _open_circles(
-    options: RelayOptions, reception: Reception
+    options: RelayOptions, access_control: AccessControl
 ) -> AsyncIterator[MoreWeb]:
     """Serve open circles; yield their routes. Only such a relay loads GraphQL."""
     from relay.open_circles.open_circles import OpenCircles
     from relay.open_circles.tables import OpenCircleTables
     from relay.server.open_web import OpenWeb
 
-    mailbox = reception.mailbox
+    mailbox = access_control.mailbox
     tables = OpenCircleTables(*mailbox.connections, mailbox.standby)
     disk = None if options.dsn else str(options.folder)
     archive = options.folder / "archive"
@@ -196,7 +198,7 @@ async def _open_circles(
         running_workers(WorkerOrder(mailbox.dsn, disk), options.workers),
     ):
         is_behind_proxy = options.is_behind_proxy
-        web = OpenWeb(reception, circles, is_behind_proxy=is_behind_proxy)
+        web = OpenWeb(access_control, circles, is_behind_proxy=is_behind_proxy)
         yield MoreWeb(web.routes(_wall_ms), web.figures)
 
 

@@ -16,10 +16,10 @@ from aiohttp import web
 from crdt.errors import FractalityError, StoreError
 from crdt.ids import SpaceId
 from relay.mailbox.spaces import Spaces
+from relay.server.access_control import AccessControl
 from relay.server.dispatching import Dispatcher
-from relay.server.inner_links import INNER_PATH, inner_door
+from relay.server.inner_links import INNER_PATH, inner_token
 from relay.server.phones import greet_phone, serve_phone
-from relay.server.reception import Reception
 from relay.server.stun import StunService
 from transport.link import Link
 from transport.rate_limit import TokenBuckets
@@ -66,7 +66,7 @@ class RelayWeb:
 
     def __init__(
         self,
-        reception: Reception,
+        access_control: AccessControl,
         spaces: Spaces,
         *,
         is_behind_proxy: bool,
@@ -79,7 +79,7 @@ class RelayWeb:
         `X-Forwarded-For`, which the reverse proxy adds. Without a `dispatcher` this is
         the only process.
         """
-        self._reception = reception
+        self._access_control = access_control
         self._spaces = spaces
         self._is_behind_proxy = is_behind_proxy
         self._more = more
@@ -91,14 +91,14 @@ class RelayWeb:
         self._linked: Counter[str] = Counter()
         """The addresses from which devices are linked."""
         self._stun_port = 0
-        self._serve_phone = partial(serve_phone, reception)
+        self._serve_phone = partial(serve_phone, access_control)
 
     @asynccontextmanager
     async def answering_stun(self, host: str, port: int) -> AsyncIterator[int]:
         """Answer STUN while the context is open; yield the port, 0 if it is taken."""
         try:
             transport, _ = await asyncio.get_running_loop().create_datagram_endpoint(
-                lambda: StunService(self._linked, self._reception.steady_ms),
+                lambda: StunService(self._linked, self._access_control.steady_ms),
                 local_addr=(host, port),
             )
         except OSError as error:
@@ -126,7 +126,7 @@ class RelayWeb:
         app.router.add_get(PHONE_PATH, self._phone)
         if phone_app is not None:
             app.router.add_get("/app/{name:.*}", partial(_app_file, phone_app))
-        app.router.add_get(f"{INNER_PATH}{{door}}", self._inner)
+        app.router.add_get(f"{INNER_PATH}{{token}}", self._inner)
         app.router.add_get("/healthz", self._health)
         app.router.add_get("/metrics", self._metrics)
         app.on_shutdown.append(self._end_visits)
@@ -154,7 +154,7 @@ class RelayWeb:
         return await self._admit(request, self._receive)
 
     async def _pass(self, request: web.Request) -> web.StreamResponse:
-        passing = self._reception.meetings.passing
+        passing = self._access_control.meetings.passing
         elsewhere = self._dispatcher.pass_elsewhere if self._dispatcher else None
         return await self._admit(request, lambda x, _: passing.receive(x, elsewhere))
 
@@ -163,7 +163,7 @@ class RelayWeb:
 
     async def _receive_phone(self, socket: WebSocket, _: str) -> None:
         async with aclosing(socket):
-            place = await greet_phone(self._reception, socket)
+            place = await greet_phone(self._access_control, socket)
             if place is not None and self._dispatcher is not None:
                 await self._dispatcher.dispatch_phone(socket, place, self._serve_phone)
             elif place is not None:
@@ -171,9 +171,12 @@ class RelayWeb:
 
     async def _inner(self, request: web.Request) -> web.StreamResponse:
         """Receive a visitor whom another process has admitted."""
-        door, given = inner_door(self._reception.keys), request.match_info["door"]
+        token, given = (
+            inner_token(self._access_control.keys),
+            request.match_info["token"],
+        )
         dispatcher = self._dispatcher
-        if not (dispatcher and given.isascii() and hmac.compare_digest(door, given)):
+        if not (dispatcher and given.isascii() and hmac.compare_digest(token, given)):
             raise web.HTTPNotFound
         return await self._admit(
             request,
@@ -189,7 +192,7 @@ class RelayWeb:
         is_counted: bool = True,
     ) -> web.StreamResponse:
         address = self._address(request)
-        now_ms = self._reception.steady_ms()
+        now_ms = self._access_control.steady_ms()
         is_admitted = not is_counted or self._visits.take(address, now_ms)
         if not is_admitted or len(self._visiting) >= MAX_VISITORS:
             self._refused += 1
@@ -206,7 +209,7 @@ class RelayWeb:
         return response
 
     async def _receive(self, socket: WebSocket, address: str) -> None:
-        visit = await greet_visitor(socket, self._reception.keys)
+        visit = await greet_visitor(socket, self._access_control.keys)
         if visit is not None and self._dispatcher is not None:
             await self._dispatcher.dispatch(visit, address, self._serve)
         elif visit is not None:
@@ -214,11 +217,11 @@ class RelayWeb:
 
     async def _serve(self, visit: GreetedVisit, address: str) -> None:
         """Do what a visitor wants, until it has gone."""
-        keeper = self._reception.keeper(address, self._stun_port)
+        policy = self._access_control.policy(address, self._stun_port)
         try:
-            entered = await answer_visit(visit, self._reception.keys, keeper)
+            entered = await answer_visit(visit, self._access_control.keys, policy)
             if isinstance(entered, MeetingVisit):
-                await self._reception.meetings.converse(entered)
+                await self._access_control.meetings.converse(entered)
             elif entered is not None:
                 await self._converse(entered, address)
         except FractalityError as error:
@@ -232,7 +235,7 @@ class RelayWeb:
         self._linked[address] += 1
         try:
             if isinstance(entered, BoxVisit):
-                await self._reception.boxes.converse(entered)
+                await self._access_control.boxes.converse(entered)
             else:
                 await self._spaces.converse(*entered)
         finally:
@@ -250,11 +253,11 @@ class RelayWeb:
         """
         try:
             async with asyncio.timeout(HEALTH_SECONDS):
-                await self._reception.mailbox.spaces_of(NOBODY)
+                await self._access_control.mailbox.spaces_of(NOBODY)
         except (TimeoutError, StoreError):
             return web.json_response({"database": "does not answer"}, status=503)
         found = {"database": "answers"}
-        if (standby := self._reception.mailbox.standby) is not None:
+        if (standby := self._access_control.mailbox.standby) is not None:
             found["standby"] = "is in step" if standby.is_in_step else "is not used"
         return web.json_response(found)
 
@@ -263,25 +266,25 @@ class RelayWeb:
         is_forwarded = "X-Forwarded-For" in request.headers
         if is_forwarded or request.remote not in {"127.0.0.1", "::1"}:
             raise web.HTTPNotFound
-        meetings = self._reception.meetings
+        meetings = self._access_control.meetings
         figures: dict[str, float] = {
             "relay_linked_devices": self._spaces.links,
             "relay_visitors": len(self._visiting),
             "relay_visits_total": self._visits_in_all,
             "relay_refused_visits_total": self._refused,
             "relay_open_spaces": self._spaces.open_spaces,
-            "relay_devices_linked_with_boxes": self._reception.boxes.links,
+            "relay_devices_linked_with_boxes": self._access_control.boxes.links,
             "relay_devices_in_meetings": meetings.links,
             "relay_passed_links": meetings.passing.links,
             "relay_passed_bytes_total": meetings.passing.bytes_in_all,
         }
         if self._dispatcher is not None:
-            figures["relay_visitors_of_other_processes"] = self._dispatcher.passed_on
-        if (standby := self._reception.mailbox.standby) is not None:
+            figures["relay_visitors_of_other_processes"] = self._dispatcher.relayed
+        if (standby := self._access_control.mailbox.standby) is not None:
             figures |= {
                 "relay_standby_lag_seconds": round(standby.lag_seconds, 3),
                 "relay_standby_answers_total": standby.answers,
-                "relay_standby_passed_on_total": standby.passed_on,
+                "relay_standby.fallbacks_total": standby.fallbacks,
             }
         if self._more is not None:
             with suppress(TimeoutError, StoreError):

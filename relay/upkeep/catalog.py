@@ -12,8 +12,8 @@ from relay.database.connecting import (
 )
 from relay.database.migrating import migrate
 
-ROOMS: Final = {SCHEMA: "relay.database", OPEN_SCHEMA: "relay.open_circles"}
-"""For each schema the room that has its migrations."""
+PACKAGES: Final = {SCHEMA: "relay.database", OPEN_SCHEMA: "relay.open_circles"}
+"""For each schema the package that has its migrations."""
 COLUMNS: Final = ("space_id", "circle_id", "cell_id", "node_id")
 """A table is distributed by the first column of its key, which is one of these."""
 FIRST_MACHINE: Final = frozenset({"work", "cell", "highlight", "process", "lease"})
@@ -68,13 +68,13 @@ def quoted(name: str) -> str:
 
 async def read_tables(connection: PostgresConnection) -> list[RelayTable]:
     """Return the tables of the relay, but those that note its migrations."""
-    return [RelayTable(*row) for row in await connection.fetch(_TABLES, [*ROOMS])]
+    return [RelayTable(*row) for row in await connection.fetch(_TABLES, [*PACKAGES])]
 
 
 async def read_versions(connection: PostgresConnection) -> dict[str, int]:
     """Return the last migration of each schema that the database has."""
     found = {}
-    for schema in ROOMS:
+    for schema in PACKAGES:
         done = f"{schema}.migration"
         if await connection.fetchval("SELECT to_regclass($1) IS NOT NULL", done):
             found[schema] = await connection.fetchval(
@@ -89,7 +89,7 @@ async def make_tables(
     """Make or migrate the tables of a schema, inside a transaction."""
     if schema == OPEN_SCHEMA:
         await require_vector(connection)
-    await migrate(connection, schema, ROOMS[schema], until)
+    await migrate(connection, schema, PACKAGES[schema], until)
     await connection.execute("SET LOCAL search_path TO DEFAULT")
 
 

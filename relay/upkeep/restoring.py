@@ -31,7 +31,7 @@ from relay.upkeep.backup_folder import (
 )
 from relay.upkeep.catalog import (
     LONG_SECONDS,
-    ROOMS,
+    PACKAGES,
     RelayTable,
     make_tables,
     read_distributed,
@@ -48,7 +48,7 @@ def check_versions(contents: BackupContents) -> None:
     if SCHEMA not in contents.versions:
         raise damaged(CONTENTS_FILE)
     for schema, version in contents.versions.items():
-        if schema not in ROOMS or version > max(migrations(ROOMS[schema])):
+        if schema not in PACKAGES or version > max(migrations(PACKAGES[schema])):
             raise newer_backup()
 
 

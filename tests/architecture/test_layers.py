@@ -10,7 +10,7 @@ from typing import Any, Final
 import pytest
 
 REPOSITORY: Final = Path(__file__).parents[2]
-MOST_FLOORS: Final = 8
+MOST_FLOORS: Final = 9
 
 
 def test_the_contracts_are_kept() -> None:

@@ -120,7 +120,9 @@ def test_a_laptop_keeps_its_outer_address_for_home(lab: Lab, wish) -> None:
 
 
 @pytest.mark.parametrize("protocol", PROTOCOLS)
-def test_a_router_behind_the_nat_of_a_provider_is_no_door(lab: Lab, protocol) -> None:
+def test_a_router_behind_the_nat_of_a_provider_gives_no_address(
+    lab: Lab, protocol
+) -> None:
     """Nothing is announced, no mapping stays, and the next step is a relay."""
     lab.home.renumber("100.64.0.7")
     lab.home.map_ports(protocol)

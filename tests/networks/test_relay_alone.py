@@ -66,7 +66,7 @@ def test_members_of_a_circle_in_two_homes_get_a_link(lab: Lab) -> None:
     join_circle(desk, friend)
 
 
-def test_without_udp_the_link_is_passed_on_until_udp_is_back(lab: Lab) -> None:
+def test_without_udp_the_link_is_relayed_until_udp_is_back(lab: Lab) -> None:
     """Nobody has to ask for the better way."""
     desk, laptop = lab.desk_and_laptop()
     add_relay(lab.relay(), desk, laptop)
@@ -113,7 +113,7 @@ def test_the_24_words_recover_from_afar(lab: Lab) -> None:
 
 @pytest.mark.quick_row
 @pytest.mark.parametrize("nats", ["sym:sym"])
-def test_a_link_is_passed_on_by_two_processes(lab: Lab) -> None:
+def test_a_link_is_relayed_by_two_processes(lab: Lab) -> None:
     """Behind nginx a device pairs from afar; its link comes back after each kill."""
     desk, laptop = lab.person("desk", lab.home), lab.device("laptop", lab.away)
     host = lab.relay()

@@ -1,5 +1,5 @@
 """Brings attachments to the devices of a person, piece by piece.
 
 Which files there are and where their bytes lie does not belong here: see
-`daemon.files`. Read first: `frames`, then `fetching`.
+`daemon.attachments`. Read first: `frames`, then `fetching`.
 """

@@ -17,7 +17,7 @@ _KNOWN: Final = {"aiortc": "1.16.0", "aioice": "0.13.0"}
 
 
 def has_known_versions() -> bool:
-    """Whether the installed libraries have the versions that this room supports."""
+    """Whether the installed libraries have the versions that this package supports."""
     return all(version(name) == number for name, number in _KNOWN.items())
 
 
@@ -30,17 +30,17 @@ def lean_libraries() -> Iterator[None]:
     if _KNOWN.keys() & sys.modules.keys() or not has_known_versions():
         yield
         return
-    stand_ins = _stand_ins()
-    sys.modules.update(stand_ins)
+    stubs = _stubs()
+    sys.modules.update(stubs)
     try:
         import_module("aiortc.rtcdatachannel")  # first: it is part of a circle
         yield
     finally:
-        for name in stand_ins:
+        for name in stubs:
             del sys.modules[name]
 
 
-def _stand_ins() -> dict[str, ModuleType]:
+def _stubs() -> dict[str, ModuleType]:
     """Return the modules by their names."""
     package = ModuleType("aiortc")
     package.__spec__ = spec = find_spec("aiortc")

@@ -5,7 +5,7 @@ Specification: docs/protocol/circle-joining.md. Rules of this file:
 1. A request without the secret of a ticket gets no answer at all.
 2. A member who asks again gets the same answer as a newcomer, and no use of the ticket
    is counted: the first answer may have been lost.
-3. The joiner keeps nothing of an incomplete gift.
+3. The joiner keeps nothing of incomplete provisioning data.
 """
 
 from collections import OrderedDict
@@ -21,24 +21,24 @@ from transport.pairing.circle_messages import (
     MAX_PIECES,
     NONCE_BYTES,
     PIECE_BYTES,
-    CircleGift,
-    CircleGiftPiece,
     CircleJoinFault,
     CircleJoinRefused,
     CircleJoinRequest,
-    decode_gift,
-    encode_gift,
-    gift_hash,
+    CircleProvisioning,
+    CircleProvisioningPiece,
+    decode_provisioning,
+    encode_provisioning,
     open_answer,
+    provisioning_hash,
     seal_request,
 )
 from transport.pairing.circle_ticket import Ticket
 
 MAX_PERSONS: Final = 128
 MAX_RESTARTS: Final = 3
-"""How often the gift may change while it is fetched. Then the attempt fails."""
-MAX_GIFTS: Final = 4
-"""How many gifts the inviter keeps in memory, the latest ones."""
+"""How often the data may change while it is fetched before the attempt fails."""
+MAX_CACHED: Final = 4
+"""How many versions of the data the inviter keeps in memory, the latest ones."""
 
 
 class ApplicantStatus(Enum):
@@ -74,7 +74,7 @@ class ApplicantVerdict(Enum):
     ADMIT = "admit"
     """Add the person, and count a use of the ticket in the same transaction."""
     GIVE = "give"
-    """The person is a member already: send the gift."""
+    """The person is a member already: send the provisioning data."""
 
 
 def verdict(
@@ -113,40 +113,40 @@ def _judge_stranger(
     return ApplicantVerdict.ADMIT
 
 
-class CircleGifts:
-    """Sends gifts in pieces. A gift stays the same while it is fetched."""
+class CircleProvisioningCache:
+    """Sends provisioning data in pieces, and keeps it unchanged while it is fetched."""
 
     def __init__(self) -> None:
-        """Keep no gift yet."""
+        """Keep no provisioning data yet."""
         self._held: OrderedDict[bytes, bytes] = OrderedDict()
 
     def piece(
-        self, request: CircleJoinRequest, fresh: Callable[[], CircleGift]
-    ) -> CircleGiftPiece:
-        """Return the requested piece, or the first piece of a new gift.
+        self, request: CircleJoinRequest, fresh: Callable[[], CircleProvisioning]
+    ) -> CircleProvisioningPiece:
+        """Return the requested piece, or the first piece of new provisioning data.
 
-        Raises `GiftTooLargeError`.
+        Raises `ProvisioningTooLargeError`.
         """
-        name, number = request.gift, request.number
+        name, number = request.provisioning, request.number
         encoded = b"" if name is None else self._held.get(name, b"")
         if name is None or number * PIECE_BYTES >= len(encoded):
-            encoded, number = encode_gift(fresh()), 0
-            # Only now: a gift can have 6 MB, and 512 pieces are asked for.
-            name = gift_hash(encoded)
+            encoded, number = encode_provisioning(fresh()), 0
+            # Only now: provisioning data can have 6 MB, and 512 pieces are asked for.
+            name = provisioning_hash(encoded)
         self._held[name] = encoded
         self._held.move_to_end(name)
-        while len(self._held) > MAX_GIFTS:
+        while len(self._held) > MAX_CACHED:
             self._held.popitem(last=False)
         pieces = -(-len(encoded) // PIECE_BYTES)
         if pieces > MAX_PIECES:
-            raise GiftTooLargeError
+            raise ProvisioningTooLargeError
         start = number * PIECE_BYTES
-        return CircleGiftPiece(
+        return CircleProvisioningPiece(
             name, pieces, number, encoded[start : start + PIECE_BYTES]
         )
 
 
-class GiftTooLargeError(FractalityError):
+class ProvisioningTooLargeError(FractalityError):
     """The circle has more statements than a newcomer can be sent."""
 
     def __init__(self) -> None:
@@ -162,10 +162,10 @@ class AskCircle(msgspec.Struct, frozen=True):
     message: bytes
 
 
-class GiftReceived(msgspec.Struct, frozen=True):
-    """The gift is complete. Check it before keeping anything."""
+class ProvisioningReceived(msgspec.Struct, frozen=True):
+    """The provisioning data is complete. Check it before keeping anything."""
 
-    gift: CircleGift
+    provisioning: CircleProvisioning
 
 
 class CircleJoinFailed(msgspec.Struct, frozen=True):
@@ -174,7 +174,7 @@ class CircleJoinFailed(msgspec.Struct, frozen=True):
     cause: CircleJoinFault
 
 
-CircleJoinerAction: TypeAlias = AskCircle | GiftReceived | CircleJoinFailed
+CircleJoinerAction: TypeAlias = AskCircle | ProvisioningReceived | CircleJoinFailed
 
 
 class CircleJoiner:
@@ -189,7 +189,7 @@ class CircleJoiner:
     ) -> None:
         """Begin with the person's request, and the seed of the key that opens answers.
 
-        The nonce, gift and number of `applicant` are replaced.
+        The nonce, provisioning data and number of `applicant` are replaced.
         """
         self._ticket = ticket
         self._hpke_seed = hpke_seed
@@ -220,31 +220,32 @@ class CircleJoiner:
         match answer:
             case CircleJoinRefused(cause):
                 return CircleJoinFailed(cause)
-            case CircleGiftPiece():
+            case CircleProvisioningPiece():
                 return self._add_piece(answer)
             case _:
                 assert_never(answer)
 
-    def _add_piece(self, piece: CircleGiftPiece) -> CircleJoinerAction:
-        wanted = self._request.gift, self._request.number
-        if wanted != (piece.gift, piece.number):
+    def _add_piece(self, piece: CircleProvisioningPiece) -> CircleJoinerAction:
+        wanted = self._request.provisioning, self._request.number
+        if wanted != (piece.provisioning, piece.number):
             if piece.number != 0:
                 raise MalformedError(_UNASKED)
-            # This is the first piece of all, or of a gift that replaces the former one.
+            # This is the first piece of all, or of provisioning data that replaces the
+            # former one.
             self._restarts += wanted[0] is not None
             self._pieces.clear()
             if self._restarts > MAX_RESTARTS:
                 return CircleJoinFailed(CircleJoinFault.FAILED)
         self._pieces[piece.number] = piece.piece
         if piece.number + 1 < piece.pieces:
-            return self._ask(piece.gift, piece.number + 1)
-        return GiftReceived(_join_pieces(self._pieces, piece))
+            return self._ask(piece.provisioning, piece.number + 1)
+        return ProvisioningReceived(_join_pieces(self._pieces, piece))
 
-    def _ask(self, gift: bytes | None, number: int) -> AskCircle:
+    def _ask(self, provisioning: bytes | None, number: int) -> AskCircle:
         self._request = msgspec.structs.replace(
             self._request,
             nonce=self._randomness(NONCE_BYTES),
-            gift=gift,
+            provisioning=provisioning,
             number=number,
         )
         return AskCircle(
@@ -252,12 +253,14 @@ class CircleJoiner:
         )
 
 
-def _join_pieces(pieces: Mapping[int, bytes], last: CircleGiftPiece) -> CircleGift:
-    """Return the gift that the pieces form, or raise `MalformedError`."""
+def _join_pieces(
+    pieces: Mapping[int, bytes], last: CircleProvisioningPiece
+) -> CircleProvisioning:
+    """Return the provisioning data that the pieces form, or raise `MalformedError`."""
     encoded = b"".join(pieces[number] for number in sorted(pieces))
-    if len(pieces) != last.pieces or gift_hash(encoded) != last.gift:
+    if len(pieces) != last.pieces or provisioning_hash(encoded) != last.provisioning:
         raise MalformedError(_UNASKED)
-    return decode_gift(encoded)
+    return decode_provisioning(encoded)
 
 
 _UNASKED: Final = "The inviter's answer does not fit the request."

@@ -31,9 +31,9 @@ MAX_REQUEST_BYTES: Final = 8 * 1024
 """Limits how much a stranger can make the inviter decrypt."""
 MAX_CARD_BYTES: Final = 4 * 1024
 PIECE_BYTES: Final = 12 * 1024
-"""The part of a gift in one answer. An answer must fit into an endpoint's limit."""
+"""Bytes of provisioning data in one answer, which must fit an endpoint's limit."""
 MAX_PIECES: Final = 512
-"""Per gift: 6 MiB."""
+"""For one joiner: 6 MiB."""
 MAX_STATEMENTS: Final = 16_384
 MAX_CARDS: Final = 2_048
 _REQUEST_INFO: Final = b"fractality/1 circle join\0"
@@ -59,7 +59,7 @@ class CircleJoinFault(StrEnum):
 class CircleJoinRequest(
     Confidential, frozen=True, array_like=True, forbid_unknown_fields=True, kw_only=True
 ):
-    """The applicant, the secret of the ticket, and the requested piece of the gift."""
+    """The applicant, the secret of the ticket, and the requested piece."""
 
     secret: Annotated[
         bytes, msgspec.Meta(min_length=SECRET_BYTES, max_length=SECRET_BYTES)
@@ -78,18 +78,18 @@ class CircleJoinRequest(
     """The person's signature under the statement that adds it."""
     card: _Card
     """The signed address record of the asking device."""
-    gift: Bytes32 | None
-    """The hash of the gift that is being fetched, None in the first request."""
+    provisioning: Bytes32 | None
+    """The hash of the data that is being fetched, None in the first request."""
     number: Annotated[int, msgspec.Meta(ge=0, lt=MAX_PIECES)]
 
 
-class CircleGiftPiece(
+class CircleProvisioningPiece(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True, tag=1
 ):
-    """A piece of the gift."""
+    """A piece of the provisioning data."""
 
-    gift: Bytes32
-    """SHA-256 of the whole gift."""
+    provisioning: Bytes32
+    """SHA-256 of the whole provisioning data."""
     pieces: Annotated[int, msgspec.Meta(ge=1, le=MAX_PIECES)]
     number: Annotated[int, msgspec.Meta(ge=0, lt=MAX_PIECES)]
     piece: Annotated[bytes, msgspec.Meta(max_length=PIECE_BYTES)]
@@ -103,10 +103,10 @@ class CircleJoinRefused(
     cause: CircleJoinFault
 
 
-CircleJoinAnswer: TypeAlias = CircleGiftPiece | CircleJoinRefused
+CircleJoinAnswer: TypeAlias = CircleProvisioningPiece | CircleJoinRefused
 
 
-class CircleGift(
+class CircleProvisioning(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True
 ):
     """All that a newcomer needs: the circle's roster and the cards of its members."""
@@ -161,18 +161,18 @@ def open_answer(
     return decode_message(VERSION, _ANSWER_DECODER, plain, _COMPLAINT)
 
 
-def encode_gift(gift: CircleGift) -> bytes:
-    """Return the bytes of a gift, which are sent in pieces."""
-    return encode_message(VERSION, gift)
+def encode_provisioning(provisioning: CircleProvisioning) -> bytes:
+    """Return the bytes of provisioning data, which are sent in pieces."""
+    return encode_message(VERSION, provisioning)
 
 
-def decode_gift(encoded: bytes) -> CircleGift:
-    """Return a gift, or raise `MalformedError`."""
-    return decode_message(VERSION, _GIFT_DECODER, encoded, _COMPLAINT)
+def decode_provisioning(encoded: bytes) -> CircleProvisioning:
+    """Return provisioning data, or raise `MalformedError`."""
+    return decode_message(VERSION, _PROVISIONING_DECODER, encoded, _COMPLAINT)
 
 
-def gift_hash(encoded: bytes) -> bytes:
-    """Return the hash by which a gift is identified."""
+def provisioning_hash(encoded: bytes) -> bytes:
+    """Return the hash by which provisioning data is identified."""
     return hashlib.sha256(encoded).digest()
 
 
@@ -181,4 +181,4 @@ _REQUEST_DECODER: Final = msgspec.msgpack.Decoder(CircleJoinRequest)
 _ANSWER_DECODER: Final[msgspec.msgpack.Decoder[CircleJoinAnswer]] = (
     msgspec.msgpack.Decoder(CircleJoinAnswer)
 )
-_GIFT_DECODER: Final = msgspec.msgpack.Decoder(CircleGift)
+_PROVISIONING_DECODER: Final = msgspec.msgpack.Decoder(CircleProvisioning)

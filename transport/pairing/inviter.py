@@ -23,11 +23,10 @@ from transport.frame_codec import UnknownVersionError
 from transport.pairing.messages import (
     ATTEMPT_BYTES,
     Confirm,
-    DeviceGift,
+    DeviceProvisioning,
     Fetch,
     Finish,
-    GiftPiece,
-    GrantGift,
+    GrantProvisioning,
     Introduce,
     JoinerMessage,
     LegacyNewcomer,
@@ -37,6 +36,7 @@ from transport.pairing.messages import (
     PairingHello,
     Proposal,
     Propose,
+    ProvisioningPiece,
     Receipt,
     Refuse,
     Welcome,
@@ -44,7 +44,7 @@ from transport.pairing.messages import (
     decode_joiner_message,
     encode,
     encode_content,
-    split_gift,
+    split_provisioning,
 )
 from transport.pairing.pairing_code import PairingCode
 from transport.pairing.password_agreement import (
@@ -117,7 +117,7 @@ class _Attempt(msgspec.Struct):
     answer: bytes
     step: _Step = _Step.OVER
     pieces: Sequence[bytes] = ()
-    """The pieces of the sealed gift, once the device is added."""
+    """The pieces of the sealed provisioning data, once the device is added."""
 
     def note_answer(self, step: _Step, answer: bytes) -> bytes:
         """Store the answer, for repeated requests, and return it."""
@@ -202,14 +202,14 @@ class DeviceInvitation(msgspec.Struct):
             )
         return self._handle(attempt, request, message)
 
-    def admitted(self, gift: DeviceGift, now_ms: int) -> bytes:
+    def admitted(self, provisioning: DeviceProvisioning, now_ms: int) -> bytes:
         """Return the answer for a joiner whose device was durably added."""
         attempt, name = self._attempt_to_admit()
-        sealed = attempt.transcript.seal("inviter", encode_content(gift))
+        sealed = attempt.transcript.seal("inviter", encode_content(provisioning))
         attempt.transcript.add(sealed)
-        attempt.pieces = split_gift(sealed)
+        attempt.pieces = split_provisioning(sealed)
         self.state, self._added_ms = InvitationState.ADDED, now_ms
-        grant = GrantGift(name, len(attempt.pieces), attempt.pieces[0])
+        grant = GrantProvisioning(name, len(attempt.pieces), attempt.pieces[0])
         return attempt.note_answer(_Step.GRANTED, encode(grant))
 
     def rejected(self, cause: PairingFault) -> bytes:
@@ -370,7 +370,9 @@ class DeviceInvitation(msgspec.Struct):
 def _handle_fetch(attempt: _Attempt, request: Fetch) -> Reply:
     if request.number >= len(attempt.pieces):
         raise MalformedError(_OUT_OF_TURN)
-    piece = GiftPiece(request.attempt, request.number, attempt.pieces[request.number])
+    piece = ProvisioningPiece(
+        request.attempt, request.number, attempt.pieces[request.number]
+    )
     return Reply(encode(piece))
 
 

@@ -4,9 +4,9 @@ Specification: docs/protocol/pairing.md. Rules of this file:
 
 1. One typed code allows one attempt. A guesser has to start again with a new one.
 2. Nothing is sealed for the inviter before it has proved that it has the key.
-3. The caller checks the gift before keeping anything of it.
+3. The caller checks the provisioning data before keeping anything of it.
 4. The device exists only after the inviter has answered `Finish`. Until then, and if
-   anything fails, the caller deletes the gift.
+   anything fails, the caller deletes the provisioning data.
 """
 
 from collections.abc import Mapping
@@ -20,11 +20,10 @@ from crdt.keys.crypto import Randomness
 from transport.frame_codec import UnknownVersionError
 from transport.pairing.messages import (
     Confirm,
-    DeviceGift,
+    DeviceProvisioning,
     Fetch,
     Finish,
-    GiftPiece,
-    GrantGift,
+    GrantProvisioning,
     Introduce,
     InviterMessage,
     Newcomer,
@@ -33,6 +32,7 @@ from transport.pairing.messages import (
     PairingHello,
     Proposal,
     Propose,
+    ProvisioningPiece,
     Receipt,
     Refuse,
     Welcome,
@@ -60,8 +60,8 @@ class JoinerState(Enum):
 _EXPECTED: Final[Mapping[JoinerState, type[InviterMessage]]] = {
     JoinerState.WELCOME: Welcome,
     JoinerState.PROPOSE: Propose,
-    JoinerState.GRANT: GrantGift,
-    JoinerState.PIECE: GiftPiece,
+    JoinerState.GRANT: GrantProvisioning,
+    JoinerState.PIECE: ProvisioningPiece,
     JoinerState.FAREWELL: PairingFarewell,
 }
 
@@ -78,10 +78,10 @@ class Consent(msgspec.Struct, frozen=True):
     proposal: Proposal
 
 
-class CheckGift(msgspec.Struct, frozen=True):
-    """Check the gift, store it durably, and call `finish`."""
+class CheckProvisioning(msgspec.Struct, frozen=True):
+    """Check the provisioning data, store it durably, and call `finish`."""
 
-    gift: DeviceGift
+    provisioning: DeviceProvisioning
 
 
 class JoinedSpace(msgspec.Struct, frozen=True):
@@ -95,7 +95,9 @@ class JoinFailed(msgspec.Struct, frozen=True):
     message: bytes | None = None
 
 
-JoinerAction: TypeAlias = AskInviter | Consent | CheckGift | JoinedSpace | JoinFailed
+JoinerAction: TypeAlias = (
+    AskInviter | Consent | CheckProvisioning | JoinedSpace | JoinFailed
+)
 
 
 class Joiner:
@@ -145,10 +147,10 @@ class Joiner:
             case Propose():
                 plain = self._open(answer.sealed)
                 return Consent(decode_content(plain, Proposal))
-            case GrantGift():
+            case GrantProvisioning():
                 self._piece_count = answer.pieces
                 return self._add_piece(answer.piece)
-            case GiftPiece():
+            case ProvisioningPiece():
                 if answer.number != len(self._pieces):
                     raise MalformedError(_OUT_OF_TURN)
                 return self._add_piece(answer.piece)
@@ -168,7 +170,7 @@ class Joiner:
         return encode(Refuse(self._attempt, cause))
 
     def finish(self, *, is_kept: bool) -> AskInviter:
-        """Return the message that tells whether the gift is complete and stored."""
+        """Return the message that tells whether the data is complete and stored."""
         receipt = encode_content(Receipt(is_kept))
         sealed = self._transcript.seal("joiner", receipt)
         return self._ask(Finish(self._attempt, sealed), JoinerState.FAREWELL)
@@ -190,7 +192,7 @@ class Joiner:
             self.waiting = JoinerState.PIECE
             return AskInviter(encode(Fetch(self._attempt, number)))
         plain = self._open(b"".join(self._pieces))
-        return CheckGift(decode_content(plain, DeviceGift))
+        return CheckProvisioning(decode_content(plain, DeviceProvisioning))
 
     def _open(self, sealed: bytes) -> bytes:
         plain = self._transcript.open("inviter", sealed)

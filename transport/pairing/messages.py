@@ -26,7 +26,7 @@ MAX_ANSWER_BYTES: Final = 16 * 1024
 """Per answer of an inviter. An endpoint carries no more."""
 PIECE_BYTES: Final = 12 * 1024
 MAX_PIECES: Final = 128
-"""Per gift: 1.5 MiB, enough for a roster of thousands of statements."""
+"""For one joiner: 1.5 MiB, enough for a roster of thousands of statements."""
 MAX_STATEMENTS: Final = 16_384
 MAX_ADDRESSES: Final = 32
 MAX_ADDRESS_CHARACTERS: Final = 300
@@ -97,8 +97,8 @@ class Introduce(_Message, frozen=True, tag=5):
     sealed: bytes
 
 
-class GrantGift(_Message, frozen=True, tag=6):
-    """The first piece of a sealed `DeviceGift`."""
+class GrantProvisioning(_Message, frozen=True, tag=6):
+    """The first piece of a sealed `DeviceProvisioning`."""
 
     pieces: Annotated[int, msgspec.Meta(ge=1, le=MAX_PIECES)]
     """The number of pieces."""
@@ -125,13 +125,13 @@ class Refuse(_Message, frozen=True, tag=9):
 
 
 class Fetch(_Message, frozen=True, tag=10):
-    """The joiner requests another piece of the gift."""
+    """The joiner requests another piece of the provisioning data."""
 
     number: _Number
 
 
-class GiftPiece(_Message, frozen=True, tag=11):
-    """Another piece of the gift."""
+class ProvisioningPiece(_Message, frozen=True, tag=11):
+    """Another piece of the provisioning data."""
 
     number: _Number
     piece: _Piece
@@ -140,7 +140,7 @@ class GiftPiece(_Message, frozen=True, tag=11):
 JoinerMessage: TypeAlias = PairingHello | Confirm | Introduce | Fetch | Finish | Refuse
 """The messages that a joiner sends."""
 InviterMessage: TypeAlias = (
-    Welcome | Propose | GrantGift | GiftPiece | PairingFarewell | Refuse
+    Welcome | Propose | GrantProvisioning | ProvisioningPiece | PairingFarewell | Refuse
 )
 """The messages that an inviter answers with."""
 AnyMessage: TypeAlias = JoinerMessage | InviterMessage
@@ -180,7 +180,7 @@ class LegacyNewcomer(msgspec.Struct, frozen=True, array_like=True):
     name: _Name
 
 
-class DeviceGift(Confidential, frozen=True, array_like=True):
+class DeviceProvisioning(Confidential, frozen=True, array_like=True):
     """All that a new device needs to belong to its person."""
 
     person_secret: Bytes32
@@ -196,12 +196,14 @@ class DeviceGift(Confidential, frozen=True, array_like=True):
 
 
 class Receipt(msgspec.Struct, frozen=True, array_like=True):
-    """Whether the new device has stored the complete gift."""
+    """Whether the new device has stored the complete provisioning data."""
 
     is_kept: bool
 
 
-_Content = TypeVar("_Content", Proposal, Newcomer, LegacyNewcomer, DeviceGift, Receipt)
+_Content = TypeVar(
+    "_Content", Proposal, Newcomer, LegacyNewcomer, DeviceProvisioning, Receipt
+)
 
 
 def encode(message: AnyMessage) -> bytes:
@@ -219,8 +221,8 @@ def decode_inviter_message(encoded: bytes) -> InviterMessage:
     return _decode(encoded, _INVITER_DECODER, MAX_ANSWER_BYTES)
 
 
-def split_gift(sealed: bytes) -> list[bytes]:
-    """Return a sealed gift in pieces, at least one.
+def split_provisioning(sealed: bytes) -> list[bytes]:
+    """Return sealed provisioning data in pieces, at least one.
 
     Raises `ValueError` if it has more than `MAX_PIECES`.
     """
@@ -234,7 +236,9 @@ def split_gift(sealed: bytes) -> list[bytes]:
     return pieces
 
 
-def encode_content(content: Proposal | Newcomer | DeviceGift | Receipt) -> bytes:
+def encode_content(
+    content: Proposal | Newcomer | DeviceProvisioning | Receipt,
+) -> bytes:
     """Return the bytes of a content, to be sealed."""
     fields = msgspec.structs.astuple(content)
     is_left_out = isinstance(content, Proposal | Newcomer) and not content.version

@@ -36,8 +36,8 @@ def new_code(randomness: bytes) -> str:
     return "-".join(letters[at : at + 4] for at in range(0, len(letters), 4))
 
 
-def door_password(secret: bytes) -> str:
-    """Return the ICE password by which a phone gets an answer at the door."""
+def ice_password(secret: bytes) -> str:
+    """Return the ICE password by which a phone gets an answer from the listener."""
     return derive(secret, "phone door").hex()
 
 

@@ -3,7 +3,7 @@
 Specification: docs/protocol/relay-link.md. Rules of this file:
 
 1. Until a visitor has proved who it is, it costs little memory and little time.
-2. A `Keeper` decides what a visitor may do; this file only checks who it is.
+2. An `AccessPolicy` decides what a visitor may do; this file only checks who it is.
 """
 
 import asyncio
@@ -111,7 +111,7 @@ class MeetingSeat(msgspec.Struct, frozen=True):
     device: DeviceId
     """By this id the others know it."""
     account: bytes = b""
-    """For the limits of passed-on links; without one it gets none."""
+    """For the limits of relayed links; without one it gets none."""
     member: tuple[SpaceId, DeviceId] | None = None
     """It may stay as long as it is this device of this space."""
     is_guest: bool = False
@@ -137,7 +137,7 @@ class GreetedVisit(msgspec.Struct, frozen=True):
     wish: Visit
 
 
-class Keeper(Protocol):
+class AccessPolicy(Protocol):
     """What a relay decides about its visitors."""
 
     async def may_enter(
@@ -180,7 +180,7 @@ class Keeper(Protocol):
 
 
 async def receive_visit(
-    socket: MessageSocket, keys: RelayKeys, keeper: Keeper
+    socket: MessageSocket, keys: RelayKeys, policy: AccessPolicy
 ) -> Entered | None:
     """Greet a visitor; return the space and the link if it is a device that enters.
 
@@ -188,7 +188,7 @@ async def receive_visit(
     the socket is closed. `link.peer` is the device or the box.
     """
     greeted = await greet_visitor(socket, keys)
-    return None if greeted is None else await answer_visit(greeted, keys, keeper)
+    return None if greeted is None else await answer_visit(greeted, keys, policy)
 
 
 async def greet_visitor(socket: MessageSocket, keys: RelayKeys) -> GreetedVisit | None:
@@ -220,28 +220,30 @@ async def _greet(connection: SecureConnection, keys: RelayKeys) -> GreetedVisit:
 
 
 async def answer_visit(
-    greeted: GreetedVisit, keys: RelayKeys, keeper: Keeper
+    greeted: GreetedVisit, keys: RelayKeys, policy: AccessPolicy
 ) -> Entered | None:
     """Do what a visitor wants; return as `receive_visit` does."""
     entered: Entered | None = None
     try:
         with suppress(OSError, PeerError):
-            entered = await _Reception(greeted, keys, keeper).receive()
+            entered = await _Handshake(greeted, keys, policy).receive()
     finally:
         if entered is None:
             await greeted.connection.aclose()
     return entered
 
 
-class _Reception:
+class _Handshake:
     """One visit."""
 
-    def __init__(self, greeted: GreetedVisit, keys: RelayKeys, keeper: Keeper) -> None:
+    def __init__(
+        self, greeted: GreetedVisit, keys: RelayKeys, policy: AccessPolicy
+    ) -> None:
         self._connection = greeted.connection
         self._exporter = greeted.exporter
         self._wish = greeted.wish
         self._keys = keys
-        self._keeper = keeper
+        self._policy = policy
 
     async def receive(self) -> Entered | None:
         """Do what the visitor wants."""
@@ -257,7 +259,7 @@ class _Reception:
                 case MeetDevices() | MeetMembers() | OfferPairing() | SeekPairing():
                     return await self._meet(visit)
                 case JoinSpace(space, person, code):
-                    consent = await self._keeper.join(SpaceId(space), person, code)
+                    consent = await self._policy.join(SpaceId(space), person, code)
                     if isinstance(consent, RefusalCause):
                         await self._answer(VisitRefused(consent))
                     else:
@@ -278,7 +280,7 @@ class _Reception:
         except ForgedError:
             await self._answer(VisitRefused(RefusalCause.UNKNOWN))
             return None
-        refusal = await self._keeper.may_enter(space, device, person)
+        refusal = await self._policy.may_enter(space, device, person)
         if refusal is not None:
             await self._answer(VisitRefused(refusal))
             return None
@@ -292,7 +294,7 @@ class _Reception:
         if account is not None:
             verify_exporter(visit.box, Signer.BOX, visit.signature, self._exporter)
             place, is_own = BoxPlace(account, visit.box), await self._is_own(visit)
-            refusal = await self._keeper.open_box(place, is_own=is_own)
+            refusal = await self._policy.open_box(place, is_own=is_own)
         if account is None or refusal is not None:
             await self._answer(VisitRefused(refusal or RefusalCause.UNKNOWN))
             return None
@@ -306,7 +308,7 @@ class _Reception:
         place = BoxPlace(account, visit.box)
         refusal: RefusalCause | None = RefusalCause.UNKNOWN
         if await self._is_member(visit.proof):
-            refusal = await self._keeper.open_attachments(place)
+            refusal = await self._policy.open_attachments(place)
         if refusal is not None:
             await self._answer(VisitRefused(refusal))
             return None
@@ -316,7 +318,7 @@ class _Reception:
 
     async def _meet(self, wish: MeetingWish) -> MeetingVisit | None:
         seat = await self._seat(wish)
-        answer = RefusalCause.UNKNOWN if seat is None else self._keeper.meet(seat)
+        answer = RefusalCause.UNKNOWN if seat is None else self._policy.meet(seat)
         if isinstance(answer, RefusalCause):
             await self._answer(VisitRefused(answer))
         elif seat is not None:
@@ -356,7 +358,7 @@ class _Reception:
         """Whether a device belongs to the space; raise `ForgedError` if it lies."""
         self._check(proof)
         device = device_id(proof.public_key)
-        return await self._keeper.is_member(SpaceId(proof.space), device)
+        return await self._policy.is_member(SpaceId(proof.space), device)
 
     def _check(self, proof: SpaceProof) -> None:
         key, signature = proof.public_key, proof.signature
@@ -366,7 +368,7 @@ class _Reception:
         """Send all statements of the person's spaces."""
         person = visit.person_public_key
         verify_exporter(person, Signer.PERSON, visit.signature, self._exporter)
-        async for space, statements in self._keeper.recover(person):
+        async for space, statements in self._policy.recover(person):
             for page in pages(statements):
                 await self._answer(StatementPage(space, page))
         await self._answer(PagesEnd())

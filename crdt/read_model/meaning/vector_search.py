@@ -39,7 +39,7 @@ MAX_CLUSTERED_NODES: Final = 100_000
 _READ_AT_ONCE: Final = 10_000
 
 
-class MeantNode(msgspec.Struct, frozen=True):
+class SimilarNode(msgspec.Struct, frozen=True):
     """A node that is near a search text in meaning."""
 
     node: Node
@@ -131,7 +131,7 @@ class VectorSearch(StoreReader):
             for node in self._present(each.number, query.scopes)
         ]
 
-    def find(self, query: VectorQuery, limit: int) -> list[MeantNode]:
+    def find(self, query: VectorQuery, limit: int) -> list[SimilarNode]:
         """Return the nodes with the nearest labels or passages, best first."""
         best: dict[int, tuple[float, int | None]] = {
             each.number: (each.resonance, None)
@@ -142,7 +142,7 @@ class VectorSearch(StoreReader):
             if known is None or known[0] < each.resonance:
                 best[each.number >> PLACE_BITS] = each.resonance, each.number
         return [
-            MeantNode(node, *best[number])
+            SimilarNode(node, *best[number])
             for number in sorted(best, key=lambda number: -best[number][0])[:limit]
             for node in self._present(number, query.scopes)
         ]

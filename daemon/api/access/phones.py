@@ -15,19 +15,19 @@ from crdt.graph.commands import AddNode, Executable, PutEdge
 from crdt.store.phones import Phone, read_erasure_tag, read_taken
 from daemon.access.programs import NotGrantedError
 from daemon.api.files import key_of_file
-from daemon.api.phones.app_files import app_address, check_host
-from daemon.api.phones.entries import (
+from daemon.api.routing import Call, json_response, read_limited, route
+from daemon.api.shapes import Request
+from daemon.attachments.described import UNKNOWN_TYPE, file_metadata
+from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
+from daemon.interchange.timestamps import format_time
+from daemon.phones.app_files import app_address, check_host
+from daemon.phones.invitation import PhoneInvitationState
+from daemon.phones.outbox import (
     MAX_ENTRY_BYTES,
     OutboxEntry,
     read_entry,
     take_entry,
 )
-from daemon.api.phones.invitation import InvitationState
-from daemon.api.routing import Call, json_response, read_limited, route
-from daemon.api.shapes import Request
-from daemon.files.described import UNKNOWN_TYPE, file_metadata
-from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
-from daemon.interchange.timestamps import format_time
 
 _MOST_ADDRESSES: Final = 4
 """In a QR code; with more it would be hard to scan."""
@@ -62,7 +62,7 @@ class PhoneCode(Confidential, frozen=True):
 class PhoneInvitationDocument(msgspec.Struct, frozen=True):
     """What has come of the last code for a phone."""
 
-    state: InvitationState
+    state: PhoneInvitationState
     """`asking` waits for the person. Without a code it is `over`."""
     name: str | None
     """Of the phone that asks or is paired."""
@@ -143,6 +143,7 @@ async def delete_invitation(call: Call) -> web.Response:
     "GET /v1/phones/outbox",
     "Get how much of a phone's outbox is taken",
     {200: OutboxDocument},
+    phones=True,
 )
 async def get_outbox(call: Call) -> web.Response:
     """Return the number of the asking phone's last entry that is on the disk."""
@@ -154,6 +155,7 @@ async def get_outbox(call: Call) -> web.Response:
     "Hand in the next entry of a phone's outbox",
     {200: OutboxDocument},
     stream="application/octet-stream",
+    phones=True,
 )
 async def post_outbox(call: Call) -> web.Response:
     """Carry out an entry that the phone has signed, if it is the next one."""
@@ -172,9 +174,9 @@ async def post_outbox(call: Call) -> web.Response:
     take = partial(take_entry, phone=phone, entry=entry, further=further)
     taken = await service.owner.run(partial(take, now_ms=service.wall_ms()))
     if taken is not None and entry.kind == "text":
-        await service.text_links.link_edited(taken.key, entry.read, placeholders=True)
+        await service.wikilinks.link_edited(taken.key, entry.read, placeholders=True)
     elif taken is not None and entry.kind == "thought":
-        await service.text_links.link_new(
+        await service.wikilinks.link_new(
             taken.key, entry.label, taken.request, placeholders=False
         )
     return json_response(OutboxDocument(await _taken(call)))
@@ -184,6 +186,7 @@ async def post_outbox(call: Call) -> web.Response:
     "GET /v1/phones/erasures",
     "Get a number that changes with each erasure",
     {200: ErasureTagDocument},
+    phones=True,
 )
 async def get_erasure_tag(call: Call) -> web.Response:
     """Return what a phone compares with the number that it got last."""

@@ -39,7 +39,12 @@ async def post_circle(call: Call, body: shapes.CircleContent) -> web.Response:
     return json_response(await circle_document(call, circle), HTTPStatus.CREATED)
 
 
-@route("GET /v1/circles", "List the circles of the person", {200: shapes.CircleList})
+@route(
+    "GET /v1/circles",
+    "List the circles of the person",
+    {200: shapes.CircleList},
+    phones=True,
+)
 async def list_circles(call: Call) -> web.Response:
     """Return every circle that this person is or was in."""
     found = await circle_documents(call)

@@ -43,6 +43,7 @@ _MOST_EDGES: Final = 1_000
     "GET /v1/circles/{id}/consensus",
     "List the consensus nodes of a circle",
     {200: shapes.ConsensusList},
+    phones=True,
 )
 async def list_consensus(call: Call, query: shapes.ConsensusQuery) -> web.Response:
     """Return the consensus nodes of a circle, those with most resonance first."""
@@ -69,6 +70,7 @@ async def list_consensus(call: Call, query: shapes.ConsensusQuery) -> web.Respon
     "GET /v1/circles/{id}/consensus/{key}",
     "Get a consensus node with its contributions",
     {200: shapes.ConsensusDetail},
+    phones=True,
 )
 async def get_consensus(call: Call) -> web.Response:
     """Return one consensus node with the contributions in it."""
@@ -150,6 +152,7 @@ async def get_history(call: Call, query: shapes.HistoryQuery) -> web.Response:
     "POST /v1/circles/{id}/consensus/{key}/vote",
     "Affirm a consensus node, or dissent from it",
     {200: shapes.ConsensusDocument},
+    phones=True,
 )
 async def post_vote(call: Call, body: shapes.VoteContent) -> web.Response:
     """Affirm a consensus node, dissent from it, or withdraw the vote."""
@@ -164,6 +167,7 @@ async def post_vote(call: Call, body: shapes.VoteContent) -> web.Response:
     "POST /v1/circles/{id}/consensus/{key}/integrate",
     "Keep a consensus node in the graph",
     {201: shapes.IntegratedDocument},
+    phones=True,
 )
 async def post_integrate(call: Call, body: shapes.IntegrateContent) -> web.Response:
     """Keep a consensus node in the graph, linked with the person's own nodes."""

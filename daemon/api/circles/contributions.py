@@ -29,6 +29,7 @@ from daemon.interchange.timestamps import format_time
     "GET /v1/circles/{id}/preview/{key}",
     "Get exactly what publishing a node would send",
     {200: shapes.PreviewDocument},
+    phones=True,
 )
 async def get_preview(call: Call) -> web.Response:
     """Return exactly what publishing a node would send; nothing is sent yet."""
@@ -57,6 +58,7 @@ async def get_preview(call: Call) -> web.Response:
     "PUT /v1/circles/{id}/contributions/{key}",
     "Publish a node",
     {200: shapes.PublishedDocument, 201: shapes.PublishedDocument},
+    phones=True,
 )
 async def put_contribution(call: Call) -> web.Response:
     """Publish a node's label to a circle."""
@@ -76,6 +78,7 @@ async def put_contribution(call: Call) -> web.Response:
     "DELETE /v1/circles/{id}/contributions/{key}",
     "Withdraw a published node",
     {200: shapes.WithdrawnDocument},
+    phones=True,
 )
 async def delete_contribution(call: Call) -> web.Response:
     """Withdraw what was published of a node, even if the node is deleted."""
@@ -90,6 +93,7 @@ async def delete_contribution(call: Call) -> web.Response:
     "GET /v1/circles/{id}/contributions",
     "List the published contributions",
     {200: shapes.ContributionList},
+    phones=True,
 )
 async def list_contributions(
     call: Call, query: shapes.ContributionsQuery

@@ -85,6 +85,7 @@ class RecordsDocument(msgspec.Struct, frozen=True):
     "POST /v1/circles/{id}/votes",
     "Affirm a contribution, dissent from it, or pass",
     {200: StanceDocument},
+    phones=True,
 )
 async def post_stance(call: Call, body: StanceContent) -> web.Response:
     """Vote on a contribution. A vote on a node's label counts for the node, too."""
@@ -106,6 +107,7 @@ async def post_stance(call: Call, body: StanceContent) -> web.Response:
     "GET /v1/circles/{id}/round",
     "List the contributions on which a vote tells most",
     {200: RoundDocument},
+    phones=True,
 )
 async def get_round(call: Call, query: RoundQuery) -> web.Response:
     """Return contributions on which this person has not voted, the best first."""
@@ -124,6 +126,7 @@ async def get_round(call: Call, query: RoundQuery) -> web.Response:
     "GET /v1/circles/{id}/report",
     "Get common ground, what divides, and the topics of a circle",
     {200: CircleReport},
+    phones=True,
 )
 async def get_report(call: Call) -> web.Response:
     """Return what a circle thinks, as its votes tell it."""

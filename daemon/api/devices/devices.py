@@ -179,7 +179,9 @@ def device_document(report: DeviceReport) -> DeviceDocument:
     )
 
 
-@route("GET /v1/devices", "List the devices of the person", {200: DeviceList})
+@route(
+    "GET /v1/devices", "List the devices of the person", {200: DeviceList}, phones=True
+)
 async def list_devices(call: Call) -> web.Response:
     """Return every device of the person."""
     found = call.service.devices.devices()

@@ -7,8 +7,8 @@ from aiohttp import web
 
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
-from daemon.folders.report import FolderReport
 from daemon.interchange.timestamps import format_time
+from daemon.shared_folders.report import FolderReport
 
 
 class FolderDocument(msgspec.Struct, frozen=True):

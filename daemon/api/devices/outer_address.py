@@ -6,7 +6,7 @@ from msgspec import UNSET, UnsetType
 
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
-from daemon.links.outer_address import OuterAddress
+from daemon.connections.outer_address import OuterAddress
 from transport.port_mapping.causes import OUTER_FIXES
 
 

@@ -120,7 +120,7 @@ async def post_pairing(call: Call) -> web.Response:
             expires_at=format_time(call.service.wall_ms() + opened.lifetime_ms),
             endpoint=opened.endpoint,
             relay=opened.relay,
-            endpoints=endpoints(call.service.mesh.whereabouts.peer_port),
+            endpoints=endpoints(call.service.mesh.device_addresses.peer_port),
             outer=None if outer is None else str(outer),
         ),
         HTTPStatus.CREATED,

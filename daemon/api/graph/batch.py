@@ -106,7 +106,13 @@ class Answer:
         return self._response
 
 
-@route("POST /v1/batch", "Execute a stream of commands", {200: NDJSON}, stream=NDJSON)
+@route(
+    "POST /v1/batch",
+    "Execute a stream of commands",
+    {200: NDJSON},
+    stream=NDJSON,
+    phones=True,
+)
 async def post_batch(call: Call, query: shapes.LinksQuery) -> web.StreamResponse:
     """Execute commands in order; commands that are reported as applied are durable."""
     answer = Answer(call.request)
@@ -154,7 +160,7 @@ async def _link(
     service: Service, lines: list[bytes], request: bytes, *, placeholders: bool
 ) -> None:
     """Give the nodes that some lines have written the edges of their texts."""
-    await service.text_links.run(
+    await service.wikilinks.run(
         lambda each: each.derive(written_keys(lines), placeholders=placeholders),
         request,
     )

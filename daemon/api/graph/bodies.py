@@ -42,7 +42,7 @@ async def edit_body(call: Call) -> web.WebSocketResponse:
     room, editor = service.live_bodies.join(key)
     try:
         text = await service.read(lambda reader: reader.body(key))
-        async with service.text_links.edited(key, text):
+        async with service.wikilinks.edited(key, text):
             await response.prepare(call.request)
             await _converse(call.request, response, room, editor)
     finally:

@@ -9,14 +9,11 @@ from typing import Any
 import msgspec
 from aiohttp import web
 
-from crdt.errors import RefusedError
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.limits import check_metadata
 from crdt.graph.pins import encode_template
 from crdt.graph.records import LAND_KEY
-from crdt.ids import NodeKey
-from crdt.read_model.days import read_likely_template, read_note_of
-from crdt.replica.replica import Replica
+from crdt.read_model.days import read_likely_template
 from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import document
@@ -42,30 +39,29 @@ class DailyTemplate(shapes.Request, frozen=True):
     "POST /v1/daily-notes",
     "Get the note of a day, or make it",
     {200: shapes.NodeDocument, 201: shapes.NodeDocument},
+    phones=True,
 )
 async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
     """Return the note of a day. One that exists is not changed."""
-    from daemon.sources.daily_notes import making  # slow to load
+    from daemon.sources.daily_notes import find_or_create  # slow to load
 
     check_metadata(body.metadata)
-    service, day = call.service, body.day.isoformat()
-    kept = {each.source for each in service.notes_folders.reports()}
-
-    request = secrets.token_bytes(REQUEST_BYTES)
-
-    def find_or_make(replica: Replica) -> tuple[NodeKey, HTTPStatus]:
-        if found := replica.read_store(partial(read_note_of, day=day)):
-            return found.key, HTTPStatus.OK
-        key, commands = making(replica, day, body.body, body.metadata, kept)
-        for outcome in replica.apply(commands, service.wall_ms(), request):
-            if isinstance(outcome, RefusedError):
-                raise outcome
-        return key, HTTPStatus.CREATED
-
-    key, status = await service.owner.run(find_or_make)
+    service, request = call.service, secrets.token_bytes(REQUEST_BYTES)
+    key, is_created = await service.owner.run(
+        partial(
+            find_or_create,
+            day=body.day.isoformat(),
+            text=body.body,
+            metadata=body.metadata,
+            synced={each.source for each in service.notes_folders.reports()},
+            now_ms=service.wall_ms(),
+            request=request,
+        )
+    )
     node = service.reader.node(key)
-    if status is HTTPStatus.CREATED:
-        await service.text_links.run(lambda each: each.derive([key]), request)
+    if is_created:
+        await service.wikilinks.run(lambda each: each.derive([key]), request)
+    status = HTTPStatus.CREATED if is_created else HTTPStatus.OK
     return json_response(document(call, node), status)
 
 
@@ -73,6 +69,7 @@ async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
     "GET /v1/daily-notes/template",
     "Get the template of daily notes",
     {200: DailyTemplate},
+    phones=True,
 )
 async def get_template(call: Call) -> web.Response:
     """Return the thought that the person has chosen, or one that is called so."""
@@ -88,7 +85,10 @@ async def get_template(call: Call) -> web.Response:
 
 
 @route(
-    "PUT /v1/daily-notes/template", "Choose the template of daily notes", {204: None}
+    "PUT /v1/daily-notes/template",
+    "Choose the template of daily notes",
+    {204: None},
+    phones=True,
 )
 async def put_template(call: Call, body: DailyTemplate) -> web.Response:
     """Choose a thought as the template, on all devices."""

@@ -17,6 +17,7 @@ from daemon.api.routing import Call, json_response, route
     {200: shapes.EdgeDocument, 201: shapes.EdgeDocument},
     programs="write",
     is_idempotent=True,
+    phones=True,
 )
 async def put_edge(call: Call, body: shapes.EdgeContent) -> web.Response:
     """Create or replace an edge between two nodes."""
@@ -42,6 +43,7 @@ async def put_edge(call: Call, body: shapes.EdgeContent) -> web.Response:
     {204: None},
     programs="write",
     is_idempotent=True,
+    phones=True,
 )
 async def delete_edge(call: Call) -> web.Response:
     """Remove an edge."""
@@ -49,7 +51,9 @@ async def delete_edge(call: Call) -> web.Response:
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-@route("GET /v1/edges", "List edges", {200: shapes.EdgeList}, programs="read")
+@route(
+    "GET /v1/edges", "List edges", {200: shapes.EdgeList}, programs="read", phones=True
+)
 async def list_edges(call: Call, query: shapes.EdgesQuery) -> web.Response:
     """Return a page of edges, in the order in which this device received them."""
     after = decode_number(query.cursor)

@@ -166,6 +166,7 @@ async def post_deletion(call: Call, body: DeletionAnswer) -> web.Response:
     "List the changes of a node",
     {200: HistoryList},
     programs="read",
+    phones=True,
 )
 async def get_node_history(call: Call, query: NodeHistoryQuery) -> web.Response:
     """Return what happened to a node, the latest change first."""
@@ -187,6 +188,7 @@ async def get_node_history(call: Call, query: NodeHistoryQuery) -> web.Response:
     "Read a node as it was before a change",
     {200: VersionDocument},
     programs="read",
+    phones=True,
 )
 async def get_version(call: Call) -> web.Response:
     """Return a node as it was before a change."""
@@ -215,6 +217,7 @@ async def get_version(call: Call) -> web.Response:
     "POST /v1/nodes/{key}/history/{change}/restore",
     "Make a node again what it was before a change",
     {200: shapes.NodeDocument},
+    phones=True,
 )
 async def restore_version(call: Call) -> web.Response:
     """Make a node again what it was before a change; this is a new change."""
@@ -224,19 +227,24 @@ async def restore_version(call: Call) -> web.Response:
     return json_response(document(call, call.service.reader.node(outcome.key)))
 
 
-@route("GET /v1/undo", "Get what an undo would do", {200: UndoDocument})
+@route("GET /v1/undo", "Get what an undo would do", {200: UndoDocument}, phones=True)
 async def get_undo(call: Call) -> web.Response:
     """Return what an undo would do now."""
     return json_response(await _plan(call))
 
 
-@route("POST /v1/undo", "Undo the last step of this device", {200: UndoDocument})
+@route(
+    "POST /v1/undo",
+    "Undo the last step of this device",
+    {200: UndoDocument},
+    phones=True,
+)
 async def post_undo(call: Call, body: UndoContent) -> web.Response:
     """Undo the last step of this device, and return what was done."""
     plan = await _plan(call)
     await call.service.owner.write(Undo(step=body.step))
     changed = [NodeKey(each.key) for each in plan.first if each.effect == "change"]
-    await call.service.text_links.link_reverted(changed)
+    await call.service.wikilinks.link_reverted(changed)
     return json_response(plan)
 
 

@@ -34,6 +34,7 @@ _MOST_MISSING: Final = 300
     "GET /v1/land",
     "Get the place and the light of every node",
     {200: "application/octet-stream", 304: None},
+    phones=True,
 )
 async def get_land(call: Call) -> web.Response:
     """Return the place and the light of each node as binary columns."""
@@ -51,7 +52,12 @@ async def get_land(call: Call) -> web.Response:
     )
 
 
-@route("GET /v1/land/names", "List the regions of the land", {200: shapes.LandNames})
+@route(
+    "GET /v1/land/names",
+    "List the regions of the land",
+    {200: shapes.LandNames},
+    phones=True,
+)
 async def get_land_names(call: Call) -> web.Response:
     """Return the regions of the land, and the types of nodes and edges."""
     types = list(call.service.land.types)
@@ -81,6 +87,7 @@ async def put_region_name(call: Call, body: shapes.RegionName) -> web.Response:
     "GET /v1/energy",
     "List the nodes that were most energetic at a time",
     {200: shapes.EnergyList},
+    phones=True,
 )
 async def get_energy(call: Call, query: shapes.EnergyQuery) -> web.Response:
     """Return which nodes were most energetic at a time."""
@@ -92,7 +99,12 @@ async def get_energy(call: Call, query: shapes.EnergyQuery) -> web.Response:
     return json_response(shapes.EnergyList(items, None))
 
 
-@route("GET /v1/activity", "Count the pulses of each day", {200: shapes.ActivityList})
+@route(
+    "GET /v1/activity",
+    "Count the pulses of each day",
+    {200: shapes.ActivityList},
+    phones=True,
+)
 async def get_activity(call: Call, query: shapes.ActivityQuery) -> web.Response:
     """Return how many pulses there were on each day, perhaps for each region."""
     since_ms, until_ms = bounds(query.since, query.until)
@@ -117,6 +129,7 @@ async def get_activity(call: Call, query: shapes.ActivityQuery) -> web.Response:
     "POST /v1/nodes/read",
     "Read what a map shows of some nodes",
     {200: shapes.ShownNodes},
+    phones=True,
 )
 async def read_nodes(call: Call, body: shapes.ReadContent) -> web.Response:
     """Return what a map shows of some nodes; those that do not exist are left out."""
@@ -151,6 +164,7 @@ async def get_missing(call: Call) -> web.Response:
     "POST /v1/near",
     "Find what is close in meaning to a text, without storing it",
     {200: shapes.NearDocument},
+    phones=True,
 )
 async def post_near(call: Call, body: shapes.NearContent) -> web.Response:
     """Return what is close in meaning to a text. Nothing is stored or sent."""

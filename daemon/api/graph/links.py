@@ -15,7 +15,7 @@ from daemon.api.graph.nodes import decode_cursor, documents, encode_cursor
 from daemon.api.routing import Call, json_response, route
 
 if TYPE_CHECKING:
-    from daemon.text_links.requests import LinkRequest
+    from daemon.wikilinks.requests import LinkRequest
 
 
 class MeantQuery(shapes.Request, frozen=True):
@@ -118,7 +118,12 @@ class UnlinkDocument(msgspec.Struct, frozen=True):
     text_changed: bool
 
 
-@route("GET /v1/nodes/{key}/meant", "Find what a link means", {200: MeantDocument})
+@route(
+    "GET /v1/nodes/{key}/meant",
+    "Find what a link means",
+    {200: MeantDocument},
+    phones=True,
+)
 async def get_meant(call: Call, query: MeantQuery) -> web.Response:
     """Return the node that a link in the text of a node means."""
     writer = call.service.reader.node(call.path["key"])
@@ -130,16 +135,17 @@ async def get_meant(call: Call, query: MeantQuery) -> web.Response:
         from daemon.sources.linking.rewriting import dialect_in
 
         links = possible_links(query.name, dialect_in(writer))
-        found = (request.names.meant(each, scope_of(writer)) for each in links)
+        found = (request.names.resolve_node(each, scope_of(writer)) for each in links)
         return next((e.key for e in found if e and not only_stands(e)), None)
 
-    return json_response(MeantDocument(await call.service.text_links.run(find)))
+    return json_response(MeantDocument(await call.service.wikilinks.run(find)))
 
 
 @route(
     "GET /v1/nodes/{key}/completions",
     "List what a link that begins with some words may name",
     {200: CompletionList},
+    phones=True,
 )
 async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
     """Return nodes with their names for links; without words, the most alive."""
@@ -164,7 +170,7 @@ async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
 
         return [request.names.link_to(node, scope_of(writer)) for node in others]
 
-    names = await service.text_links.run(find)
+    names = await service.wikilinks.run(find)
     items = [
         LinkCompletion(node, name)
         for node, name in zip(documents(call, others), names, strict=True)
@@ -177,6 +183,7 @@ async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
     "GET /v1/nodes/{key}/backlinks",
     "List the nodes whose texts name a node",
     {200: BacklinkList},
+    phones=True,
 )
 async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
     """Return the nodes that name a node, each with the sentence in which it does."""
@@ -186,7 +193,7 @@ async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
     def find(
         request: "LinkRequest",
     ) -> tuple[list[tuple[Node, Mention | None]], int, bool]:
-        from daemon.text_links.mentions import first_mention
+        from daemon.wikilinks.mentions import first_mention
 
         names = request.names
         keys = sorted(
@@ -198,7 +205,7 @@ async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
         page = [(node, Mention(*parts) if parts else None) for node, parts in found]
         return page, len(keys), len(later) > query.limit
 
-    page, total, has_more = await call.service.text_links.run(find)
+    page, total, has_more = await call.service.wikilinks.run(find)
     shown = documents(call, [node for node, _ in page])
     items = [Backlink(n, each) for n, (_, each) in zip(shown, page, strict=True)]
     following = encode_cursor(items[-1].node.key) if has_more else None
@@ -209,25 +216,27 @@ async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
     "POST /v1/nodes/{key}/relabel",
     "Give a node another label, and the links to it its new name",
     {200: RelabelDocument},
+    phones=True,
 )
 async def relabel(call: Call, body: LabelContent) -> web.Response:
     """Change a label and the links in other texts; one undo takes all of it back."""
     node = call.service.reader.node(call.path["key"])
 
     def change(request: "LinkRequest") -> RelabelDocument:
-        from daemon.text_links.relabelling import NewLabel
+        from daemon.wikilinks.relabelling import NewLabel
 
         new = NewLabel(request, request.names.node(node.key) or node, body.label)
         texts = new.texts() if body.dry_run else new.give(with_links=body.links)
         return RelabelDocument(texts, new.moves_file)
 
-    return json_response(await call.service.text_links.run(change))
+    return json_response(await call.service.wikilinks.run(change))
 
 
 @route(
     "POST /v1/nodes/{key}/unlink",
     "Remove the links to a node from a text, with their edge",
     {200: UnlinkDocument},
+    phones=True,
 )
 async def post_unlink(call: Call, body: UnlinkContent) -> web.Response:
     """Turn the links to a node into their words, and remove the edge that they gave."""
@@ -235,8 +244,8 @@ async def post_unlink(call: Call, body: UnlinkContent) -> web.Response:
     target = call.service.reader.node(check_key(body.to, "to")).key
 
     def change(request: "LinkRequest") -> bool:
-        from daemon.text_links.mentions import unlink
+        from daemon.wikilinks.mentions import unlink
 
         return unlink(request, request.names.node(writer.key) or writer, target)
 
-    return json_response(UnlinkDocument(await call.service.text_links.run(change)))
+    return json_response(UnlinkDocument(await call.service.wikilinks.run(change)))

@@ -12,7 +12,7 @@ from daemon.api.graph.nodes import read_text
 from daemon.api.routing import Call, json_response, route
 
 if TYPE_CHECKING:
-    from daemon.text_links.requests import LinkRequest
+    from daemon.wikilinks.requests import LinkRequest
 
 _MOST: Final = 1000
 
@@ -45,6 +45,7 @@ class NamedList(msgspec.Struct, frozen=True):
     "Find the nodes that a text for a node names, without storing it",
     {200: NamedList},
     stream="text/plain",
+    phones=True,
 )
 async def post_named(call: Call) -> web.Response:
     """Return what a text names, perhaps the text of a node, without storing it."""
@@ -56,6 +57,7 @@ async def post_named(call: Call) -> web.Response:
     "Find the nodes that a new text names, without storing it",
     {200: NamedList},
     stream="text/plain",
+    phones=True,
 )
 async def post_named_by_new(call: Call) -> web.Response:
     """Return what the text of a new thought names, without storing it."""
@@ -68,7 +70,7 @@ async def _named(call: Call, key: str | None) -> web.Response:
     if "#" not in text and "[" not in text:
         return json_response(NamedList([], [], None))
     find = partial(_found, text=text, writer=writer)
-    return json_response(await call.service.text_links.run(find))
+    return json_response(await call.service.wikilinks.run(find))
 
 
 def _found(request: "LinkRequest", text: str, writer: Node | None) -> NamedList:
@@ -89,5 +91,5 @@ def _found(request: "LinkRequest", text: str, writer: Node | None) -> NamedList:
         if (node := edges.missing.get(link.target) or names.node(link.target))
     ]
     sure = (link for link, _ in links if not link.is_tentative)
-    unknown = [link.target for link in sure if names.meant(link, scope) is None]
+    unknown = [link.target for link in sure if names.resolve_node(link, scope) is None]
     return NamedList(items, unknown, None)

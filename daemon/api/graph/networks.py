@@ -42,7 +42,7 @@ class NetworkList(msgspec.Struct, frozen=True):
     next: str | None
 
 
-@route("GET /v1/networks", "List all networks", {200: NetworkList})
+@route("GET /v1/networks", "List all networks", {200: NetworkList}, phones=True)
 async def list_networks(call: Call) -> web.Response:
     """Return all networks."""
     found = await _networks(call)

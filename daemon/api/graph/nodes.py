@@ -140,7 +140,11 @@ def decode_number(cursor: str | None) -> int:
 
 
 @route(
-    "GET /v1/nodes/{key}", "Read a node", {200: shapes.NodeDocument}, programs="read"
+    "GET /v1/nodes/{key}",
+    "Read a node",
+    {200: shapes.NodeDocument},
+    programs="read",
+    phones=True,
 )
 async def get_node(call: Call) -> web.Response:
     """Return one node that is not in the trash."""
@@ -185,6 +189,7 @@ async def patch_node(call: Call, body: shapes.NodePatch) -> web.Response:
     {204: None},
     programs="write",
     is_idempotent=True,
+    phones=True,
 )
 async def delete_node(call: Call) -> web.Response:
     """Move a node to the trash."""
@@ -211,6 +216,7 @@ async def restore_node(call: Call) -> web.Response:
     {200: shapes.Energy},
     programs="write",
     is_idempotent=True,
+    phones=True,
 )
 async def pulse(call: Call, body: shapes.PulseContent) -> web.Response:
     """Add energy to a node; return its new energy."""
@@ -226,6 +232,7 @@ async def pulse(call: Call, body: shapes.PulseContent) -> web.Response:
     "List nodes by key, by time or by energy",
     {200: shapes.NodeList},
     programs="read",
+    phones=True,
 )
 async def list_nodes(call: Call, query: shapes.NodesQuery) -> web.Response:
     """Return a page of nodes, sorted by key or by time."""
@@ -321,6 +328,7 @@ def _decode_moment(cursor: str | None) -> TimePlace | None:
     "List the nodes linked with a node",
     {200: shapes.NeighbourList},
     programs="read",
+    phones=True,
 )
 async def neighbours(call: Call, query: shapes.NeighboursQuery) -> web.Response:
     """Return the nodes linked with a node, sorted by distance or by energy."""
@@ -411,6 +419,7 @@ async def find_path(call: Call, query: shapes.PathQuery) -> web.Response:
     "Get the history of a node's energy",
     {200: shapes.StreamDocument},
     programs="read",
+    phones=True,
 )
 async def get_stream(call: Call, query: shapes.StreamQuery) -> web.Response:
     """Return the history of a node."""
@@ -456,6 +465,7 @@ def stream_document(points: Sequence[Point]) -> shapes.StreamDocument:
     "Read the long text of a node",
     {200: "text/plain"},
     programs="read",
+    phones=True,
 )
 async def get_body(call: Call) -> web.Response:
     """Return the long text of a node."""
@@ -502,7 +512,7 @@ async def put_body(call: Call, query: shapes.BodyQuery) -> web.Response:
     )
     await write(call, PutBody(node.key, text, base, query.source))
     if is_linked:
-        await service.text_links.link_edited(
+        await service.wikilinks.link_edited(
             node.key, former, placeholders=query.links != "existing"
         )
     return web.Response(status=HTTPStatus.NO_CONTENT)

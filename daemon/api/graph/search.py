@@ -13,7 +13,7 @@ from crdt.errors import InvalidError
 from crdt.graph.records import MINOR_TYPES
 from crdt.graph.scope import NodeScope
 from crdt.ids import CircleId, NodeKey
-from crdt.read_model.meaning.vector_search import MeantNode
+from crdt.read_model.meaning.vector_search import SimilarNode
 from crdt.read_model.node_lists import ChangedNodes, ChosenNodes, NodesInFolder
 from crdt.read_model.stream_history import Trend
 from crdt.read_model.words.hits import Hit
@@ -45,6 +45,7 @@ _FUSED: Final = 100
     "Search nodes by words and by meaning",
     {200: shapes.SearchList},
     programs="read",
+    phones=True,
 )
 async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
     """Return the nodes that match a text by words, by meaning or by both."""
@@ -75,6 +76,7 @@ async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
     "List the nodes that are close in meaning to a node",
     {200: shapes.ResonanceList},
     programs="read",
+    phones=True,
 )
 async def get_resonant(call: Call, query: shapes.ResonantQuery) -> web.Response:
     """Return the nodes closest in meaning to a node, the closest first."""
@@ -96,6 +98,7 @@ async def get_resonant(call: Call, query: shapes.ResonantQuery) -> web.Response:
     "GET /v1/patterns",
     "List the nodes whose activity rises, falls or bursts",
     {200: shapes.PatternList},
+    phones=True,
 )
 async def get_patterns(call: Call, query: shapes.PatternsQuery) -> web.Response:
     """Return the nodes and consensus nodes that rise, fall or burst."""
@@ -231,10 +234,12 @@ async def _by_meaning(
     call: Call, query: shapes.SearchQuery, question: EmbeddedQuestion, page: range
 ) -> _Page:
     scopes = await _scopes(call, query)
-    found = (await _meant(call, query, question, page.stop, scopes))[page.start :]
-    meant = found[: query.limit]
-    passages = await _passages(call, question, meant)
-    shown = documents(call, [each.node for each in meant])
+    found = (await _find_similar(call, query, question, page.stop, scopes))[
+        page.start :
+    ]
+    similar = found[: query.limit]
+    passages = await _passages(call, question, similar)
+    shown = documents(call, [each.node for each in similar])
     hits = [
         shapes.SearchHit(
             node,
@@ -244,18 +249,18 @@ async def _by_meaning(
             None,
             passages.get(each.node.key),
         )
-        for node, each in zip(shown, meant, strict=True)
+        for node, each in zip(shown, similar, strict=True)
     ]
     return hits, len(found) > len(hits)
 
 
-async def _meant(
+async def _find_similar(
     call: Call,
     query: shapes.SearchQuery,
     question: EmbeddedQuestion,
     limit: int,
     scopes: Sequence[NodeScope],
-) -> list[MeantNode]:
+) -> list[SimilarNode]:
     """Return the nodes that are near enough to the question in meaning."""
     found = await call.service.meaning.find(question, limit, *scopes)
     least = question.least if query.threshold is None else query.threshold
@@ -263,7 +268,7 @@ async def _meant(
 
 
 async def _passages(
-    call: Call, question: EmbeddedQuestion, found: Sequence[MeantNode]
+    call: Call, question: EmbeddedQuestion, found: Sequence[SimilarNode]
 ) -> dict[str, shapes.PassageDocument]:
     """Return the passages by which nodes were found, by key."""
     passages = await call.service.meaning.passages(question, found)
@@ -286,22 +291,22 @@ async def _by_both(
     query = msgspec.structs.replace(query, all_words=True)
     size, scopes = max(query.limit, _FUSED), await _scopes(call, query)
     hits = await _worded(call, query, range(size + page.stop), scopes, excerpts=False)
-    close = await _meant(call, query, question, size, scopes)
+    close = await _find_similar(call, query, question, size, scopes)
     found = _fused(call, hits, close, size)[page.start :]
     ranked = dict(found[: query.limit])
-    meant = {each.node.key: each for each in close if each.node.key in ranked}
+    similar = {each.node.key: each for each in close if each.node.key in ranked}
     chosen = ChosenNodes(numbers=[e.number for e in hits if e.node.key in ranked])
     worded = {e.node.key: e for e in await _worded(call, query, range(size), [chosen])}
-    passages = await _passages(call, question, [*meant.values()])
-    near = await _resonances(call, question, [*meant.values()], [*ranked])
+    passages = await _passages(call, question, [*similar.values()])
+    near = await _resonances(call, question, [*similar.values()], [*ranked])
     nodes = {each.node.key: each.node for each in hits} | {
-        key: each.node for key, each in meant.items()
+        key: each.node for key, each in similar.items()
     }
     shown = documents(call, [nodes[key] for key in ranked])
     items = [
         shapes.SearchHit(
             each,
-            _reason(has_words=key in worded, is_close=key in meant),
+            _reason(has_words=key in worded, is_close=key in similar),
             score,
             near.get(key),
             worded[key].highlight if key in worded else None,
@@ -314,7 +319,7 @@ async def _by_both(
 
 
 def _fused(
-    call: Call, hits: Sequence[Hit], close: Sequence[MeantNode], size: int
+    call: Call, hits: Sequence[Hit], close: Sequence[SimilarNode], size: int
 ) -> list[tuple[NodeKey, float]]:
     """Return (key, score), the best first. The first `size` hits by words are fused.
 
@@ -350,11 +355,11 @@ def _reason(*, has_words: bool, is_close: bool) -> Literal["words", "meaning", "
 async def _resonances(
     call: Call,
     question: EmbeddedQuestion,
-    meant: Sequence[MeantNode],
+    similar: Sequence[SimilarNode],
     keys: Sequence[str],
 ) -> dict[str, float]:
     """Return the resonance of each node, also of those found only by words."""
-    near: dict[str, float] = {each.node.key: each.resonance for each in meant}
+    near: dict[str, float] = {each.node.key: each.resonance for each in similar}
     others = [key for key in keys if key not in near]
     if others:
         near |= await call.service.meaning.resonances(question, others)

@@ -6,18 +6,16 @@ The first answer comes as soon as the node is stored; the resonance is computed 
 import hashlib
 import os
 import secrets
+from functools import partial
 from http import HTTPStatus
 from typing import Final
 
 from aiohttp import web
 
-from crdt.errors import ConflictError, InvalidError, RefusedError
-from crdt.graph.commands import AddNode, PutBody, PutEdge
+from crdt.errors import InvalidError
+from crdt.graph.commands import AddNode
 from crdt.graph.limits import check_body, check_label
-from crdt.graph.records import DEFAULT_EDGE_TYPE
 from crdt.ids import NodeKey, check_key
-from crdt.index.graph_index import VISIBLE
-from crdt.replica.replica import Replica
 from daemon.api.graph import thought_shapes as shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import asked, document
@@ -25,6 +23,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.circles.publishing.bridge import Wisdom
 from daemon.circles.publishing.thinking import Consideration
 from daemon.circles.publishing.thoughts import Job
+from daemon.sources.new_thoughts import create_thought
 from fractality_client.new_keys import END_BYTES, new_thought_key
 
 _ONE: Final = 10_000
@@ -71,26 +70,19 @@ async def post_thought(call: Call, body: shapes.ThoughtContent) -> web.Response:
 async def _add(call: Call, key: NodeKey, thought: shapes.ThoughtContent) -> None:
     """Add the node, its body and its links, which are undone together."""
     service = call.service
-    node, now_ms = asked(call, AddNode(key, thought.text)), service.wall_ms()
-    parent = thought.parent
-    links = [] if parent is None else [PutEdge(parent, key, DEFAULT_EDGE_TYPE)]
     request = secrets.token_bytes(REQUEST_BYTES)
-
-    def add(replica: Replica) -> None:
-        # A repeated request, or a key in use, must not replace the text of a node.
-        is_there = replica.index.states[replica.index.keys.number(key)] == VISIBLE
-        body = [PutBody(key, thought.body)] if thought.body and not is_there else []
-        outcome, *_ = replica.apply([node, *body], now_ms, request)
-        if isinstance(outcome, RefusedError):
-            raise outcome
-        if not outcome.is_created:
-            message = f"The node '{key}' already exists and was not changed."
-            raise ConflictError(message)
-        replica.apply(links, now_ms, request)
-
-    await service.owner.run(add)
+    create = partial(
+        create_thought,
+        key=key,
+        add_node=asked(call, AddNode(key, thought.text)),
+        body=thought.body,
+        parent=thought.parent,
+        now_ms=service.wall_ms(),
+        request=request,
+    )
+    await service.owner.run(create)
     text = f"{thought.text}\n{thought.body}"
-    await service.text_links.link_new(
+    await service.wikilinks.link_new(
         key, text, request, placeholders=bool(thought.body)
     )
 

@@ -17,9 +17,9 @@ from daemon.api.problems import Problem, problem_of
 from daemon.api.routing import Call, route
 from daemon.api.shapes import FormatQuery, ImportQuery
 from daemon.api.streaming import send_chunks
-from daemon.files.attachments import Attachments
-from daemon.files.described import describe_unkept, hash_of
-from daemon.files.in_threads import AttachmentsInThreads
+from daemon.attachments.attachments import Attachments
+from daemon.attachments.described import describe_unkept, hash_of
+from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.interchange.records import KeepFile, KnownNotes
 from daemon.sources.importing import (
     ImportProgress,

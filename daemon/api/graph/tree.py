@@ -52,6 +52,7 @@ class TreeEntries(msgspec.Struct, frozen=True):
     "GET /v1/tree",
     "List folders, parents or tags, and what is in them",
     {200: TreeEntries},
+    phones=True,
 )
 async def list_branches(call: Call, query: BranchQuery) -> web.Response:
     """Return a page of what is right below a place in a tree."""
@@ -63,7 +64,7 @@ async def list_branches(call: Call, query: BranchQuery) -> web.Response:
     return json_response(TreeEntries(items, following))
 
 
-@route("GET /v1/pins", "List the pinned nodes", {200: shapes.NodeList})
+@route("GET /v1/pins", "List the pinned nodes", {200: shapes.NodeList}, phones=True)
 async def get_pins(call: Call) -> web.Response:
     """Return the pinned nodes that are not in the trash, the oldest pin first."""
     found = await call.service.read(
@@ -72,7 +73,7 @@ async def get_pins(call: Call) -> web.Response:
     return json_response(shapes.NodeList(documents(call, [n for _, n in found]), None))
 
 
-@route("PUT /v1/pins/{key}", "Pin a node, on all devices", {204: None})
+@route("PUT /v1/pins/{key}", "Pin a node, on all devices", {204: None}, phones=True)
 async def put_pin(call: Call) -> web.Response:
     """Pin a node; it is not changed by that."""
     reader = call.service.reader
@@ -94,7 +95,7 @@ def _room(call: Call, pinned: Sequence[int]) -> Metadata:
     raise ConflictError(message)
 
 
-@route("DELETE /v1/pins/{key}", "Pin a node no longer", {204: None})
+@route("DELETE /v1/pins/{key}", "Pin a node no longer", {204: None}, phones=True)
 async def delete_pin(call: Call) -> web.Response:
     """Remove the pin of a node, if it has one."""
     reader = call.service.reader

@@ -46,9 +46,9 @@ from daemon.circles.members.participation import ParticipationDeps
 from daemon.circles.members.waiting_joins import WaitingJoinDeps, WaitingJoins
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import CircleStore
+from daemon.connections.calling import ENROL, SIGNAL
+from daemon.connections.mesh_listener import MeshListener
 from daemon.faults import places
-from daemon.links.calling import ENROL, SIGNAL
-from daemon.links.mesh_listener import MeshListener
 from transport.dialing.endpoint import Handler
 from transport.lifetime import RunningPart, ended_with
 from transport.links.switchboard import Switchboard
@@ -248,7 +248,7 @@ class Circles(RunningPart, MeshListener):
         """Take part in a circle that this person has joined."""
         circle = await self._begin(joined.founding, joined.membership)
         circle.participation.receive_own_cards((joined.card,))
-        await circle.records.keep(ItemKind.CARD, joined.gift.cards)
+        await circle.records.keep(ItemKind.CARD, joined.provisioning.cards)
         return circle
 
     def pause(self, *, is_paused: bool) -> None:

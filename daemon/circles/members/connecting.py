@@ -17,10 +17,10 @@ from crdt.roster.circle_keys import CircleIdentity
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.members.neighbours import farther, neighbours
 from daemon.clocks import Clocks
-from daemon.links.answering import attendee_of
-from daemon.links.calling import Dialler, Introducing, Reached
-from daemon.links.links import Links
-from daemon.links.meetings import Meetings
+from daemon.connections.answering import attendee_of
+from daemon.connections.calling import Dialler, Introducing, Reached
+from daemon.connections.connections import Connections
+from daemon.connections.meetings import Meetings
 from transport.dialing.address_book import AddressBook, AddressOrigin
 from transport.dialing.policy import DialPolicy, DialStep
 from transport.dialing.reasons import FailedDial
@@ -68,7 +68,7 @@ class Connecting(RunningPart):
         )
         self.meetings: Meetings = Meetings(attendee_of(self._switchboard, self._met))
         self._introducing = introducing
-        self.links = Links(
+        self.links = Connections(
             DialPolicy(self._me, clocks.dice),
             self._call,
             self._switchboard.accept,

@@ -38,18 +38,18 @@ from daemon.circles.records.store import CircleStore
 from transport.pairing.circle_joining import (
     ApplicantStatus,
     ApplicantVerdict,
-    CircleGifts,
+    CircleProvisioningCache,
     InvitingCircle,
     IssuedTicket,
     verdict,
 )
 from transport.pairing.circle_messages import (
-    CircleGift,
-    CircleGiftPiece,
     CircleJoinAnswer,
     CircleJoinFault,
     CircleJoinRefused,
     CircleJoinRequest,
+    CircleProvisioning,
+    CircleProvisioningPiece,
     open_request,
     seal_answer,
 )
@@ -92,7 +92,7 @@ class Inviting:
         self._records = records
         self._store = store
         self._deps = deps
-        self._gifts = CircleGifts()
+        self._provisioning_cache = CircleProvisioningCache()
         self._one_at_a_time = asyncio.Lock()
 
     async def invite(self, uses: int, valid_seconds: int) -> tuple[str, int]:
@@ -154,10 +154,12 @@ class Inviting:
             return
         circle = self._records.circle
         yield 0, seal_answer(circle, request, answer)
-        if isinstance(answer, CircleGiftPiece):
+        if isinstance(answer, CircleProvisioningPiece):
             for number in range(1, answer.pieces):
-                further = replace(request, gift=answer.gift, number=number)
-                piece = self._gifts.piece(further, self._gift)
+                further = replace(
+                    request, provisioning=answer.provisioning, number=number
+                )
+                piece = self._provisioning_cache.piece(further, self._provisioning)
                 yield number, seal_answer(circle, request, piece)
 
     async def open_tickets(self) -> Sequence[bytes]:
@@ -198,7 +200,7 @@ class Inviting:
             if found is ApplicantVerdict.ADMIT:
                 await self._admit(request, stored)
             await self._complete(request)
-            return self._gifts.piece(request, self._gift)
+            return self._provisioning_cache.piece(request, self._provisioning)
         except FractalityError as error:
             logger.warning("a person was not let in: %s", type(error).__name__)
             return CircleJoinRefused(CircleJoinFault.FAILED)
@@ -261,8 +263,8 @@ class Inviting:
             is_paused=self._deps.is_paused(),
         )
 
-    def _gift(self) -> CircleGift:
-        return CircleGift(
+    def _provisioning(self) -> CircleProvisioning:
+        return CircleProvisioning(
             tuple(each.encoded for each in self._records.roster.statements),
             tuple(each.content for each in self._records.sets.cards),
         )

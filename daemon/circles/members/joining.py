@@ -32,9 +32,9 @@ from transport.pairing.circle_joining import (
     CircleJoinFailed,
 )
 from transport.pairing.circle_messages import (
-    CircleGift,
     CircleJoinFault,
     CircleJoinRequest,
+    CircleProvisioning,
 )
 from transport.pairing.circle_ticket import Ticket
 from transport.waiting import first_answer
@@ -70,7 +70,7 @@ class JoinedCircle(msgspec.Struct, frozen=True):
     who: CircleIdentity
     founding: Statement
     membership: CircleMembership
-    gift: CircleGift
+    provisioning: CircleProvisioning
     card: bytes
     """The card of this device."""
 
@@ -130,13 +130,15 @@ class Application(Confidential, frozen=True):
             randomness,
         )
 
-    def joined(self, gift: CircleGift) -> JoinedCircle:
-        """Check a gift; return everything to store, or raise `NobodyAnswersError`."""
+    def joined(self, provisioning: CircleProvisioning) -> JoinedCircle:
+        """Check the data; return everything to store, or raise `NobodyAnswersError`."""
         try:
-            membership = check_gift(gift, self.who, self.founding)
+            membership = check_provisioning(provisioning, self.who, self.founding)
         except PeerError as error:
             raise NobodyAnswersError(f"{error} {_NOTHING_KEPT}") from None
-        return JoinedCircle(self.who, self.founding, membership, gift, self.card)
+        return JoinedCircle(
+            self.who, self.founding, membership, provisioning, self.card
+        )
 
 
 def apply_with(
@@ -151,14 +153,14 @@ def apply_with(
     return Application(ticket, founding, who, card_of(who))
 
 
-def check_gift(
-    gift: CircleGift, who: CircleIdentity, founding: Statement
+def check_provisioning(
+    provisioning: CircleProvisioning, who: CircleIdentity, founding: Statement
 ) -> CircleMembership:
     """Check what the inviter gave, and return the membership in it.
 
     Raises a `PeerError` if anything is missing or wrong.
     """
-    statements = [decode_statement(encoded) for encoded in gift.statements]
+    statements = [decode_statement(encoded) for encoded in provisioning.statements]
     keys = no_circle_keys(CircleId(founding.hash), founding.space)
     membership = CircleMembership.of(who.author, keys, statements)
     fault = _fault(membership)
@@ -198,14 +200,14 @@ class _JoinAttempt(msgspec.Struct, frozen=True):
     turns: int
     """How often to repeat a question that nobody answers."""
 
-    async def run(self) -> CircleGift:
+    async def run(self) -> CircleProvisioning:
         """Ask until the inviter has given everything; errors as of `join_circle`."""
         action: CircleJoinerAction = self.joining.start()
         while isinstance(action, AskCircle):
             action = await self._ask(action.message)
         if isinstance(action, CircleJoinFailed):
             raise NotAdmittedError(action.cause)
-        return action.gift
+        return action.provisioning
 
     async def _ask(self, question: bytes) -> CircleJoinerAction:
         for turn in range(self.turns):
@@ -243,7 +245,7 @@ def _question(
         name=applicant.name,
         consent=applicant.consent,
         card=card,
-        gift=None,
+        provisioning=None,
         number=0,
     )
 

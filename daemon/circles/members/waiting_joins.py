@@ -31,13 +31,13 @@ from transport.pairing.circle_joining import (
     REFUSAL_TEXTS,
     CircleJoiner,
     CircleJoinFailed,
-    GiftReceived,
+    ProvisioningReceived,
 )
 from transport.pairing.circle_messages import (
     MAX_PIECES,
     NONCE_BYTES,
-    CircleGift,
     CircleJoinFault,
+    CircleProvisioning,
 )
 from transport.pairing.circle_ticket import Ticket, parse_ticket, secret_hash
 from transport.waiting import first_answer, wait_at_most
@@ -198,9 +198,9 @@ class WaitingJoins:
             while True:
                 changed.clear()
                 joining = waiting.application.joiner(lambda _: nonce)
-                gift = await _read_gift(client, keys, nonce, joining)
-                if gift is not None:
-                    return waiting.application.joined(gift)
+                provisioning = await _read_provisioning(client, keys, nonce, joining)
+                if provisioning is not None:
+                    return waiting.application.joined(provisioning)
                 await wait_at_most(changed, LOOK_SECONDS)
 
     async def _write(self) -> None:
@@ -212,10 +212,10 @@ class WaitingJoins:
         )
 
 
-async def _read_gift(
+async def _read_provisioning(
     client: BoxClient, keys: BoxKeys, nonce: bytes, joining: CircleJoiner
-) -> CircleGift | None:
-    """Return the gift of the inviter, None if it is not there yet.
+) -> CircleProvisioning | None:
+    """Return the provisioning data of the inviter, None if it is not there yet.
 
     Raises `NotAdmittedError`, or a `PeerError` if it is malformed.
     """
@@ -227,8 +227,8 @@ async def _read_gift(
         match joining.receive(sealed):
             case CircleJoinFailed(cause):
                 raise NotAdmittedError(cause)
-            case GiftReceived(gift):
-                return gift
+            case ProvisioningReceived(provisioning):
+                return provisioning
             case _:
                 pass
     return None

@@ -9,6 +9,7 @@ from typing import Any, Final
 import click
 import msgspec
 
+from daemon.attachments.described import FILE_FIELD, UNKNOWN_TYPE
 from daemon.cli.commands.completion import NODE_KEY
 from daemon.cli.commands.transfer import print_saved, refuse_existing, save_answer
 from daemon.cli.output import Column, hint, print_json, print_table
@@ -17,7 +18,6 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line, size
 from daemon.client import AnswerError, Client, Document, ProblemError, node_path
-from daemon.files.described import FILE_FIELD, UNKNOWN_TYPE
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from fractality_client.new_keys import END_BYTES, new_key
 

@@ -347,7 +347,7 @@ def service(
     starts it again after a failure, and keeps its log in the home.
     """
     if verb == "run":
-        from daemon.services.keeper import keep
+        from daemon.services.supervisor import keep
 
         keep(session.home)
         return

@@ -32,7 +32,7 @@ from daemon.interchange.markdown.graph_file import (
 )
 from daemon.interchange.markdown.note_bytes import TAGS, TITLE
 from daemon.interchange.markdown.note_index import NoteIndex
-from daemon.interchange.markdown.note_names import Meant, folded, is_meant
+from daemon.interchange.markdown.note_names import ResolvedLinks, folded, gives_edge
 from daemon.interchange.markdown.note_paths import tag_of
 from daemon.interchange.markdown.note_text import NoteForm, body_of, content_of, part
 from daemon.interchange.markdown.notes import TAGGED, Note, Pointers
@@ -248,7 +248,9 @@ def _compared(
     """Return the links of an edited note: those that are left, gone and new."""
     then, now = edited.then, edited.now
     links = now.by_type()
-    meant = {kind: Meant(index, found, now.path) for kind, found in links.items()}
+    resolved = {
+        kind: ResolvedLinks(index, found, now.path) for kind, found in links.items()
+    }
 
     def is_there(edge: ImportEdge) -> bool:
         target = NodeKey(edge.target)
@@ -256,7 +258,7 @@ def _compared(
         if tag is not None:
             return tag in now.tags
         is_shown = edge_id(key, edge.type, target) not in edited.left_out
-        return not is_shown or is_meant(edge.type, target, meant)
+        return not is_shown or gives_edge(edge.type, target, resolved)
 
     old = {link for link, _ in then.links}
     return replace(

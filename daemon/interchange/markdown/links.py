@@ -175,12 +175,12 @@ class PlacedLink(msgspec.Struct, frozen=True):
 
 
 def link_places(
-    text: str, is_meant: Callable[[MarkdownLink], bool], dialect: Dialect
+    text: str, is_match: Callable[[MarkdownLink], bool], dialect: Dialect
 ) -> list[PlacedLink]:
     """Return some links of a text in order, but not what only looks so, as in code."""
     names: list[tuple[int, int, MarkdownLink]] = []
     for each in sorted(named_places(text, dialect), key=lambda each: each[0]):
-        if (not names or names[-1][1] <= each[0]) and is_meant(each[2]):
+        if (not names or names[-1][1] <= each[0]) and is_match(each[2]):
             names.append(each)
     if not names:
         return []

@@ -34,7 +34,7 @@ from daemon.interchange.markdown.links import MarkdownLink
 from daemon.interchange.markdown.note_names import (
     NoteNames,
     folded,
-    is_meant,
+    gives_edge,
     last_name,
 )
 from daemon.interchange.markdown.note_paths import note_origin, tag_of
@@ -168,8 +168,8 @@ def _missing(edges: list[Edge], said: Pointers, names: NoteNames) -> list[Edge]:
     """Return the edges that no link in a note says."""
     said = replace(said, types=[edge.type for edge in edges])
     links = said.by_type()
-    known = {kind: names.meant(found, said.path) for kind, found in links.items()}
-    return [edge for edge in edges if not is_meant(edge.type, edge.target, known)]
+    known = {kind: names.resolve_all(found, said.path) for kind, found in links.items()}
+    return [edge for edge in edges if not gives_edge(edge.type, edge.target, known)]
 
 
 def _set_on_purpose(
@@ -185,13 +185,13 @@ def _set_on_purpose(
         return []
     targets, unclear = {folded(edge.target) for edge in edges}, 0
     for link in said.by_type().get(LINK, ()):
-        meant = names.meant([link], said.path)
-        if not targets.isdisjoint({*map(folded, meant.keys), *meant.unknown}):
+        resolved = names.resolve_all([link], said.path)
+        if not targets.isdisjoint({*map(folded, resolved.keys), *resolved.unknown}):
             continue
         former = [edge for edge in wanted if _may_be_derived(edge, link)]
         if former:
             wanted.remove(former[0])
-        elif meant.unknown and not link.is_tentative:
+        elif resolved.unknown and not link.is_tentative:
             unclear += 1
     unclear -= sum(map(is_derived, missing))
     for edge in [edge for edge in wanted if edge.type == LINK][: max(unclear, 0)]:

@@ -50,16 +50,16 @@ class NoteNames:
         path = self._paths.get(key, key)
         name = posixpath.basename(path)
         link = name if self._names[folded(name)] == 1 and key in self._paths else path
-        return link if key in self.meant(wiki_links(f"[[{link}]]"), "") else None
+        return link if key in self.resolve_all(wiki_links(f"[[{link}]]"), "") else None
 
-    def meant(self, links: Iterable[MarkdownLink], path: str) -> "Meant":
+    def resolve_all(self, links: Iterable[MarkdownLink], path: str) -> "ResolvedLinks":
         """Return the nodes that links in the note at `path` mean."""
-        found = Meant(self._index, links, path)
+        found = ResolvedLinks(self._index, links, path)
         found.keys = {self._keys[path] for path in found.keys}
         return found
 
 
-class Meant:
+class ResolvedLinks:
     """The nodes that the links of a note mean."""
 
     def __init__(
@@ -81,13 +81,15 @@ class Meant:
         return key in self.keys or folded(key) in self.unknown
 
 
-def is_meant(kind: str, target: NodeKey, meant: Mapping[str, Meant]) -> bool:
-    """Whether links give an edge; `meant` has what they mean, by their types.
+def gives_edge(
+    kind: str, target: NodeKey, resolved: Mapping[str, ResolvedLinks]
+) -> bool:
+    """Whether links give an edge; `resolved` has what they mean, by their types.
 
     A link in a text to a file gives an edge of the type `attachment`.
     """
     kinds = (kind, LINK) if kind == ATTACHED else (kind,)
-    return any(target in meant[each] for each in kinds if each in meant)
+    return any(target in resolved[each] for each in kinds if each in resolved)
 
 
 def folded(path: str) -> str:

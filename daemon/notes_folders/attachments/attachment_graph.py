@@ -34,7 +34,7 @@ from crdt.store.sources.agreed_files import (
     write_agreed_files,
 )
 from crdt.store.sources.notes_folders import AgreedModes, FileMark, NotesFolder
-from daemon.files.described import FILE_FIELD, described_file
+from daemon.attachments.described import FILE_FIELD, described_file
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.notes_folders.attachments.attachment_planning import (

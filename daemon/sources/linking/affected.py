@@ -169,10 +169,10 @@ class AffectedTexts:
         for node in filter(None, map(self._names.node, candidates)):
             path = scope_of(node).path
             linked = {key for _, key in self._replica.index.targets(node.key)}
-            meant = {
+            resolved = {
                 known.index.resolve(e, path) for e in self._likely_links(node, path)
             }
-            if (meant & keys) - linked - {node.key}:
+            if (resolved & keys) - linked - {node.key}:
                 self.found.setdefault(node.key, False)
 
     def _likely_links(self, node: Node, path: str) -> Iterator[MarkdownLink]:

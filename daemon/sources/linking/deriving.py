@@ -183,15 +183,17 @@ class Deriver:
         others = {at for at in present - wanted if at[0] in (LINK, ATTACHED)}
         gone: set[LinkPlace] = set()
         for link in said.by_type()[LINK] if others else ():
-            meant = self._names.resolve(link, scope)
-            is_moved = meant is not None and meant not in {key for _, key in present}
+            resolved = self._names.resolve(link, scope)
+            is_moved = resolved is not None and resolved not in {
+                key for _, key in present
+            }
             for name in map(last_name, filter(None, (link.target, link.otherwise))):
                 nodes = filter(None, map(self._names.node, self._names.absent(name)))
                 keys = {node.key for node in nodes if only_stands(node)}
                 if is_moved and scope.source:
                     keys.update(self._names.source(scope.source).called(name))
-                if meant is not None:
-                    keys.add(meant)  # a placeholder has become a file
+                if resolved is not None:
+                    keys.add(resolved)  # a placeholder has become a file
                 gone.update(at for at in others if at[1] in keys)
         return gone
 

@@ -117,7 +117,7 @@ class GraphNames:
         self.absent("")
         return [*self._absent_names]
 
-    def meant(self, link: MarkdownLink, scope: LinkScope) -> Node | None:
+    def resolve_node(self, link: MarkdownLink, scope: LinkScope) -> Node | None:
         """Return the node that a link means, perhaps a placeholder."""
         key = self.resolve(link, scope)
         if key is None:
@@ -188,7 +188,7 @@ class GraphNames:
         names = [path if is_shared else path.rpartition("/")[2], path, node.key]
         for each in [*names, f"{origin.source}/{path}"] if origin else names:
             link = next(wiki_links(f"[[{each}]]"), None)
-            found = link and self.meant(link, scope)
+            found = link and self.resolve_node(link, scope)
             if found and found.key == node.key:
                 return each
         return None

@@ -40,7 +40,7 @@ def renaming(name: str) -> Rewriting:
 def rewritten(
     replica: Replica,
     writer: Node,
-    is_meant: Callable[[MarkdownLink], bool],
+    is_match: Callable[[MarkdownLink], bool],
     rewrite: Rewriting,
     *,
     may_be_merged: bool = False,
@@ -58,7 +58,7 @@ def rewritten(
             return items[0] if may_be_merged and is_one else items
         if not isinstance(value, str) or "[" not in value:
             return value
-        places = link_places(value, is_meant, dialect)
+        places = link_places(value, is_match, dialect)
         new = replaced(value, (e for place in places for e in rewrite(value, place)))
         return _without_doubles(value, new) if may_be_merged else new
 

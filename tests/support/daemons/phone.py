@@ -21,7 +21,7 @@ from crdt.keys.crypto import (
 )
 from tests.support.daemons.daemons import Answer, Api
 from transport.links.description import Candidate, CandidateKind, Description
-from transport.links.door import DataChannel, public_certificate
+from transport.links.ice_lite import DataChannel, public_certificate
 from transport.links.ice_servers import IceServers
 from transport.links.rtc_parts import Ice
 from transport.links.webrtc import RtcConnection, new_certificate
@@ -32,7 +32,7 @@ from transport.phones.frames import (
     phone_frame,
     read_phone_frame,
 )
-from transport.phones.sealing import door_password
+from transport.phones.sealing import ice_password
 
 APP = "https://notes.example.org/"
 
@@ -49,10 +49,10 @@ def fingerprint(certificate: Any) -> str:
 
 
 @asynccontextmanager
-async def at_door(port: int, secret: bytes) -> AsyncIterator[DataChannel]:
-    """Yield a data channel to a door, as a browser gets it."""
+async def open_data_channel(port: int, secret: bytes) -> AsyncIterator[DataChannel]:
+    """Yield a data channel to a ICE-lite listener, as a browser gets it."""
     own, theirs = new_certificate(), bytes.fromhex(fingerprint(public_certificate()))
-    door = Candidate(CandidateKind.HOST, bytes([127, 0, 0, 1]), port, 1, "1")
+    listener = Candidate(CandidateKind.HOST, bytes([127, 0, 0, 1]), port, 1, "1")
     error = None
     async with asyncio.TaskGroup() as tasks:
         ice = LoopbackIce(ice_controlling=True)
@@ -61,7 +61,7 @@ async def at_door(port: int, secret: bytes) -> AsyncIterator[DataChannel]:
         try:
             await connection.gather()
             await connection.connect(
-                Description(fingerprint(own), door_password(secret), theirs, (door,))
+                Description(fingerprint(own), ice_password(secret), theirs, (listener,))
             )
             connection.attach(channel := DataChannel(connection))
             yield channel
@@ -147,7 +147,7 @@ class ScriptedPhone:
 
     @asynccontextmanager
     async def linked(self) -> AsyncIterator[ScriptedLink]:
-        async with at_door(self.port, self.secret) as channel:
+        async with open_data_channel(self.port, self.secret) as channel:
             yield await self.prove(channel)
 
     async def prove(

@@ -12,20 +12,20 @@ from transport.pairing.circle_joining import (
     ApplicantStatus,
     ApplicantVerdict,
     AskCircle,
-    CircleGifts,
     CircleJoiner,
     CircleJoinerAction,
     CircleJoinFailed,
-    GiftReceived,
+    CircleProvisioningCache,
     InvitingCircle,
     IssuedTicket,
+    ProvisioningReceived,
     verdict,
 )
 from transport.pairing.circle_messages import (
-    CircleGift,
     CircleJoinFault,
     CircleJoinRefused,
     CircleJoinRequest,
+    CircleProvisioning,
     open_request,
     seal_answer,
 )
@@ -51,7 +51,7 @@ APPLICANT: Final = CircleJoinRequest(
     name="member-4a4a",
     consent=b"c" * 64,
     card=b"where the joiner is",
-    gift=None,
+    provisioning=None,
     number=0,
 )
 GOOD: Final = IssuedTicket(1, TICKET.expires_ms)
@@ -66,9 +66,9 @@ def dice(seed: str) -> Callable[[int], bytes]:
     )
 
 
-def gift(statements: int = 3, size: int = 100) -> CircleGift:
-    """Return a gift of so many statements."""
-    return CircleGift(
+def provisioning(statements: int = 3, size: int = 100) -> CircleProvisioning:
+    """Return provisioning data of so many statements."""
+    return CircleProvisioning(
         tuple(bytes([number % 256]) * size for number in range(statements)),
         (b"a card", b"another"),
     )
@@ -83,13 +83,15 @@ def joining(ticket: Ticket = TICKET, seed: str = "joiner") -> CircleJoiner:
 class Inviter:
     """Answers as the contract of the page says, with a roster that is a set."""
 
-    gift: CircleGift = field(default_factory=gift)
+    provisioning: CircleProvisioning = field(default_factory=provisioning)
     invitation: IssuedTicket = GOOD
     host: InvitingCircle = HOST
     now_ms: int = 0
     members: set[bytes] = field(default_factory=set)
     gone: set[bytes] = field(default_factory=set)
-    gifts: CircleGifts = field(default_factory=CircleGifts)
+    provisioning_cache: CircleProvisioningCache = field(
+        default_factory=CircleProvisioningCache
+    )
     questions: list[CircleJoinRequest] = field(default_factory=list)
 
     def answer(self, sealed: bytes) -> bytes | None:
@@ -112,7 +114,7 @@ class Inviter:
                 self.invitation = IssuedTicket(left, self.invitation.expires_ms)
             case ApplicantVerdict.GIVE:
                 pass
-        piece = self.gifts.piece(question, lambda: self.gift)
+        piece = self.provisioning_cache.piece(question, lambda: self.provisioning)
         return seal_answer(TICKET.circle, question, piece)
 
     def standing(self, question: CircleJoinRequest) -> ApplicantStatus:
@@ -123,7 +125,9 @@ class Inviter:
         return ApplicantStatus.MEMBER if is_member else ApplicantStatus.STRANGER
 
 
-def carry(joiner: CircleJoiner, inviter: Inviter) -> GiftReceived | CircleJoinFailed:
+def carry(
+    joiner: CircleJoiner, inviter: Inviter
+) -> ProvisioningReceived | CircleJoinFailed:
     """Carry one try to its end."""
     action: CircleJoinerAction = joiner.start()
     while isinstance(action, AskCircle):

@@ -8,14 +8,19 @@ from itertools import count
 from transport.pairing.inviter import Admit, DeviceInvitation, RemoveNewcomer, Reply
 from transport.pairing.joiner import (
     AskInviter,
-    CheckGift,
+    CheckProvisioning,
     Consent,
     JoinedSpace,
     Joiner,
     JoinerAction,
     JoinFailed,
 )
-from transport.pairing.messages import DeviceGift, Newcomer, PairingFault, Proposal
+from transport.pairing.messages import (
+    DeviceProvisioning,
+    Newcomer,
+    PairingFault,
+    Proposal,
+)
 from transport.pairing.pairing_code import PairingCode, parse_code
 
 CODE = parse_code("7-orbit-ladder")
@@ -23,7 +28,9 @@ OTHER = parse_code("7-orbit-lamp")
 FROM = "192.0.2.2"
 PROPOSAL = Proposal(b"s" * 16, b"p" * 32, "ada", b"d" * 16, "laptop")
 NEWCOMER = Newcomer(b"k" * 32, b"h" * 32, "phone", b"c" * 64)
-GIFT = DeviceGift(b"S" * 32, b"keys", (b"one", b"two"), ("192.0.2.1:7374",))
+PROVISIONING = DeviceProvisioning(
+    b"S" * 32, b"keys", (b"one", b"two"), ("192.0.2.1:7374",)
+)
 
 
 def dice(seed: str) -> Callable[[int], bytes]:
@@ -56,13 +63,13 @@ class Wire:
     """What becomes of every message on its way."""
     is_kept: bool = True
     rejection: PairingFault | None = None
-    gift: DeviceGift = GIFT
+    provisioning: DeviceProvisioning = PROVISIONING
     newcomer: Newcomer = NEWCOMER
     said: list[bytes] = field(default_factory=list)
     """Every message, questions and answers in turn."""
     admitted: list[Newcomer] = field(default_factory=list)
     dismissed: list[Newcomer] = field(default_factory=list)
-    examined: list[DeviceGift] = field(default_factory=list)
+    examined: list[DeviceProvisioning] = field(default_factory=list)
 
     def ask(self, question: bytes) -> bytes | None:
         """Return the answer to a question as it arrives."""
@@ -84,8 +91,8 @@ class Wire:
                     action = joiner.receive(answer)
                 case Consent():
                     action = joiner.introduce(self.newcomer)
-                case CheckGift(gift):
-                    self.examined.append(gift)
+                case CheckProvisioning(provisioning):
+                    self.examined.append(provisioning)
                     action = joiner.finish(is_kept=self.is_kept)
                 case JoinedSpace() | JoinFailed():
                     if isinstance(action, JoinFailed) and action.message is not None:
@@ -100,7 +107,7 @@ class Wire:
                 if self.rejection is not None:
                     return self.invitation.rejected(self.rejection)
                 self.admitted.append(newcomer)
-                return self.invitation.admitted(self.gift, self.now_ms)
+                return self.invitation.admitted(self.provisioning, self.now_ms)
             case RemoveNewcomer(newcomer, message):
                 self.dismissed.append(newcomer)
                 return message

@@ -19,7 +19,9 @@ class Outcome:
     """What a comparison found, and what it cost."""
 
     frames: list[bytes] = field(default_factory=list)
-    gifts: tuple[list[bytes], list[bytes]] = field(default_factory=lambda: ([], []))
+    provisioning_cache: tuple[list[bytes], list[bytes]] = field(
+        default_factory=lambda: ([], [])
+    )
     """What each of both gives the other."""
 
     @property
@@ -56,5 +58,5 @@ def reconcile(
         assert len(outcome.frames) < most
         turn = 1 - turn
         step = answer_ranges(sides[turn], frame.ranges, id_bytes)
-        outcome.gifts[turn].extend(step.to_give)
+        outcome.provisioning_cache[turn].extend(step.to_give)
         ranges = step.ranges

@@ -97,7 +97,7 @@ class KeptSpace:
 
 @dataclass
 class RelayDouble:
-    """The keeper of a relay's server, and its sessions."""
+    """The policy of a relay's server, and its sessions."""
 
     keys: RelayKeys = RELAY_KEYS
     spaces: dict[SpaceId, KeptSpace] = field(default_factory=dict)

@@ -16,7 +16,7 @@ from crdt.roster.statement import consent_message
 from transport.link import Link
 from transport.relay.allowances import BoxPlace
 from transport.relay.greeting import RefusalCause
-from transport.relay.receiving import Keeper, RelayKeys, receive_visit
+from transport.relay.receiving import AccessPolicy, RelayKeys, receive_visit
 from transport.relay.relay_address import (
     LINK_PATH,
     RelayAddress,
@@ -80,7 +80,7 @@ def socket_pair() -> tuple[MemorySocket, MemorySocket]:
     return here, there
 
 
-class KeeperWithKeys(Keeper, Protocol):
+class PolicyWithKeys(AccessPolicy, Protocol):
     """A whole relay, but for its sessions."""
 
     keys: RelayKeys
@@ -88,13 +88,13 @@ class KeeperWithKeys(Keeper, Protocol):
 
 @asynccontextmanager
 async def relay_server(
-    keeper: "KeeperWithKeys", entered: Callable[[SpaceId, Link], Awaitable[None]]
+    policy: "PolicyWithKeys", entered: Callable[[SpaceId, Link], Awaitable[None]]
 ) -> AsyncIterator[RelayAddress]:
     """Run a relay's server here; each link is open until `entered` returns."""
 
     async def visit(request: web.Request) -> web.StreamResponse:
         socket, response = await WebSocket.accept(request)
-        visit = await receive_visit(socket, keeper.keys, keeper)
+        visit = await receive_visit(socket, policy.keys, policy)
         if isinstance(visit, tuple):
             try:
                 await entered(*visit)
@@ -116,7 +116,7 @@ async def relay_server(
 
 
 @dataclass
-class ModelKeeper:
+class ModelPolicy:
     """A relay that keeps what it is told to keep; its access code is `sesame`."""
 
     spaces: dict[SpaceId, set[DeviceId]] = field(default_factory=dict)
@@ -169,10 +169,10 @@ async def relay_pair(
     device: Identity, relay: Identity
 ) -> AsyncIterator[tuple[Link, Link, MemorySocket]]:
     """Yield both ends of a link that `device` makes to a relay, and its socket."""
-    keeper = keeper_for(device, relay)
+    policy = policy_for(device, relay)
     here, there = socket_pair()
     async with asyncio.TaskGroup() as tasks:
-        receiving = tasks.create_task(receive_visit(there, keeper.keys, keeper))
+        receiving = tasks.create_task(receive_visit(there, policy.keys, policy))
         link = await enter_over(here, relay.public_key, SPACE, device)
         visit = await receiving
     assert isinstance(visit, tuple)
@@ -193,27 +193,27 @@ async def relay_pair_over_http(
         entered.put_nowait(link)
         await is_over.wait()
 
-    keeper = keeper_for(device, relay)
-    async with relay_server(keeper, hold) as address:
+    policy = policy_for(device, relay)
+    async with relay_server(policy, hold) as address:
         link = await enter(address, relay.public_key, SPACE, device)
         yield link, await entered.get()
         await link.aclose()
         is_over.set()
 
 
-def keeper_for(device: Identity, relay: Identity) -> ModelKeeper:
+def policy_for(device: Identity, relay: Identity) -> ModelPolicy:
     """Return a relay with the keys of `relay` that lets `device` enter."""
     keys = RelayKeys(relay.signing_seed, relay.hpke_seed)
-    return ModelKeeper({SPACE: {device.device}}, keys=keys)
+    return ModelPolicy({SPACE: {device.device}}, keys=keys)
 
 
 async def visited(
-    keeper: ModelKeeper, visit: Callable[[MemorySocket], Awaitable[Result]]
+    policy: ModelPolicy, visit: Callable[[MemorySocket], Awaitable[Result]]
 ) -> Result:
     """Return what comes of a visit that does not become a link."""
     here, there = socket_pair()
     async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
-        receiving = tasks.create_task(receive_visit(there, keeper.keys, keeper))
+        receiving = tasks.create_task(receive_visit(there, policy.keys, policy))
         result = await visit(here)
         await here.aclose()
         assert await receiving is None

@@ -16,7 +16,7 @@ import asyncpg
 
 import relay
 from relay.database.connecting import PostgresConnection, connect
-from relay.upkeep.catalog import ROOMS, make_tables, read_tables
+from relay.upkeep.catalog import PACKAGES, make_tables, read_tables
 
 PARTITIONS: Final = 8
 OVER_ALL_MACHINES: Final = {
@@ -71,7 +71,7 @@ async def partition(dsn: str) -> None:
     """Make the relay's tables in an empty database, with partitions by hash."""
     connection = await connect(dsn)
     async with connection.transaction():
-        for schema in ROOMS:
+        for schema in PACKAGES:
             await make_tables(connection, schema)
         for table in await read_tables(connection):
             if column := table.distributed_by:

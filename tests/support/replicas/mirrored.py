@@ -18,7 +18,7 @@ from crdt.index.graph_index import VISIBLE
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from crdt.store.sources.notes_folders import FileMark, NotesFolder
-from daemon.files.described import file_metadata
+from daemon.attachments.described import file_metadata
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
 from daemon.notes_folders.attachments.attachment_mirror import AttachmentMirror
 from daemon.notes_folders.disk.errors import NameRefusedError

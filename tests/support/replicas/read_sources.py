@@ -14,7 +14,7 @@ from crdt.graph.records import Node
 from crdt.read_model.rows import read_edge, read_node
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
-from daemon.files.described import describe_unkept
+from daemon.attachments.described import describe_unkept
 from daemon.interchange import tar
 from daemon.interchange.foreign.whole_file import ReadOptions
 from daemon.interchange.formats import reader_of

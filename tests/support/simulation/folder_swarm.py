@@ -14,7 +14,7 @@ from typing import Final, TypeVar
 from crdt.envelopes.confirmation import Confirmation
 from crdt.ids import DeviceId, SpaceId
 from crdt.vectors import VersionVector, are_equal
-from daemon.folders.exchange import FolderExchange, FolderStanding, LocalState
+from daemon.shared_folders.exchange import FolderExchange, FolderStanding, LocalState
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 from daemon.store_and_forward.sealed_folder import SealedFolder
 from tests.support.replicas.replicas import START_MS, dice, identity

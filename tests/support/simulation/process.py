@@ -12,8 +12,8 @@ from typing import Final, Generic, TypeVar
 
 from crdt.errors import PeerError
 from crdt.ids import DeviceId
-from daemon.links.calling import Reached
-from daemon.links.links import Links
+from daemon.connections.calling import Reached
+from daemon.connections.connections import Connections
 from tests.support.simulation.loop import fail
 from tests.support.simulation.network import SimLink, SimNet
 from transport.addresses import Address
@@ -38,7 +38,7 @@ class SimProcess(ABC):
         self._busy_until_ms = 0
         self._arrivals: asyncio.Queue[Link] = asyncio.Queue()
         net.arrivals[me] = self._arrivals
-        self.links: Final = Links(
+        self.links: Final = Connections(
             DialPolicy(me, net.dice.random),
             self._call,
             self._arrivals.get,

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from daemon.links.calling import Dialler
+from daemon.connections.calling import Dialler
 from fractality_client import platform
 from tests.support.links.known_devices import HIGHER, LOWER, ROSTER
 from transport.addresses import Address

@@ -54,7 +54,7 @@ def add(session: Session, *, app: str | None) -> None:
 @pass_session
 def files(session: Session, *, folder: Path) -> None:
     """Write the files of the app into FOLDER, for any static host with HTTPS."""
-    from daemon.api.phones.app_files import write_app
+    from daemon.phones.app_files import write_app
 
     write_app(folder)
     if session.as_json:

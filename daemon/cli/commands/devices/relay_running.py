@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any, Final
 import click
 
 from crdt.errors import StoreError
-from daemon.api.phones.app_files import app_files
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.session import default_home
+from daemon.phones.app_files import app_files
 from daemon.services.notify import READY, notify
 from fractality_client import platform
 from transport.relay.relay_address import RELAY_PORT
@@ -121,7 +121,7 @@ def _checked_address(_: object, __: object, given: str | None) -> str | None:
     default=100,
     show_default=True,
     type=WholeNumber(min=0),
-    help="Links that are passed on for each space or circle at once; 0 passes none on.",
+    help="Most relayed connections for each space or circle; 0 turns relaying off.",
 )
 @click.option(
     "--pass-rate",

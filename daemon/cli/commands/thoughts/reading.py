@@ -264,16 +264,16 @@ def search(
 def _print_hits(client: Client, hits: list[Document], *, is_worded: bool) -> None:
     """Print numbered hits, those by words first; say so if nothing has the words."""
     worded = [hit for hit in hits if hit["found_by"] != "meaning"]
-    meant = [hit for hit in hits if hit["found_by"] == "meaning"]
-    numbers = number_nodes(client, map(node_of, worded + meant))
+    similar = [hit for hit in hits if hit["found_by"] == "meaning"]
+    numbers = number_nodes(client, map(node_of, worded + similar))
     places = (f"{number:>{len(numbers[-1])}}  " for number in numbers)
     for hit in worded:
         _print_hit(next(places), node_of(hit), hit.get("highlight") or "")
     if not worded and is_worded:
         hint("No node has these words.")
-    if meant:
+    if similar:
         click.echo(("\n" if worded else "") + click.style("Close in meaning", dim=True))
-    for hit in meant:
+    for hit in similar:
         _print_hit(next(places), node_of(hit), "")
         if passage := hit.get("passage"):
             click.echo(f"    {_beginning(passage['text'])}")

@@ -63,10 +63,13 @@ def remove_thief(device: Device) -> None:
         pass
 
 
-def steal(device: Device, *gifts: tuple[int, float], giver: Identity = THIEF) -> None:
+def steal(
+    device: Device, *provisioning_cache: tuple[int, float], giver: Identity = THIEF
+) -> None:
     """Deliver energy, as (half-life, landmark), that the thief says `giver` gave."""
     changes = [
-        energy_change(giver.device, hours, ((A, each),)) for hours, each in gifts
+        energy_change(giver.device, hours, ((A, each),))
+        for hours, each in provisioning_cache
     ]
     envelope = first(THIEF, *changes)
     assert device.replica.receive_envelopes([envelope], device.now_ms) == []

@@ -1,13 +1,17 @@
 """Routes are declared at their handlers, and all of them are served."""
 
 import inspect
+import re
 from importlib import import_module
 from itertools import combinations
+from pathlib import Path
 from pkgutil import walk_packages
 
 import daemon.api
 from daemon.api.routes import ROUTES
 from daemon.api.routing import Route
+
+PHONE_ROUTES = Path(__file__).parents[3] / "vectors" / "phone_routes.txt"
 
 
 def test_each_declared_route_is_served_once():
@@ -46,3 +50,22 @@ def test_a_handler_asks_only_for_what_it_gets():
         _, *others = inspect.signature(each.handler).parameters
         assert set(others) <= {"query", "body"}, each.path
         assert ("body" in others) == isinstance(each.body, type), each.path
+
+
+def test_phones_get_exactly_the_listed_routes():
+    """Opening a route to phones, or closing one, is a change of that list, too."""
+    granted = sorted(f"{each.method} {each.path}" for each in ROUTES if each.phones)
+
+    assert granted == PHONE_ROUTES.read_text().splitlines()
+
+
+def test_phones_administer_nothing():
+    """A phone adds no device, member, token or place, and gets no export or backup."""
+    granted = [each.path for each in ROUTES if each.phones]
+    never = {
+        *("pairing", "programs", "sessions", "tickets", "export", "backup", "import"),
+        *("thoughts", "relays", "peers", "folders", "notes-folders", "setup"),
+    }
+
+    assert not {path.split("/")[2] for path in granted} & never
+    assert not [x for x in granted if re.search("invit|join|members|collective", x)]

@@ -23,19 +23,19 @@ from crdt.roster.statement import decode_statement, sign_statement, statement_ha
 from crdt.roster.statement_kinds import Enrol, Remove, Rename
 from crdt.vectors import EMPTY_CHAIN
 from daemon.clocks import Clocks
-from daemon.devices.introduction import (
-    BURST,
-    IntroductionRequest,
-    Introductions,
-    own_statements,
-)
-from daemon.links.shown_statements import (
+from daemon.connections.shown_statements import (
     LARGEST_SHOWN,
     MAX_HASHES,
     MAX_SHOWN,
     MAX_SHOWN_BYTES,
     Answered,
     fitting,
+)
+from daemon.devices.introduction import (
+    BURST,
+    IntroductionRequest,
+    Introductions,
+    own_statements,
 )
 from daemon.owner.owner import Owner
 from tests.support.replicas.replicas import (

@@ -125,7 +125,7 @@ async def test_a_relay_is_not_believed(around: Around) -> None:
     await write(here, "weir")
     await until(lambda: seen(here).is_safe)
 
-    assert here.mesh.whereabouts.known(phone) == ()
+    assert here.mesh.device_addresses.known(phone) == ()
 
 
 async def test_devices_meet_through_a_relay(around: Around) -> None:

@@ -17,7 +17,7 @@ from daemon.home.setup import open_key
 from daemon.pairing.joining_home import new_device_of
 from tests.support.links.inviting import Inviter, inviting
 from tests.support.replicas.homes import NOW_MS, new_home, open_home
-from transport.pairing.gift import CheckedGift
+from transport.pairing.provisioning import CheckedProvisioning
 
 
 @pytest.fixture
@@ -78,7 +78,7 @@ async def test_the_log_of_the_former_store_is_not_taken_for_its_own(
     assert ("former",) not in names
 
 
-def assert_taken(home: Path, joined: CheckedGift) -> None:
+def assert_taken(home: Path, joined: CheckedProvisioning) -> None:
     """Check that a home holds a device that joined, and nothing else."""
     with open_home(home) as (replica, held):
         assert held.identity == joined.identity
@@ -86,16 +86,16 @@ def assert_taken(home: Path, joined: CheckedGift) -> None:
     assert not (home / JOINED_NAME).exists()
 
 
-async def taken_from(inviter: Inviter, home: Path) -> CheckedGift:
+async def taken_from(inviter: Inviter, home: Path) -> CheckedProvisioning:
     """Return what a device began with; it waits beside an empty one in the home."""
     new_home(home)
-    kept: list[CheckedGift] = []
+    kept: list[CheckedProvisioning] = []
     source = home.with_name("source")
     opened = await inviter.pairing.open()
     await inviter.join(source, opened.code)
     with open_home(source) as (replica, held):
         kept.append(
-            CheckedGift(
+            CheckedProvisioning(
                 held.identity,
                 held.keys,
                 replica.roster.statements,

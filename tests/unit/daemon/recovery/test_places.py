@@ -12,7 +12,7 @@ from crdt.keys.identity import new_identity
 from daemon.recovery.places import source_at
 from daemon.recovery.roster_request import HANDLER_NAME, answer_recovery
 from daemon.recovery.source import FoundStatements, NothingFoundError
-from tests.support.links.relay_visits import ModelKeeper, relay_server
+from tests.support.links.relay_visits import ModelPolicy, relay_server
 from tests.support.replicas.roster_language import ENTROPY, SPACE, device, tell
 from transport.dialing.endpoint import Endpoint
 from transport.link import Link
@@ -33,7 +33,7 @@ async def leave(_space: SpaceId, _link: Link) -> None:
 
 async def test_what_answers_at_an_address_need_not_be_known(tmp_path: Path) -> None:
     """A device and a relay are written in the same way, with an access code or not."""
-    relay = ModelKeeper(
+    relay = ModelPolicy(
         statements={SPACE: [each.encoded for each in ROSTER.statements]},
         joined={SPACE: ADA.signing_key.public_key},
     )

@@ -1,7 +1,7 @@
 """Each manager installs a service whole or not at all, and only over its own.
 
-The systems' own tools are stand-ins. Those of launchd and Windows start the real keeper
-and daemon; tests/systemd and tests/windows have the real tools.
+The systems' own tools are stand-ins. Those of launchd and Windows start the real
+supervisor and daemon; tests/systemd and tests/windows have the real tools.
 """
 
 import json
@@ -18,10 +18,10 @@ from msgspec.structs import replace
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from daemon.client import DaemonAbsentError, connect
 from daemon.services import service
-from daemon.services.keeper import stop_keeper
 from daemon.services.launchd import Launchd
 from daemon.services.login_start import LoginStart
 from daemon.services.manager import ServiceError
+from daemon.services.supervisor import stop_supervisor
 from daemon.services.systemd import Systemd
 from tests.support.daemons.daemons import PROGRAM
 from tests.support.daemons.recorded_launchctl import recorded_launchctl
@@ -30,7 +30,7 @@ from tests.support.replicas.homes import new_home
 
 pytestmark = pytest.mark.posix("the stand-ins are scripts")
 SETTINGS = "port = 0\npeer_port = 0\ndiscovery = false\nembeddings = false\n"
-WITH_KEEPER = pytest.mark.parametrize("system", ["macos", "windows"])
+WITH_SUPERVISOR = pytest.mark.parametrize("system", ["macos", "windows"])
 
 
 class RecordedShell:
@@ -72,7 +72,7 @@ def manager(system: str, tmp_path: Path) -> Iterator:
         ),
         "windows": LoginStart(home, Path(sys.executable), tmp_path / "menu", shell),
     }[system]
-    stop_keeper(home)
+    stop_supervisor(home)
     for process in shell.started:
         process.wait()
 
@@ -134,7 +134,7 @@ def test_a_home_without_a_device_gets_no_service(manager) -> None:
     assert manager.read() is None
 
 
-@WITH_KEEPER
+@WITH_SUPERVISOR
 def test_installing_again_restarts_and_turns_it_on(manager, tmp_path: Path) -> None:
     """Also if the person has turned it off in the settings of the system."""
     service.install(manager)

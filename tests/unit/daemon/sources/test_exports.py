@@ -3,7 +3,7 @@
 from crdt.graph.commands import DeleteEdge, PatchNode, PutBody, PutEdge, PutNode
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey, edge_id
-from daemon.files.described import describe_unkept
+from daemon.attachments.described import describe_unkept
 from daemon.interchange import tar
 from daemon.interchange.markdown import reader, writer
 from daemon.interchange.records import ExportedNode, KnownNotes

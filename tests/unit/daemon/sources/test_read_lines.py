@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 import pytest
 
 from crdt.errors import InvalidError
-from daemon.files.described import describe_unkept
+from daemon.attachments.described import describe_unkept
 from daemon.interchange import tar
 from daemon.interchange.markdown import reader
 from daemon.interchange.records import KnownNotes

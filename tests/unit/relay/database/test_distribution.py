@@ -12,7 +12,7 @@ import pytest
 
 from relay.database.connecting import connect
 from relay.database.migrating import migrations
-from relay.upkeep.catalog import FIRST_MACHINE, ROOMS, read_tables
+from relay.upkeep.catalog import FIRST_MACHINE, PACKAGES, read_tables
 from tests.support.circles.contributions import vector
 from tests.support.relay.collective import world
 from tests.support.relay.open_circles import town
@@ -64,7 +64,7 @@ async def test_the_relay_works_on_partitions(dsn: str) -> None:
 
 def test_a_migration_has_single_statements() -> None:
     """A driver sends one statement at a time, and so do the migrations."""
-    for room in ROOMS.values():
+    for room in PACKAGES.values():
         for statement in chain(*migrations(room).values()):
             bare = re.sub(r"--.*|\$\$.*?\$\$", "", statement, flags=re.DOTALL)
             assert ";" not in bare.strip().rstrip(";")

@@ -1,4 +1,4 @@
-"""Meetings at a relay, over real WebSockets: who sees whom, and what is passed on."""
+"""Meetings at a relay, over real WebSockets: who sees whom, and what is relayed."""
 
 import asyncio
 import json
@@ -13,7 +13,7 @@ from crdt.keys.crypto import SigningKey
 from relay.meetings import passing
 from relay.meetings.meetings import RelayMeetings
 from relay.meetings.passing import PassedLinks, PassLimits
-from relay.server.reception import KNOCKS, Reception
+from relay.server.access_control import KNOCKS, AccessControl
 from relay.server.web import RelayWeb
 from tests.support.links.known_devices import HIGHER, LOWER, STRANGER
 from tests.support.links.relay_visits import RELAY_KEYS, SPACE, socket_pair
@@ -45,8 +45,10 @@ class Relay:
     async def start(self) -> None:
         spaces = SimpleNamespace(is_member=self.is_member)
         meetings = RelayMeetings(self.passing, self.is_member, int)
-        reception = Reception(RELAY_KEYS, "", 0, spaces, None, None, int, meetings)
-        web = RelayWeb(reception, spaces, is_behind_proxy=False)
+        access_control = AccessControl(
+            RELAY_KEYS, "", 0, spaces, None, None, int, meetings
+        )
+        web = RelayWeb(access_control, spaces, is_behind_proxy=False)
         port = await self.parts.enter_async_context(web.serving("127.0.0.1", 0))
         self.address = parse_relay_address(f"127.0.0.1:{port}")
 
@@ -137,7 +139,7 @@ async def test_a_removed_device_does_not_learn_who_comes(relay) -> None:
 
 
 @with_relay
-async def test_a_stream_is_passed_on_within_the_limit(relay) -> None:
+async def test_a_stream_is_relayed_within_the_limit(relay) -> None:
     """One more is refused, and a pass that nobody announced opens nothing."""
     await relay.device(LOWER)
     higher = await relay.device(HIGHER)

@@ -9,7 +9,7 @@ import pytest
 from aiohttp import ClientSession
 
 from crdt.keys.crypto import SigningKey
-from relay.server.inner_links import INNER_PATH, inner_door, receive_process
+from relay.server.inner_links import INNER_PATH, inner_token, receive_process
 from relay.server.relay_home import RelayHome
 from relay.server.running import RelayOptions, serving_relay
 from tests.support.links.known_devices import HIGHER, LOWER
@@ -108,11 +108,11 @@ async def test_a_holder_out_of_reach_is_told(
 async def test_only_a_process_of_the_relay_brings_visitors(
     tmp_path: Path, dsn: str
 ) -> None:
-    """Other keys find no door. Who has found it, and returns our proof, is refused."""
+    """Other keys find no path. Who has found it, and returns our proof, is refused."""
     async with processes(tmp_path, dsn) as relay, ClientSession() as session:
         place = relay.addresses[0].url.split("/")[2]
-        for door in (inner_door(RELAY_KEYS), "tür"):
-            async with session.get(f"http://{place}{INNER_PATH}{door}") as answer:
+        for token in (inner_token(RELAY_KEYS), "tür"):
+            async with session.get(f"http://{place}{INNER_PATH}{token}") as answer:
                 assert answer.status == 404
 
     here, there = socket_pair()

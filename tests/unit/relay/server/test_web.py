@@ -9,7 +9,7 @@ import pytest
 from aiohttp import ClientSession
 
 from crdt.ids import SpaceId
-from relay.server.reception import GUESSES
+from relay.server.access_control import GUESSES
 from relay.server.running import RelayOptions, RunningRelay, serving_relay
 from relay.server.web import VISITS
 from tests.support.relay.postgres import run_sql

@@ -187,5 +187,5 @@ def test_the_comparison_is_golden() -> None:
     outcome = reconcile(numbered(range(1000)), numbered(range(5, 1005)))
 
     assert [each.hex() for each in outcome.frames] == VECTORS["comparison"]
-    assert set(outcome.gifts[0]) == set(numbered(range(5)))
-    assert set(outcome.gifts[1]) == set(numbered(range(1000, 1005)))
+    assert set(outcome.provisioning_cache[0]) == set(numbered(range(5)))
+    assert set(outcome.provisioning_cache[1]) == set(numbered(range(1000, 1005)))

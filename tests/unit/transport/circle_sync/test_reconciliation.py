@@ -41,8 +41,8 @@ def check(one: set[bytes], other: set[bytes], id_bytes: int = ID_BYTES) -> None:
     """Each gives exactly what the other lacks, and each of it once."""
     outcome = reconcile(one, other, id_bytes=id_bytes)
 
-    assert sorted(outcome.gifts[0]) == sorted(one - other)
-    assert sorted(outcome.gifts[1]) == sorted(other - one)
+    assert sorted(outcome.provisioning_cache[0]) == sorted(one - other)
+    assert sorted(outcome.provisioning_cache[1]) == sorted(other - one)
     assert max(map(len, outcome.frames)) <= MAX_FRAME_BYTES
 
 
@@ -85,7 +85,9 @@ def test_few_differences_among_many_cost_little(seed: int, moved: int) -> None:
     every = keys(Random(seed), MANY, 1 + 100 * seed)
     outcome = reconcile(every[: MANY - 100 + moved], every[moved:])
 
-    assert len(outcome.gifts[0]) + len(outcome.gifts[1]) == 100
+    assert (
+        len(outcome.provisioning_cache[0]) + len(outcome.provisioning_cache[1]) == 100
+    )
     assert outcome.size <= 60_000
     assert len(outcome.frames) <= 6
 
@@ -103,8 +105,8 @@ def test_sets_that_share_nothing_take_bounded_steps() -> None:
     every = keys(Random(2), 20_000)
     outcome = reconcile(every[:10_000], every[10_000:])
 
-    assert sorted(outcome.gifts[0]) == sorted(every[:10_000])
-    assert sorted(outcome.gifts[1]) == sorted(every[10_000:])
+    assert sorted(outcome.provisioning_cache[0]) == sorted(every[:10_000])
+    assert sorted(outcome.provisioning_cache[1]) == sorted(every[10_000:])
     assert max(map(len, outcome.frames)) <= MAX_FRAME_BYTES
     assert len(outcome.frames) <= 40
 
@@ -113,8 +115,11 @@ def test_equal_last_bytes_are_told_apart_by_whole_ids() -> None:
     """Ids whose last bytes somebody made the same are found by whole ids only."""
     one, other = bytes(36), bytes(4) + b"\x01" + bytes(31)
 
-    assert reconcile([one], [other]).gifts == ([], [])
-    assert reconcile([one], [other], id_bytes=ID_BYTES).gifts == ([one], [other])
+    assert reconcile([one], [other]).provisioning_cache == ([], [])
+    assert reconcile([one], [other], id_bytes=ID_BYTES).provisioning_cache == (
+        [one],
+        [other],
+    )
 
 
 RANGES: Final = st.one_of(

@@ -19,7 +19,7 @@ from transport.dialing.policy import HANDOVER_MS, MAX_DIALS, STABLE_MS, DialPoli
 from transport.dialing.reasons import Linked
 
 
-def passed_on(*numbers: int) -> Watched:
+def relayed(*numbers: int) -> Watched:
     """Return a policy with links that a relay passes on."""
     one = watched(*numbers)
     for number in numbers:
@@ -30,7 +30,7 @@ def passed_on(*numbers: int) -> Watched:
 
 def test_a_better_link_is_tried_less_and_less_often_but_for_ever() -> None:
     """Failures do not hide that there is a link; with WebRTC the tries end."""
-    one, times = passed_on(9), []
+    one, times = relayed(9), []
     for _ in range(3600):
         one.pass_time(1000)
         if HIGHER in one.running:
@@ -48,7 +48,7 @@ def test_a_better_link_is_tried_less_and_less_often_but_for_ever() -> None:
 
 def test_such_dials_leave_room_for_devices_without_a_link() -> None:
     """They take half of the places."""
-    one = passed_on(6, 7, 8, 9)
+    one = relayed(6, 7, 8, 9)
     one.pass_time(STABLE_MS)
 
     assert len(one.running) == MAX_DIALS // 2
@@ -56,7 +56,7 @@ def test_such_dials_leave_room_for_devices_without_a_link() -> None:
 
 def test_if_the_link_ends_any_other_will_do() -> None:
     """The dial that would take no relay makes way for one that does."""
-    one = passed_on(9)
+    one = relayed(9)
     one.pass_time(STABLE_MS + HANDOVER_MS)
     before = one.running[HIGHER]
     unlink(one, 9)

@@ -6,8 +6,8 @@ import re
 from pathlib import Path
 from typing import Final
 
-from daemon.files import piece_requests as giving
-from daemon.files.file_store import FileStore
+from daemon.attachments import piece_requests as giving
+from daemon.attachments.file_store import FileStore
 from tests.support.replicas.replicas import scratch_folder
 from transport.file_sync import fetching, frames, piece_tree
 from transport.file_sync.frames import (

@@ -15,53 +15,55 @@ from tests.support.links.joining_circles import (
     TICKET,
     Inviter,
     carry,
-    gift,
     joining,
+    provisioning,
 )
 from transport.dialing.http_messages import MAX_BODY_BYTES
 from transport.pairing.circle_joining import (
-    MAX_GIFTS,
+    MAX_CACHED,
     MAX_PERSONS,
     REFUSAL_TEXTS,
     AskCircle,
-    CircleGifts,
     CircleJoinFailed,
-    GiftReceived,
-    GiftTooLargeError,
+    CircleProvisioningCache,
     InvitingCircle,
     IssuedTicket,
+    ProvisioningReceived,
+    ProvisioningTooLargeError,
 )
 from transport.pairing.circle_messages import (
     MAX_PIECES,
     MAX_REQUEST_BYTES,
     PIECE_BYTES,
-    CircleGiftPiece,
     CircleJoinFault,
     CircleJoinRefused,
-    decode_gift,
-    encode_gift,
-    gift_hash,
+    CircleProvisioningPiece,
+    decode_provisioning,
+    encode_provisioning,
     open_answer,
     open_request,
+    provisioning_hash,
     seal_answer,
     seal_request,
 )
 
 
-def test_a_newcomer_gets_the_whole_gift() -> None:
+def test_newcomer_gets_the_whole_provisioning() -> None:
     """However many pieces it takes, what arrives is what was given."""
-    inviter = Inviter(gift=gift(statements=40, size=2_000))
+    inviter = Inviter(provisioning=provisioning(statements=40, size=2_000))
 
-    assert carry(joining(), inviter) == GiftReceived(inviter.gift)
+    assert carry(joining(), inviter) == ProvisioningReceived(inviter.provisioning)
 
-    assert len(inviter.questions) == -(-len(encode_gift(inviter.gift)) // PIECE_BYTES)
+    assert len(inviter.questions) == -(
+        -len(encode_provisioning(inviter.provisioning)) // PIECE_BYTES
+    )
     assert inviter.members == {APPLICANT.public_key}
     assert inviter.invitation.uses_left == 0
 
 
 def test_every_question_has_a_nonce_of_its_own() -> None:
     """So no answer opens for another question."""
-    inviter = Inviter(gift=gift(statements=40, size=2_000))
+    inviter = Inviter(provisioning=provisioning(statements=40, size=2_000))
     carry(joining(), inviter)
 
     nonces = [each.nonce for each in inviter.questions]
@@ -76,7 +78,9 @@ def test_a_lost_answer_costs_no_further_use() -> None:
     assert inviter.invitation.uses_left == 0
     inviter.now_ms = TICKET.expires_ms + 1
 
-    assert carry(joining(seed="second"), inviter) == GiftReceived(inviter.gift)
+    assert carry(joining(seed="second"), inviter) == ProvisioningReceived(
+        inviter.provisioning
+    )
 
     assert inviter.invitation.uses_left == 0
 
@@ -136,15 +140,15 @@ def test_a_wrong_secret_meets_silence() -> None:
     assert Inviter(now_ms=TICKET.expires_ms).answer(sealed) is None
 
 
-def test_a_changed_gift_begins_again_and_not_for_ever() -> None:
+def test_changed_provisioning_begins_again_and_not_for_ever() -> None:
     """A roster that changes between all questions ends the try, not the patience."""
-    inviter = Inviter(gift=gift(statements=40, size=2_000))
+    inviter = Inviter(provisioning=provisioning(statements=40, size=2_000))
     joiner = joining()
     action = joiner.start()
     for size in range(10):
-        inviter.gift, inviter.gifts = (
-            gift(statements=40, size=2_000 + size),
-            CircleGifts(),
+        inviter.provisioning, inviter.provisioning_cache = (
+            provisioning(statements=40, size=2_000 + size),
+            CircleProvisioningCache(),
         )
         answer = inviter.answer(action.message)
         assert answer is not None
@@ -157,46 +161,52 @@ def test_a_changed_gift_begins_again_and_not_for_ever() -> None:
     pytest.fail("it was asked for ever")
 
 
-def test_a_gift_that_was_begun_goes_on_though_the_roster_grew() -> None:
-    """Pieces are of one gift."""
-    inviter = Inviter(gift=gift(statements=40, size=2_000))
-    before = inviter.gift
+def test_provisioning_that_was_begun_goes_on_though_the_roster_grew() -> None:
+    """Pieces are of one provisioning data."""
+    inviter = Inviter(provisioning=provisioning(statements=40, size=2_000))
+    before = inviter.provisioning
     joiner = joining()
     answer = inviter.answer(joiner.start().message)
     assert answer is not None
     action = joiner.receive(answer)
-    inviter.gift = gift(statements=41, size=2_000)
+    inviter.provisioning = provisioning(statements=41, size=2_000)
     while isinstance(action, AskCircle):
         answer = inviter.answer(action.message)
         assert answer is not None
         action = joiner.receive(answer)
 
-    assert action == GiftReceived(before)
+    assert action == ProvisioningReceived(before)
 
 
-def test_few_gifts_are_held() -> None:
+def test_little_provisioning_data_is_cached() -> None:
     """Whoever asks, memory is bounded."""
-    gifts = CircleGifts()
+    provisioning_cache = CircleProvisioningCache()
     names = [
-        gifts.piece(APPLICANT, lambda size=size: gift(size=size)).gift  # type: ignore[misc]  # bound at once
+        provisioning_cache.piece(
+            APPLICANT, lambda size=size: provisioning(size=size)
+        ).provisioning  # type: ignore[misc]  # bound at once
         for size in range(1, 10)
     ]
 
-    held = gifts._held  # noqa: SLF001  # what is held is the law
+    held = provisioning_cache._held  # noqa: SLF001  # what is held is the law
 
-    assert list(held) == names[-MAX_GIFTS:]
+    assert list(held) == names[-MAX_CACHED:]
 
 
-def test_a_gift_beyond_the_limit_is_not_begun() -> None:
+def test_provisioning_beyond_the_limit_is_not_begun() -> None:
     """A circle's history has an end, which is told."""
     statements = MAX_PIECES * PIECE_BYTES // 60_000 + 1
-    with pytest.raises(GiftTooLargeError):
-        CircleGifts().piece(APPLICANT, lambda: gift(statements=statements, size=60_000))
+    with pytest.raises(ProvisioningTooLargeError):
+        CircleProvisioningCache().piece(
+            APPLICANT, lambda: provisioning(statements=statements, size=60_000)
+        )
 
 
 def test_an_answer_fits_an_endpoint() -> None:
     """The largest piece, sealed, is no larger than what an endpoint carries."""
-    piece = CircleGiftPiece(b"g" * 32, MAX_PIECES, MAX_PIECES - 1, b"p" * PIECE_BYTES)
+    piece = CircleProvisioningPiece(
+        b"g" * 32, MAX_PIECES, MAX_PIECES - 1, b"p" * PIECE_BYTES
+    )
 
     sealed = seal_answer(TICKET.circle, APPLICANT, piece)
 
@@ -223,7 +233,7 @@ def test_an_answer_opens_only_for_its_question() -> None:
 def test_hostile_bytes_raise_a_peer_error(junk: bytes) -> None:
     """Whatever is brought, sealed or not."""
     for attempt in (
-        lambda: decode_gift(junk),
+        lambda: decode_provisioning(junk),
         lambda: open_request(TICKET.circle, INVITER_HPKE_SEED, junk),
         lambda: joining().receive(junk),
     ):
@@ -235,16 +245,16 @@ def test_hostile_bytes_raise_a_peer_error(junk: bytes) -> None:
     pieces=st.integers(1, MAX_PIECES),
     number=st.integers(0, MAX_PIECES - 1),
     content=st.binary(max_size=64),
-    name=st.sampled_from([b"g" * 32, gift_hash(b"\x01")]),
+    name=st.sampled_from([b"g" * 32, provisioning_hash(b"\x01")]),
 )
 def test_a_dishonest_inviter_gives_nothing_that_is_kept(
     pieces: int, number: int, content: bytes, name: bytes
 ) -> None:
-    """Pieces that are not a gift end in an error, or in another question."""
+    """Pieces that are not provisioning data end in an error, or in another question."""
     joiner = joining()
     joiner.start()
     question = joiner._request  # noqa: SLF001  # the inviter has opened it
-    piece = CircleGiftPiece(name, pieces, number, content)
+    piece = CircleProvisioningPiece(name, pieces, number, content)
     sealed = seal_answer(TICKET.circle, question, piece)
 
     try:

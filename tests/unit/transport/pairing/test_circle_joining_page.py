@@ -10,13 +10,13 @@ import msgspec
 from tests.support.links.joining_circles import APPLICANT, TICKET
 from transport.pairing import circle_joining, circle_messages, circle_ticket
 from transport.pairing.circle_messages import (
-    CircleGift,
-    CircleGiftPiece,
     CircleJoinFault,
     CircleJoinRefused,
     CircleJoinRequest,
-    encode_gift,
-    gift_hash,
+    CircleProvisioning,
+    CircleProvisioningPiece,
+    encode_provisioning,
+    provisioning_hash,
 )
 from transport.pairing.circle_ticket import (
     Ticket,
@@ -38,11 +38,11 @@ def section(title: str) -> str:
 
 
 def following() -> CircleJoinRequest:
-    """Return the question for the second piece of the vector's gift."""
+    """Return the question for the second piece of the vector's provisioning data."""
     return msgspec.structs.replace(
         APPLICANT,
         nonce=bytes.fromhex(VECTOR["nonce"]),
-        gift=bytes.fromhex(VECTOR["gift_hash"]),
+        provisioning=bytes.fromhex(VECTOR["gift_hash"]),
         number=1,
     )
 
@@ -57,13 +57,21 @@ def test_a_ticket_has_these_bytes() -> None:
 
 def test_messages_have_these_bytes() -> None:
     """Before they are sealed: HPKE draws its own key for each sealing."""
-    gift = CircleGift((b"one", b"two"), (b"card",))
-    piece = CircleGiftPiece(gift_hash(encode_gift(gift)), 1, 0, encode_gift(gift))
+    provisioning = CircleProvisioning((b"one", b"two"), (b"card",))
+    piece = CircleProvisioningPiece(
+        provisioning_hash(encode_provisioning(provisioning)),
+        1,
+        0,
+        encode_provisioning(provisioning),
+    )
     version = bytes([circle_messages.VERSION])
 
     assert (version + msgspec.msgpack.encode(following())).hex() == VECTOR["question"]
-    assert encode_gift(gift).hex() == VECTOR["gift"]
-    assert gift_hash(encode_gift(gift)).hex() == VECTOR["gift_hash"]
+    assert encode_provisioning(provisioning).hex() == VECTOR["gift"]
+    assert (
+        provisioning_hash(encode_provisioning(provisioning)).hex()
+        == VECTOR["gift_hash"]
+    )
     assert (version + msgspec.msgpack.encode(piece)).hex() == VECTOR["piece"]
     told = CircleJoinRefused(CircleJoinFault.EXPIRED)
     assert (version + msgspec.msgpack.encode(told)).hex() == VECTOR["told"]
@@ -82,14 +90,14 @@ def test_the_page_lists_the_fields() -> None:
     for kind in (
         Ticket,
         CircleJoinRequest,
-        CircleGiftPiece,
-        CircleGift,
+        CircleProvisioningPiece,
+        CircleProvisioning,
         CircleJoinRefused,
     ):
         row = rf"^{kind.__name__} +:= \[(.+)\]$"
         (fields,) = re.findall(row, grammar, re.MULTILINE)
         named = [each.strip() for each in fields.split(",")]
-        if kind in (CircleGiftPiece, CircleJoinRefused):
+        if kind in (CircleProvisioningPiece, CircleJoinRefused):
             tag = msgspec.inspect.type_info(kind).tag  # type: ignore[attr-defined]  # of structs
             assert named.pop(0) == str(tag)
         assert tuple(named) == kind.__struct_fields__

@@ -10,10 +10,10 @@ from hypothesis import strategies as st
 
 from crdt.errors import PeerError
 from tests.support.links.pairings import (
-    GIFT,
     NEWCOMER,
     OTHER,
     PROPOSAL,
+    PROVISIONING,
     Wire,
     invitation,
     joining,
@@ -53,14 +53,18 @@ def guess(wire: Wire, number: int) -> JoinedSpace | JoinFailed:
 
 
 def test_who_has_the_code_joins() -> None:
-    """Both sides end knowing each other, and the gift arrives as it was given."""
+    """Both sides end knowing each other, and the provisioning data is unchanged."""
     wire = Wire(invitation())
 
     ended = wire.run(joining())
 
     assert ended == JoinedSpace()
     assert wire.invitation.state is InvitationState.JOINED
-    assert (wire.admitted, wire.examined, wire.dismissed) == ([NEWCOMER], [GIFT], [])
+    assert (wire.admitted, wire.examined, wire.dismissed) == (
+        [NEWCOMER],
+        [PROVISIONING],
+        [],
+    )
 
 
 def test_nothing_that_is_said_shows_who_pairs() -> None:
@@ -68,8 +72,8 @@ def test_nothing_that_is_said_shows_who_pairs() -> None:
     said = b"".join(joined().said)
 
     for secret in (
-        GIFT.person_secret,
-        GIFT.space_keys,
+        PROVISIONING.person_secret,
+        PROVISIONING.space_keys,
         NEWCOMER.public_key,
         PROPOSAL.person_public_key,
         b"phone",
@@ -264,17 +268,20 @@ def test_an_answer_that_was_lost_is_given_again() -> None:
     assert wire.invitation.tries_left == MAX_TRIES - 1
 
 
-def test_a_large_gift_comes_in_pieces() -> None:
+def test_large_provisioning_comes_in_pieces() -> None:
     """A roster that no message could carry arrives whole and in order."""
     statements = tuple(bytes((number,)) * 60_000 for number in range(20))
-    wire = Wire(invitation(), gift=msgspec.structs.replace(GIFT, statements=statements))
+    wire = Wire(
+        invitation(),
+        provisioning=msgspec.structs.replace(PROVISIONING, statements=statements),
+    )
 
     assert wire.run(joining()) == JoinedSpace()
-    assert wire.examined == [wire.gift]
+    assert wire.examined == [wire.provisioning]
     assert max(map(len, wire.said)) <= MAX_ANSWER_BYTES
 
 
-def test_a_gift_that_is_not_kept_is_taken_back() -> None:
+def test_provisioning_that_is_not_kept_is_taken_back() -> None:
     """A joiner that found a fault says so, and its device is removed again."""
     wire = Wire(invitation(), is_kept=False)
 
@@ -287,7 +294,7 @@ def test_a_gift_that_is_not_kept_is_taken_back() -> None:
     )
 
 
-def silent_after_the_gift() -> Wire:
+def silent_after_the_provisioning() -> Wire:
     """Return an invitation whose joiner never said that it has everything."""
     wire = Wire(invitation())
     joiner = joining()
@@ -304,7 +311,7 @@ def silent_after_the_gift() -> Wire:
 
 def test_a_device_that_falls_silent_is_taken_out_again() -> None:
     """Two minutes after it was added, and not before."""
-    wire = silent_after_the_gift()
+    wire = silent_after_the_provisioning()
 
     assert wire.invitation.expire(FINISH_MS - 1) is None
     assert wire.invitation.expire(FINISH_MS) == RemoveNewcomer(NEWCOMER, None)
@@ -313,7 +320,7 @@ def test_a_device_that_falls_silent_is_taken_out_again() -> None:
 
 def test_an_added_device_is_not_cancelled() -> None:
     """Whoever gives up while a device takes its keys leaves that to its end."""
-    wire = silent_after_the_gift()
+    wire = silent_after_the_provisioning()
 
     wire.invitation.cancel()
 

@@ -15,7 +15,7 @@ from transport.pairing.inviter import DeviceInvitation
 from transport.pairing.joiner import JoinedSpace, Joiner
 from transport.pairing.messages import (
     AnyMessage,
-    DeviceGift,
+    DeviceProvisioning,
     Newcomer,
     PairingFault,
     Proposal,
@@ -56,7 +56,7 @@ def test_both_sides_say_what_the_vector_says() -> None:
     proposal = msgspec.msgpack.decode(given("proposal"), type=Proposal)
     wire = Wire(
         DeviceInvitation(code, proposal, lambda _: given("inviter_randomness"), 0),
-        gift=msgspec.msgpack.decode(given("gift"), type=DeviceGift),
+        provisioning=msgspec.msgpack.decode(given("gift"), type=DeviceProvisioning),
         newcomer=msgspec.msgpack.decode(given("newcomer"), type=Newcomer),
     )
     joiner = Joiner(code, given("attempt"), lambda _: given("joiner_randomness"))
@@ -64,7 +64,7 @@ def test_both_sides_say_what_the_vector_says() -> None:
     assert wire.run(joiner) == JoinedSpace()
 
     assert [each.hex() for each in wire.said] == VECTOR["messages"]
-    assert encode_content(wire.gift) == given("gift")
+    assert encode_content(wire.provisioning) == given("gift")
 
 
 def test_the_keys_are_derived_as_the_page_says() -> None:
@@ -110,7 +110,7 @@ def test_the_page_lists_the_messages() -> None:
 
 def test_the_page_lists_the_fields() -> None:
     """What is sealed has the fields of the page, in their order."""
-    for kind in (Proposal, Newcomer, DeviceGift, messages.Receipt):
+    for kind in (Proposal, Newcomer, DeviceProvisioning, messages.Receipt):
         pattern = rf"^{kind.__name__} +:= \[(.+)\]$"
         (fields,) = re.findall(pattern, section("Grammar"), re.MULTILINE)
         named = [each.strip() for each in fields.split(",")]

@@ -9,8 +9,8 @@ import pytest
 from crdt.errors import ForgedError
 from crdt.keys.crypto import derive, hpke_public_key, open_sealed, seal_once
 from crdt.store.phones import Phone
-from daemon.api.phones.entries import read_entry
-from transport.phones.sealing import LinkCipher, door_password, new_code, open_item
+from daemon.phones.outbox import read_entry
+from transport.phones.sealing import LinkCipher, ice_password, new_code, open_item
 
 GOLDEN = json.loads((Path(__file__).parents[3] / "vectors/phone.json").read_text())
 SEED, SECRET, FRESH = bytes(32), b"s" * 32, b"f" * 32
@@ -32,7 +32,7 @@ def test_a_golden_item_opens() -> None:
         "a.txt",
         b"rye",
     )
-    assert door_password(secret) == GOLDEN["door password"]
+    assert ice_password(secret) == GOLDEN["door password"]
     assert new_code(bytes.fromhex("00443214c74254b635cf")) == "0123-4567-89ab-cdef"
     with pytest.raises(ForgedError):
         open_item(secret, bytes(16), sealed)

@@ -11,7 +11,7 @@ from crdt.keys.crypto import SigningKey
 from tests.support.links.known_devices import HIGHER, LOWER
 from tests.support.links.relay_visits import (
     MemorySocket,
-    ModelKeeper,
+    ModelPolicy,
     relay_pair,
     socket_pair,
     visited,
@@ -72,8 +72,8 @@ def test_a_visitor_without_rules_is_sent_away(act: Act) -> None:
     async def visit() -> None:
         here, there = socket_pair()
         async with asyncio.TaskGroup() as tasks:
-            keeper = ModelKeeper()
-            receiving = tasks.create_task(receive_visit(there, keeper.keys, keeper))
+            policy = ModelPolicy()
+            receiving = tasks.create_task(receive_visit(there, policy.keys, policy))
             with suppress(ConnectionError):
                 await act(here)
             assert await receiving is None
@@ -92,7 +92,7 @@ async def test_a_malformed_visit_is_called_so() -> None:
         await connection.send(b"\xc1")
         return await connection.receive(MAX_VISIT_BYTES)
 
-    answer = await visited(ModelKeeper(), babble)
+    answer = await visited(ModelPolicy(), babble)
 
     assert read_answer(answer) == VisitRefused(RefusalCause.MALFORMED)
 

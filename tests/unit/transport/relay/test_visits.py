@@ -14,8 +14,8 @@ from tests.support.links.relay_visits import (
     RELAY_KEYS,
     SPACE,
     MemorySocket,
-    ModelKeeper,
-    keeper_for,
+    ModelPolicy,
+    policy_for,
     relay_server,
     socket_pair,
     visited,
@@ -63,11 +63,11 @@ async def failure_of(visit: Awaitable[object]) -> RelayFailure:
 )
 async def test_only_devices_of_a_space_enter_it(who: Identity, space: SpaceId) -> None:
     """A relay answers a stranger as it answers who asks for an unknown space."""
-    keeper = keeper_for(LOWER, HIGHER)
-    key = keeper.keys.public_key
+    policy = policy_for(LOWER, HIGHER)
+    key = policy.keys.public_key
 
     failure = await visited(
-        keeper, lambda socket: failure_of(enter_over(socket, key, space, who))
+        policy, lambda socket: failure_of(enter_over(socket, key, space, who))
     )
 
     assert failure is RelayFailure.UNKNOWN_HERE
@@ -75,16 +75,16 @@ async def test_only_devices_of_a_space_enter_it(who: Identity, space: SpaceId) -
 
 async def test_a_restored_device_is_known_by_its_enrolment() -> None:
     """A relay learns who enrolled a visitor, and not from an enrolment of another."""
-    keeper = ModelKeeper(joined={SPACE: LOWER.person_public_key})
-    key = keeper.keys.public_key
+    policy = ModelPolicy(joined={SPACE: LOWER.person_public_key})
+    key = policy.keys.public_key
     thief = msgspec.structs.replace(STRANGER, enrolment=LOWER.enrolment)
 
     failure = await visited(
-        keeper, lambda socket: failure_of(enter_over(socket, key, SPACE, thief))
+        policy, lambda socket: failure_of(enter_over(socket, key, SPACE, thief))
     )
     here, there = socket_pair()
     async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
-        receiving = tasks.create_task(receive_visit(there, keeper.keys, keeper))
+        receiving = tasks.create_task(receive_visit(there, policy.keys, policy))
         link = await enter_over(here, key, SPACE, LOWER)
     await link.aclose()
 
@@ -96,11 +96,11 @@ async def test_a_restored_device_is_known_by_its_enrolment() -> None:
 
 async def test_a_relay_with_another_key_is_told_nothing() -> None:
     """A device leaves if the relay is not the one of its roster."""
-    keeper = keeper_for(LOWER, HIGHER)
+    policy = policy_for(LOWER, HIGHER)
     key = RELAY_KEYS.public_key
 
     failure = await visited(
-        keeper, lambda socket: failure_of(enter_over(socket, key, SPACE, LOWER))
+        policy, lambda socket: failure_of(enter_over(socket, key, SPACE, LOWER))
     )
 
     assert failure is RelayFailure.NOT_PROVED
@@ -108,7 +108,7 @@ async def test_a_relay_with_another_key_is_told_nothing() -> None:
 
 async def test_who_stands_between_is_found_out() -> None:
     """Who ends the encryption on both sides and passes all on gets no link."""
-    keeper = keeper_for(LOWER, HIGHER)
+    policy = policy_for(LOWER, HIGHER)
     device, to_device = socket_pair()
     to_relay, relay = socket_pair()
 
@@ -123,8 +123,8 @@ async def test_who_stands_between_is_found_out() -> None:
 
     async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
         tasks.create_task(stand_between())
-        receiving = tasks.create_task(receive_visit(relay, keeper.keys, keeper))
-        key = keeper.keys.public_key
+        receiving = tasks.create_task(receive_visit(relay, policy.keys, policy))
+        key = policy.keys.public_key
         failure = await failure_of(enter_over(device, key, SPACE, LOWER))
 
     assert failure is RelayFailure.NOT_PROVED
@@ -137,7 +137,7 @@ async def test_a_proof_counts_on_one_connection_only() -> None:
     enter_again = EnterSpace(SPACE, LOWER.public_key, proof)
 
     answer = await visited(
-        keeper_for(LOWER, HIGHER),
+        policy_for(LOWER, HIGHER),
         lambda socket: say(SecureConnection(socket, is_server=False), enter_again),
     )
 
@@ -154,13 +154,13 @@ async def say(connection: SecureConnection, visit: msgspec.Struct) -> bytes:
 
 async def test_a_relay_consents_to_keep_a_space() -> None:
     """With the access code it signs the consent that the roster wants."""
-    keeper = ModelKeeper()
+    policy = ModelPolicy()
 
     joined = await visited(
-        keeper, lambda socket: join_over(socket, "sesame", SPACE, PERSON.public_key)
+        policy, lambda socket: join_over(socket, "sesame", SPACE, PERSON.public_key)
     )
     failure = await visited(
-        keeper,
+        policy,
         lambda socket: failure_of(join_over(socket, "", SPACE, PERSON.public_key)),
     )
 
@@ -168,16 +168,16 @@ async def test_a_relay_consents_to_keep_a_space() -> None:
         RELAY_KEYS.public_key,
         RELAY_KEYS.hpke_key,
     )
-    assert keeper.joined == {SPACE: PERSON.public_key}
+    assert policy.joined == {SPACE: PERSON.public_key}
     assert failure is RelayFailure.WRONG_CODE
 
 
 async def test_a_consent_that_the_relay_did_not_sign_is_refused() -> None:
     """A relay cannot have another one added in its place."""
-    keeper = ModelKeeper(consents_with=SigningKey(bytes(32)))
+    policy = ModelPolicy(consents_with=SigningKey(bytes(32)))
 
     failure = await visited(
-        keeper,
+        policy,
         lambda socket: failure_of(join_over(socket, "sesame", SPACE, bytes(32))),
     )
 
@@ -187,30 +187,30 @@ async def test_a_consent_that_the_relay_did_not_sign_is_refused() -> None:
 async def test_the_words_bring_back_all_statements() -> None:
     """Who has the person's key gets every statement, however many there are."""
     many = tuple(bytes([each]) * 60_000 for each in range(40))
-    keeper = ModelKeeper(
+    policy = ModelPolicy(
         statements={SPACE: many, SpaceId(bytes(16)): (b"founding",)},
         joined=dict.fromkeys((SPACE, SpaceId(bytes(16))), PERSON.public_key),
     )
 
-    found = await visited(keeper, lambda socket: recover_over(socket, PERSON))
+    found = await visited(policy, lambda socket: recover_over(socket, PERSON))
     nothing = await visited(
-        keeper, lambda socket: recover_over(socket, SigningKey(bytes(32)))
+        policy, lambda socket: recover_over(socket, SigningKey(bytes(32)))
     )
 
-    assert found == keeper.statements
+    assert found == policy.statements
     assert nothing == {}
 
 
 async def test_statements_need_a_proof() -> None:
     """Who only knows the person's public key gets no statement."""
-    keeper = ModelKeeper({SPACE: set()}, {SPACE: (b"x",)}, {SPACE: PERSON.public_key})
+    policy = ModelPolicy({SPACE: set()}, {SPACE: (b"x",)}, {SPACE: PERSON.public_key})
     forged = RecoverSpaces(PERSON.public_key, bytes(64))
 
     async def ask(socket: MemorySocket) -> None:
         with pytest.raises(ConnectionError):
             await say(SecureConnection(socket, is_server=False), forged)
 
-    await visited(keeper, ask)
+    await visited(policy, ask)
 
 
 def test_pages_are_small_and_hold_all() -> None:
@@ -225,8 +225,8 @@ def test_pages_are_small_and_hold_all() -> None:
 
 async def test_visits_over_http() -> None:
     """A device joins, enters and recovers at a relay's real address."""
-    keeper = keeper_for(LOWER, HIGHER)
-    keeper.statements[SPACE] = (b"founding",)
+    policy = policy_for(LOWER, HIGHER)
+    policy.statements[SPACE] = (b"founding",)
     said: list[bytes] = []
     ends: list[LinkEnd] = []
 
@@ -236,7 +236,7 @@ async def test_visits_over_http() -> None:
             await link.receive()
         ends.append(caught.value.end)
 
-    async with relay_server(keeper, listen) as address:
+    async with relay_server(policy, listen) as address:
         invitation = RelayInvitation(address, "sesame")
         joined = await join(invitation, SPACE, PERSON.public_key)
         link = await enter(address, joined.public_key, SPACE, LOWER)
@@ -245,7 +245,7 @@ async def test_visits_over_http() -> None:
         found = await recover(address, PERSON)
 
     assert (said, ends) == ([b"hello"], [LinkEnd.CLOSED_BY_PEER])
-    assert found == keeper.statements
+    assert found == policy.statements
 
 
 async def test_what_is_no_relay_is_called_so() -> None:
@@ -254,7 +254,7 @@ async def test_what_is_no_relay_is_called_so() -> None:
     async def nobody(_: SpaceId, link: Link) -> None:
         await link.aclose()
 
-    async with relay_server(ModelKeeper(), nobody) as address:
+    async with relay_server(ModelPolicy(), nobody) as address:
         elsewhere = parse_relay_address(str(address))
         lost = msgspec.structs.replace(elsewhere, path="/elsewhere")
 
@@ -266,12 +266,12 @@ async def test_what_is_no_relay_is_called_so() -> None:
 async def test_who_has_key_and_allowance_enters_a_box() -> None:
     """The relay knows the box by its key; a made-up allowance leads nowhere."""
     key = SigningKey(b"b" * 32)
-    keeper = ModelKeeper(boxes={key.public_key})
-    allowance = allowances_of(keeper.keys.signing_seed, SPACE)[3]
+    policy = ModelPolicy(boxes={key.public_key})
+    allowance = allowances_of(policy.keys.signing_seed, SPACE)[3]
 
     here, there = socket_pair()
     async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
-        receiving = tasks.create_task(receive_visit(there, keeper.keys, keeper))
+        receiving = tasks.create_task(receive_visit(there, policy.keys, policy))
         link = (await enter_box_over(here, allowance, key)).link
     visit = receiving.result()
     assert isinstance(visit, BoxVisit)
@@ -286,7 +286,7 @@ async def test_who_has_key_and_allowance_enters_a_box() -> None:
         (SigningKey(b"c" * 32), allowance, RelayFailure.FULL),
     ):
         found = await visited(
-            keeper,
+            policy,
             lambda socket, other=other, given=given: failure_of(  # type: ignore[misc]  # bound at once
                 enter_box_over(socket, given, other)
             ),
@@ -297,8 +297,8 @@ async def test_who_has_key_and_allowance_enters_a_box() -> None:
 async def test_a_relay_knows_whose_allowance_it_is() -> None:
     """Only a device of the space that has the allowance counts as its own."""
     key = SigningKey(b"b" * 32)
-    keeper = ModelKeeper({SPACE: {LOWER.device}}, boxes={key.public_key})
-    seed = keeper.keys.signing_seed
+    policy = ModelPolicy({SPACE: {LOWER.device}}, boxes={key.public_key})
+    seed = policy.keys.signing_seed
     given, foreign = (
         allowances_of(seed, each)[0] for each in (SPACE, SpaceId(b"another space..."))
     )
@@ -306,7 +306,7 @@ async def test_a_relay_knows_whose_allowance_it_is() -> None:
     for device, allowance in ((LOWER, given), (LOWER, foreign), (HIGHER, given)):
         here, there = socket_pair()
         async with asyncio.TaskGroup() as tasks:
-            receiving = tasks.create_task(receive_visit(there, keeper.keys, keeper))
+            receiving = tasks.create_task(receive_visit(there, policy.keys, policy))
             own = SpaceDevice(SPACE, device)
             entered = await enter_box_over(here, allowance, key, own)
         visit = await receiving
@@ -322,12 +322,12 @@ async def test_a_relay_knows_whose_allowance_it_is() -> None:
 async def test_nobody_enters_a_box_without_its_key() -> None:
     """The signature of another key ends the visit, whatever allowance is shown."""
     box, thief = SigningKey(b"b" * 32), SigningKey(b"t" * 32)
-    keeper = ModelKeeper(boxes={box.public_key})
-    allowance = allowances_of(keeper.keys.signing_seed, SPACE)[0]
+    policy = ModelPolicy(boxes={box.public_key})
+    allowance = allowances_of(policy.keys.signing_seed, SPACE)[0]
     thief.public_key = box.public_key  # type: ignore[misc]  # a thief pretends
 
     failure = await visited(
-        keeper, lambda socket: failure_of(enter_box_over(socket, allowance, thief))
+        policy, lambda socket: failure_of(enter_box_over(socket, allowance, thief))
     )
 
     assert failure is RelayFailure.BROKE_OFF

@@ -192,7 +192,7 @@ async def test_a_failed_admission_costs_no_use(folder: Path) -> None:
             name="stranger",
             consent=bytes(64),
             card=b"no card",
-            gift=None,
+            provisioning=None,
             number=0,
         )
 

@@ -4,24 +4,26 @@ import pytest
 
 from crdt.errors import PeerError
 from crdt.roster.circle_membership import CircleMembership
-from daemon.circles.members.joining import UnwholeCircleError, check_gift
+from daemon.circles.members.joining import UnwholeCircleError, check_provisioning
 from tests.support.circles.people import Circle
-from transport.pairing.circle_messages import CircleGift
+from transport.pairing.circle_messages import CircleProvisioning
 
 
-def given(circle: Circle, *left_out: int) -> CircleGift:
+def given(circle: Circle, *left_out: int) -> CircleProvisioning:
     """Return all statements of a circle but some, counted from the first."""
     statements = circle.roster().statements
     kept = [each for at, each in enumerate(statements) if at not in left_out]
-    return CircleGift(tuple(each.encoded for each in kept), ())
+    return CircleProvisioning(tuple(each.encoded for each in kept), ())
 
 
-def examined(circle: Circle, name: str, gift: CircleGift) -> CircleMembership:
-    """Return what a gift makes of a person."""
-    return check_gift(gift, circle.who(name), circle.founding)
+def examined(
+    circle: Circle, name: str, provisioning: CircleProvisioning
+) -> CircleMembership:
+    """Return what provisioning data makes of a person."""
+    return check_provisioning(provisioning, circle.who(name), circle.founding)
 
 
-def test_a_whole_gift_makes_a_member() -> None:
+def test_whole_provisioning_makes_a_member() -> None:
     """Who is told of, with the key of the present epoch."""
     circle = Circle.of("ada", "ben")
 
@@ -41,7 +43,7 @@ def test_a_whole_gift_makes_a_member() -> None:
         ((0, 1, 2), "missing"),
     ],
 )
-def test_a_gift_that_lacks_something_makes_none(
+def test_provisioning_that_lacks_something_makes_none(
     left_out: tuple[int, ...], fault: str
 ) -> None:
     """The founding statement, the addition, or the key."""
@@ -51,7 +53,7 @@ def test_a_gift_that_lacks_something_makes_none(
         examined(circle, "ben", given(circle, *left_out))
 
 
-def test_the_gift_of_somebody_else_makes_none() -> None:
+def test_the_provisioning_of_somebody_else_makes_none() -> None:
     """Who is not in the roster is no member."""
     circle = Circle.of("ada", "ben")
 
@@ -60,7 +62,7 @@ def test_the_gift_of_somebody_else_makes_none() -> None:
 
 
 def test_who_was_removed_meanwhile_is_none() -> None:
-    """Whatever else the gift holds."""
+    """Whatever else the provisioning data holds."""
     circle = Circle.of("ada", "ben")
     circle.say("ada", "removes", "ben")
     circle.together()
@@ -69,9 +71,9 @@ def test_who_was_removed_meanwhile_is_none() -> None:
         examined(circle, "ben", given(circle))
 
 
-def test_a_gift_of_another_circle_makes_none() -> None:
+def test_provisioning_of_another_circle_makes_none() -> None:
     """The ticket says which one it is."""
     circle, other = Circle.of("ada", "ben"), Circle.of("ben", "ada")
 
     with pytest.raises(PeerError):
-        check_gift(given(other), circle.who("ben"), circle.founding)
+        check_provisioning(given(other), circle.who("ben"), circle.founding)

@@ -8,7 +8,7 @@ import pytest
 
 from crdt.graph.commands import DeleteNode, PatchNode, PutBody, PutEdge, PutNode
 from crdt.index.adjacency import PRESENT
-from daemon.files.described import file_metadata
+from daemon.attachments.described import file_metadata
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
 from transport.file_sync.fetching import WantedFile

@@ -1,0 +1,508 @@
+"""The attachments of a running daemon: what the graph describes, and where it is.
+
+Everything here runs on the event loop; the disk and the graph are read in the thread of
+`LocalFiles`.
+"""
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable
+from contextlib import AsyncExitStack, suppress
+from functools import partial
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from crdt.errors import RefusedError, StoreError
+from crdt.graph.commands import AddNode, DeleteNode, PutEdge
+from crdt.graph.records import Node
+from crdt.ids import DeviceId, NodeKey
+from crdt.keys.crypto import KEY_BYTES, Randomness
+from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.past.node_past import TRASH_MS
+from crdt.replica.results import Committed
+from crdt.store.erasures import read_erased_files, write_erased_files
+from crdt.store.settings import (
+    read_carried,
+    read_files_key,
+    read_held_files,
+    write_files_key,
+    write_held_files,
+)
+from daemon.attachments.described import DescribedFile, described_file, hash_of
+from daemon.attachments.exchange import FileExchange, FilePeers
+from daemon.attachments.file_store import HeldFile
+from daemon.attachments.local_files import LocalFiles
+from daemon.attachments.references import References, read_changed, read_files
+from daemon.attachments.unneeded_files import superfluous_files, unneeded
+from daemon.clocks import Clocks
+from daemon.faults import logged
+from daemon.home.home_exchange import waiting_stores
+from daemon.owner.owner import Owner
+from transport.file_sync.fetching import WantedFile
+from transport.file_sync.frames import FileHash
+from transport.file_sync.piece_tree import PIECE_BYTES
+from transport.lifetime import RunningPart, run_apart
+from transport.waiting import wait_at_most
+
+logger = logging.getLogger(__name__)
+
+_GATHER_SECONDS: Final = 0.5
+"""Changes of the graph are looked at together after this time, or as soon as somebody
+asks: most have nothing to do with files, and each look wakes a thread."""
+_RETRY_SECONDS: Final = 2.0
+"""Time between tries while the store cannot be read."""
+_SAVE_SECONDS: Final = 2.0
+"""What other devices hold is written to the store at most this often."""
+_TIDY_SECONDS: Final = 600.0
+
+
+class AttachmentDeps(msgspec.Struct, frozen=True):
+    """What the attachments depend on."""
+
+    owner: Owner
+    reader: GraphReader
+    """Nobody else may use it."""
+    home: Path
+    others: Callable[[], Collection[DeviceId]]
+    """Returns the person's other devices."""
+    clocks: Clocks
+    limit: int | None
+    """How many bytes of files this device holds: those it opened last. None for all."""
+
+
+class FileCopies(msgspec.Struct, frozen=True):
+    """Where a file is."""
+
+    received: int
+    """How many bytes of it are here."""
+    holders: frozenset[DeviceId]
+    """The other devices that hold it whole."""
+    is_pending: bool
+    """Whether a device lacks it that holds all files."""
+
+
+async def files_key(owner: Owner, randomness: Randomness) -> bytes:
+    """Return the key that seals the files of a home; the first start makes it."""
+    key = await owner.run(lambda replica: replica.read_store(read_files_key))
+    if key is None:
+        key = randomness(KEY_BYTES)
+        await owner.run(
+            lambda replica: replica.write_store(
+                lambda store: write_files_key(store, key)
+            )
+        )
+    return key
+
+
+class Attachments(RunningPart):
+    """Holds the files that the graph describes, while its context is open."""
+
+    def __init__(
+        self, local_files: LocalFiles, peers: FilePeers, deps: AttachmentDeps
+    ) -> None:
+        """Read nothing yet."""
+        self.local_files: Final = local_files
+        self.exchange: Final = FileExchange(
+            local_files,
+            peers,
+            deps.clocks,
+            keeps_all=deps.limit is None,
+            lost=lambda file: self._fetch([file]),
+            changed=self._tell,
+        )
+        self.references: Final = References()
+        self._deps = deps
+        self._changed: dict[str, None] = {}
+        self._is_changed = asyncio.Event()
+        self._is_followed = asyncio.Event()
+        """Set while `references` are those of the last commit."""
+        self._is_asked = asyncio.Event()
+        """Set while somebody waits for `_is_followed`."""
+        self._is_tried = asyncio.Event()
+        """Set when it was tried to find out what is here."""
+        self._fault: StoreError | None = None
+        """Why that is not known."""
+        self._listeners: list[Callable[[bool], None]] = []
+
+    def on_change(self, listener: Callable[[bool], None]) -> None:
+        """Call `listener` whenever it may have changed who lacks which file.
+
+        It is told whether the graph describes a new file.
+        """
+        self._listeners.append(listener)
+
+    def _tell(self, *, has_new: bool = False) -> None:
+        for listener in self._listeners:
+            listener(has_new)
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Begin to find out what is here and what the graph describes."""
+        parts.push_async_callback(self._save_at_end)
+        await parts.enter_async_context(self.local_files)
+        await parts.enter_async_context(self.exchange)
+        run_apart(parts, self._keep())
+
+    async def _save_at_end(self) -> None:
+        # A store refuses this once its device has joined anew; that one has to start.
+        with suppress(StoreError):
+            await self._save()
+
+    def committed(self, committed: Committed) -> None:
+        """Note which nodes changed, after a commit."""
+        for event in committed.events:
+            if event.type in {"node.changed", "node.deleted"}:
+                self._changed[event.key] = None
+        if self._changed:
+            self._is_followed.clear()
+            self._is_changed.set()
+
+    async def find(self, file: FileHash) -> DescribedFile | None:
+        """Return what the graph says about a file, None if no node describes it.
+
+        Raises a `StoreError`, as `add` and `read` do, while attachments cannot be used.
+        """
+        await self._wait_begun()
+        if file not in self.references:
+            await self.follow_up()
+        return self.references.described(file)
+
+    async def follow_up(self) -> None:
+        """Return when `references` are those of the last commit.
+
+        At the start, and if the store cannot be read, they may be incomplete.
+        """
+        if self._has_begun and not self._is_followed.is_set():
+            self._is_asked.set()
+            await self._is_followed.wait()
+
+    async def add(self, chunks: AsyncIterator[bytes]) -> WantedFile:
+        """Store a file; return when it is on the disk.
+
+        Raises `InvalidError` if it is too large, or a `StoreError`.
+        """
+        await self._wait_begun()
+        new = await asyncio.to_thread(self.local_files.store.begin)
+        try:
+            async for chunk in chunks:
+                await asyncio.to_thread(new.write, chunk)
+            file = await asyncio.to_thread(new.finish)
+        except BaseException:
+            new.abandon()
+            raise
+        self.note_added(file)
+        return file
+
+    async def attach(self, file: AddNode, to: PutEdge, request: bytes) -> bool:
+        """Add the node of a file and its edge, unless they are there.
+
+        `request` is a new name, so that both are undone together. Returns whether the
+        edge is new. Raises the `RefusedError`.
+        """
+        added, linked = await self._deps.owner.run(
+            lambda replica: replica.apply(
+                (file, to), self._deps.clocks.wall_ms(), request
+            )
+        )
+        if isinstance(added, RefusedError):
+            raise added
+        if isinstance(linked, RefusedError):  # its thought went during the upload
+            if added.is_created:
+                await self._deps.owner.write(DeleteNode(file.key))
+            raise linked
+        return linked.is_created
+
+    def note_added(self, file: WantedFile) -> None:
+        """Note a file that was added to the store in another way, as by an import."""
+        self.local_files.note_whole(file.hash, file.size)
+        self.exchange.added(file.hash)
+
+    async def read(
+        self, file: WantedFile, start: int, end: int
+    ) -> AsyncIterator[bytes]:
+        """Yield the bytes from `start` to before `end`, if need be from elsewhere.
+
+        Raises `NotFoundError` if no linked device holds the file.
+        """
+        await self._wait_begun()
+        while start < end:
+            index, skipped = divmod(start, PIECE_BYTES)
+            piece = await self.exchange.piece(file, index)
+            part = piece[skipped : skipped + end - start]
+            yield part
+            start += len(part)
+
+    @property
+    def keeps_all(self) -> bool:
+        """Whether all files shall be here, as far as that is known already."""
+        return self._deps.limit is None and self._has_begun
+
+    def awaited(self, devices: Collection[DeviceId]) -> list[HeldFile]:
+        """Return the files here that one of some devices lacks, the newest first."""
+        lacks = self.exchange.copies.lacks
+        found = (
+            held
+            for held in self.local_files.held.values()
+            if held.hash in self.references and lacks(held.hash, devices)
+        )
+        return sorted(found, key=lambda held: held.used_ms, reverse=True)
+
+    def unreachable(self, *, by_relays: bool = True) -> list[WantedFile]:
+        """Return the files that shall be here, and that no linked device can give.
+
+        Nor a relay, if they count.
+        """
+        if not self.keeps_all:
+            return []
+        can_fetch = partial(self.exchange.can_fetch, by_relays=by_relays)
+        found = (
+            self.references.described(file)
+            for file in self.references
+            if file not in self.local_files.held and not can_fetch(file)
+        )
+        return [
+            wanted
+            for each in found
+            if each is not None and (wanted := each.wanted) is not None
+        ]
+
+    async def lacking(self, files: Iterable[FileHash]) -> list[FileHash]:
+        """Return those of some files that are not here, unless `tidy` would drop them.
+
+        Raises a `StoreError` while attachments cannot be used.
+        """
+        await self._wait_begun()
+        others, is_kept = self._deps.others(), self.exchange.copies.is_kept
+        return [
+            file
+            for file in files
+            if file not in self.local_files.held
+            and (self._deps.limit is None or not is_kept(file, others))
+        ]
+
+    def held_size(self, file: FileHash) -> int | None:
+        """Return the size of a file that is whole here, else None."""
+        held = self.local_files.held.get(file)
+        return None if held is None else held.size
+
+    async def held_part(self, file: FileHash, start: int, end: int) -> bytes:
+        """Return bytes of a file that is whole here.
+
+        Raises `NotFoundError`, or a `StoreError`.
+        """
+        read = partial(self.local_files.store.read, file, start, end)
+        return await asyncio.to_thread(lambda: b"".join(read()))
+
+    async def take(self, file: WantedFile, chunks: AsyncIterator[bytes]) -> bool:
+        """Store a file that came by another way than a link.
+
+        Returns whether it is the right one; raises as `add` does.
+        """
+        if (await self.add(chunks)).hash != file.hash:
+            return False
+        await self.exchange.forget(file.hash)
+        return True
+
+    def copies(self, file: FileHash) -> FileCopies:
+        """Return where a file is."""
+        known, others = self.exchange.copies, self._deps.others()
+        is_lacking = self._deps.limit is None and file not in self.local_files.held
+        return FileCopies(
+            received=self.exchange.received(file),
+            holders=known.holders(file, others),
+            is_pending=is_lacking or known.lacks(file, others),
+        )
+
+    def safe_on(self, node: Node) -> tuple[int, bool] | None:
+        """Return how many devices hold a node's file, and if another one will.
+
+        Returns None for a node without a file. As long as nobody knows, it is one.
+        """
+        described = described_file(node)
+        if described is None:
+            return None
+        if not self._has_begun:
+            return 1, False
+        file = hash_of(described.hash)
+        copies = self.copies(file)
+        return len(copies.holders) + (file in self.local_files.held), copies.is_pending
+
+    @property
+    def _has_begun(self) -> bool:
+        """Whether it is known what is here."""
+        return self._is_tried.is_set() and self._fault is None
+
+    async def _wait_begun(self) -> None:
+        """Return when it is known what is here, or raise why it is not."""
+        await self._is_tried.wait()
+        if self._fault is not None:
+            raise self._fault.with_traceback(None)
+
+    async def _keep(self) -> None:
+        """Follow the graph, and do from time to time what is due."""
+        await self._try_to_begin()
+        while self._fault is not None:
+            await asyncio.sleep(_RETRY_SECONDS)
+            await self._try_to_begin()
+        async with asyncio.TaskGroup() as tasks:
+            tasks.create_task(self._follow_graph())
+            tasks.create_task(self._repeat(self._save_news, _SAVE_SECONDS))
+            tasks.create_task(self._repeat(self.tidy, _TIDY_SECONDS))
+
+    async def _try_to_begin(self) -> None:
+        """Find out what is here, or note why that is not possible."""
+        try:
+            await self._begin()
+        except StoreError as error:
+            if self._fault is None:
+                logger.warning("attachments cannot be used now: %s", error)
+            self._fault = error
+        else:
+            self._fault = None
+        self._is_tried.set()
+        self._tell()
+
+    async def _begin(self) -> None:
+        await self.local_files.load()
+        stored = await self._deps.owner.run(
+            lambda replica: replica.read_store(read_held_files)
+        )
+        self.exchange.copies.load(stored)
+        nodes = await self.local_files.run(
+            lambda _: list(read_files(self._deps.reader))
+        )
+        self.references.update({node.key: described_file(node) for node in nodes})
+        self.exchange.begin()
+        self._fetch(self.references)
+
+    async def _follow_graph(self) -> None:
+        while True:
+            if not self._changed:
+                self._is_asked.clear()
+                self._is_followed.set()
+            await self._is_changed.wait()
+            await wait_at_most(self._is_asked, _GATHER_SECONDS)
+            self._is_changed.clear()
+            changed, self._changed = self._changed, {}
+            before = set(self.references)
+            try:
+                found, is_all = await self._read_changed(changed)
+            except Exception as error:  # noqa: BLE001  # they are read later
+                what = logged(error)
+                logger.warning("attachments do not follow the graph: %s", what)
+                await self._wait_after_fault(changed)
+                continue
+            if is_all:
+                self.references.replace(found)
+            else:
+                self.references.update(found)
+            for file in before.difference(self.references):
+                await self.exchange.forget(file)
+            self._fetch({hash_of(each.hash) for each in found.values() if each})
+            if before != (after := set(self.references)):
+                self._tell(has_new=not after <= before)
+
+    async def _wait_after_fault(self, unread: dict[str, None]) -> None:
+        """Let who waits go on without the `unread` nodes, and read them later."""
+        self._is_asked.clear()
+        self._is_followed.set()
+        await asyncio.sleep(_RETRY_SECONDS)
+        self._is_followed.clear()
+        self._changed = unread | self._changed
+        self._is_changed.set()
+
+    async def _read_changed(
+        self, keys: Collection[str]
+    ) -> tuple[dict[NodeKey, DescribedFile | None], bool]:
+        return await self.local_files.run(
+            lambda _: read_changed(self._deps.reader, keys)
+        )
+
+    def _fetch(self, files: Iterable[FileHash]) -> None:
+        """Fetch files that nodes describe, unless only opened ones are held here."""
+        if self._deps.limit is not None:
+            return
+        for file in files:
+            described = self.references.described(file)
+            wanted = None if described is None else described.wanted
+            if wanted is not None and file not in self.local_files.held:
+                self.exchange.want(wanted)
+
+    async def _repeat(
+        self, work: Callable[[], Awaitable[None]], seconds: float
+    ) -> None:
+        while True:
+            await asyncio.sleep(seconds)
+            try:
+                await work()
+            except Exception as error:  # noqa: BLE001  # it is tried again
+                logger.warning("a task about attachments failed: %s", logged(error))
+
+    async def _save_news(self) -> None:
+        """Wait until another device says something, and store it."""
+        await self.exchange.copies.has_news.wait()
+        await self._save()
+
+    async def _save(self) -> None:
+        """Store what other devices said that they hold."""
+        copies = self.exchange.copies
+        known = {device: copies.stored(device) for device in copies.unsaved}
+        copies.unsaved.clear()
+        copies.has_news.clear()
+        if not known:
+            return
+        try:
+            await self._deps.owner.run(
+                lambda replica: replica.write_store(
+                    lambda store: write_held_files(store, known)
+                )
+            )
+        except StoreError:
+            copies.unsaved.update(known)
+            copies.has_news.set()
+            raise
+
+    async def tidy(self) -> None:
+        """Delete files that no node describes, and those above the limit."""
+        await self._wait_begun()
+        run = self._deps.owner.run
+        carried = await run(lambda r: r.read_store(read_carried))
+        erased = await run(lambda r: r.read_store(read_erased_files))
+        # Thoughts of a former device of this home may still come, with their files.
+        is_whole = not waiting_stores(self._deps.home, carried)
+        described = await self.local_files.run(lambda _: self._all_described())
+        described |= _hashes(await run(lambda r: r.erasures.kept_files()))
+        held, limit = self.local_files.held, self._deps.limit
+        now_ms = self._deps.clocks.wall_ms()
+        removed = unneeded(held.values(), described, now_ms) if is_whole else []
+        removed += (_hashes(erased) & held.keys()).difference(described, removed)
+        if limit is not None:
+            others = self._deps.others()
+            removed += superfluous_files(
+                (each for each in held.values() if each.hash not in removed),
+                limit,
+                lambda file: self.exchange.copies.is_kept(file, others),
+            )
+        if removed:
+            self.exchange.dropped(removed)
+        for file in removed:
+            await self.local_files.remove(file)
+        await self.local_files.run(lambda store: store.remove_parts(described))
+        if erased:
+            forget = partial(write_erased_files, files=erased, are_gone=True)
+            await run(lambda replica: replica.write_store(forget))
+
+    def _all_described(self) -> set[FileHash]:
+        """Return the files of all nodes, also of those in the trash."""
+        trash_ms = self._deps.clocks.wall_ms() - TRASH_MS
+        return {
+            hash_of(file.hash)
+            for since_ms in (None, trash_ms)
+            for node in read_files(self._deps.reader, since_ms)
+            if (file := described_file(node)) is not None
+        }
+
+
+def _hashes(files: Iterable[str]) -> set[FileHash]:
+    return {hash_of(each) for each in files}

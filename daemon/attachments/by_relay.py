@@ -1,0 +1,122 @@
+"""Visits the person's relays for attachments, whenever there is a reason.
+
+Specification: docs/protocol/files.md, "By a relay". Without a relay nothing runs here.
+"""
+
+import asyncio
+from typing import Final
+
+from crdt.circle_records.box_keys import BoxKeys
+from crdt.ids import DeviceId
+from daemon.attachments.attachments import Attachments
+from daemon.attachments.relay_visit import RelayedDeps, RelayKnowledge, RelayVisit
+from daemon.connections.mesh_listener import MeshListener
+from daemon.store_and_forward.box_client import (
+    talking,
+)
+from daemon.store_and_forward.visits import Visits
+from transport.file_sync.frames import (
+    FileHash,
+)
+from transport.relay.box_frames import MAX_PIECE_BYTES
+
+GATHER_SECONDS: Final = 1.0
+"""Changes within this time are looked at together."""
+REVISIT_SECONDS: Final = 600.0
+"""While others lack files, a device comes again to learn what they have taken."""
+
+
+class FilesByRelays(MeshListener):
+    """Exchanges attachments by each relay that is to be used."""
+
+    def __init__(self, files: Attachments, deps: RelayedDeps) -> None:
+        """Visit no relay yet."""
+        self._files = files
+        self._deps = deps
+        self._visitors: dict[DeviceId, tuple[Visits, asyncio.Task[None]]] = {}
+        self._has_other_relays = asyncio.Event()
+        files.on_change(self._note)
+
+    async def run(self) -> None:
+        """Keep a visitor for each relay, until cancelled."""
+        async with asyncio.TaskGroup() as tasks:
+            while True:
+                relays = frozenset(self._deps.relays())
+                for gone in self._visitors.keys() - relays:
+                    self._visitors.pop(gone)[1].cancel()
+                for new in relays - self._visitors.keys():
+                    visits = Visits("a visit for files", gather_seconds=GATHER_SECONDS)
+                    visitor = _Visitor(new, RelayKnowledge(self._files, self._deps))
+                    task = tasks.create_task(visits.keep(visitor.visit_if_due))
+                    self._visitors[new] = visits, task
+                await self._has_other_relays.wait()
+                self._has_other_relays.clear()
+
+    def left(self, _peer: DeviceId, /) -> None:
+        """Note that a device may need a relay from now on."""
+        self._note(is_urgent=False)
+
+    def check_now(self) -> None:
+        """Follow the roster: its relays, devices and keys."""
+        self._has_other_relays.set()
+        self._note(is_urgent=False)
+
+    def pause(self, *, is_paused: bool) -> None:  # `relays` knows it
+        """Leave all relays, or come again."""
+        self._has_other_relays.set()
+
+    def network_changed(self) -> None:
+        """Try again what failed."""
+        self._note(is_urgent=True)
+
+    sync_now = network_changed
+
+    def _note(self, is_urgent: bool) -> None:  # noqa: FBT001  # a callback
+        """Wake all visitors; what is urgent ends the pause after a failure."""
+        for visits, _ in self._visitors.values():
+            (visits.hurry if is_urgent else visits.wake)()
+
+
+class _Visitor:
+    """Goes to one relay if anything is to be done there."""
+
+    def __init__(self, relay: DeviceId, known: RelayKnowledge) -> None:
+        self._relay = relay
+        self._known = known
+        self._awaited = frozenset[FileHash]()
+        """What others lacked after the last visit."""
+        self._revisit_s = 0.0
+
+    async def visit_if_due(self) -> float | None:
+        """Return after how many seconds to look again without any event."""
+        known, clock = self._known, asyncio.get_running_loop().time
+        if not known.files.keeps_all:
+            return None
+        awaited = known.awaited()
+        is_due = awaited and (awaited != self._awaited or clock() >= self._revisit_s)
+        if not (is_due or known.lacking() or known.has_news() or known.undescribed()):
+            return self._revisit_s - clock() if awaited else REVISIT_SECONDS
+        await self._visit()
+        self._awaited, self._revisit_s = known.awaited(), clock() + REVISIT_SECONDS
+        return 0
+
+    async def _visit(self) -> None:
+        """Exchange files until nothing is left to do, or another epoch begins."""
+        deps, wake = self._known.deps, asyncio.Event()
+        *former, present = (
+            BoxKeys.of_attachments(deps.space, each) for each in deps.epochs()
+        )
+        box = await deps.enter(self._relay, _box_id(present))
+        exchange = self._known.files.exchange
+        async with talking(box, wake, MAX_PIECE_BYTES) as client:
+            await client.reserve_room([*map(_box_id, former)])
+            visit = RelayVisit(self._relay, self._known, present, client, wake)
+            exchange.relay_linked(self._relay, visit.ask)
+            try:
+                await visit.run()
+            finally:
+                exchange.relay_left(self._relay)
+
+
+def _box_id(keys: BoxKeys) -> bytes:
+    return keys.signing_key().public_key

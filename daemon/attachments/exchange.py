@@ -1,0 +1,523 @@
+"""Exchanges files with the person's other devices, while its context is open.
+
+Everything here runs on the event loop. What is asked of whom is decided by
+`transport.file_sync.fetching`; this file carries it out.
+"""
+
+import asyncio
+import logging
+from collections.abc import Callable, Iterable, Sequence
+from contextlib import AsyncExitStack, suppress
+from functools import partial
+from hmac import compare_digest
+from itertools import count
+from typing import Final, Protocol, assert_never
+
+from crdt.errors import (
+    DamagedError,
+    ForgedError,
+    MalformedError,
+    NotFoundError,
+    PeerError,
+    StoreError,
+)
+from crdt.ids import DeviceId
+from crdt.keys.crypto import KEY_BYTES
+from daemon.attachments.copies import Copies
+from daemon.attachments.local_files import LocalFiles
+from daemon.attachments.piece_requests import Giving
+from daemon.attachments.pipes import GivingPipe, open_pipe
+from daemon.clocks import Clocks
+from daemon.connections.mesh_listener import MeshListener
+from transport.addresses import Address
+from transport.dialing.endpoint import Stream
+from transport.file_sync.fetching import (
+    RUN,
+    Ask,
+    FetchAction,
+    Fetching,
+    Prepare,
+    Store,
+    Suspend,
+    WantedFile,
+)
+from transport.file_sync.frames import (
+    MAX_TOLD,
+    FileFrame,
+    FileHash,
+    FilesDropped,
+    FilesHeld,
+    PieceGiven,
+    PiecesWanted,
+    PipeOpened,
+    decode,
+    encode,
+)
+from transport.file_sync.piece_tree import PIECE_BYTES
+from transport.lifetime import RunningPart
+from transport.link import LinkClosedError
+from transport.space_sync.frames import FileNews, FilePiece, SideFrame
+
+logger = logging.getLogger(__name__)
+
+_TICK_SECONDS: Final = 1.0
+_RETRY_TICKS: Final = 30
+_TELL_SECONDS: Final = 0.05
+"""Attachments that become whole within this time are told in one frame."""
+_PIPE_REST_SECONDS: Final = 60.0
+"""After a pipe has ended, another one is tried after this time."""
+PATIENCE_SECONDS: Final = 60.0
+"""Whoever reads a file that is being fetched waits at most so long for a piece."""
+_NOWHERE: Final = (
+    "This file is not on this device, and no linked device has it. It comes as soon as"
+    " a device that has it is on; 'fractality files' shows where it is."
+)
+_SLOW: Final = (
+    "This file is on its way from another device, but nothing came for a minute. Try"
+    " again later; 'fractality devices' shows the links."
+)
+
+
+class FilePeers(Protocol):
+    """The links to other devices, as the exchange of files uses them."""
+
+    def tell(self, peer: DeviceId, news: FileNews, /) -> None:
+        """Send a small frame."""
+
+    async def give_piece(self, peer: DeviceId, piece: FilePiece, /) -> None:
+        """Send a piece after everything else; raises `LinkClosedError`."""
+
+    async def wait_quiet(self, peer: DeviceId, /) -> None:
+        """Return when nothing else is to be sent; raises `LinkClosedError`."""
+
+    def addresses(self, peer: DeviceId, /) -> Sequence[Address]:
+        """Return where the endpoint of a device may be reached directly."""
+
+    def break_off(self, peer: DeviceId, /) -> None:
+        """End the session with a device that breaks the rules."""
+
+
+class FileExchange(RunningPart, MeshListener):
+    """Fetches wanted files from linked devices, and gives them what they ask for."""
+
+    def __init__(
+        self,
+        local_files: LocalFiles,
+        peers: FilePeers,
+        clocks: Clocks,
+        *,
+        keeps_all: bool,
+        lost: Callable[[FileHash], None] = lambda file: None,
+        changed: Callable[[], None] = lambda: None,
+    ) -> None:
+        """Know of no device yet; `keeps_all` is told to others.
+
+        `lost` is called when a file is damaged here and must be fetched, `changed` when
+        this device or a linked one may hold other files than before.
+        """
+        self.lost = lost
+        self._changed = changed
+        self.copies: Final = Copies()
+        self._local_files = local_files
+        self._peers = peers
+        self._clocks = clocks
+        self._keeps_all = keeps_all
+        self._fetching = Fetching()
+        self._giving: dict[DeviceId, tuple[Giving, asyncio.Task[None]]] = {}
+        self._has_begun = False
+        self._agreed: set[DeviceId] = set()
+        """Linked devices that listen."""
+        self._giving_pipes: dict[DeviceId, tuple[bytes, GivingPipe]] = {}
+        """By device, the pipe that it opened to get pieces, with its name."""
+        self._relays: dict[DeviceId, Callable[[PiecesWanted], None]] = {}
+        """Linked relays that have files, and how each is asked for pieces."""
+        self._taking_pipes: dict[DeviceId, asyncio.Task[None]] = {}
+        self._finishing: set[FileHash] = set()
+        """Files of which all pieces are here, and which are not durable yet."""
+        self._postponed: list[WantedFile] = []
+        """Files that the disk did not take; they are tried again."""
+        self._is_due = asyncio.Event()
+        """Set while there is a reason to watch the time."""
+        self._told: set[DeviceId] = set()
+        """Linked devices that know what this one holds."""
+        self._untold: list[FileHash] = []
+        self._moved = asyncio.Event()
+        self._tasks = asyncio.TaskGroup()
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Watch the time. What was fetched in part stays for the next start."""
+        await parts.enter_async_context(self._tasks)
+        parts.callback(self._leave_all)
+        parts.callback(self._tasks.create_task(self._keep_time()).cancel)
+
+    def _leave_all(self) -> None:
+        for peer in list(self._giving):
+            self.left(peer)
+
+    def want(self, file: WantedFile) -> None:
+        """Fetch a file as soon as a linked device holds it, unless it is here."""
+        if file.hash in self._finishing or file.hash in self._local_files.held:
+            return
+        self._perform(self._fetching.want(file, self._now()))
+
+    async def forget(self, file: FileHash) -> None:
+        """Fetch a file no longer."""
+        self._fetching.forget(file)
+        await self._local_files.run(lambda store: store.pause(file))
+
+    def added(self, file: FileHash) -> None:
+        """Tell all devices that a file is whole here."""
+        if not self._untold:
+            loop = asyncio.get_running_loop()
+            loop.call_later(_TELL_SECONDS, self._tell_new)
+        self._untold.append(file)
+        self._changed()
+
+    def dropped(self, files: Sequence[FileHash]) -> None:
+        """Tell all devices that files are not here any more."""
+        self._changed()
+        for start in range(0, len(files), MAX_TOLD):
+            frame = FilesDropped(tuple(files[start : start + MAX_TOLD]))
+            for peer in self._told:
+                self._tell(peer, frame)
+
+    async def piece(self, file: WantedFile, index: int) -> bytes:
+        """Return a piece of a file, as soon as it is here; it is fetched before others.
+
+        Raises `NotFoundError` if no linked device holds the file, or if none gives it,
+        and a `StoreError` if it cannot be read here.
+        """
+        if file.hash in self._local_files.held:
+            try:
+                return await self._held_piece(file.hash, index)
+            except DamagedError:
+                if not await self._set_back(file.hash):
+                    raise
+        piece = await self._coming_piece(file, index)
+        return await self._held_piece(file.hash, index) if piece is None else piece
+
+    async def _held_piece(self, file: FileHash, index: int) -> bytes:
+        start = index * PIECE_BYTES
+        pieces = self._local_files.store.read(file, start, start + PIECE_BYTES)
+        return await asyncio.to_thread(next, pieces, b"")
+
+    async def _coming_piece(self, file: WantedFile, index: int) -> bytes | None:
+        """Wait for a piece of a file; return None if all of it is here by then."""
+        try:
+            async with asyncio.timeout(PATIENCE_SECONDS):
+                while file.hash not in self._local_files.held:
+                    moved = self._moved
+                    if self._fetching.has_piece(file.hash, index):
+                        return await self._local_files.run(
+                            lambda store: store.partial_piece(file.hash, index)
+                        )
+                    if not self._fetching.has_holder(file.hash):
+                        raise NotFoundError(_NOWHERE)
+                    self.want(file)
+                    self._perform(self._fetching.hurry(file.hash, index, self._now()))
+                    await moved.wait()
+        except TimeoutError:
+            raise NotFoundError(_SLOW) from None
+        finally:
+            self._fetching.calm(file.hash)
+        return None
+
+    def can_fetch(self, file: FileHash, *, by_relays: bool = True) -> bool:
+        """Whether a linked device holds a file, or a relay if they count."""
+        return self._fetching.has_holder(file, () if by_relays else self._relays)
+
+    def received(self, file: FileHash) -> int:
+        """Return how many bytes of a file are here, whole pieces only."""
+        held = self._local_files.held.get(file)
+        return self._fetching.kept_bytes(file) if held is None else held.size
+
+    def greeted(self, peer: DeviceId, /) -> None:
+        """Note a new link with a device."""
+        self.left(peer)
+        self._fetching.linked(peer, self._now())
+        giving = Giving(
+            self.read_piece,
+            partial(self._give, peer),
+            lambda file: self._tell(peer, FilesDropped((file,))),
+        )
+        self._giving[peer] = giving, self._tasks.create_task(giving.run())
+
+    def relay_linked(
+        self, relay: DeviceId, ask: Callable[[PiecesWanted], None]
+    ) -> None:
+        """Fetch pieces from a relay, too; `ask` is told which ones it shall give.
+
+        It gets no news and no pieces in this way.
+        """
+        self._relays[relay] = ask
+        self._fetching.linked(relay, self._now())
+
+    def relay_left(self, relay: DeviceId) -> None:
+        """Ask a relay for nothing more."""
+        del self._relays[relay]
+        self._perform(self._fetching.unlinked(relay, self._now()))
+
+    def relay_holds(self, relay: DeviceId, files: Iterable[FileHash]) -> None:
+        """Note which files a relay has whole."""
+        held = FilesHeld(tuple(files), is_first=True, keeps_all=False)
+        self._perform(self._fetching.told_held(relay, held, self._now()))
+
+    def relay_lacks(self, relay: DeviceId, file: FileHash) -> None:
+        """Note that a relay does not have a file any more."""
+        dropped = FilesDropped((file,))
+        self._perform(self._fetching.told_dropped(relay, dropped, self._now()))
+
+    def relay_gave(self, relay: DeviceId, piece: PieceGiven) -> None:
+        """Take a piece; raise `MalformedError` if nobody asked for it."""
+        self._perform(self._fetching.receive(relay, piece, self._now()))
+
+    def begin(self) -> None:
+        """Note that the list of local files has been read."""
+        self._has_begun = True
+        for peer in list(self._agreed):
+            self.agreed(peer)
+
+    def agreed(self, peer: DeviceId, /) -> None:
+        """Tell a linked device what this one holds, once."""
+        if peer in self._told or peer not in self._giving:
+            return
+        self._agreed.add(peer)
+        if not self._has_begun:
+            return
+        self._told.add(peer)
+        self._tasks.create_task(self._tell_all(peer))
+
+    async def _tell_all(self, peer: DeviceId) -> None:
+        """Tell a device everything that is here, without filling its link."""
+        held = tuple(self._local_files.held)
+        with suppress(LinkClosedError):
+            for start in range(0, max(1, len(held)), MAX_TOLD):
+                some = held[start : start + MAX_TOLD]
+                self._tell(peer, FilesHeld(some, start == 0, self._keeps_all))
+                if len(held) > MAX_TOLD:
+                    await self._peers.wait_quiet(peer)
+
+    def left(self, peer: DeviceId, /) -> None:
+        """Note that a link ended."""
+        self._told.discard(peer)
+        self._agreed.discard(peer)
+        giving = self._giving.pop(peer, None)
+        if giving is not None:
+            giving[1].cancel()
+        if (pipe := self._giving_pipes.pop(peer, None)) is not None:
+            pipe[1].close()
+        if (taking := self._taking_pipes.pop(peer, None)) is not None:
+            taking.cancel()
+        self._perform(self._fetching.unlinked(peer, self._now()))
+
+    def receive(self, peer: DeviceId, frame: SideFrame, /) -> None:
+        """Handle a frame of a device if it is about files."""
+        if isinstance(frame, FileNews | FilePiece):
+            self.hear(peer, frame)
+
+    def hear(self, peer: DeviceId, frame: FileNews | FilePiece, /) -> None:
+        """Handle a frame of a device; one that breaks the rules ends the session."""
+        if peer not in self._giving:
+            return
+        try:
+            if (said := _said(frame)) is not None:
+                self._perform(self._answer(peer, said))
+        except PeerError:
+            self._peers.break_off(peer)
+
+    def _answer(self, peer: DeviceId, said: FileFrame) -> Iterable[FetchAction]:
+        match said:
+            case FilesHeld():
+                self.copies.told_held(peer, said)
+                self._changed()
+                return self._fetching.told_held(peer, said, self._now())
+            case FilesDropped():
+                self.copies.told_dropped(peer, said)
+                self._changed()
+                return self._fetching.told_dropped(peer, said, self._now())
+            case PiecesWanted():
+                self._giving[peer][0].ask(said)
+                return ()
+            case PieceGiven():
+                return self._fetching.receive(peer, said, self._now())
+            case PipeOpened(name, key):
+                if (before := self._giving_pipes.pop(peer, None)) is not None:
+                    before[1].close()
+                self._giving_pipes[peer] = name, GivingPipe(key)
+                return ()
+            case _:
+                assert_never(said)
+
+    def _perform(self, actions: Iterable[FetchAction]) -> None:
+        for action in actions:
+            match action:
+                case Ask(peer, wanted) if peer in self._relays:
+                    self._relays[peer](wanted)
+                case Ask(peer, wanted):
+                    self._tell(peer, wanted)
+                    if wanted.count == RUN and peer not in self._taking_pipes:
+                        taking = self._tasks.create_task(self._take_by_pipe(peer))
+                        self._taking_pipes[peer] = taking
+                case Prepare(file):
+                    self._tasks.create_task(self._prepare(file))
+                case Suspend(unheld):
+                    self._tasks.create_task(self._suspend(unheld))
+                case Store():
+                    self._tasks.create_task(self._store(action))
+        if self._fetching.is_busy:
+            self._is_due.set()
+
+    async def _suspend(self, file: FileHash) -> None:
+        await self._local_files.run(lambda store: store.pause(file))
+
+    async def _prepare(self, file: WantedFile) -> None:
+        try:
+            kept = await self._local_files.run(lambda store: store.resume(file))
+        except StoreError as error:
+            logger.warning("a file cannot be fetched now: %s", type(error).__name__)
+            self._fetching.forget(file.hash)
+            self._fetching.prepared(file.hash, (), self._now())
+            self._postpone(file)
+            return
+        self._perform(self._fetching.prepared(file.hash, kept, self._now()))
+        await self._finish_whole(file)
+
+    async def _store(self, action: Store) -> None:
+        peer, file, piece = action.peer, action.file, action.piece
+        try:
+            await self._local_files.run(
+                lambda store: store.keep(file, piece.index, piece.proof, piece.content)
+            )
+        except ForgedError:
+            self._perform(self._fetching.unfit(peer, piece, self._now()))
+        except StoreError:
+            self._fetching.full(peer, piece, self._now())
+        else:
+            self._perform(self._fetching.stored(peer, piece, self._now()))
+            await self._finish_whole(file)
+        self._move()
+
+    async def _finish_whole(self, file: WantedFile) -> None:
+        """Make a file whole if all its pieces are here."""
+        if not self._fetching.is_complete(file.hash):
+            return
+        self._fetching.forget(file.hash)
+        self._finishing.add(file.hash)
+        try:
+            is_right = await self._local_files.run(
+                lambda store: store.finish(file.hash)
+            )
+        except StoreError as error:
+            logger.warning("a file could not be finished: %s", type(error).__name__)
+            self._postpone(file)
+            return
+        finally:
+            self._finishing.discard(file.hash)
+        if is_right:
+            self._local_files.note_whole(file.hash, file.size)
+            self.added(file.hash)
+        else:
+            logger.warning("a file is not what a node says about it; it was deleted")
+        self._move()
+
+    async def read_piece(self, file: FileHash, index: int) -> tuple[bytes, bytes]:
+        """Return a piece of a file that is whole here, and its proof.
+
+        Raises `NotFoundError` or a `StoreError`.
+        """
+        try:
+            return await self._local_files.run(lambda store: store.piece(file, index))
+        except DamagedError:
+            await self._set_back(file)
+            raise
+
+    async def _set_back(self, file: FileHash) -> bool:
+        """Fetch what is damaged of a file here; return False if nobody can give it.
+
+        Then it stays as it is: its other pieces may be the only ones that there are.
+        """
+        if not self._fetching.has_holder(file):
+            return False
+        if file in self._local_files.held:  # else somebody else has just done it
+            await self._local_files.set_back(file)
+            self.dropped([file])
+            self.lost(file)
+        return True
+
+    def pipe_of(self, name: bytes) -> Stream | None:
+        """Return what uses a connection to the endpoint, if a device announced it."""
+        for known, pipe in self._giving_pipes.values():
+            if compare_digest(known, name) and pipe.is_waiting:
+                return pipe.use
+        return None
+
+    async def _take_by_pipe(self, peer: DeviceId) -> None:
+        """Get pieces from a device over TCP, if it can be reached."""
+        name, key = self._clocks.randomness(16), self._clocks.randomness(KEY_BYTES)
+        self._tell(peer, PipeOpened(name, key))
+        frames = await open_pipe(self._peers.addresses(peer), name, key)
+        if frames is not None:
+            async for frame in frames:
+                self.hear(peer, FilePiece(frame))
+            self._perform(self._fetching.pipe_ended(peer, self._now()))
+        await asyncio.sleep(_PIPE_REST_SECONDS)
+        self._taking_pipes.pop(peer, None)
+
+    async def _give(self, peer: DeviceId, piece: PieceGiven) -> None:
+        pipe = self._giving_pipes.get(peer)
+        if pipe is not None and pipe[1].is_quick:
+            await self._peers.wait_quiet(peer)
+            with suppress(LinkClosedError):
+                await pipe[1].send(encode(piece))
+                return
+        await self._peers.give_piece(peer, FilePiece(encode(piece)))
+
+    def _tell(self, peer: DeviceId, frame: FileFrame) -> None:
+        self._peers.tell(peer, FileNews(encode(frame)))
+
+    def _tell_new(self) -> None:
+        files, self._untold = self._untold, []
+        for start in range(0, len(files), MAX_TOLD):
+            some = tuple(files[start : start + MAX_TOLD])
+            for peer in self._told:
+                self._tell(
+                    peer, FilesHeld(some, is_first=False, keeps_all=self._keeps_all)
+                )
+
+    def _postpone(self, file: WantedFile) -> None:
+        self._postponed.append(file)
+        self._is_due.set()
+
+    async def _keep_time(self) -> None:
+        for tick in count(1):
+            await self._is_due.wait()
+            await asyncio.sleep(_TICK_SECONDS)
+            self._is_due.clear()
+            self._perform(self._fetching.expire(self._now()))
+            if tick % _RETRY_TICKS == 0:
+                postponed, self._postponed = self._postponed, []
+                for file in postponed:
+                    self.want(file)
+            if self._postponed:
+                self._is_due.set()
+
+    def _move(self) -> None:
+        """Wake those who wait for a piece."""
+        self._moved.set()
+        self._moved = asyncio.Event()
+
+    def _now(self) -> int:
+        return self._clocks.steady_ms()
+
+
+def _said(frame: FileNews | FilePiece) -> FileFrame | None:
+    """Return what a frame says, None if it may be ignored.
+
+    Raises `MalformedError`, also if there is no piece where one is expected: news are
+    limited in number and size, but only where they belong.
+    """
+    said = decode(frame.content)
+    if isinstance(frame, FilePiece) and not isinstance(said, PieceGiven):
+        detail = "A device sent something else in place of a piece of a file."
+        raise MalformedError(detail)
+    return said

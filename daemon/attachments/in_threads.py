@@ -1,0 +1,103 @@
+"""Adds and reads attachments from other threads than that of the event loop.
+
+Imports and exports run in threads of their own, as plain generators.
+"""
+
+import asyncio
+from collections.abc import Collection, Coroutine, Iterable, Iterator
+from contextlib import suppress
+from itertools import chain
+from typing import Any, Final, TypeVar
+
+from crdt.errors import NotFoundError, StoreError
+from crdt.graph.records import Metadata, Node
+from daemon.attachments.attachments import Attachments
+from daemon.attachments.described import described_file, file_metadata, hash_of
+from transport.file_sync.fetching import WantedFile
+from transport.file_sync.piece_tree import piece_count
+
+Result = TypeVar("Result")
+
+_REMEMBERED_PIECES: Final = 32
+"""Pieces of a file that is opened: 8 MiB, so that most are read only once."""
+
+
+class AttachmentsInThreads:
+    """The attachments for code that must not run on the event loop."""
+
+    def __init__(self, attachments: Attachments) -> None:
+        """Make it on the event loop."""
+        self._attachments = attachments
+        self._loop = asyncio.get_running_loop()
+
+    def add(
+        self, chunks: Iterable[bytes], media_type: str, likely: str = ""
+    ) -> Metadata:
+        """Store a file durably; return the metadata for a node of type `file`.
+
+        The same content gives the same metadata. `likely` is the hash that the file had
+        before: if it still has it, nothing is written. Raises a `StoreError`, or
+        `InvalidError` if the file is too large.
+        """
+        former = None
+        with suppress(NotFoundError):
+            former = hash_of(likely)
+        file = self._attachments.local_files.store.add(chunks, former)
+        self._loop.call_soon_threadsafe(self._note, file)
+        return file_metadata(file, media_type)
+
+    def _note(self, file: WantedFile) -> None:
+        """Note a file that is here; only of a new one the other devices are told."""
+        if file.hash in self._attachments.local_files.held:
+            self._attachments.local_files.note_used(file.hash)
+        else:
+            self._attachments.note_added(file)
+
+    def lacking(self, hashes: Collection[str]) -> set[str]:
+        """Return those of some files that should be stored here, and are not."""
+        files = self._wait(self._attachments.lacking([*map(hash_of, hashes)]))
+        return {file.hex() for file in files}
+
+    def read(self, hash_: str) -> Iterator[bytes]:
+        """Yield the bytes of a file that a node describes, by its hash as text.
+
+        Raises `NotFoundError` if neither this nor a linked device has it.
+        """
+        described = self._wait(self._attachments.find(hash_of(hash_)))
+        wanted = None if described is None else described.wanted
+        if wanted is None:
+            message = "No thought has a file with this hash."
+            raise NotFoundError(message)
+        yield from self._pieces(wanted)
+
+    def open(self, node: Node) -> tuple[int, Iterator[bytes]] | None:
+        """Return the size and the bytes of the file that a node describes.
+
+        None if neither this nor a linked device has all of such a file. Whoever puts it
+        into an archive cannot take its first bytes back. So all of it is read before,
+        and a large file is read twice.
+        """
+        described = described_file(node)
+        wanted = None if described is None else described.wanted
+        if wanted is None or self._wait(self._attachments.find(wanted.hash)) is None:
+            return None
+        size, first = 0, list[bytes]()
+        try:
+            for piece in self._pieces(wanted):
+                size += len(piece)
+                if not piece and size < wanted.size:
+                    return None  # any program may write such a node
+                if len(first) < _REMEMBERED_PIECES:
+                    first.append(piece)
+        except (NotFoundError, StoreError):
+            return None
+        if size != wanted.size:
+            return None
+        return size, chain(first, self._pieces(wanted, len(first)))
+
+    def _pieces(self, wanted: WantedFile, start: int = 0) -> Iterator[bytes]:
+        for index in range(start, piece_count(wanted.size)):
+            yield self._wait(self._attachments.exchange.piece(wanted, index))
+
+    def _wait(self, work: Coroutine[Any, Any, Result]) -> Result:
+        return asyncio.run_coroutine_threadsafe(work, self._loop).result()

@@ -1,0 +1,89 @@
+"""Follows which nodes of the graph describe which attachments."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from typing import Final
+
+from crdt.errors import NotFoundError
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.read_model.graph_reader import GraphReader
+from daemon.attachments.described import DescribedFile, described_file, hash_of
+from daemon.interchange.markdown.attachments import FILE_TYPE
+from transport.file_sync.frames import FileHash
+
+_PAGE: Final = 1_000
+_MANY: Final = 2_000
+"""If more nodes changed, all that describe a file are read anew."""
+
+
+def read_files(
+    reader: GraphReader, deleted_since_ms: int | None = None
+) -> Iterator[Node]:
+    """Yield all nodes that describe a file: visible ones, or those in the trash."""
+    after = ""
+    while nodes := reader.nodes(
+        limit=_PAGE,
+        after=after,
+        node_type=FILE_TYPE,
+        in_trash=deleted_since_ms is not None,
+        deleted_since_ms=deleted_since_ms or 0,
+    ):
+        yield from (node for node in nodes if described_file(node) is not None)
+        after = nodes[-1].key
+
+
+def read_changed(
+    reader: GraphReader, keys: Collection[str]
+) -> tuple[dict[NodeKey, DescribedFile | None], bool]:
+    """Return the files of nodes that changed, and whether these are all there are."""
+    if len(keys) > _MANY:
+        return {node.key: described_file(node) for node in read_files(reader)}, True
+    found: dict[NodeKey, DescribedFile | None] = {}
+    for key in keys:
+        try:
+            found[NodeKey(key)] = described_file(reader.node(key))
+        except NotFoundError:
+            found[NodeKey(key)] = None
+    return found, False
+
+
+class References:
+    """The nodes that describe each file. The event loop has it."""
+
+    def __init__(self) -> None:
+        """Know of no node yet."""
+        self._by_node: dict[NodeKey, DescribedFile] = {}
+        self._by_file: defaultdict[FileHash, dict[NodeKey, None]] = defaultdict(dict)
+
+    def __contains__(self, file: FileHash) -> bool:
+        return file in self._by_file
+
+    def __iter__(self) -> Iterator[FileHash]:
+        return iter(self._by_file)
+
+    def update(self, changed: dict[NodeKey, DescribedFile | None]) -> None:
+        """Note what nodes describe now."""
+        for key, file in changed.items():
+            before = self._by_node.pop(key, None)
+            if before is not None:
+                nodes = self._by_file[hash_of(before.hash)]
+                del nodes[key]
+                if not nodes:
+                    del self._by_file[hash_of(before.hash)]
+            if file is not None:
+                self._by_node[key] = file
+                self._by_file[hash_of(file.hash)][key] = None
+
+    def replace(self, files: dict[NodeKey, DescribedFile | None]) -> None:
+        """Note what all nodes describe; others describe nothing."""
+        self.update({**dict.fromkeys(self._by_node), **files})
+
+    def nodes(self, file: FileHash) -> list[NodeKey]:
+        """Return the nodes that describe a file."""
+        return list(self._by_file.get(file, ()))
+
+    def described(self, file: FileHash) -> DescribedFile | None:
+        """Return how the first node describes a file that can be fetched."""
+        found = [self._by_node[key] for key in self._by_file.get(file, ())]
+        return next((each for each in found if each.wanted is not None), None)

@@ -1,0 +1,439 @@
+"""Carries out the plan for attachments in the box at a relay, during one visit.
+
+Specification: docs/protocol/files.md, "By a relay". Rules of this file:
+
+1. For the exchange of files, a relay is one more source of pieces. So each piece is
+   checked, and what is here in part stays, as with a device.
+2. Texts go first: a piece is given only while nothing else waits for the relay.
+3. Each device says which files it lacks and holds. Who sees that nobody lacks one any
+   more removes its pieces. So does who has left one that no node describes any more.
+4. A device says what it has before it removes pieces, and comes again until a visit
+   ends in order. So a break at any moment costs nobody news.
+"""
+
+import asyncio
+from collections import deque
+from collections.abc import (
+    Awaitable,
+    Callable,
+    Collection,
+    Iterator,
+    Mapping,
+    Sequence,
+)
+from contextlib import suppress
+from typing import Final
+
+import msgspec
+
+from crdt.circle_records.box_keys import BoxKeys
+from crdt.errors import NotFoundError, PeerError, StoreError
+from crdt.ids import DeviceId, SpaceId
+from crdt.keys.space_keys import EpochKey
+from daemon.attachments.attachments import Attachments
+from daemon.attachments.file_store import HeldFile
+from daemon.store_and_forward.box_client import (
+    BoxClient,
+    BoxRefusedError,
+    BoxView,
+)
+from transport.file_sync.fetching import WantedFile
+from transport.file_sync.frames import (
+    MAX_TOLD,
+    FileFrame,
+    FileHash,
+    FilesDropped,
+    FilesHeld,
+    PieceGiven,
+    PiecesWanted,
+)
+from transport.file_sync.plan import (
+    MAX_LEFT_BYTES,
+    FileNeeds,
+    files_to_ask,
+    plan_files,
+)
+from transport.file_sync.relayed import (
+    LeftKind,
+    news_name,
+    open_left,
+    piece_names,
+    seal_news,
+    seal_piece,
+)
+from transport.link import LinkClosedError
+from transport.relay.allowances import EnteredBox
+from transport.relay.box_frames import BoxRefusal
+from transport.waiting import wait_at_most
+
+LOOK_SECONDS: Final = 3.0
+"""During a visit, the plan is made anew after this time."""
+LINGER_SECONDS: Final = 30.0
+"""A device that lacks nothing leaves a relay after this time without any work."""
+RECENT_MS: Final = 30 * 86_400_000
+"""Files that were used in this time are left without being asked for."""
+AGAIN_SECONDS: Final = 86_400.0
+"""A file that others removed from a relay is left there again after this time, or when
+a device begins to ask for it."""
+
+
+class RelayedDeps(msgspec.Struct, frozen=True):
+    """What the exchange of files by relays depends on."""
+
+    space: SpaceId
+    device: DeviceId
+    relays: Callable[[], Collection[DeviceId]]
+    """Returns the relays to be used now."""
+    enter: Callable[[DeviceId, bytes], Awaitable[EnteredBox]]
+    """Enters the box with this id at a relay, or raises `RelayError`."""
+    epochs: Callable[[], Sequence[EpochKey]]
+    """Returns the keys of all epochs, the present one last."""
+    others: Callable[[], Collection[DeviceId]]
+    """Returns the person's other devices."""
+    linked: Callable[[], Collection[DeviceId]]
+    """Returns the devices with a link to this one."""
+    wait_quiet: Callable[[DeviceId], Awaitable[None]]
+    """Returns when no text waits for a relay; raises `LinkClosedError`."""
+    wall_ms: Callable[[], int]
+    has_erased: Callable[[], bool] = lambda: False
+    """Returns whether this device has ever scrubbed its store."""
+
+
+class RelayKnowledge:
+    """What this device knows of the files at one relay, from visit to visit."""
+
+    def __init__(self, files: Attachments, deps: RelayedDeps) -> None:
+        """Know of no wishes yet."""
+        self.files: Final = files
+        self.deps: Final = deps
+        self.wished: Final[dict[DeviceId, Collection[FileHash]]] = {}
+        """By device, which files it says that it lacks."""
+        self.seen: Final[dict[bytes, float]] = {}
+        """When a file was last whole at the relay, by the name of its first piece."""
+        self.left: Final[set[FileHash]] = set()
+        """The files of which this device may have left pieces at the relay."""
+        self.told: tuple[EpochKey, frozenset[FileHash]] | None = None
+        """The epoch of the last visit, and which files others learn by it are here.
+
+        None if that visit has not ended in order, and before the first one.
+        """
+
+    def lacking(self) -> tuple[FileHash, ...]:
+        """Return what this device asks for: files that no linked device has."""
+        return files_to_ask(self.files.unreachable(by_relays=False))
+
+    def awaited(self) -> frozenset[FileHash]:
+        """Return the files here that a device lacks which has no link."""
+        return frozenset(each.hash for each in self._awaited())
+
+    def has_news(self) -> bool:
+        """Whether others may not know which files are here, and have no link to ask."""
+        here = self.to_tell()
+        if self.told is None or self.told[0] != self.deps.epochs()[-1]:
+            return bool(here) or self.deps.has_erased()
+        return bool(self._absent()) and not self.told[1].issuperset(here)
+
+    def undescribed(self) -> set[FileHash]:
+        """Return the files that may be at the relay, and that no node describes."""
+        return {each for each in self.left if each not in self.files.references}
+
+    def to_tell(self) -> tuple[FileHash, ...]:
+        """Return the files that others shall know to be here, always in one order."""
+        return tuple(sorted(each.hash for each in self.recent()[:MAX_TOLD]))
+
+    def needs(self) -> FileNeeds:
+        """Return who lacks which files. Nothing is left for linked devices."""
+        wished = frozenset[FileHash]().union(*self.wished.values())
+        awaited = self._awaited()
+        return FileNeeds(
+            lacking=self.files.unreachable(by_relays=False),
+            wished=[each.hash for each in awaited if each.hash in wished],
+            awaited=[each.hash for each in awaited if self._is_recent(each)],
+            elsewhere=[each.hash for each in self.files.awaited(self.deps.others())],
+        )
+
+    def may_leave(self, first_piece: bytes) -> bool:
+        """Whether to leave a file of which pieces are missing at the relay.
+
+        If it was whole there, another device has removed it, and may know better than
+        this one that nobody lacks it.
+        """
+        seen = self.seen.get(first_piece, -AGAIN_SECONDS)
+        return asyncio.get_running_loop().time() - seen >= AGAIN_SECONDS
+
+    def recent(self) -> list[HeldFile]:
+        """Return the files here that were used lately, the latest first."""
+        held = self.files.local_files.held.values()
+        found = [
+            each
+            for each in held
+            if self._is_recent(each) and each.hash in self.files.references
+        ]
+        return sorted(found, key=lambda each: each.used_ms, reverse=True)
+
+    def _awaited(self) -> list[HeldFile]:
+        found = self.files.awaited(self._absent())
+        return [each for each in found if each.size <= MAX_LEFT_BYTES]
+
+    def _absent(self) -> frozenset[DeviceId]:
+        return frozenset(self.deps.others()) - frozenset(self.deps.linked())
+
+    def _is_recent(self, file: HeldFile) -> bool:
+        return file.used_ms > self.deps.wall_ms() - RECENT_MS
+
+
+class RelayVisit:
+    """What this device does while it is linked with the box of the attachments."""
+
+    def __init__(
+        self,
+        relay: DeviceId,
+        known: RelayKnowledge,
+        keys: BoxKeys,
+        client: BoxClient,
+        wake: asyncio.Event,
+    ) -> None:
+        """Do nothing yet. `wake` is set when something has changed."""
+        self._relay = relay
+        self._known = known
+        self._exchange = known.files.exchange
+        self._keys = keys
+        self._client = client
+        self._wake = wake
+        self._view = BoxView()
+        self._asked: deque[PiecesWanted] = deque()
+        self._offered: Mapping[FileHash, int] = {}
+        """The sizes of the files that the relay has whole, and this device lacks."""
+        self._said: dict[bytes, FileFrame] = {}
+        """What the relay has from this device about its files, by name."""
+        self._is_full = False
+        """Whether the relay had no room for a piece."""
+        self._is_silenced = False
+        """Whether it had no room for what this device says."""
+        self._to_give: Iterator[tuple[FileHash, int]] = iter(())
+        self._chosen_s = -LOOK_SECONDS
+        """When `_to_give` was chosen."""
+        self._names: dict[tuple[FileHash, int], Sequence[bytes]] = {}
+
+    def ask(self, wanted: PiecesWanted) -> None:
+        """Note which pieces the exchange of files wants."""
+        self._asked.append(wanted)
+        self._wake.set()
+
+    async def run(self) -> None:
+        """Take, give and remove files until nothing is left to do.
+
+        Raises the errors of `BoxClient`, also if the relay took no news to the end.
+        """
+        clock, epochs = asyncio.get_running_loop().time, self._known.deps.epochs
+        present, worked = epochs()[-1], clock()
+        self._known.told = None
+        await self._look()
+        await self._remove_undescribed()  # while our former news still names them
+        await self._say()  # before pieces take all the room
+        while epochs()[-1] == present:
+            if await self._work():
+                worked = clock()
+            elif self._known.lacking() or clock() - worked < LINGER_SECONDS:
+                await wait_at_most(self._wake, LOOK_SECONDS)
+            elif self._is_silenced:
+                raise BoxRefusedError(BoxRefusal.FULL)
+            else:
+                self._known.told = present, frozenset(self._known.to_tell())
+                return
+
+    async def _work(self) -> bool:
+        """Do what is most urgent; return whether there was anything."""
+        if self._wake.is_set():
+            self._wake.clear()
+            await self._look()
+        await self._remove_undescribed()
+        if self._asked:
+            await self._take(self._asked.popleft())
+            return True
+        if await self._give():
+            return True
+        plan = plan_files(
+            self._known.needs(), self._known.files.held_size, self._is_there
+        )
+        self._offer(plan.take)
+        self._to_give = iter(plan.leave.items())
+        self._chosen_s = asyncio.get_running_loop().time()
+        return await self._give() or await self._say() or await self._remove(plan.keep)
+
+    def _is_there(self, file: WantedFile) -> bool:
+        return self._view.names.issuperset(self._pieces(file.hash, file.size))
+
+    async def _look(self) -> None:
+        """Read what other devices say, if it is new."""
+        arrived = await self._client.list(self._view)
+        own = self._known.deps.device
+        devices = {
+            news_name(self._keys, kind, device): device
+            for device in (own, *self._known.deps.others())
+            for kind in (LeftKind.HELD, LeftKind.LACKED)
+        }
+        news = arrived & devices.keys() - self._said.keys()
+        async for items in self._client.fetch(news):
+            for item in items:
+                with suppress(PeerError):
+                    said = open_left(self._keys, item)
+                    if devices[item.name] == own:
+                        self._said[item.name] = said
+                        if isinstance(said, FilesHeld):
+                            self._known.left.update(said.files)
+                    else:
+                        self._hear(devices[item.name], said)
+        await self._use_room()
+
+    async def _use_room(self) -> None:
+        """Try again what the relay had no room for: words first, then pieces."""
+        self._is_full, self._chosen_s = False, -LOOK_SECONDS
+        if self._is_silenced:
+            self._is_silenced = False
+            await self._say()
+
+    def _hear(self, device: DeviceId, said: FileFrame) -> None:
+        copies = self._exchange.copies
+        match said:
+            case FilesHeld():
+                copies.told_held(device, said)
+            case FilesDropped(files):
+                copies.told_lacked(device, said)
+                wished = self._known.wished
+                for new in set(files).difference(wished.get(device, ())):
+                    self._known.seen.pop(piece_names(self._keys, new, 0)[0], None)
+                wished[device] = files
+            case _:
+                pass
+
+    def _offer(self, files: Collection[WantedFile]) -> None:
+        """Tell the exchange of files which ones can be fetched here."""
+        there = {each.hash: each.size for each in files}
+        if there != self._offered:
+            self._offered = there
+            self._exchange.relay_holds(self._relay, there)
+
+    async def _take(self, wanted: PiecesWanted) -> None:
+        """Fetch pieces for the exchange of files."""
+        file, end = wanted.file, wanted.first + wanted.count
+        names = self._pieces(file, self._offered.get(file, 0))
+        missing = set(names[wanted.first : end])
+        async for items in self._client.fetch(missing.copy()):
+            for item in items:
+                with suppress(PeerError):
+                    piece = open_left(self._keys, item)
+                    if isinstance(piece, PieceGiven):
+                        self._exchange.relay_gave(self._relay, piece)
+                        missing.discard(item.name)
+        if missing or not names[wanted.first : end]:
+            self._exchange.relay_lacks(self._relay, file)
+
+    async def _give(self) -> bool:
+        """Leave the next file of a fresh plan; return whether there was one."""
+        now_s = asyncio.get_running_loop().time()
+        if self._is_full or now_s - self._chosen_s >= LOOK_SECONDS:
+            return False
+        for file, size in self._to_give:
+            names = self._pieces(file, size)
+            if self._view.names.issuperset(names):
+                self._known.seen[names[0]] = now_s
+                continue
+            if not self._known.may_leave(names[0]):
+                continue
+            try:
+                await self._give_pieces(file, size, names)
+            except BoxRefusedError:
+                self._is_full = True
+                return False
+            except (NotFoundError, StoreError):
+                continue  # it was just removed here
+            return True
+        return False
+
+    async def _give_pieces(
+        self, file: FileHash, size: int, names: Sequence[bytes]
+    ) -> None:
+        """Leave the pieces that the relay lacks, until others are wanted here."""
+        self._known.left.add(file)
+        for index, name in enumerate(names):
+            if name in self._view.names:
+                continue
+            if self._asked:
+                return
+            with suppress(LinkClosedError):
+                await self._known.deps.wait_quiet(self._relay)
+            content, proof = await self._exchange.read_piece(file, index)
+            piece = PieceGiven(file, index, proof, content)
+            item = seal_piece(self._keys, name, piece, size)
+            await self._client.store(self._view, [item])
+        self._known.seen[names[0]] = asyncio.get_running_loop().time()
+
+    async def _remove(self, keep: Collection[FileHash]) -> bool:
+        """Remove the pieces of files that nobody lacks; return whether there were."""
+        there = self._view.names
+        needless = [
+            self._pieces(held.hash, held.size)
+            for held in self._known.recent()
+            if held.hash not in keep and self._pieces(held.hash, 0)[0] in there
+        ]
+        if not needless:
+            return False
+        await self._remove_pieces(needless)
+        await self._use_room()
+        return True
+
+    async def _remove_undescribed(self) -> None:
+        """Remove the pieces of files that were deleted or erased."""
+        gone = self._known.undescribed()
+        there = [each for each in gone if self._pieces(each, 0)[0] in self._view.names]
+        if there:
+            # Their sizes are gone with their nodes.
+            await self._remove_pieces(
+                [piece_names(self._keys, each, MAX_LEFT_BYTES) for each in there]
+            )
+        for each in gone:
+            self._known.seen.pop(self._pieces(each, 0)[0], None)  # it may be restored
+        self._known.left.difference_update(gone)
+
+    async def _remove_pieces(self, files: Collection[Sequence[bytes]]) -> None:
+        # The first pieces go last: by them the others are found after a break.
+        further = {name for names in files for name in names[1:]}
+        await self._client.remove(self._view, further & self._view.names)
+        await self._client.remove(self._view, {names[0] for names in files})
+
+    def _pieces(self, file: FileHash, size: int) -> Sequence[bytes]:
+        """Return the names of the pieces of a file, which are worked out only once."""
+        names = self._names.get((file, size))
+        if names is None:
+            names = self._names[file, size] = piece_names(self._keys, file, size)
+        return names
+
+    async def _say(self) -> bool:
+        """Tell the others what this device has and lacks; return whether it is new.
+
+        A full relay may take it after `_remove`, or when others have made room.
+        """
+        here = self._known.to_tell()
+        has_said = False
+        for kind, said in (
+            (LeftKind.HELD, FilesHeld(here, is_first=False, keeps_all=True)),
+            (LeftKind.LACKED, FilesDropped(self._known.lacking())),
+        ):
+            name = news_name(self._keys, kind, self._known.deps.device)
+            is_there = name in self._view.names
+            if self._is_silenced or (is_there and self._said.get(name) == said):
+                continue
+            if is_there:
+                await self._client.remove(self._view, [name])
+            item = seal_news(self._keys, name, kind, said)
+            try:
+                await self._client.store(self._view, [item])
+            except BoxRefusedError as error:
+                if error.cause is not BoxRefusal.FULL:
+                    raise
+                self._is_silenced = True
+                continue
+            self._said[name] = said
+            has_said = True
+        return has_said

@@ -1,0 +1,32 @@
+"""Creates a thought with its text and its parent, as one step for undo."""
+
+from crdt.errors import ConflictError, RefusedError
+from crdt.graph.commands import Executable, PutBody, PutEdge
+from crdt.graph.records import DEFAULT_EDGE_TYPE
+from crdt.ids import NodeKey
+from crdt.index.graph_index import VISIBLE
+from crdt.replica.replica import Replica
+
+
+def create_thought(
+    replica: Replica,
+    key: NodeKey,
+    add_node: Executable,
+    *,
+    body: str,
+    parent: str | None,
+    now_ms: int,
+    request: bytes,
+) -> None:
+    """Apply `add_node`, then the rest. Raises `ConflictError` if the key is in use."""
+    # A repeated request, or a key in use, must not replace the text of a node.
+    exists = replica.index.states[replica.index.keys.number(key)] == VISIBLE
+    text = [PutBody(key, body)] if body and not exists else []
+    outcome, *_ = replica.apply([add_node, *text], now_ms, request)
+    if isinstance(outcome, RefusedError):
+        raise outcome
+    if not outcome.is_created:
+        message = f"The node '{key}' already exists and was not changed."
+        raise ConflictError(message)
+    edges = [] if parent is None else [PutEdge(parent, key, DEFAULT_EDGE_TYPE)]
+    replica.apply(edges, now_ms, request)

@@ -1,7 +1,0 @@
-"""Keeps the links in texts that are written here in step with the edges of the graph.
-
-`text_links` follows the commits and the editors, and lets `daemon.sources.linking`
-derive the edges. `relabelling` and `mentions` change and show the texts that name a
-node. `note_upgrade` reads all notes again after an upgrade.
-Read first: `text_links`.
-"""

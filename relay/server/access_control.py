@@ -1,0 +1,154 @@
+"""Decides who may enter a space of the relay, add one, or recover one.
+
+Rule: a stranger learns nothing. An unknown space and a device that does not belong to
+it get the same answer, and guesses of the access code are limited for each address.
+"""
+
+import hmac
+from collections.abc import AsyncIterator, Callable, Sequence
+from typing import Final
+
+import msgspec
+
+from crdt.confidential import Confidential
+from crdt.errors import ConflictError, NotFoundError, StoreError
+from crdt.ids import DeviceId, SpaceId
+from crdt.keys.crypto import Domain
+from crdt.roster.statement import consent_message
+from relay.database.mailbox import Mailbox
+from relay.mailbox.boxes import Boxes
+from relay.mailbox.spaces import Spaces
+from relay.meetings.meetings import RelayMeetings
+from transport.dialing.endpoint import network_of
+from transport.rate_limit import TokenBuckets
+from transport.relay.allowances import BoxPlace
+from transport.relay.greeting import MeetingEntered, RefusalCause
+from transport.relay.receiving import MeetingSeat, RelayKeys
+
+GUESSES: Final = 10
+"""Codes that one address may try at once; afterwards `GUESSES_PER_SECOND`."""
+GUESSES_PER_SECOND: Final = 0.01
+KNOCKS: Final = 30
+"""Visits of one address to inviting devices at once; afterwards `KNOCKS_PER_SECOND`."""
+KNOCKS_PER_SECOND: Final = 0.1
+
+
+class AccessControl(Confidential, frozen=True):
+    """What the relay decides about visitors."""
+
+    keys: RelayKeys
+    code: str
+    quota_bytes: int
+    spaces: Spaces
+    mailbox: Mailbox
+    boxes: Boxes
+    steady_ms: Callable[[], int]
+    meetings: RelayMeetings
+    guesses: TokenBuckets[str] = msgspec.field(
+        default_factory=lambda: TokenBuckets(GUESSES, GUESSES_PER_SECOND)
+    )
+    knocks: TokenBuckets[str] = msgspec.field(
+        default_factory=lambda: TokenBuckets(KNOCKS, KNOCKS_PER_SECOND)
+    )
+
+    def policy(self, address: str, stun_port: int = 0) -> "ClientPolicy":
+        """Return what decides about a visitor from this address."""
+        return ClientPolicy(self, address, stun_port)
+
+    def judge_code(
+        self, address: str, code: str, *, is_right: bool = False
+    ) -> RefusalCause | None:
+        """Return why a visitor may not add anything, None if the code is right.
+
+        With `is_right` the visitor has shown another code, which counts as a try, too.
+        """
+        if not self.guesses.take(address, self.steady_ms()):
+            return RefusalCause.BUSY
+        is_right |= hmac.compare_digest(code.encode(), self.code.encode())
+        return None if is_right else RefusalCause.WRONG_CODE
+
+
+class ClientPolicy(msgspec.Struct, frozen=True):
+    """Decides about one visitor."""
+
+    access_control: AccessControl
+    address: str
+    stun_port: int
+
+    async def may_enter(
+        self, space: SpaceId, device: DeviceId, person_public_key: bytes | None
+    ) -> RefusalCause | None:
+        """Return why a device may not enter a space, None if it may.
+
+        A device that the roster does not name may enter if its person enrolled it, or
+        if the relay has no roster yet. It can hand in statements, and is told nothing
+        before one of them adds it.
+        """
+        try:
+            async with self.access_control.spaces.opened(space) as found:
+                state = found.state
+        except NotFoundError:
+            return RefusalCause.UNKNOWN
+        except StoreError:
+            return RefusalCause.BUSY
+        member = state.roster.member(device)
+        if member is None:
+            is_expected = person_public_key == state.anchor.person_public_key
+            is_new = not state.roster.statements
+            return None if is_expected or is_new else RefusalCause.UNKNOWN
+        is_out = member.is_removed and not state.roster.may_still_state(device)
+        return RefusalCause.REMOVED if is_out else None
+
+    async def join(
+        self, space: SpaceId, person_public_key: bytes, code: str
+    ) -> bytes | RefusalCause:
+        """Begin to keep a space; return the signature of `consent_message`."""
+        access_control = self.access_control
+        refusal = access_control.judge_code(self.address, code)
+        if refusal is not None:
+            return refusal
+        try:
+            await access_control.mailbox.register(
+                space, person_public_key, access_control.quota_bytes
+            )
+        except ConflictError:
+            return RefusalCause.UNKNOWN
+        except StoreError:
+            return RefusalCause.BUSY
+        keys = access_control.keys
+        message = consent_message(space, keys.public_key, keys.hpke_key)
+        return keys.signing_key().sign(Domain.CONSENT, message)
+
+    async def recover(
+        self, person_public_key: bytes
+    ) -> AsyncIterator[tuple[SpaceId, Sequence[bytes]]]:
+        """Yield the statements of a person's spaces, each after its parents."""
+        mailbox = self.access_control.mailbox
+        for space in await mailbox.spaces_of(person_public_key):
+            stored = await mailbox.read(space)
+            if stored is not None:
+                yield space, stored.statements
+
+    async def is_member(self, space: SpaceId, device: DeviceId) -> bool:
+        """Whether a device belongs to a space, and was not removed."""
+        return await self.access_control.spaces.is_member(space, device)
+
+    def meet(self, seat: MeetingSeat) -> MeetingEntered | RefusalCause:
+        """Return what the relay offers in a meeting, or why the seat is refused."""
+        access_control, network = self.access_control, network_of(self.address)
+        if seat.is_guest and not access_control.knocks.take(
+            network, access_control.steady_ms()
+        ):
+            return RefusalCause.BUSY
+        refusal = access_control.meetings.refusal(seat)
+        passes_links = access_control.meetings.passing.limits.links > 0
+        entered = MeetingEntered(self.stun_port, passes_links)
+        return entered if refusal is None else refusal
+
+    async def open_box(self, place: BoxPlace, *, is_own: bool) -> RefusalCause | None:
+        """Begin to keep a box, or go on; return why it is refused, None if not."""
+        return await self.access_control.boxes.open(place, is_own=is_own)
+
+    async def open_attachments(self, place: BoxPlace) -> RefusalCause | None:
+        """Begin to keep a box for attachments, or go on; return why it is refused."""
+        return await self.access_control.boxes.open_attachments(place)
