@@ -1,4 +1,4 @@
-"""What holds for all tests: which are slow, and how long properties are tried.
+"""What holds for all tests: which of them run, and how long properties are tried.
 
 Properties are tried with the same examples in each run, so that a change fails for what
 it does and not by chance. `make thorough` tries other ones, hundreds of times as many.
@@ -20,7 +20,7 @@ from hypothesis.internal.conjecture import providers
 from hypothesis.internal.constants_ast import Constants
 
 from daemon.metrics import MeasuredLoop
-from tests.support.runs.slow_tests import is_slow
+from tests.support.runs.selection import NEEDS_SETUP, NOT_QUICK, SLOW, Listed
 
 pytest_plugins = ["tests.support.runs.second_try"]
 
@@ -39,15 +39,17 @@ settings.load_profile("project")
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    """Add the options of `make quick` and `make compat`."""
-    parser.addoption("--quick", action="store_true", help="leave out the slow tests")
-    parser.addoption("--with-long", action="store_true", help="but not the long ones")
+    """Add the options by which the targets of the Makefile select tests."""
+    parser.addoption("--suite", choices=("main", "slow"), help="see tests/slow.txt")
+    parser.addoption("--quick", action="store_true", help="see tests/not_quick.txt")
+    parser.addoption("--with-long", action="store_true", help="but run the long ones")
     parser.addoption("--all-releases", action="store_true", help="not only the last")
 
 
 @pytest.hookimpl(trylast=True)  # after Hypothesis has loaded the profile
-def pytest_configure() -> None:
+def pytest_configure(config: pytest.Config) -> None:
     """Make a run the same, however it was started and whatever ran before a test."""
+    config.addinivalue_line("markers", "windows: needs Windows; deselected elsewhere")
     # A shell ignores SIGINT in the background. The programs that tests start would
     # inherit that, and not hear Ctrl-C; a handler they do not inherit.
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
@@ -61,12 +63,13 @@ def pytest_configure() -> None:
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
-    """Do not even import slow files in a quick run."""
-    if config.getoption("quick") and collection_path.match("test_*.py"):
-        return (
-            _is_left_out(collection_path.relative_to(TESTS).as_posix(), config) or None
-        )
-    return None
+    """Do not even import a file of which this run leaves out every test."""
+    if not collection_path.match("test_*.py"):
+        return None
+    file = collection_path.relative_to(TESTS).as_posix()
+    if config.getoption("suite") == "slow" and not SLOW.has_any_of(file):
+        return True
+    return any(each.has_all_of(file) for each in _excluded(config)) or None
 
 
 def pytest_collection_modifyitems(
@@ -75,11 +78,7 @@ def pytest_collection_modifyitems(
     """Order the files, and leave out the tests that this run does not ask for."""
     places = _places(dict.fromkeys(each.path for each in items))
     items.sort(key=lambda item: places[item.path])
-    left_out = set()
-    if config.getoption("quick"):
-        left_out |= {each for each in items if _is_left_out(each.nodeid, config)}
-    if not config.getoption("all_releases"):
-        left_out |= {each for each in items if each.get_closest_marker("older_release")}
+    left_out = {each for each in items if _is_left_out(each, config)}
     config.hook.pytest_deselected(items=list(left_out))
     items[:] = [each for each in items if each not in left_out]
 
@@ -91,8 +90,23 @@ def pytest_runtest_setup(item: pytest.Item) -> None:
         pytest.skip(f"needs {mark.args[0]}")
 
 
-def _is_left_out(test: str, config: pytest.Config) -> bool:
-    return is_slow(test.removeprefix("tests/"), with_long=config.getoption("with_long"))
+def _excluded(config: pytest.Config) -> list[Listed]:
+    if config.getoption("quick"):
+        return [NEEDS_SETUP] if config.getoption("with_long") else [NOT_QUICK, SLOW]
+    return [SLOW] if config.getoption("suite") == "main" else []
+
+
+def _is_left_out(item: pytest.Item, config: pytest.Config) -> bool:
+    if item.get_closest_marker("windows") and sys.platform != "win32":
+        return True
+    if item.get_closest_marker("older_release") and not config.getoption(
+        "all_releases"
+    ):
+        return True
+    test = item.nodeid.removeprefix("tests/")
+    if config.getoption("suite") == "slow" and test not in SLOW:
+        return True
+    return any(test in each for each in _excluded(config))
 
 
 def _places(files: Iterable[Path]) -> dict[Path, float]:

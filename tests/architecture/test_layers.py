@@ -1,4 +1,4 @@
-"""Who imports whom, as pyproject.toml draws it."""
+"""The import contracts of pyproject.toml. This is where `make test` checks them."""
 
 import re
 import subprocess
@@ -10,7 +10,7 @@ from typing import Any, Final
 import pytest
 
 REPOSITORY: Final = Path(__file__).parents[2]
-MOST_FLOORS: Final = 9
+MOST_LAYERS: Final = 9
 
 
 def test_the_contracts_are_kept() -> None:
@@ -32,12 +32,12 @@ def test_the_contracts_are_kept() -> None:
 @pytest.mark.parametrize(
     "package", ["consensus", "crdt", "daemon", "relay", "transport"]
 )
-def test_every_room_has_a_floor(package: str) -> None:
-    """The contract on a package's rooms puts each room on one of few floors."""
+def test_every_subpackage_is_in_a_layer(package: str) -> None:
+    """A package's contract puts each of its subpackages in one of a few layers."""
     settings = tomllib.loads((REPOSITORY / "pyproject.toml").read_text())
     contracts: list[dict[str, Any]] = settings["tool"]["importlinter"]["contracts"]
     contract = next(each for each in contracts if each["id"] == f"{package}-rooms")
-    rooms = {each.parent.name for each in (REPOSITORY / package).glob("*/__init__.py")}
+    inner = {each.parent.name for each in (REPOSITORY / package).glob("*/__init__.py")}
 
-    assert set(re.findall(r"\w+", " ".join(contract["layers"]))) >= rooms
-    assert len(contract["layers"]) <= MOST_FLOORS
+    assert set(re.findall(r"\w+", " ".join(contract["layers"]))) >= inner
+    assert len(contract["layers"]) <= MOST_LAYERS

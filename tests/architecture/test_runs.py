@@ -10,7 +10,7 @@ from typing import Final
 import pytest
 
 from tests.support.runs.second_try import LIST, unsteady_tests
-from tests.support.runs.slow_tests import entries, is_slow
+from tests.support.runs.selection import NEEDS_SETUP, NOT_QUICK, SLOW
 
 REPOSITORY: Final = Path(__file__).parents[2]
 SAMPLE: Final = """
@@ -33,7 +33,7 @@ LISTED: Final = """
 
 def exists(test: str) -> bool:
     """Whether there is such a folder, file, or function in a file."""
-    path, _, name = test.partition("::")
+    path, _, name = test.partition("[")[0].partition("::")
     if not name:
         return (REPOSITORY / path).exists()
     return f"def {name}(" in (REPOSITORY / path).read_text()
@@ -85,7 +85,7 @@ def test_few_tests_are_unsteady_and_each_says_why() -> None:
 
 
 def test_every_folder_of_tests_is_run(pytestconfig: pytest.Config) -> None:
-    """`make test` leaves out only what has a target of its own."""
+    """The two suites leave out only folders that have a target of their own."""
     tests = REPOSITORY / "tests"
     folders = {each.relative_to(tests).parts[0] for each in tests.rglob("test_*.py")}
     run = {Path(each).name for each in pytestconfig.getini("testpaths")}
@@ -93,11 +93,61 @@ def test_every_folder_of_tests_is_run(pytestconfig: pytest.Config) -> None:
     assert folders - run == {"reference", "systemd", "windows"}
 
 
-def test_slow_tests_exist() -> None:
-    """A test that was renamed or deleted does not stay in tests/slow.txt."""
-    listed = (each for each in entries() if not each.startswith("!"))
+def test_listed_tests_exist() -> None:
+    """A test that was renamed or deleted stays in neither list."""
+    listed = (*SLOW.entries, *NOT_QUICK.entries)
 
     assert [each for each in listed if not exists(f"tests/{each}")] == []
+
+
+def options_of(target: str) -> list[str]:
+    """Return the options with which a target of the Makefile runs pytest."""
+    makefile = (REPOSITORY / "Makefile").read_text()
+    recipe = re.search(rf"^{target}:.*\n((?:\t.*\n)+)", makefile, re.MULTILINE)[1]
+    (options,) = re.findall(
+        r"^\t\$\(RUN_TESTS\)(.*)\$\(PYTEST\)$", recipe, re.MULTILINE
+    )
+    return options.split()
+
+
+def collected(*options: str) -> list[str]:
+    done = subprocess.run(
+        [sys.executable, "-m", "pytest", "--collect-only", "-q", *options],
+        cwd=REPOSITORY,
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert done.returncode == 0, done.stdout
+    return [each for each in done.stdout.splitlines() if each.startswith("tests/")]
+
+
+@pytest.mark.parametrize(
+    "paths", [(), ("-o", "testpaths=tests/compat")], ids=["all", "compat"]
+)
+def test_the_two_suites_hold_every_test_once(paths: tuple[str, ...]) -> None:
+    """`make test` and `make test-slow` together run what pytest alone would run."""
+    main, slow = (collected(*paths, *options_of(x)) for x in ("test", "test-slow"))
+
+    assert main
+    assert slow
+    assert sorted(main + slow) == sorted(collected(*paths))
+
+
+def test_ci_runs_both_suites_and_allows_no_skip() -> None:
+    """With CI set, a test fails if it lacks a program."""
+    lines = (REPOSITORY / ".ci" / "run").read_text().splitlines()
+
+    assert {"export CI=true", "make test", "make test-slow"} <= set(lines)
+
+
+def test_tests_for_windows_are_deselected_elsewhere() -> None:
+    """They are not skipped, so that any skip is news."""
+    file = "tests/unit/daemon/api/test_accepting.py"
+    name = "test_more_connections_than_a_loop_can_watch_do_not_end_it"
+
+    assert exists(f"{file}::{name}")
+    assert f"{file}::{name}" not in collected(file)
 
 
 @pytest.mark.parametrize(
@@ -111,14 +161,14 @@ def test_slow_tests_exist() -> None:
     ],
 )
 def test_the_guards_of_releases_are_quick(test: str, *, expected: bool) -> None:
-    """A folder is slow as a whole, but for its exceptions."""
-    assert is_slow(test) == expected
+    """A folder is listed as a whole, but for its exceptions."""
+    assert (test in NOT_QUICK) == expected
 
 
-def test_a_room_has_its_long_tests() -> None:
-    """For one room, only what needs more than Python packages is left out."""
-    long = entries()[-1]
+def test_a_quick_run_of_one_package_has_its_long_tests() -> None:
+    """It leaves out only what needs more than Python packages."""
+    long = NOT_QUICK.entries[-1]
 
-    assert is_slow(long)
-    assert not is_slow(long, with_long=True)
-    assert is_slow("unit/relay/test_any.py", with_long=True)
+    assert long in NOT_QUICK
+    assert long not in NEEDS_SETUP
+    assert "unit/relay/test_any.py" in NEEDS_SETUP

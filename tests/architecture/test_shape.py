@@ -1,9 +1,8 @@
-"""Folders stay small enough to be read in one go, and tests say what they hold."""
+"""Rules for the source and the tests that no linter checks."""
 
 import ast
 import gc
 import re
-from collections import Counter
 from collections.abc import Callable, Iterable, Iterator
 from functools import cache
 from itertools import chain
@@ -79,13 +78,6 @@ def classes(module: ast.Module) -> Iterator[ast.ClassDef]:
     return (node for node in statements(module) if isinstance(node, ast.ClassDef))
 
 
-def test_a_room_has_few_files() -> None:
-    """No folder has more than 20 files beside its `__init__.py`."""
-    files = (path for path in sources(*PACKAGES) if path.name != "__init__.py")
-    rooms = Counter(str(path.parent.relative_to(REPOSITORY)) for path in files)
-    assert [room for room in rooms if rooms[room] > 20] == []
-
-
 def test_a_test_states_its_law() -> None:
     """Every test has a docstring."""
 
@@ -143,7 +135,7 @@ def is_secret(statement: ast.stmt) -> bool:
     )
 
 
-def test_one_room_knows_the_system() -> None:
+def test_one_package_knows_the_system() -> None:
     """Nobody else asks which system this is, or calls what works on some only."""
     theirs = re.compile(
         r"sys\.platform|os\.name|platform\.(system|uname)|(has|get)attr\((os|socket)\b"

@@ -1,6 +1,5 @@
 """Debian's coturn brings devices together whose networks do not."""
 
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -11,6 +10,7 @@ import pytest
 
 from tests.support.links.own_network import own_network
 from tests.support.links.turn_network import SECRET
+from tests.support.runs.requirements import require
 from transport.links.ice_servers import IceServers, StunServer, TurnServer
 
 REPOSITORY: Final = Path(__file__).parents[2]
@@ -20,13 +20,7 @@ TCP_ONLY: Final = ("--no-udp",)
 
 @pytest.fixture(autouse=True, scope="module")
 def coturn() -> None:
-    """Install coturn where it lacks and that is allowed."""
-    if shutil.which("turnserver") is None or shutil.which("ip") is None:
-        subprocess.run(
-            [REPOSITORY / "scripts" / "debian", "coturn", "iproute2"],
-            check=True,
-            timeout=240,
-        )
+    require("turnserver")
 
 
 def outcome(servers: IceServers, *options: str) -> str:

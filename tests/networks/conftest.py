@@ -8,6 +8,7 @@ import pytest
 
 from tests.networks.lab import Lab, open_lab
 from tests.support.daemons.namespaces import new_namespace
+from tests.support.runs.requirements import require, unavailable
 
 
 def pytest_collection_modifyitems(
@@ -36,9 +37,7 @@ def lab(nats: str) -> Iterator[Lab]:
     try:
         os.close(new_namespace())
     except PermissionError:
-        reason = "only root can make network namespaces: sudo make networks"
-        if os.environ.get("CI"):
-            pytest.fail(reason)
-        pytest.skip(reason)
+        unavailable("needs root, to make network namespaces")
+    require("ip", "nft", "conntrack", "miniupnpd")
     with open_lab(*nats.split(":")) as built:
         yield built

@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 from tests.support.replicas.replicas import ON_STICK
+from tests.support.runs.requirements import require, unavailable
 
 ROOT = Path(__file__).parents[2]
 NOTES = "tests/unit/daemon/notes_folders"
@@ -38,8 +39,9 @@ shift
 @pytest.mark.posix("a loop device")
 def test_notes_folders_work_on_a_disk_without_case(tmp_path: Path) -> None:
     """All pass there that need neither modes nor symbolic links."""
-    if not os.access("/dev/loop-control", os.W_OK) and "CI" not in os.environ:
-        pytest.skip("only root may mount a disk")
+    if not os.access("/dev/loop-control", os.W_OK):
+        unavailable("needs root, to mount a disk image")
+    require("mkfs.exfat", "mount.exfat-fuse")
     (tmp_path / "stick").mkdir()
     tests = ("-m", "pytest", "-q", "-p", "no:cacheprovider", NOTES)
     tests += tuple(f"--ignore={NOTES}/test_{name}.py" for name in LEFT_OUT)

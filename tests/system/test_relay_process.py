@@ -23,6 +23,7 @@ from tests.support.daemons.daemons import (
 )
 from tests.support.daemons.device_groups import QUIET, devices, start
 from tests.support.relay.nginx import nginx
+from tests.support.relay.postgres import require_postgresql
 from tests.support.relay.running import Relay, relays
 from tests.support.replicas.replicas import scratch_folder
 
@@ -119,6 +120,7 @@ def test_a_lost_relay_is_restored(
 
 def test_systemd_is_told_when_a_relay_answers(tmp_path: Path) -> None:
     """Until then its unit is starting, and a second signal is not needed to end it."""
+    require_postgresql()
     with (
         scratch_folder() as folder,
         socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as told,

@@ -16,6 +16,7 @@ from click import shell_completion
 
 from daemon.cli.root import cli
 from tests.support.daemons.fake_daemon import fake_daemon
+from tests.support.runs.requirements import require
 
 KEYS = (
     "recipe$(touch ran)",
@@ -56,6 +57,8 @@ def daemon(tmp_path):
 @contextmanager
 def terminal(shell, place, script=None):
     """Give a function that types a line and Enter, and returns the arguments."""
+    if shell != "bash":
+        require(shell)
     program = place / "bin" / "fractality"
     program.parent.mkdir()
     program.write_text(PROGRAM.format(python=shlex.quote(sys.executable)))

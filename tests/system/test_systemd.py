@@ -1,7 +1,6 @@
 """systemd itself reads the units as they are meant, and finds little to complain of."""
 
 import re
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -11,6 +10,7 @@ import pytest
 
 from daemon.cli.commands.devices.relay_running import ROOTS_FOLDER
 from daemon.services.unit_file import fill
+from tests.support.runs.requirements import require
 
 REPOSITORY: Final = Path(__file__).parents[2]
 SCOPES: Final = ("user", "system")
@@ -24,9 +24,7 @@ to drop, and that is what most of the user unit's figure is made of."""
 
 def analyze(*arguments: str | Path) -> subprocess.CompletedProcess[str]:
     """Run systemd's examiner of units."""
-    command = shutil.which("systemd-analyze")
-    if command is None:
-        pytest.fail("systemd-analyze is needed: Debian's package systemd has it")
+    command = require("systemd-analyze")
     return subprocess.run(
         [command, *arguments], capture_output=True, text=True, check=False, timeout=60
     )

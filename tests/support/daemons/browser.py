@@ -1,7 +1,6 @@
 """The page in Chromium, as a person uses it."""
 
 import os
-import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
@@ -10,6 +9,7 @@ from typing import Any, Final
 from playwright.sync_api import Browser, ConsoleMessage, Page, expect, sync_playwright
 
 from tests.support.daemons.daemons import Api
+from tests.support.runs.requirements import require
 
 WIDE: Final = (1280, 800)
 NARROW: Final = (390, 844)
@@ -28,8 +28,7 @@ FLAGS: Final = (
 
 def chromium_program() -> str:
     """Return this machine's Chromium, and give its pages time to answer."""
-    program = shutil.which("chromium-headless-shell") or shutil.which("chromium")
-    assert program is not None, "Needed first: scripts/debian chromium-headless-shell"
+    program = require("chromium-headless-shell")
     expect.set_options(timeout=_PATIENCE_MS)
     return program
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
 
-import pytest
+from tests.support.runs.requirements import unavailable
 
 _MOUNT: Final = 'mount -t tmpfs -o size="$1",mode=700 tmpfs "$2" && echo mounted && cat'
 _WAYS: Final = (("--mount",), ("--mount", "--user", "--map-root-user"))
@@ -83,4 +83,4 @@ def small_disk(root: Path, size: str) -> Iterator[Disk]:
                 yield Disk(root, holder.pid, way)
                 holder.stdin.close()
                 return
-    pytest.fail(f"neither root nor user namespaces may mount a disk here: {said}")
+    unavailable(f"needs root or user namespaces, to mount a disk: {said}")

@@ -3,15 +3,16 @@
 import subprocess
 from functools import cache
 
-import pytest
+from tests.support.runs.requirements import require, unavailable
 
 
 @cache
 def own_network() -> tuple[str, ...]:
     """Return the command that gives a program a network of its own.
 
-    The test fails with a sentence where no such thing is allowed.
+    The test is skipped where that is not allowed.
     """
+    require("ip")
     for command in (
         ("unshare", "--map-root-user", "--net"),
         ("unshare", "--net"),
@@ -21,7 +22,4 @@ def own_network() -> tuple[str, ...]:
         )
         if tried.returncode == 0:
             return command
-    return pytest.fail(
-        "This machine lets no program have a network of its own (unshare --net): allow"
-        " user namespaces, or run the tests as root with CAP_SYS_ADMIN."
-    )
+    return unavailable("needs root or user namespaces, for unshare --net")

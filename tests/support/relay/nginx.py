@@ -1,8 +1,6 @@
 """A real nginx with the configuration of docs/relay.md, and a certificate for it."""
 
-import os
 import re
-import shutil
 import signal
 import socket
 import subprocess
@@ -21,6 +19,8 @@ from cryptography.hazmat.primitives.serialization import (
     NoEncryption,
     PrivateFormat,
 )
+
+from tests.support.runs.requirements import require
 
 _PAGE: Final = Path(__file__).parents[3] / "docs" / "relay.md"
 _WHOLE: Final = """
@@ -48,8 +48,7 @@ def nginx(
     With `plain_host` it listens there instead, without TLS.
     `certificate.pem` in the folder is the authority that a client has to trust.
     """
-    program = shutil.which("nginx", path=f"{os.environ['PATH']}:/usr/sbin")
-    assert program is not None, "nginx is needed: Debian's package nginx has it"
+    program = require("nginx")
     if not (folder / "certificate.pem").exists():
         write_certificate(folder, host)
     with socket.create_server((plain_host or host, 0)) as listener:

@@ -12,11 +12,31 @@ from typing import Any
 import asyncpg
 
 from relay.database.embedded_server import EmbeddedServer
+from relay.database.server_programs import (
+    choose,
+    program_places,
+    programs_in,
+    server_account,
+)
 from tests.support.replicas.replicas import scratch_folder
+from tests.support.runs.requirements import unavailable
+
+
+def require_postgresql() -> None:
+    """Skip the test if this machine has no PostgreSQL that suits a relay."""
+    if not _has_postgresql():
+        unavailable("needs PostgreSQL 16 or newer with pgvector: make postgresql")
+
+
+@cache
+def _has_postgresql() -> bool:
+    best = choose(programs_in(program_places(), server_account()))
+    return best is not None and best.has_vector
 
 
 def prepare_database(relay_folder: Path) -> None:
     """Give a new relay an empty database: a copy takes less time than a new one."""
+    require_postgresql()
     relay_folder.mkdir()
     # With all accounts: the database may belong to another one than the relay.
     subprocess.run(["cp", "-a", _empty_database(), relay_folder], check=True)

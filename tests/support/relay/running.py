@@ -1,6 +1,7 @@
 """Real relays: processes of their own, each with its own PostgreSQL server."""
 
 import asyncio
+import os
 import re
 import shutil
 import signal
@@ -95,7 +96,7 @@ class Relay:
     def kill_database(self) -> None:
         """Kill the server of its database; the relay goes on."""
         pid = (self.folder / "database" / "data" / "postmaster.pid").read_text()
-        subprocess.run(["kill", "-9", pid.split()[0]], check=True)
+        os.kill(int(pid.split()[0]), signal.SIGKILL)
 
     def run(self, *words: str) -> subprocess.CompletedProcess[str]:
         """Run `fractality relay …` for its folder."""

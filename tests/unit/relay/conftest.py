@@ -17,7 +17,7 @@ import pytest
 from relay.database.embedded_server import EmbeddedServer
 from tests.support.relay.engines import ENGINE_VARIABLE, new_database
 from tests.support.relay.partitions import Sent, partition, recording, too_wide
-from tests.support.relay.postgres import run_sql
+from tests.support.relay.postgres import require_postgresql, run_sql
 from tests.support.replicas.replicas import scratch_folder
 
 
@@ -32,6 +32,7 @@ def server_folder() -> Iterator[Path]:
 @pytest.fixture(scope="session")
 def server_dsn(server_folder: Path) -> Iterator[str]:
     """Run a server in a thread, so that it is started again when a test kills it."""
+    require_postgresql()
     started: Future[str] = Future()
     loop = asyncio.new_event_loop()
     is_over = asyncio.Event()

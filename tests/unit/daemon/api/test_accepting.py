@@ -2,7 +2,6 @@
 
 import asyncio
 import socket
-import sys
 import time
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import ExitStack, asynccontextmanager
@@ -102,7 +101,7 @@ def test_a_new_connection_replaces_the_oldest_silent_one(
     asyncio.run(scenario())
 
 
-@pytest.mark.skipif(sys.platform != "win32", reason="needs Windows")
+@pytest.mark.windows
 def test_more_connections_than_a_loop_can_watch_do_not_end_it() -> None:
     """On Windows that is 512, also if all have shown the token."""
 

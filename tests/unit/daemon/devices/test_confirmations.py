@@ -1,13 +1,17 @@
 """What a device believes of another one that it knows only through a relay."""
 
-import asyncio
 from contextlib import AsyncExitStack
 from dataclasses import dataclass
 
 import pytest
 from msgspec.structs import replace
 
-from crdt.envelopes.confirmation import Confirmation, digest_tag, seal_confirmation
+from crdt.envelopes.confirmation import (
+    Confirmation,
+    digest_tag,
+    read_confirmation,
+    seal_confirmation,
+)
 from crdt.keys.space_keys import epoch_key
 from daemon.devices.status import SpaceState
 from tests.support.links.devices import Watched, watched
@@ -190,7 +194,14 @@ async def test_a_confirmation_is_left_once_and_never_at_an_old_relay(scene):
     await scene.show(*scene.left, sealed(scene.truth()), KeepsConfirmations())
     assert confirmations.is_left_at(RELAY)
 
-    await asyncio.sleep(0.6)  # longer than reasons to leave one are gathered
     (left,) = scene.left
     assert scene.here.mesh.view.holding.digest not in left.content
     assert scene.truth().digest not in left.content
+
+    # Frames keep their order, so a needless one would come before that of a change.
+    is_due = confirmations._visits.is_due  # noqa: SLF001  # an idle pass shows nowhere else
+    await until(lambda: not is_due.is_set())
+    await scene.write("weir")
+    await until(lambda: len(scene.left) > 1)
+    following = read_confirmation(scene.left[1].content).opened(SPACE, EPOCH)
+    assert following.held == scene.truth().held

@@ -26,7 +26,6 @@ AWKWARD = [
     "GIT~1/hooks",
     "x" * 39 + " y/inner?",
 ]
-on_windows = pytest.mark.skipif(sys.platform != "win32", reason="needs Windows")
 
 
 @pytest.fixture
@@ -35,7 +34,7 @@ def two() -> Iterator[list[WithPictures]]:
         yield devices
 
 
-@on_windows
+@pytest.mark.windows
 @pytest.mark.parametrize("name", AWKWARD)
 @pytest.mark.parametrize("ending", [".md", ".png", ". "])
 def test_a_portable_path_is_one_that_windows_allows(name: str, ending: str) -> None:
@@ -84,7 +83,7 @@ def test_an_awkward_name_is_another_one_on_that_device_alone(
     assert len(desk.read()) == len(AWKWARD) - 1
 
 
-@on_windows
+@pytest.mark.windows
 @pytest.mark.parametrize("path", ["tea.md", "cup.png"])
 @pytest.mark.parametrize("is_deleted", [False, True])
 def test_a_file_that_an_editor_holds_is_waited_for(

@@ -18,7 +18,7 @@ from relay.database.embedded_server import EmbeddedServer
 from relay.database.mailbox import Mailbox, open_mailbox
 from relay.database.server_programs import server_account
 from relay.database.stored_space import NewEnvelope
-from tests.support.relay.postgres import run_sql
+from tests.support.relay.postgres import require_postgresql, run_sql
 from tests.support.replicas.replicas import scratch_folder
 
 RELAY = """
@@ -33,6 +33,11 @@ async def main():
 
 asyncio.run(main())
 """
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _postgresql() -> None:
+    require_postgresql()
 
 
 @pytest.fixture(scope="module")
