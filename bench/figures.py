@@ -43,7 +43,7 @@ _TURNS: Final = 3
 
 _IMPORT: Final = "Import in one request"
 _WORD: Final = "Search for one word"
-_MEMORY: Final = "Memory after a start"
+_MEMORY: Final = "Memory after start-up"
 _FIRST_SYNC: Final = "First sync of a new device"
 HEADLINES: Final = (_IMPORT, _WORD, _MEMORY, _FIRST_SYNC, CASES[0].text)
 """The rows that the README repeats."""
@@ -52,58 +52,58 @@ HEADLINES: Final = (_IMPORT, _WORD, _MEMORY, _FIRST_SYNC, CASES[0].text)
 # has several figures, the first one is taken.
 _ONE_DEVICE: Final = {
     _IMPORT: "import by batch",
-    "Change of a node, on the disk": "durable change of a node by HTTP",
+    "Durable change of a node": "durable change of a node by HTTP",
     "Read of a node": "read by key by HTTP",
-    "Its neighbours": "neighbours by HTTP",
+    "Neighbours of a node": "neighbours by HTTP",
     "Cheapest path between two nodes": "path by HTTP",
     "List of the latest changes": "latest changes by HTTP",
     _WORD: "text search, one word",
-    "Search by meaning, with the question's vector given": "search by meaning",
-    "Start until it answers": "cold start to first answer",
+    "Search by meaning, given the query vector": "search by meaning",
+    "Start-up until the first response": "cold start to first answer",
     _MEMORY: "RSS after start",
-    "Disk, before the vectors are there": "disk",
+    "Disk, without embeddings": "disk",
 }
 _NEW_DEVICE: Final = {
     _FIRST_SYNC: "first sync to a new device, both durable",
-    "Read of a node on it meanwhile": "read by HTTP during first sync, taking",
-    "Its memory after that": "RSS of the new device after first sync",
+    "Read of a node during first sync": "read by HTTP during first sync, taking",
+    "Memory after first sync": "RSS of the new device after first sync",
 }
 _DEVICES: Final = {
-    "In step again after a device was killed": "linked again after kill -9 of one side",
-    "Eight devices in step, after 20 edits on each": (
+    "In sync again after a device is killed": "linked again after kill -9 of one side",
+    "Eight devices in sync, after 20 edits on each": (
         "8 devices, 20 edits on each, in step"
     ),
-    "At rest with three links, of one core": "idle with 3 links, of a core",
+    "Idle CPU with three connections, of one core": "idle with 3 links, of a core",
     "A file of 200 MB to another device": "200 MB file to another device",
 }
 _NOTES: Final = {
     "First import of the folder": "folder of notes, first",
     "Import with one new note": "folder of notes, one new note",
-    "As a notes folder, until all is in step": "notes folder, read",
-    "A saved file is there on the other device": "saved file, seen there as a file",
+    "First sync as a notes folder": "notes folder, read",
+    "A saved file appears on the other device": "saved file, seen there as a file",
 }
 _CIRCLE: Final = {
     "First consensus": "first consensus",
-    "Consensus after ten more": "consensus after ten more",
+    "Consensus after ten more contributions": "consensus after ten more",
     "64 contributions checked and stored": "64 contributions kept",
     "Two members find 100 differences": "100 differences found",
 }
 _RELAY: Final = {
-    "An edit is seen on the other device, by the relay": (
+    "An edit reaches the other device through the relay": (
         "edit here, visible there, through a relay"
     ),
-    "A new device gets 100,000 nodes from it": (
+    "First sync of 100,000 nodes from the relay": (
         "a new device gets all from a relay alone"
     ),
-    "Envelopes of 100 devices, on its disk": (
+    "Envelopes stored, from 100 devices": (
         "envelopes of 100 devices stored by a relay"
     ),
     "Memory with its database and 200 idle devices": "the same, with its database",
 }
 _BROWSER: Final = {
-    "Opened until the land is there": "page opened, land there",
-    "The land while it is moved": "land while it is moved",
-    "A letter is seen on another device's page": (
+    "From opening until the land is drawn": "page opened, land there",
+    "Panning the land": "land while it is moved",
+    "A keystroke appears on another device": (
         "letter typed, seen on another device's page"
     ),
 }
@@ -165,7 +165,9 @@ def groups(*, million: bool) -> list[Group]:
             _RELAY,
             [lambda: measure_mailbox(_SEED), lambda: measure_relay(_SEED)],
         ),
-        Group(f"The page, {NODES:,} nodes", _BROWSER, [lambda: measure_page([NODES])]),
+        Group(
+            f"The web app, {NODES:,} nodes", _BROWSER, [lambda: measure_page([NODES])]
+        ),
     ]
 
 
@@ -220,11 +222,14 @@ def filled(page: str, blocks: Mapping[str, str]) -> str:
 
 
 def headlines(page: str) -> str:
-    """Return the README's table: of each of its rows, the first figure of the page."""
+    """Return the README's table, and the version that `page` says was measured."""
+    (release,) = re.findall(
+        r"^Measured on \S+ with (Fractality \S+)", page, re.MULTILINE
+    )
     rows = re.findall(r"^\| ([^|]+) \| ([^|]+) \|", page, re.MULTILINE)
     first = dict(reversed(rows))
     lines = (f"| {text} | {first[text]} |" for text in HEADLINES)
-    return "\n".join(("| | |", "|---|---|", *lines))
+    return "\n".join((f"| {release} | |", "|---|---|", *lines))
 
 
 def _graph(nodes: int) -> Group:

@@ -23,11 +23,12 @@ from bench.report import machine, rounded
 
 NODES: Final = 10_000
 RELEASE: Final = "501b8976"
+"""The commit of 0.1.0b."""
 _RELEASED: Final = Path(sys.prefix, "releases", RELEASE, "bin", "fractality")
 CONTENDERS: Final = {
     "Fractality": Contender(PROGRAM),
     "without the model": Contender(PROGRAM, embeddings=False),
-    RELEASE: Contender((str(_RELEASED),)),
+    "0.1.0b": Contender((str(_RELEASED),)),
 }
 _HERE: Final = Path(__file__).parent
 _Values = dict[str, list[float]]
@@ -45,15 +46,20 @@ class Case(NamedTuple):
 
 
 CASES: Final = (
-    Case("An edit is seen on the other device", "ms", "live", "live"),
-    Case("Awaited writes, each a node with two edges", "/s", "flushed", "write"),
-    Case("The same, with Yjs flushing to the disk, too", "/s", "flushed", "flushed"),
-    Case("All in one go, stored", "nodes/s", "import", "import"),
-    Case("First sync of a new device, stored", "s", "sync", "sync"),
-    Case("1,000 edits on each of two devices apart, equal", "s", "apart", "apart"),
-    Case("Start of the process until it answers", "s", "start", "start"),
-    Case("Memory after that", "MB", "memory", "memory"),
-    Case("Disk at rest", "MiB", "disk", "disk"),
+    Case("An edit reaches the other device", "ms", "live", "live"),
+    Case("Sequential writes, each a node with two edges", "/s", "flushed", "write"),
+    Case("The same, with fsync in Yjs too", "/s", "flushed", "flushed"),
+    Case("Bulk import, until stored", "nodes/s", "import", "import"),
+    Case("First sync of a new device, until stored", "s", "sync", "sync"),
+    Case(
+        "Convergence after 1,000 offline edits on each of two devices",
+        "s",
+        "apart",
+        "apart",
+    ),
+    Case("Process start until the first response", "s", "start", "start"),
+    Case("Memory after process start", "MB", "memory", "memory"),
+    Case("Disk when idle", "MiB", "disk", "disk"),
 )
 
 

@@ -174,6 +174,31 @@ def test_the_tour_lists_every_decision() -> None:
     assert set((REPOSITORY / "docs" / "decisions").glob("*.md")) <= linked
 
 
+def test_the_glossary_is_short_and_defines_each_term_once() -> None:
+    """It has at most 90 terms, counting each term of a row, and none twice."""
+    glossary = (REPOSITORY / "docs" / "glossary.md").read_text()
+    cells = re.findall(r"^\| ([^|]+) \|", glossary, re.MULTILINE)
+    terms = Counter(
+        term for cell in cells if cell != "term" for term in cell.lower().split(", ")
+    )
+
+    assert 0 < terms.total() <= 90
+    assert [term for term, count in terms.items() if count > 1] == []
+
+
+def test_the_manual_calls_releases_by_version() -> None:
+    """The commit of a release appears once, in the table of docs/compatibility.md."""
+    manual = [README, REPOSITORY / "CHANGELOG.md", *REPOSITORY.glob("docs/*.md")]
+    commits = [each.name for each in (REPOSITORY / "tests/vectors/releases").iterdir()]
+
+    assert commits
+    for commit in commits:
+        found = [
+            page.name for page in manual for _ in re.findall(commit, page.read_text())
+        ]
+        assert found == ["compatibility.md"], commit
+
+
 @pytest.mark.parametrize("page", PAGES, ids=named)
 def test_a_page_keeps_no_diary(page: Path) -> None:
     """No page compares figures with those of a former version."""
