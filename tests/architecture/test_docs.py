@@ -186,6 +186,20 @@ def test_the_glossary_is_short_and_defines_each_term_once() -> None:
     assert [term for term, count in terms.items() if count > 1] == []
 
 
+def test_troubleshooting_quotes_real_messages() -> None:
+    """Each symptom in quotes is in the source, apart from the numbers in it."""
+    page = (REPOSITORY / "docs" / "troubleshooting.md").read_text()
+    quoted = re.findall(r'^\| [^|"]*"([^"]+)"', page, re.MULTILINE)
+    patterns = ("daemon/**/*.py", "fractality_client/*.py", "page/src/**/*.ts")
+    files = chain.from_iterable(map(REPOSITORY.glob, patterns))
+    # Join string literals that continue on the next line.
+    source = re.sub(r'"\n\s*f?"', "", "".join(path.read_text() for path in files))
+
+    assert quoted
+    parts = [part for each in quoted for part in re.split(r"\d+", each)]
+    assert [part for part in parts if part not in source] == []
+
+
 def test_the_manual_calls_releases_by_version() -> None:
     """The commit of a release appears once, in the table of docs/compatibility.md."""
     manual = [README, REPOSITORY / "CHANGELOG.md", *REPOSITORY.glob("docs/*.md")]
