@@ -25,8 +25,8 @@ from consensus.embedding.worker_messages import (
     decode_request,
     frame,
 )
-from daemon import wiring
 from daemon.cli import main
+from daemon.wiring import graph
 
 PROGRAM: Final = (sys.executable, "-m", "bench.known_model")
 VECTORS: Final = "BENCH_VECTORS"
@@ -73,7 +73,7 @@ if __name__ == "__main__":
     if sys.argv[1:] == [_WORKER]:
         _answer_questions()
     else:
-        vars(wiring)["Embedder"] = functools.partial(
+        vars(graph)["Embedder"] = functools.partial(
             Embedder, command=(*PROGRAM, _WORKER)
         )
         main()

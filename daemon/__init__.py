@@ -2,5 +2,5 @@
 
 It uses all other packages; none of them imports it. `app` starts and stops everything,
 and `wiring` puts the parts together; the other files at the top are used by several
-packages. Read first: `wiring`, then `app`.
+packages. Read first: `wiring.service`, then `app`.
 """

@@ -26,13 +26,13 @@ from daemon.api.routes import ROUTES
 from daemon.api.server import ApiServer, bound_socket
 from daemon.api.service import Service
 from daemon.clocks import Clocks
+from daemon.event_loop import forget_stalls, run_measured
 from daemon.home.config import Config, load_config
 from daemon.home.home import RunRecord, has_store, locked, run_record_kept
 from daemon.home.home_exchange import install_joined_device
 from daemon.home.setup import open_key
 from daemon.home.upgrade import announce_in_terminal, upgrade_home
 from daemon.meaning.model_offer import offer_model
-from daemon.metrics import forget_stalls, run_measured
 from daemon.operations.watchdog import loop_watched
 from daemon.services.keyring_wait import wait_for_key
 from daemon.services.notify import (
@@ -48,7 +48,8 @@ from daemon.services.notify import (
 )
 from daemon.setup_server import FirstRunEnd, make_device
 from daemon.version import VERSION
-from daemon.wiring import DaemonStart, open_daemon
+from daemon.wiring.service import open_daemon
+from daemon.wiring.store import DaemonStart
 from fractality_client import platform
 from transport.dialing.endpoint import bind_port
 from transport.lifetime import run_with

@@ -3,18 +3,14 @@
 Rule: no label of a metric contains a node's key, a path or a text.
 """
 
-import asyncio
-import selectors
 import time
 from collections import Counter
-from collections.abc import Callable, Coroutine, Iterator, Mapping
-from typing import Any, Final, TypeAlias, TypeVar
+from collections.abc import Iterator, Mapping
+from typing import Final
 
 import msgspec
 
 CONTENT_TYPE: Final = "text/plain; version=0.0.4"
-Result = TypeVar("Result")
-_Ready: TypeAlias = tuple[selectors.SelectorKey, int]
 
 
 class Metrics(msgspec.Struct):
@@ -64,71 +60,3 @@ def _lines(
     for name, value in measured.items():
         yield f"# TYPE fractality_{name} gauge\n"
         yield f"fractality_{name} {value}\n"
-
-
-class _StallSelector(selectors.DefaultSelector):
-    """Measures how long the event loop does not look for new events.
-
-    That is all the time in which it is neither waiting nor just asking the system. So
-    an idle loop needs no timer for this.
-    """
-
-    def __init__(self, clock: Callable[[], float]) -> None:
-        super().__init__()
-        self._clock = clock
-        self.longest_seconds = 0.0
-        self._since = clock()
-        """When it last asked the system."""
-
-    def select(self, timeout: float | None = None) -> list[_Ready]:
-        """Return what is ready; note how long the loop was busy before."""
-        asked = self._clock()
-        busy = asked - self._since
-        ready = super().select(timeout)
-        now = self._clock()
-        # While other threads hold the interpreter, it returns later than it should.
-        late = 0.0 if timeout is None else now - asked - max(timeout, 0.0)
-        if busy > self.longest_seconds or late > self.longest_seconds:
-            self.longest_seconds = max(busy, late)
-        self._since = now
-        return ready
-
-
-class MeasuredLoop(asyncio.SelectorEventLoop):
-    """An event loop that knows its longest stall."""
-
-    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
-        """Begin without a stall; `clock` returns seconds."""
-        self._stalls = _StallSelector(clock)
-        super().__init__(self._stalls)
-        self._clock_resolution = 1e-9  # else timers come up to 16 ms early on Windows
-
-    @property
-    def longest_stall_seconds(self) -> float:
-        """The longest time in which it answered nobody."""
-        return self._stalls.longest_seconds
-
-    def forget_stalls(self) -> None:
-        """Count only later stalls."""
-        self._stalls.longest_seconds = 0.0
-
-
-def run_measured(
-    main: Coroutine[Any, Any, Result], clock: Callable[[], float] = time.monotonic
-) -> Result:
-    """Do as `asyncio.run`, on a loop that measures its stalls by `clock`."""
-    with asyncio.Runner(loop_factory=lambda: MeasuredLoop(clock)) as runner:
-        return runner.run(main)
-
-
-def longest_stall_seconds() -> float:
-    """Return the longest stall of the running loop, 0 if it does not measure them."""
-    loop = asyncio.get_running_loop()
-    return loop.longest_stall_seconds if isinstance(loop, MeasuredLoop) else 0.0
-
-
-def forget_stalls() -> None:
-    """Let only later stalls of the running loop count, as its start took long."""
-    loop = asyncio.get_running_loop()
-    if isinstance(loop, MeasuredLoop):
-        loop.forget_stalls()

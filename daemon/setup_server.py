@@ -28,6 +28,7 @@ from daemon.api.page import SITE
 from daemon.api.routes import ROUTES_WITHOUT_DEVICE
 from daemon.api.server import ApiServer, bound_socket
 from daemon.api.service import ServedHome
+from daemon.event_loop import run_measured
 from daemon.first_run.first_run import FirstRun, SetupState
 from daemon.home.config import Config
 from daemon.home.home import (
@@ -39,7 +40,7 @@ from daemon.home.home import (
 )
 from daemon.home.setup import AskPassphrase, initialise, open_key
 from daemon.home.words import words_shown
-from daemon.metrics import Metrics, run_measured
+from daemon.metrics import Metrics
 from daemon.operations.browser import open_address
 from daemon.pairing.nearby import nearby_deps
 from daemon.services.notify import is_service

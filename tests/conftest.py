@@ -19,7 +19,7 @@ from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 from hypothesis.internal.constants_ast import Constants
 
-from daemon.metrics import MeasuredLoop
+from daemon.event_loop import MeasuredLoop
 from tests.support.runs.selection import NEEDS_SETUP, NOT_QUICK, SLOW, Listed
 
 pytest_plugins = ["tests.support.runs.second_try"]

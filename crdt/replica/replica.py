@@ -85,10 +85,13 @@ class Replica:
             monotonic_ms=monotonic_ms,
         )
         with store_errors():
-            store = self._connection, identity, self._writer, self._chains
-            self._inbox = Inbox(*store)
-            self._installer = CheckpointInstaller(*store)
-            self._histories = Histories(*store)
+            self._inbox = Inbox(self._connection, identity, self._writer, self._chains)
+            self._installer = CheckpointInstaller(
+                self._connection, identity, self._writer, self._chains
+            )
+            self._histories = Histories(
+                self._connection, identity, self._writer, self._chains
+            )
         self._follow_ups = FollowUps(self._writer, self._inbox, self._installer)
         self.maintenance = Maintenance(database, self._writer, randomness)
         """Keeps the store small and fast to open."""

@@ -27,6 +27,7 @@ from daemon.api.remnants import trash_notice
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import watch_connection
 from daemon.devices.report import DeviceReport
+from daemon.event_loop import longest_stall_seconds
 from daemon.home.config import ConfigError
 from daemon.home.paused_parts import PausedPart, paused_part
 from daemon.interchange.timestamps import format_time
@@ -229,8 +230,8 @@ async def get_metrics(call: Call) -> web.Response:
         "edges": totals.edges,
         "resident_bytes": platform.resident_bytes(),
         "store_bytes": service.store_bytes(),
-        "event_loop_longest_stall_seconds": metrics.longest_stall_seconds(),
-        "links": len(service.mesh.links.linked),
+        "event_loop_longest_stall_seconds": longest_stall_seconds(),
+        "links": len(service.mesh.connections.linked),
         "sync_pending_envelopes": service.devices.pending(),
         "sync_stalls": service.mesh.view.stalls,
     }

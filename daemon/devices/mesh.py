@@ -31,10 +31,8 @@ from crdt.store.settings import (
     write_peer_notes,
 )
 from daemon.clocks import Clocks
-from daemon.connections.answering import attendee_of
-from daemon.connections.calling import ENROL, SIGNAL, Dialler, Reached
-from daemon.connections.connections import Connections
-from daemon.connections.meetings import Meetings
+from daemon.connections.calling import ENROL, SIGNAL, Reached
+from daemon.connections.connector import Connector
 from daemon.connections.mesh_listener import MeshListener
 from daemon.connections.outer_address import OuterAddress
 from daemon.devices.checkpoint_spool import CheckpointSpool
@@ -46,7 +44,7 @@ from daemon.devices.relay_scrub import RelayScrub
 from daemon.devices.relays import RelayVisits, is_relay
 from daemon.devices.roster_upkeep import provide_keys, state_splits
 from daemon.devices.sessions import Sessions
-from daemon.devices.space_view import SpaceView, read_start_state
+from daemon.devices.space_view import SpaceView, StartState
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
 from daemon.owner.owner import Owner
 from daemon.version import VERSION
@@ -59,7 +57,6 @@ from transport.lifetime import RunningPart, run_with
 from transport.link import Link
 from transport.links.ice_servers import IceServers
 from transport.links.signalling import ClockSkewError
-from transport.links.switchboard import Switchboard
 from transport.space_sync.frames import (
     Addresses,
     Confirmed,
@@ -97,79 +94,37 @@ class MeshDeps(msgspec.Struct, frozen=True):
 class Mesh(RunningPart):
     """Holds the links, the sessions and the state of every other device."""
 
-    view: SpaceView
-    switchboard: Switchboard
-    links: Connections
-    meetings: Meetings
-    device_addresses: DeviceAddresses
-    confirmations: Confirmations
-    scrub: RelayScrub
-
     def __init__(
-        self, deps: MeshDeps, *, tell: Notice = lambda kind, peer: None
+        self,
+        deps: MeshDeps,
+        start: StartState,
+        *,
+        tell: Notice = lambda kind, peer: None,
     ) -> None:
-        """Prepare the mesh; it makes links only once it is entered.
+        """Prepare the mesh, which connects only once it is entered.
 
-        `tell` is called with each event of a device.
+        `start` is what `read_start_state` returned. `committed` must be told of every
+        commit from now on. `tell` is called with each event of a device.
         """
         self._deps = deps
         self._tell = tell
         self.outer: Final = deps.outer
         self._listeners: list[MeshListener] = [deps.outer]
-        self._early_commit: Committed | None = None
-        """The last commit that was reported before `view` existed."""
         self._helped: dict[DeviceId, bytes] = {}
         """The roster by which each device was last helped that lacks a key."""
         self.relays: Final = RelayVisits(deps.identity, deps.owner, deps.clocks)
         self._tasks = asyncio.TaskGroup()
-
-    def register(self, listener: MeshListener) -> None:
-        """Tell a part what happens on the links; do this before the mesh is entered."""
-        self._listeners.append(listener)
-
-    async def _start(self, parts: AsyncExitStack) -> None:
-        """Read the state of the store, and begin to make links."""
-        deps = self._deps
-        self._early_commit = None
-        start = await deps.owner.run(read_start_state)
-        # A commit that was reported during that read is newer than what it returned.
-        newer = self._early_commit and self._early_commit.state
-        self.view = SpaceView(
-            deps.identity, start.keys, newer or start.holding, start.is_paused
-        )
-        self.view.left_behind = start.left_behind
-        self.view.records = start.records()
+        self._is_started = False
         self._saved_notes = dict(start.notes)
-        self._make_links(AddressBook.from_stored(start.addresses))
-        self._make_sessions()
-        await self.scrub.read()
-        parts.push_async_callback(self._save)
-        for part in (self._tasks, self.switchboard, self.links, self.meetings):
-            await parts.enter_async_context(part)
-        watching = self.device_addresses.watch_network(self._sessions.retry_storing)
-        await run_with(
-            parts,
-            self._keep_saving(),
-            watching,
-            self.confirmations.keep_leaving(),
-            self.scrub.run(),
-        )
-        self._tell_pause()
-        self._follow_roster()
-        # Nobody dials this device at this moment, as it was off.
-        self.links.sync_now()
-        self._keep_up_roster()
-
-    def _make_links(self, book: AddressBook) -> None:
-        deps = self._deps
-        self.switchboard = Switchboard(
+        self.view: Final = SpaceView(
             deps.identity,
-            self._device,
-            servers=deps.servers,
-            stun=lambda: self.meetings.stun(),  # noqa: PLW0108  # it is made below
-            refused=self._offer_refused,
+            start.keys,
+            # A commit may have followed the read of `start`.
+            deps.owner.last_state or start.holding,
+            start.is_paused,
+            records=start.records(),
+            left_behind=start.left_behind,
         )
-        self.meetings = Meetings(attendee_of(self.switchboard, self._met))
         self._introductions = Introductions(
             deps.identity,
             deps.owner,
@@ -177,26 +132,31 @@ class Mesh(RunningPart):
             self.roster_changed,
             deps.clocks,
         )
-        self.links = Connections(
+        self._connector = Connector(
+            deps.identity,
+            self._device,
             DialPolicy(deps.identity.device, deps.clocks.dice, self.view.is_relay),
-            self._call,
-            self.switchboard.accept,
-            self._converse,
-            now_ms=deps.clocks.steady_ms,
+            clocks=deps.clocks,
+            servers=deps.servers,
+            introducing=self._introductions,
+            converse=self._converse,
+            forward=self._forward,
+            dial=self._call,
+            refused=self._offer_refused,
         )
-        self.device_addresses = DeviceAddresses(
+        self.switchboard: Final = self._connector.switchboard
+        self.meetings: Final = self._connector.meetings
+        self.connections: Final = self._connector.connections
+        self.device_addresses: Final = DeviceAddresses(
             self.view,
-            self.links,
-            book,
+            self.connections,
+            AddressBook.from_stored(start.addresses),
             deps.clocks,
             peer_port=deps.peer_port,
             outer=deps.outer,
             network_changed=self._network_changed,
             announce=self._announce,
         )
-
-    def _make_sessions(self) -> None:
-        deps = self._deps
         self._sessions = Sessions(
             self.view,
             deps.owner.replica.keys.space,
@@ -209,8 +169,10 @@ class Mesh(RunningPart):
             tell=self._tell_of_session,
             checkpoint_given=lambda peer: self.scrub.given(peer),  # noqa: PLW0108  # it is made below
         )
-        self.scrub = RelayScrub(self.view, deps.owner, self._sessions.offer_checkpoint)
-        self.confirmations = Confirmations(
+        self.scrub: Final[RelayScrub] = RelayScrub(
+            self.view, deps.owner, self._sessions.offer_checkpoint
+        )
+        self.confirmations: Final = Confirmations(
             self.view,
             self._sessions,
             lambda: deps.owner.replica.keys,
@@ -226,6 +188,31 @@ class Mesh(RunningPart):
             linked=lambda: self._sessions.peers,
         )
 
+    def register(self, listener: MeshListener) -> None:
+        """Tell a part what happens on the links; do this before the mesh is entered."""
+        self._listeners.append(listener)
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        """Begin to connect."""
+        await self.scrub.read()
+        parts.push_async_callback(self._save)
+        for part in (self._tasks, self._connector):
+            await parts.enter_async_context(part)
+        watching = self.device_addresses.watch_network(self._sessions.retry_storing)
+        await run_with(
+            parts,
+            self._keep_saving(),
+            watching,
+            self.confirmations.keep_leaving(),
+            self.scrub.run(),
+        )
+        self._tell_pause()
+        self._follow_roster()
+        # Nobody dials this device at this moment, as it was off.
+        self.connections.sync_now()
+        self._is_started = True
+        self._keep_up_roster()
+
     @property
     def handlers(self) -> dict[str, Handler]:
         """The handlers of requests to the endpoint, by name."""
@@ -234,28 +221,18 @@ class Mesh(RunningPart):
             ENROL: self._introductions.answer,
         }
 
-    @property
-    def is_running(self) -> bool:
-        """Whether the mesh was entered."""
-        return hasattr(self, "view")
-
     def committed(self, committed: Committed) -> None:
         """Note what became durable here, and let the sessions send it."""
-        if self.is_running and any(
-            e.type == "store.scrubbed" for e in committed.events
-        ):
+        if any(e.type == "store.scrubbed" for e in committed.events):
             self._deps.threads.submit(self._deps.spool.clear)
             self.scrub.scrubbed()
         if committed.state is None:
-            return
-        if not self.is_running:
-            self._early_commit = committed
             return
         has_new_dispute = bool(committed.state.disputed - self.view.holding.disputed)
         self.view.holding = committed.state
         self._sessions.committed(committed)
         self.confirmations.changed()
-        if has_new_dispute:
+        if has_new_dispute and self._is_started:  # else the start does it
             self._keep_up_roster()
 
     def roster_changed(self, change: RosterChange) -> None:
@@ -289,9 +266,9 @@ class Mesh(RunningPart):
         Raises `InvalidError`.
         """
         address = parse_address(text)
-        for device in self.view.other_devices - self.links.linked:
+        for device in self.view.other_devices - self.connections.linked:
             self.device_addresses.learn(device, (address,))
-        self.links.sync_now()
+        self.connections.sync_now()
         return str(address)
 
     def pause(self, *, is_paused: bool) -> None:
@@ -305,8 +282,7 @@ class Mesh(RunningPart):
 
     def sync_now(self) -> None:
         """Dial every device without a link now, without waiting any longer."""
-        self.links.sync_now()
-        self.meetings.hurry()
+        self._connector.sync_now()
         for each in self._listeners:
             each.sync_now()
 
@@ -321,8 +297,7 @@ class Mesh(RunningPart):
 
     def broadcast(self, frame: SideFrame) -> None:
         """Send a frame that is not part of the graph to every linked device."""
-        if self.is_running:
-            self._sessions.send(frame)
+        self._sessions.send(frame)
 
     def tell(self, peer: DeviceId, news: FileNews) -> None:
         """Say something about files to a linked device."""
@@ -405,17 +380,12 @@ class Mesh(RunningPart):
             if reached == FailedDial(RelayFailure.UNKNOWN_HERE):
                 self._sessions.lost(peer)
             return reached
-        ways = self._forward, self._introductions, self.meetings.find
-        dialler = Dialler(self.switchboard, *ways, self.links.sound_link)
-        return await dialler.call(peer, steps)
-
-    def _met(self, arrived: frozenset[DeviceId]) -> None:
-        self.links.set_at_relay(self.meetings.present, arrived)
+        return await self._connector.dialler.call(peer, steps)
 
     def _follow_roster(self) -> None:
         """Keep links to the members of the space, and end those to removed devices."""
         # A running session first tells a removed device that it was removed.
-        self.links.set_wanted(self.view.others | self._sessions.peers)
+        self.connections.set_wanted(self.view.others | self._sessions.peers)
         self.device_addresses.follow_roster()
         self.meetings.attend(self.relays.meetings() if self.view.others else {})
         self._check_now()
@@ -427,7 +397,7 @@ class Mesh(RunningPart):
             await self._sessions.converse(link)
         finally:
             if link.peer not in self.view.others:
-                self.links.set_wanted(self.view.others | self._sessions.peers)
+                self.connections.set_wanted(self.view.others | self._sessions.peers)
 
     def _greet(self, peer: DeviceId) -> None:
         """Send a device what it shall know after its hello."""

@@ -105,7 +105,7 @@ class Overview(msgspec.Struct, frozen=True):
             self.mesh.view.note_added(device)
         for change in changes:
             self.mesh.roster_changed(change)
-        self.mesh.links.sync_now()
+        self.mesh.connections.sync_now()
         return self._report(self.mesh.view.holding.roster.members[device])
 
     async def remove_relay(self, device: DeviceId) -> DeviceReport:
@@ -140,7 +140,7 @@ class Overview(msgspec.Struct, frozen=True):
         """Return the links to the other devices, and their addresses."""
         found = []
         for member in self._others():
-            link = self.mesh.links.link(member.device)
+            link = self.mesh.connections.link(member.device)
             known = self.mesh.device_addresses.known(member.device)
             found.append(
                 PeerReport(
@@ -240,7 +240,7 @@ class Overview(msgspec.Struct, frozen=True):
         return [each for each in members if not each.is_removed and each.device != me]
 
     def _link(self, device: DeviceId) -> ReportedLinkKind | None:
-        link = self.mesh.links.link(device)
+        link = self.mesh.connections.link(device)
         return None if link is None else link.kind
 
     def _status(self, member: Member) -> PeerStatus:
@@ -258,7 +258,7 @@ class Overview(msgspec.Struct, frozen=True):
     def _surroundings(self, peer: DeviceId) -> Surroundings:
         mesh, members = self.mesh, self.mesh.view.holding.roster.members
         relays = mesh.view.others - mesh.view.other_devices
-        lost = () if relays & mesh.links.linked else relays
+        lost = () if relays & mesh.connections.linked else relays
         there, here = mesh.device_addresses.outer_of(peer), mesh.outer.state
         known = [each.ip for each in mesh.device_addresses.known(peer)]
         return Surroundings(
@@ -289,7 +289,7 @@ class Overview(msgspec.Struct, frozen=True):
         view = self.mesh.view
         return sorted(
             view.name(view.holding.roster.members[each])
-            for each in view.other_devices - self.mesh.links.linked
+            for each in view.other_devices - self.mesh.connections.linked
             if relay in view.unknown_relays(each)
         )
 
@@ -298,7 +298,7 @@ class Overview(msgspec.Struct, frozen=True):
             member,
             self.mesh.view.this_device,
             self._link(member.device),
-            self.mesh.links.explain(member.device),
+            self.mesh.connections.explain(member.device),
             relays,
         )
 
@@ -340,4 +340,4 @@ class Overview(msgspec.Struct, frozen=True):
                 f"sending {status.pending_out} and getting {status.pending_in}"
                 " envelopes"
             )
-        return explained(self.mesh.links.explain(member.device)).text
+        return explained(self.mesh.connections.explain(member.device)).text

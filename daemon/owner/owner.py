@@ -31,7 +31,7 @@ from crdt.errors import PeerError, RefusedError, StoreError
 from crdt.graph.commands import Executable
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
-from crdt.replica.results import Committed
+from crdt.replica.results import Committed, ReplicaState
 from daemon.faults import logged
 from daemon.owner.upkeep import Upkeep
 
@@ -86,6 +86,8 @@ class Owner:
         self._wall_ms = wall_ms
         self._monotonic_ms = monotonic_ms
         self._tell = tell
+        self.last_state: ReplicaState | None = None
+        """The state after the last commit that was told, for a watcher that is new."""
         self._arrived: list[_Work] = []
         """Work of this turn of the event loop."""
         self._queue: queue.SimpleQueue[Sequence[_Work]] = queue.SimpleQueue()
@@ -316,6 +318,7 @@ class Owner:
         committed, answers = self._untold[0]
         try:
             if committed is not None:
+                self.last_state = committed.state or self.last_state
                 self._tell(committed)
         finally:
             _answer(answers)

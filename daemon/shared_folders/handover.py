@@ -137,12 +137,12 @@ class Handover(msgspec.Struct, frozen=True):
 
     def _relay(self, relay: DeviceReport, wait: _Wait) -> HandedPlace:
         mesh, device = self.overview.mesh, relay.device
-        record, link = mesh.view.record(device), mesh.links.link(device)
+        record, link = mesh.view.record(device), mesh.connections.link(device)
         has_all = covers(record.vector, wait.vector)
         if link is None:
-            is_busy = mesh.links.is_dialling(device)
+            is_busy = mesh.connections.is_dialling(device)
             if wait.is_stop:
-                has_failed = isinstance(mesh.links.explain(device), DialFailed)
+                has_failed = isinstance(mesh.connections.explain(device), DialFailed)
                 is_early = self.awake_ms() < wait.begun_ms + DIAL_MS
                 is_busy = is_busy and is_early and not has_failed
             has_all = False  # nobody knows whether it has the newest statements

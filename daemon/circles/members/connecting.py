@@ -17,13 +17,10 @@ from crdt.roster.circle_keys import CircleIdentity
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.members.neighbours import farther, neighbours
 from daemon.clocks import Clocks
-from daemon.connections.answering import attendee_of
-from daemon.connections.calling import Dialler, Introducing, Reached
-from daemon.connections.connections import Connections
-from daemon.connections.meetings import Meetings
+from daemon.connections.calling import Introducing
+from daemon.connections.connector import Connector
 from transport.dialing.address_book import AddressBook, AddressOrigin
-from transport.dialing.policy import DialPolicy, DialStep
-from transport.dialing.reasons import FailedDial
+from transport.dialing.policy import DialPolicy
 from transport.discovery.local_addresses import local_addresses
 from transport.lifetime import RunningPart, run_with
 from transport.link import Link
@@ -59,29 +56,25 @@ class Connecting(RunningPart):
         self._has_lost_link = asyncio.Event()
         self._turn = 0
         self._book = AddressBook()
-        self._switchboard = Switchboard(
+        self._connector = Connector(
             who.device,
             self._member,
+            DialPolicy(self._me, clocks.dice),
+            clocks=clocks,
             servers=servers,
-            stun=lambda: self.meetings.stun(),  # noqa: PLW0108  # it is made below
+            introducing=introducing,
+            converse=self._run_link,
+            forward=_forward,
             answering=self._expect_link,
         )
-        self.meetings: Meetings = Meetings(attendee_of(self._switchboard, self._met))
-        self._introducing = introducing
-        self.links = Connections(
-            DialPolicy(self._me, clocks.dice),
-            self._call,
-            self._switchboard.accept,
-            self._run_link,
-            now_ms=clocks.steady_ms,
-        )
+        self._switchboard = self._connector.switchboard
+        self.meetings: Final = self._connector.meetings
+        self.connections: Final = self._connector.connections
         self._is_open = False
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Begin to dial known devices."""
-        await parts.enter_async_context(self._switchboard)
-        await parts.enter_async_context(self.links)
-        await parts.enter_async_context(self.meetings)
+        await parts.enter_async_context(self._connector)
         await run_with(parts, self._keep_choosing())
         self._is_open = True
         parts.callback(setattr, self, "_is_open", False)  # noqa: FBT003  # a value
@@ -113,36 +106,25 @@ class Connecting(RunningPart):
     def network_changed(self) -> None:
         """Dial again: this machine woke up or has other addresses."""
         if self._is_open:
-            self.links.network_changed()
+            self.connections.network_changed()
             self.meetings.network_changed()
 
     def sync_now(self) -> None:
         """Dial every device that has no link now."""
         if self._is_open:
-            self.links.sync_now()
-            self.meetings.hurry()
+            self._connector.sync_now()
 
     @property
     def linked(self) -> frozenset[DeviceId]:
         """The devices with which there is a link."""
-        return self.links.linked
-
-    async def _call(
-        self, peer: DeviceId, steps: Sequence[DialStep]
-    ) -> Reached | FailedDial | None:
-        ways = _forward, self._introducing, self.meetings.find
-        dialler = Dialler(self._switchboard, *ways, self.links.sound_link)
-        return await dialler.call(peer, steps)
-
-    def _met(self, arrived: frozenset[DeviceId]) -> None:
-        self.links.set_at_relay(self.meetings.present, arrived)
+        return self.connections.linked
 
     def _member(self, device: DeviceId, /) -> KnownDevice | None:
         return self._known.get(device)
 
     def _expect_link(self, device: DeviceId) -> None:
         """Expect a link from a device whose offer is being answered."""
-        self.links.answering(device)
+        self.connections.answering(device)
         self._add_guest(device)
 
     def _add_guest(self, device: DeviceId) -> None:
@@ -175,11 +157,11 @@ class Connecting(RunningPart):
             return
         self._drop_late_guests()
         chosen = self._chosen()
-        former = self.links.wanted
-        self.links.set_wanted(chosen | self._guests.keys())
-        for device in self.links.wanted - former:
+        former = self.connections.wanted
+        self.connections.set_wanted(chosen | self._guests.keys())
+        for device in self.connections.wanted - former:
             self._pass_addresses(device)
-        self._met(frozenset())
+        self._connector.note_present()
 
     def _drop_late_guests(self) -> None:
         """Make room for others: no link came of these in time."""
@@ -194,11 +176,11 @@ class Connecting(RunningPart):
         if not self._is_open:
             return
         now_ms = self._clocks.wall_ms()
-        self.links.set_addresses(device, self._book.of_device(device, now_ms))
+        self.connections.set_addresses(device, self._book.of_device(device, now_ms))
 
     async def _run_link(self, link: Link) -> None:
         now_ms = self._clocks.wall_ms()
-        for device, address in self.links.take_reached().items():
+        for device, address in self.connections.take_reached().items():
             self._book.learn(device, (address,), now_ms, AddressOrigin.LINKED)
         self._add_guest(link.peer)
         try:

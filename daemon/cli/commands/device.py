@@ -243,8 +243,8 @@ def recover(
     The command asks for your 24 words and reads them from standard input.
     """
     from crdt.ids import SpaceId, parse_id
+    from daemon.event_loop import run_measured
     from daemon.home.setup import refuse_existing
-    from daemon.metrics import run_measured
     from daemon.recovery.places import source_at
     from daemon.recovery.recovering_home import recover_home
 

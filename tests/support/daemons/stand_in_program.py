@@ -14,10 +14,10 @@ import msgspec
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.published_models import ENGLISH
 from consensus.rule.parameters import Preset
-from daemon import wiring
 from daemon.cli import main
 from daemon.demo import town
 from daemon.meaning import circle_models
+from daemon.wiring import graph
 from tests.support.circles.stand_in_model import COMMAND, MILL, dimension_of
 
 PROGRAM: Final = (sys.executable, "-m", "tests.support.daemons.stand_in_program")
@@ -33,7 +33,7 @@ def embed_by_stand_in() -> None:
 
     Its rules have as many numbers as the vectors of the stand-in.
     """
-    vars(wiring)["Embedder"] = functools.partial(Embedder, command=COMMAND)
+    vars(graph)["Embedder"] = functools.partial(Embedder, command=COMMAND)
     vars(circle_models)["serves"] = lambda _, model: model is ENGLISH
     dimension = dimension_of(os.environ.get("FRACTALITY_MODEL", ""))
     for preset in Preset:

@@ -23,7 +23,7 @@ from daemon.devices.mesh import Mesh, MeshDeps
 from daemon.devices.notices import Notices
 from daemon.devices.overview import Overview
 from daemon.devices.sessions import Sessions
-from daemon.devices.space_view import SpaceView
+from daemon.devices.space_view import SpaceView, read_start_state
 from daemon.devices.status import PeerStatus
 from daemon.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
 from daemon.owner.owner import Owner
@@ -204,7 +204,7 @@ async def watched(folder: Path, number: int) -> AsyncIterator[Watched]:
 
     async with parts_of(folder, number, tell) as (_, parts):
         notices = Notices()
-        mesh = Mesh(parts, tell=notices.tell)
+        mesh = Mesh(parts, await parts.owner.run(read_start_state), tell=notices.tell)
         overview = Overview(mesh, parts.owner, lambda: START_MS, dice("revoke"))
         here = Watched(mesh, overview, parts.owner, notices)
         async with mesh:

@@ -7,7 +7,7 @@ from threading import Event
 import pytest
 
 from crdt.errors import DiskFullError
-from daemon.metrics import forget_stalls, longest_stall_seconds, run_measured
+from daemon.event_loop import forget_stalls, longest_stall_seconds, run_measured
 
 
 @dataclass

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from crdt.replica.replica import Replica
 from crdt.store.settings import write_addresses
 from daemon.devices.mesh import Mesh
+from daemon.devices.space_view import read_start_state
 from tests.support.links.devices import parts_of
 from tests.support.replicas.replicas import START_MS, TEAM, identity, scratch_folder
 from transport.addresses import Address
@@ -38,6 +39,8 @@ async def test_who_starts_dials_at_once() -> None:
         async with parts_of(folder, numbers[-1], lambda _: None) as (_, parts):
             await parts.owner.run(note_address)
             standing = replace(parts.clocks, steady_ms=lambda: 0)
-            async with Mesh(replace(parts, clocks=standing)), asyncio.timeout(60):
+            start = await parts.owner.run(read_start_state)
+            mesh = Mesh(replace(parts, clocks=standing), start)
+            async with mesh, asyncio.timeout(60):
                 await was_dialled.wait()
     listening.close()

@@ -138,7 +138,7 @@ async def test_devices_meet_through_a_relay(around: Around) -> None:
     await introduce(here, there)
 
     def is_there() -> bool:
-        link = there.mesh.links.link(here.mesh.view.identity.device)
+        link = there.mesh.connections.link(here.mesh.view.identity.device)
         return link is not None and link.kind == "webrtc"
 
     await until(is_there)
@@ -188,7 +188,7 @@ async def test_a_relay_that_is_off_is_called_so(around: Around) -> None:
     async with served(around.relay) as address:
         await here.overview.add_relay(f"{address}#sesame")
         await until(lambda: seen(here).link)
-    here.mesh.links.sync_now()
+    here.mesh.connections.sync_now()
     await until(lambda: "nothing answers" in (seen(here).cause or ""))
 
     assert "Check that the relay runs" in (seen(here).fix or "")

@@ -47,7 +47,7 @@ class Device:
     @property
     def wanted(self) -> frozenset[DeviceId]:
         """The devices to which there should be a link."""
-        return self.connecting.links.wanted
+        return self.connecting.connections.wanted
 
     def knocks(self, device: DeviceId) -> None:
         """Let an offer of a device be answered."""

@@ -1,0 +1,87 @@
+"""Connects circles with the graph, the models and the mesh."""
+
+from functools import partial
+
+import msgspec
+
+from daemon.circles.consensus.vector_checks import VectorCheckers
+from daemon.circles.members.circles import Circles
+from daemon.circles.members.joining import JoinCircleDeps
+from daemon.circles.members.participation import ParticipationDeps
+from daemon.circles.publishing.bridge import Bridge
+from daemon.circles.publishing.ledger import Ledger
+from daemon.circles.publishing.live_results import LiveResults
+from daemon.circles.publishing.publishing import Publishing
+from daemon.circles.publishing.thoughts import Thoughts
+from daemon.circles.records.store import OwnerStore
+from daemon.devices.mesh import Mesh
+from daemon.meaning.circle_models import CircleModels
+from daemon.meaning.meaning import Meaning
+from daemon.owner.graph import Graph
+from daemon.pairing.nearby import own_addresses
+from daemon.store_and_forward.box_client import meet_at_box, reaching_as
+from daemon.wiring.graph import make_embedder
+from daemon.wiring.store import OpenStore
+from transport.lifetime import run_apart
+from transport.relay.allowances import SpaceDevice
+
+
+class CircleParts(msgspec.Struct, frozen=True):
+    """The circles, and what connects them with the graph."""
+
+    circles: Circles
+    thoughts: Thoughts
+    publishing: Publishing
+    bridge: Bridge
+    checkers: VectorCheckers
+
+
+async def connect_circles(
+    store: OpenStore, mesh: Mesh, meaning: Meaning
+) -> CircleParts:
+    """Connect circles with the graph and the models; `serve_peers` opens them."""
+    parts, owner, clocks = store.parts, store.owner, store.clocks
+    thoughts = Thoughts(meaning, owner, clocks.randomness)
+    parts.callback(thoughts.stop)
+    embedder, is_on = partial(make_embedder, store), store.config.embeddings
+    models = await parts.enter_async_context(
+        CircleModels(meaning, embedder, is_on=is_on)
+    )
+    graph, records = Graph(owner, store.slow_reader, store.threads), OwnerStore(owner)
+    results = LiveResults(owner, lambda: store.events.is_followed)
+    ledger = Ledger(graph, records, clocks.wall_ms)
+    bridge = Bridge(graph, ledger, results.tell)
+    run_apart(parts, results.run(bridge))
+    checkers = await parts.enter_async_context(VectorCheckers(records, models.of))
+    circles = _make_circles(store, mesh, checkers, results)
+    publishing = Publishing(models.embedded, ledger, clocks.wall_ms)
+    return CircleParts(circles, thoughts, publishing, bridge, checkers)
+
+
+def _make_circles(
+    store: OpenStore, mesh: Mesh, checkers: VectorCheckers, results: LiveResults
+) -> Circles:
+    def announce() -> None:
+        for announcement in circles.greeting():
+            mesh.broadcast(announcement)
+
+    circles = Circles(
+        store.held.identity,
+        OwnerStore(store.owner),
+        ParticipationDeps(
+            clocks=store.clocks,
+            servers=store.config.ice,
+            addresses=partial(own_addresses, store.peer_port, mesh.outer),
+            announce=announce,
+            relays=mesh.relays.allowed,
+            reach_box=reaching_as(
+                SpaceDevice(store.held.keys.space, store.held.identity)
+            ),
+            meet=meet_at_box,
+        ),
+        join_deps=JoinCircleDeps(store.clocks.randomness),
+        on_open=lambda circle: checkers.opened(circle.records),
+        on_change=results.changed,
+    )
+    mesh.register(circles)
+    return circles

@@ -1,0 +1,147 @@
+"""Opens the parts that work on the local graph."""
+
+import asyncio
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
+
+from consensus.embedding.embedder import Embedder
+from crdt.ids import NodeKey, format_id
+from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.meaning.land_reader import LandReader
+from crdt.read_model.meaning.vector_search import VectorSearch
+from daemon.attachments.attachments import AttachmentDeps, Attachments, files_key
+from daemon.attachments.file_store import FileStore
+from daemon.attachments.in_threads import AttachmentsInThreads
+from daemon.attachments.local_files import LocalFiles
+from daemon.devices.mesh import Mesh
+from daemon.devices.presences import (
+    Presences,
+    presence_frame,
+)
+from daemon.home.config import change_settings
+from daemon.live.aliases import SECRET_BYTES
+from daemon.live.bodies import LiveBodies
+from daemon.live.room import BodyStore
+from daemon.meaning.land import Land
+from daemon.meaning.meaning import Meaning
+from daemon.meaning.model_choice import model_of
+from daemon.notes_folders.notes_folders import NotesFolders
+from daemon.operations.backup_schedule import BackupSchedule
+from daemon.operations.backups import ScheduledBackups
+from daemon.operations.erasing import Erasing
+from daemon.wikilinks.wikilinks import Wikilinks
+from daemon.wiring.store import OpenStore
+from transport.lifetime import ended_with
+
+
+async def open_wikilinks(store: OpenStore, mesh: Mesh) -> Wikilinks:
+    """Start to derive edges from the links in texts."""
+    links = Wikilinks(store.owner, store.clocks)
+    store.listeners.append(links.committed)
+    mesh.register(links.upgrade)
+    return await store.parts.enter_async_context(links)
+
+
+async def open_live(store: OpenStore, mesh: Mesh) -> LiveBodies:
+    """Start to serve editors of bodies."""
+
+    async def missing(key: NodeKey, state: bytes) -> tuple[bytes, bytes]:
+        loop, ask = asyncio.get_running_loop(), store.slow_reader.body_updates_since
+        return await loop.run_in_executor(store.threads, ask, key, state)
+
+    def send(node: NodeKey, states: bytes) -> None:
+        if (presence := presence_frame(node, states)) is not None:
+            mesh.broadcast(presence)
+
+    bodies, clocks = BodyStore(store.owner.write, missing), store.clocks
+    live = LiveBodies(bodies, clocks.awake_ms, clocks.randomness(SECRET_BYTES), send)
+    store.listeners.append(live.show_commit)
+    mesh.register(Presences(live))
+    return await store.parts.enter_async_context(live)
+
+
+async def open_meaning(store: OpenStore) -> Meaning:
+    """Start search by meaning."""
+    parts, owner = store.parts, store.owner
+    reader = parts.enter_context(VectorSearch(store.database, owner.replica.index))
+    threads = ended_with(parts, ThreadPoolExecutor(1, "meaning"))
+    folder, cause = model_of(store.config)
+    embedder = partial(make_embedder, store)
+    meaning = Meaning(owner, reader, threads, embedder, folder, cause_if_none=cause)
+    await parts.enter_async_context(meaning)
+    store.listeners.append(meaning.committed)
+    return meaning
+
+
+def make_embedder(store: OpenStore, folder: Path) -> Embedder:
+    """Return an embedder for the model in a folder."""
+    return Embedder(
+        folder,
+        store.clocks.awake_ms,
+        threads=store.config.embedding_threads,
+        idle_ms=store.config.embedding_idle_seconds * 1000,
+    )
+
+
+async def open_land(store: OpenStore, meaning: Meaning) -> Land:
+    """Start to compute the positions of nodes on the land."""
+    parts, owner = store.parts, store.owner
+    reader = parts.enter_context(LandReader(store.database, owner.replica.index))
+    meaning.follow_vectors(reader.vectors_changed)
+    threads = ended_with(parts, ThreadPoolExecutor(1, "land"))
+    land = Land(owner, reader, threads, store.clocks.wall_ms)
+    await parts.enter_async_context(land)
+    store.listeners.append(land.committed)
+    return land
+
+
+async def open_attachments(store: OpenStore, mesh: Mesh) -> Attachments:
+    """Begin to keep attachments."""
+    clocks, owner, megabytes = store.clocks, store.owner, store.config.files_mb
+    key = await files_key(owner, clocks.randomness)
+    deps = AttachmentDeps(
+        owner,
+        store.parts.enter_context(GraphReader(store.database, owner.replica.index)),
+        store.home,
+        others=lambda: mesh.view.other_devices,
+        clocks=clocks,
+        limit=None if megabytes is None else megabytes * 1_000_000,
+    )
+    local_files = LocalFiles(
+        FileStore(store.home, key, clocks.randomness), clocks.wall_ms
+    )
+    files = Attachments(local_files, mesh, deps)
+    store.listeners.append(files.committed)
+    mesh.register(files.exchange)
+    return await store.parts.enter_async_context(files)
+
+
+async def open_erasing(store: OpenStore, files: Attachments) -> Erasing:
+    """Start to carry out erasures and to empty the trash."""
+    wall_ms, is_on = store.clocks.wall_ms, store.config.empty_trash
+    erasing = Erasing(store.owner, wall_ms, files.tidy, empties_trash=is_on)
+    store.listeners.append(erasing.committed)
+    return await store.parts.enter_async_context(erasing)
+
+
+async def open_notes_folders(store: OpenStore, files: Attachments) -> NotesFolders:
+    """Start to sync the notes folders."""
+    folders = NotesFolders(
+        store.home, store.owner, store.clocks, AttachmentsInThreads(files)
+    )
+    await store.parts.enter_async_context(folders)
+    store.listeners.append(folders.committed)
+    return folders
+
+
+def make_backup_schedule(store: OpenStore) -> BackupSchedule:
+    """Return the schedule of automatic backups."""
+    home, device = store.home, format_id(store.held.identity.device)
+    return BackupSchedule(
+        store.config.backup_folder,
+        home,
+        lambda folder, lock: ScheduledBackups(folder, home, device, store.owner, lock),
+        lambda name: change_settings(home, store.read_config, {"backup_folder": name}),
+        store.owner,
+    )

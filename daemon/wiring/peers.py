@@ -1,0 +1,213 @@
+"""Opens the parts that talk to other devices, relays, shared folders and phones."""
+
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+
+import msgspec
+
+from crdt.envelope_log.reader import EnvelopeReader
+from crdt.ids import DeviceId
+from daemon.access.access import Access
+from daemon.api.service import Peering
+from daemon.attachments.attachments import Attachments
+from daemon.attachments.by_folder import FilesByFolder
+from daemon.attachments.by_relay import FilesByRelays
+from daemon.attachments.relay_visit import RelayedDeps
+from daemon.circles.members.circles import Circles
+from daemon.connections.answering import link_stream
+from daemon.connections.outer_address import OuterAddress, OuterWish
+from daemon.devices.checkpoint_spool import CheckpointSpool
+from daemon.devices.mesh import Mesh, MeshDeps
+from daemon.devices.notices import Notices
+from daemon.devices.overview import Overview
+from daemon.devices.space_view import read_start_state
+from daemon.home.config import change_settings
+from daemon.notes_folders.notes_folders import NotesFolders
+from daemon.pairing.admitting import RosterAdmission
+from daemon.pairing.afar import HANDLER_NAME, WaitingAtRelays
+from daemon.pairing.carrying_over import CarryingOver
+from daemon.pairing.joining_home import HomeJoiner
+from daemon.pairing.nearby import nearby_deps, own_addresses
+from daemon.pairing.pairing import Pairing
+from daemon.phones.server import AppSetting, PhoneServer
+from daemon.recovery.roster_request import HANDLER_NAME as RECOVER
+from daemon.recovery.roster_request import answer_recovery
+from daemon.shared_folders.handover import Handover
+from daemon.shared_folders.shared_folders import FolderStep, SharedFolders
+from daemon.store_and_forward.sealed_folder import SealedFolder
+from daemon.wiring.store import OpenStore
+from transport.dialing.endpoint import Endpoint, Stream
+from transport.discovery.discovery import Discovery
+from transport.discovery.local_addresses import local_networks
+from transport.discovery.tokens import TOKEN_BYTES, TokenSecrets, token_secrets
+from transport.lifetime import ended_with, run_with
+from transport.relay.allowances import SpaceDevice
+from transport.relay.meeting_frames import LINK
+
+
+async def make_mesh(store: OpenStore, notices: Notices) -> Mesh:
+    """Return the mesh of the person's devices; `serve_peers` starts it."""
+    parts, identity = store.parts, store.held.identity
+    deps = MeshDeps(
+        store.owner,
+        identity,
+        parts.enter_context(EnvelopeReader(store.database, identity.device)),
+        spool=parts.enter_context(CheckpointSpool(store.home)),
+        threads=ended_with(parts, ThreadPoolExecutor(1, "envelopes")),
+        clocks=store.clocks,
+        servers=store.config.ice,
+        peer_port=store.peer_port,
+        outer=_outer_address(store),
+    )
+    mesh = Mesh(deps, await store.owner.run(read_start_state), tell=notices.tell)
+    store.listeners.append(mesh.committed)
+    return mesh
+
+
+def _outer_address(store: OpenStore) -> OuterAddress:
+    def keep(wish: OuterWish) -> None:
+        change_settings(store.home, store.read_config, msgspec.structs.asdict(wish))
+
+    wish = msgspec.convert(store.config, OuterWish, from_attributes=True)
+    return OuterAddress(wish, store.peer_port, store.held.identity.signing_seed, keep)
+
+
+async def serve_peers(
+    store: OpenStore,
+    mesh: Mesh,
+    notices: Notices,
+    circles: Circles,
+    files: Attachments,
+    *,
+    notes: NotesFolders,
+) -> Peering:
+    """Begin to exchange with other devices: directly, by relays and by folders."""
+    home, owner, clocks = store.home, store.owner, store.clocks
+    enter, identity = store.parts.enter_async_context, store.held.identity
+    by_relays = FilesByRelays(files, _relayed_deps(store, mesh))
+    mesh.register(by_relays)
+    await enter(mesh)
+    await enter(mesh.outer)
+    await enter(circles)
+    step = partial(_files_by_folder, store, files)
+    folders = await enter(
+        SharedFolders(home, identity, owner, mesh, clocks, inner_step=step)
+    )
+    discovery = _discovery(store) if store.config.discovery else None
+    at_relays = await enter(WaitingAtRelays(mesh.relays.meetings))
+    pairing = _pairing(store, mesh, discovery, at_relays)
+    await enter(_endpoint(store, mesh, circles, files, pairing))
+    overview = Overview(mesh, owner, clocks.wall_ms, clocks.randomness)
+    carrying = CarryingOver(home, store.key, owner, overview.is_in_step, clocks)
+    await run_with(
+        store.parts, notices.run(owner, overview), carrying.run(), by_relays.run()
+    )
+    if discovery is not None:
+        await enter(discovery)
+        await run_with(store.parts, mesh.device_addresses.follow_discovery(discovery))
+    joiner = HomeJoiner(home, store.key, owner, nearby_deps(), clocks.wall_ms)
+    handover = Handover(overview, folders, notes, clocks.awake_ms)
+    return Peering(mesh, overview, pairing, joiner, folders, handover)
+
+
+def _endpoint(
+    store: OpenStore, mesh: Mesh, circles: Circles, files: Attachments, pairing: Pairing
+) -> Endpoint:
+    """Return what answers other devices at the port for peers."""
+
+    def link(offer: bytes) -> Stream | None:
+        return link_stream((mesh.switchboard, *circles.switchboards()), offer)
+
+    async def recover(asked: bytes, _source: str) -> bytes | None:
+        return answer_recovery(store.held.identity, mesh.view.holding.roster, asked)
+
+    own = {HANDLER_NAME: pairing.answer, RECOVER: recover, **mesh.handlers}
+    streams = {"files": files.exchange.pipe_of, LINK: link}
+    return Endpoint(store.for_peers, circles.handlers(own), streams=streams)
+
+
+def _relayed_deps(store: OpenStore, mesh: Mesh) -> RelayedDeps:
+    def relays() -> frozenset[DeviceId]:
+        view = mesh.view
+        return frozenset() if view.is_paused else view.others - view.other_devices
+
+    return RelayedDeps(
+        space=store.held.keys.space,
+        device=store.held.identity.device,
+        relays=relays,
+        enter=lambda relay, box: mesh.relays.enter_attachments(
+            mesh.view.member(relay), box
+        ),
+        epochs=lambda: store.owner.replica.keys.epochs,
+        others=lambda: mesh.view.other_devices,
+        linked=lambda: mesh.connections.linked,
+        wait_quiet=mesh.wait_quiet,
+        wall_ms=store.clocks.wall_ms,
+        has_erased=lambda: mesh.scrub.erased is not None,
+    )
+
+
+def _files_by_folder(
+    store: OpenStore, files: Attachments, folder: SealedFolder
+) -> FolderStep:
+    replica = store.owner.replica
+    return FilesByFolder(
+        folder,
+        files,
+        lambda: (replica.keys.present_epoch, replica.keys.epoch),
+        store.clocks.wall_ms,
+    ).step
+
+
+def _discovery(store: OpenStore) -> Discovery:
+    """Return what announces this device on the local network, and discovers others."""
+
+    def secrets() -> TokenSecrets:
+        replica, device = store.owner.replica, store.held.identity.device
+        return token_secrets(device, replica.roster.ranked, replica.keys)
+
+    return Discovery(store.peer_port, secrets, local_networks, store.clocks.wall_ms)
+
+
+def _pairing(
+    store: OpenStore,
+    mesh: Mesh,
+    discovery: Discovery | None,
+    at_relays: WaitingAtRelays,
+) -> Pairing:
+    clocks = store.clocks
+    addresses = partial(own_addresses, store.peer_port, mesh.outer)
+    admission = RosterAdmission(
+        owner=store.owner,
+        identity=store.held.identity,
+        space=store.held.keys.space,
+        addresses=addresses,
+        wall_ms=clocks.wall_ms,
+        randomness=clocks.randomness,
+        tell=mesh.roster_changed,
+    )
+    return Pairing(
+        admission,
+        addresses=addresses,
+        monotonic_ms=clocks.awake_ms,
+        randomness=clocks.randomness,
+        at_relays=at_relays,
+        offering=None
+        if discovery is None
+        else lambda nameplate: discovery.offering(
+            nameplate, clocks.randomness(TOKEN_BYTES)
+        ),
+    )
+
+
+def make_phone_server(store: OpenStore, access: Access, mesh: Mesh) -> PhoneServer:
+    """Return the server for phones; it listens once the API runs."""
+
+    def keep(address: str) -> None:
+        change_settings(store.home, store.read_config, {"phone_app": address})
+
+    own = SpaceDevice(store.held.keys.space, store.held.identity)
+    app = AppSetting(store.config.phone_app, keep)
+    phones = PhoneServer(access, mesh, own, store.clocks, port=store.peer_port, app=app)
+    mesh.register(phones)
+    return phones

@@ -1,0 +1,127 @@
+"""Opens the store, on which all other parts depend."""
+
+import socket
+from collections.abc import Callable, Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import AsyncExitStack
+from functools import partial
+from pathlib import Path
+
+import msgspec
+
+from crdt.graph.scope import NodeScope
+from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.scoped_reader import ScopedReader
+from crdt.replica.replica import Replica
+from crdt.replica.results import Committed
+from crdt.store.database import Database
+from crdt.store.key_sources import StoreKey
+from daemon.access.access import Access, open_access
+from daemon.access.browsers import Browsers
+from daemon.clocks import Clocks
+from daemon.home.config import Config
+from daemon.home.setup import Secrets, load_secrets
+from daemon.metrics import Metrics
+from daemon.owner.event_log import EventLog
+from daemon.owner.owner import Owner
+from transport.lifetime import ended_with
+
+
+class DaemonStart(msgspec.Struct, frozen=True):
+    """What a daemon is opened with."""
+
+    home: Path
+    key: StoreKey
+    config: Config
+    read_config: Callable[[], Config]
+    """Returns the settings as they are now."""
+    clocks: Clocks
+    for_peers: Sequence[socket.socket]
+    """Bound to the port for other devices."""
+    browsers: Browsers | None
+    """Those that are signed in already; None if only the store knows them."""
+
+    @property
+    def peer_port(self) -> int:
+        """The port for other devices."""
+        return int(self.for_peers[0].getsockname()[1])
+
+
+class OpenStore(DaemonStart, frozen=True):
+    """The open store, and what all other parts share."""
+
+    parts: AsyncExitStack
+    """Closes all that is open."""
+    started_ms: int
+    database: Database
+    held: Secrets
+    owner: Owner
+    listeners: list[Callable[[Committed], None]]
+    """Each is told of all commits, in this order, before those who await them go on."""
+    events: EventLog
+    metrics: Metrics
+    slow_reader: GraphReader
+    threads: ThreadPoolExecutor
+
+
+async def open_store(parts: AsyncExitStack, start: DaemonStart) -> OpenStore:
+    """Open the store and start the owner's thread."""
+    clocks, metrics = start.clocks, Metrics()
+    started_ms = clocks.wall_ms()
+    database = parts.enter_context(Database(start.home, start.key.key))
+    held = load_secrets(database.writer)
+    listeners: list[Callable[[Committed], None]] = []
+
+    def tell(committed: Committed) -> None:
+        for listener in listeners:
+            listener(committed)
+
+    def log(committed: Committed) -> None:
+        metrics.commits += committed.state is not None  # else a piece of one
+        metrics.events += len(committed.events)
+        events.extend(committed.first_event, committed.events)
+
+    replica = partial(_replica, database, held, clocks)
+    owner = Owner(replica, clocks.wall_ms, clocks.awake_ms, tell)
+    await parts.enter_async_context(owner)
+    events = EventLog(owner.replica.totals.events)
+    listeners.append(log)
+    reader = parts.enter_context(GraphReader(database, owner.replica.index))
+    threads = ended_with(parts, ThreadPoolExecutor(1, "reader"))
+    return OpenStore(
+        **msgspec.structs.asdict(start),
+        parts=parts,
+        started_ms=started_ms,
+        database=database,
+        held=held,
+        owner=owner,
+        listeners=listeners,
+        events=events,
+        metrics=metrics,
+        slow_reader=reader,
+        threads=threads,
+    )
+
+
+def _replica(database: Database, held: Secrets, clocks: Clocks) -> Replica:
+    return Replica(
+        database,
+        held.identity,
+        held.keys,
+        randomness=clocks.randomness,
+        monotonic_ms=clocks.awake_ms,
+    )
+
+
+async def open_api_access(store: OpenStore) -> Access:
+    """Load the tokens of browsers, phones and programs."""
+
+    def open_reader(scope: NodeScope) -> ScopedReader:
+        return ScopedReader(store.database, store.owner.replica.index, scope)
+
+    access = await open_access(store.owner, open_reader, store.clocks.randomness)
+    ended_with(store.parts, access.threads)
+    await store.parts.enter_async_context(access.keeping())
+    if store.browsers is not None:
+        access.take_over(store.browsers)
+    return access
