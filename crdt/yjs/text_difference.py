@@ -16,16 +16,15 @@ from itertools import accumulate, groupby
 from typing import Final
 
 import msgspec
-import patiencediff
 import regex
+
+from crdt.yjs.patience import matches
 
 _UNSPACED: Final = (
     r"\p{Han}\p{Hiragana}\p{Katakana}\p{Thai}\p{Lao}\p{Khmer}\p{Myanmar}\p{Tibetan}"
 )
 _WORD: Final = rf"[\w--[{_UNSPACED}]]+"
 _LINE: Final = re.compile(r"[^\n]*\n|[^\n]+")
-_DEEPEST: Final = 64
-"""Levels of the comparison. Real paragraphs need more than the library's ten."""
 _MAX_REFINED: Final = 256 * 1024
 """Changed lines with more characters than this are replaced as a whole."""
 
@@ -202,16 +201,8 @@ def different(
     before: Sequence[Hashable], after: Sequence[Hashable]
 ) -> Iterator[tuple[int, int, int, int]]:
     """Yield (first, end, first after, end after) of all that differs."""
-    equal: list[tuple[int, int]] = []
-    try:
-        ends = len(before), len(after)
-        patiencediff.recurse_matches(before, after, 0, 0, *ends, equal, _DEEPEST)
-    except BaseException as error:
-        if type(error).__name__ != "PanicException":  # so it says that it is too deep
-            raise
-        equal.clear()
     first = new_first = 0
-    for at, new_at in (*equal, (len(before), len(after))):
+    for at, new_at in (*matches(before, after), (len(before), len(after))):
         if at > first or new_at > new_first:
             yield first, at, new_first, new_at
         first, new_first = at + 1, new_at + 1

@@ -125,7 +125,7 @@ def test_many_changes_on_both_sides_take_no_long_time() -> None:
 
 
 def test_changes_that_are_nested_deeply_are_found() -> None:
-    """Each word is unique only between its neighbours: the library gives up there."""
+    """Each word is unique only between its neighbours: the search gives up there."""
     old = new = ""
     for level in range(100):
         old = f"a{level}\n{old}u{level}\nu{level - 1}\nc{level}\n"
