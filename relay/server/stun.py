@@ -1,8 +1,8 @@
 """Tells devices the address at which the internet sees them (STUN, RFC 8489).
 
-Rule: a stranger gets no more bytes than it sent, so nobody can aim a flood at a third
-party by this. Devices make their requests long enough. The short ones of other programs
-are answered only to addresses from which a device is linked.
+Rule: an unknown sender gets no more bytes than it sent, which prevents amplification
+attacks. Devices pad their requests. The short requests of other programs are answered
+only at addresses from which a device is connected.
 """
 
 import asyncio
@@ -11,38 +11,35 @@ import struct
 from collections.abc import Callable, Container
 from typing import Any, Final, cast
 
+from aioice import stun
+
 from transport.dialing.endpoint import network_of
 from transport.rate_limit import TokenBuckets
 
 REQUESTS: Final = 100
 """Of one address at once; afterwards `REQUESTS_PER_SECOND`."""
 REQUESTS_PER_SECOND: Final = 10
-_HEAD: Final = struct.Struct("!HH16s")
-"""Type, size of the rest, and cookie with transaction id."""
-_COOKIE: Final = bytes.fromhex("2112a442")
-_BINDING_REQUEST: Final = 0x0001
-_BINDING_SUCCESS: Final = 0x0101
-_XOR_MAPPED_ADDRESS: Final = 0x0020
+_MAGIC_COOKIE: Final = stun.COOKIE.to_bytes(4)
 
 
 def stun_answer(request: bytes, host: str, port: int) -> bytes | None:
     """Return the answer to a binding request from an address, None to anything else."""
-    if len(request) < _HEAD.size:
+    if request[4:8] != _MAGIC_COOKIE:  # which aioice does not check
         return None
-    kind, size, mask = _HEAD.unpack_from(request)
-    is_whole = size == len(request) - _HEAD.size
-    if kind != _BINDING_REQUEST or not is_whole or not mask.startswith(_COOKIE):
+    try:
+        asked = stun.parse_message(request)
+    except (ValueError, struct.error):
+        return None
+    is_binding = asked.message_method is stun.Method.BINDING
+    if not is_binding or asked.message_class is not stun.Class.REQUEST:
         return None
     ip = ipaddress.ip_address(host.partition("%")[0])
     ip = getattr(ip, "ipv4_mapped", None) or ip
-    value = bytes([0, 1 if ip.version == 4 else 2])
-    value += _masked(port.to_bytes(2), mask) + _masked(ip.packed, mask)
-    attribute = struct.pack("!HH", _XOR_MAPPED_ADDRESS, len(value)) + value
-    return _HEAD.pack(_BINDING_SUCCESS, len(attribute), mask) + attribute
-
-
-def _masked(value: bytes, mask: bytes) -> bytes:
-    return bytes(one ^ other for one, other in zip(value, mask, strict=False))
+    answer = stun.Message(
+        stun.Method.BINDING, stun.Class.RESPONSE, asked.transaction_id
+    )
+    answer.attributes["XOR-MAPPED-ADDRESS"] = (str(ip), port)
+    return bytes(answer)
 
 
 class StunService(asyncio.DatagramProtocol):

@@ -1,5 +1,6 @@
 """STUN at a relay: right answers for any client, and nothing for a flood."""
 
+import struct
 from unittest.mock import Mock
 
 import pytest
@@ -50,6 +51,18 @@ def test_only_binding_requests_are_answered() -> None:
     others = [b"", asked[:19], asked[:-4], asked[:4] + bytes(4) + asked[8:], answer]
 
     assert [stun_answer(each, "192.0.2.1", 1) for each in others] == [None] * 5
+
+
+@pytest.mark.parametrize("kind", sorted(stun.ATTRIBUTES_BY_TYPE))
+def test_a_malformed_attribute_raises_nothing(kind):
+    """The request is answered or dropped."""
+    for size in range(25):
+        for byte in (0, 1, 2, 255):
+            rest = struct.pack("!HH", kind, size) + bytes([byte] * size)
+            asked = struct.pack("!HH", 1, len(rest)) + request()[4:] + rest
+            answer = stun_answer(asked, "192.0.2.1", 1)
+
+            assert answer is None or answer[4:20] == asked[4:20]
 
 
 def test_a_stranger_gets_no_more_than_it_sent() -> None:
