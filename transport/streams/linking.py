@@ -1,7 +1,7 @@
-"""Makes a link between two devices over a stream, where WebRTC finds no way.
+"""Connects two devices over a stream, where WebRTC fails.
 
-Specification: docs/protocol/signalling.md, "Links over a stream". The stream is a TCP
-connection, or one that a relay passes on. Rules of this file:
+Specification: docs/protocol/signalling.md, "Connections over a stream". The stream is
+a TCP connection, or a relayed one. Rules of this file:
 
 1. A stream begins with an offer that has passed all checks. So a stranger gets no
    handshake.

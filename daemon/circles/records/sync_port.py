@@ -1,6 +1,6 @@
 """Gives a session with one device access to the records of a circle.
 
-Specification: docs/protocol/circle-sync.md, "Payloads". Rules of this file:
+Specification: docs/protocol/circle-sync.md, "Names". Rules of this file:
 
 1. Statements prove themselves: only the link encrypts them. All else is sealed with the
    circle's key as well.

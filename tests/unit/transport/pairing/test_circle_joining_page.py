@@ -86,7 +86,7 @@ def test_the_example_is_that_of_the_vector() -> None:
 
 def test_the_page_lists_the_fields() -> None:
     """What is said has the fields of the page, in their order."""
-    grammar = section("The ticket") + section("Course")
+    grammar = section("The ticket") + section("Procedure")
     for kind in (
         Ticket,
         CircleJoinRequest,

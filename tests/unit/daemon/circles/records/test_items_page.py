@@ -45,7 +45,7 @@ def test_the_golden_records_stand(case: dict[str, Any]) -> None:
 
 def test_the_page_tells_every_reason() -> None:
     """Each reason stands in the page, and no other does."""
-    section = PAGE.split("\n## What is taken\n")[1]
+    section = PAGE.split("\n## Validation\n")[1]
     told = set(re.findall(r"`([a-z0-9_]+)`", section))
     assert told - {"fractality_circle_refused_total"} == set(RecordFault)
 
