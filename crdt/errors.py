@@ -22,7 +22,8 @@ FractalityError
     └── DiskFullError        no room for the write; nothing was written
 
 The text of an error is for the person who meets it: what happened, what is safe,
-what to do. It never carries a secret or the content of a node.
+what to do. It never carries a secret or the content of a node. If the API can answer
+with it, it is a `Message`, which has a code.
 """
 
 from fractality_client.errors import FractalityError as FractalityError
@@ -30,6 +31,7 @@ from fractality_client.errors import InvalidError as InvalidError
 from fractality_client.errors import KeyUnavailableError as KeyUnavailableError
 from fractality_client.errors import RefusedError as RefusedError
 from fractality_client.errors import StoreError as StoreError
+from fractality_client.messages import Message
 
 
 class NotFoundError(RefusedError):
@@ -95,3 +97,8 @@ class OlderStoreError(StoreError):
 
 class DiskFullError(StoreError):
     """There is no room for the write; nothing of it was written."""
+
+
+def decoder_message(reason: object) -> Message:
+    """Return what a decoder says of its input as a message; the text is its own."""
+    return Message("value.malformed", "{reason}", reason=reason)

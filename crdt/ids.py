@@ -12,6 +12,7 @@ from functools import lru_cache
 from typing import Final, NewType
 
 from crdt.errors import InvalidError
+from fractality_client.messages import Message
 
 NodeKey = NewType("NodeKey", str)
 """Name of a node within its space. The creator of the node chooses it."""
@@ -73,11 +74,21 @@ def check_key(text: str, field: str = "key") -> NodeKey:
     control characters.
     """
     if not text:
-        raise InvalidError(field, "must not be empty")
+        raise InvalidError(field, Message("value.empty", "must not be empty"))
     if has_control_characters(text):
-        raise InvalidError(field, "must not contain control characters")
+        raise InvalidError(
+            field,
+            Message("value.control_characters", "must not contain control characters"),
+        )
     if len(text.encode()) > MAX_KEY_BYTES:
-        raise InvalidError(field, f"must be at most {MAX_KEY_BYTES} bytes of UTF-8")
+        raise InvalidError(
+            field,
+            Message(
+                "value.too_many_bytes",
+                "must be at most {limit} bytes of UTF-8",
+                limit=MAX_KEY_BYTES,
+            ),
+        )
     return NodeKey(text)
 
 
@@ -140,7 +151,9 @@ def is_edge_id(text: str) -> bool:
 def parse_edge_id(text: str) -> EdgeId:
     """Return `text` as an edge id, or raise `InvalidError`."""
     if not is_edge_id(text):
-        raise InvalidError("id", "must be the 24 characters of an edge id")
+        raise InvalidError(
+            "id", Message("edge.invalid_id", "must be the 24 characters of an edge id")
+        )
     return EdgeId(text)
 
 
@@ -157,5 +170,7 @@ def parse_id(text: str) -> bytes:
     except (binascii.Error, ValueError):
         decoded = b""
     if len(decoded) != 16 or text != text.lower():
-        raise InvalidError("id", "must be the 26 characters of an id")
+        raise InvalidError(
+            "id", Message("value.invalid_id", "must be the 26 characters of an id")
+        )
     return decoded

@@ -6,7 +6,8 @@ from typing import Final
 
 import msgspec
 
-from crdt.errors import FractalityError, InvalidError, RefusedError
+from crdt.errors import FractalityError, InvalidError, RefusedError, decoder_message
+from fractality_client.messages import Message
 
 _PLACE: Final = re.compile(r" - at `(?:key in )?\$\.?([^`]*)`$")
 _NAMED: Final = re.compile(r"field `([^`]+)`")
@@ -19,7 +20,10 @@ class NotJsonError(RefusedError):
 def decoding_fault(error: Exception) -> RefusedError:
     """Turn an error that msgspec raised while decoding into one for the client."""
     if not isinstance(error, msgspec.ValidationError):
-        message = "The content is not JSON in UTF-8, or it is nested too deeply."
+        message = Message(
+            "request.not_json",
+            "The content is not JSON in UTF-8, or it is nested too deeply.",
+        )
         return NotJsonError(message)
     text = str(error)
     place = _PLACE.search(text)
@@ -27,7 +31,9 @@ def decoding_fault(error: Exception) -> RefusedError:
     field = place.group(1) if place else ""
     if not field and named:
         field = named.group(1)
-    return InvalidError(field or "document", text[: place.start()] if place else text)
+    return InvalidError(
+        field or "document", decoder_message(text[: place.start()] if place else text)
+    )
 
 
 def places(error: BaseException) -> str:

@@ -25,6 +25,7 @@ import os
 import socket
 import threading
 from collections.abc import Iterable, Iterator, Mapping
+from functools import cached_property
 from pathlib import Path
 from types import TracebackType
 from typing import Any, Final, Self, TypeAlias
@@ -137,6 +138,17 @@ class ProblemError(FractalityError):
         super().__init__(str(document.get("detail") or document.get("title")))
         self.document = document
         self.status = int(document.get("status", 500))
+
+    @cached_property
+    def code(self) -> str | None:
+        """The problem's code, such as `node.not_found`; None from before 0.6.0."""
+        code = self.document.get("code")
+        return None if code is None else str(code)
+
+    @cached_property
+    def values(self) -> Document:
+        """What was put into the text, by name."""
+        return dict(self.document.get("values", {}))
 
 
 class AnswerError(FractalityError):

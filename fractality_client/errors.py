@@ -1,8 +1,30 @@
 """The errors that the client shares with the rest of the project (`crdt.errors`)."""
 
+from collections.abc import Mapping
+from functools import cached_property
+from typing import Any
+
+from fractality_client.messages import Message
+
 
 class FractalityError(Exception):
     """The base of all errors that this project raises on purpose."""
+
+    # Unlike `property`, this lets a program's subclass assign these names.
+    @cached_property
+    def code(self) -> str | None:
+        """A stable name for what happened, such as `node.not_found`, if it has one."""
+        text = self._text()
+        return text.code if isinstance(text, Message) else None
+
+    @cached_property
+    def values(self) -> Mapping[str, Any]:
+        """What was put into the text, by name."""
+        text = self._text()
+        return text.values if isinstance(text, Message) else {}
+
+    def _text(self) -> object:
+        return self.args[0] if self.args else None
 
 
 class RefusedError(FractalityError):
@@ -13,10 +35,15 @@ class InvalidError(RefusedError):
     """A value breaks the rules of its field."""
 
     def __init__(self, field: str, detail: str) -> None:
-        super().__init__(f"{field}: {detail}")
+        super().__init__(
+            Message("value.invalid", "{field}: {detail}", field=field, detail=detail)
+        )
         self.field = field
         """Name of the invalid field, as in the API."""
         self.detail = detail
+
+    def _text(self) -> object:
+        return self.detail
 
 
 class StoreError(FractalityError):

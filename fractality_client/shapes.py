@@ -4,6 +4,48 @@ from typing import Any, Literal
 
 import msgspec
 
+from fractality_client.messages import Message
+
+
+class CodedMessage(msgspec.Struct, frozen=True):
+    """A text for people, with the code and the values from which it was made."""
+
+    code: str
+    values: dict[str, "str | int | CodedMessage"]
+    text: str
+
+    @classmethod
+    def of(cls, message: Message) -> "CodedMessage":
+        """Return a message as the API sends it."""
+        values = {
+            name: cls.of(value) if isinstance(value, Message) else value
+            for name, value in message.values.items()
+        }
+        return cls(message.code, values, str(message))
+
+
+class WithMessages(msgspec.Struct, frozen=True, kw_only=True):
+    """Base of answers with texts for people: it adds the code of each `Message`."""
+
+    messages: dict[str, CodedMessage] | msgspec.UnsetType = msgspec.UNSET
+    """By the name of the field; `FIELD/KEY` for a text in a map."""
+
+    def __post_init__(self) -> None:
+        texts = {}
+        for field in self.__struct_fields__:
+            value = getattr(self, field)
+            if isinstance(value, dict):
+                texts.update({f"{field}/{key}": each for key, each in value.items()})
+            else:
+                texts[field] = value
+        found = {
+            name: CodedMessage.of(each)
+            for name, each in texts.items()
+            if isinstance(each, Message)
+        }
+        if found:
+            msgspec.structs.force_setattr(self, "messages", found)
+
 
 class AttachedFile(msgspec.Struct, frozen=True):
     """A file that is attached to a thought."""

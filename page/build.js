@@ -54,6 +54,31 @@ const workers = {
 };
 
 /**
+ * Makes `import LANGUAGES from "languages:"` the list of the tables in `src/texts`, such as `de.ts`.
+ * esbuild splits by files, so each export of a table gets a copy of the file, of which it keeps only that.
+ * @type {esbuild.Plugin}
+ */
+const languages = {
+  name: "languages",
+  setup(build) {
+    const resolveDir = join(HERE, "src", "texts");
+    build.onResolve({ filter: /^languages:/ }, ({ path }) => ({ path: path.slice("languages:".length) || "all", namespace: "languages" }));
+    build.onLoad({ filter: /^all$/, namespace: "languages" }, async () => {
+      const names = (await readdir(resolveDir)).flatMap((file) => /^([a-z]{2})\.ts$/.exec(file)?.[1] ?? []);
+      const entries = names.map((name) => {
+        const parts = name === "en" ? ["texts", "later"] : ["texts", "later", "messages"];
+        return `${name}: { ${parts.map((part) => `${part}: () => import("languages:${name}-${part}")`)} }`;
+      });
+      return { contents: `export default { ${entries} };`, watchDirs: [resolveDir] };
+    });
+    build.onLoad({ filter: /-/, namespace: "languages" }, ({ path }) => {
+      const [name, part] = path.split("-");
+      return { contents: `export { ${part === "texts" ? name : part} as default } from "./${name}.ts?${part}";`, resolveDir };
+    });
+  },
+};
+
+/**
  * Lets each later part import the entry, so that all code of the start is in one file, not in thirty.
  * A phone has all files: for it, only their number counts.
  * @param {string} entry
@@ -62,9 +87,8 @@ const workers = {
 const oneStart = (entry) => ({
   name: "one start",
   setup(build) {
-    // The entry itself waits for its texts.
     build.onResolve({ filter: /^\..*\.tsx?$/ }, ({ kind, path, resolveDir }) =>
-      kind === "dynamic-import" && !resolveDir.endsWith("texts") ? { path: relative(HERE, resolve(resolveDir, path)), namespace: "later" } : null,
+      kind === "dynamic-import" ? { path: relative(HERE, resolve(resolveDir, path)), namespace: "later" } : null,
     );
     build.onLoad({ filter: /./, namespace: "later" }, ({ path }) => ({
       contents: `import "./${entry}"; export * from ${JSON.stringify(`./${path}`)};`,
@@ -92,8 +116,8 @@ const document = (folder, entry) => ({
       );
       const fonts = outputs.filter(([name]) => /-latin-wght-normal.*woff2$/.test(name));
       // A phone has all files, so both languages cost it less than to wait for one.
-      const languages = outputs.filter(([, { entryPoint = "" }]) => folder === APP && /texts\/\w\w\.ts$/.test(entryPoint));
-      const chunks = [...neededBy(script, metafile), ...languages.map(([name]) => name)];
+      const tables = outputs.filter(([, { entryPoint = "" }]) => folder === APP && /^languages:.*-(?:texts|later)$/.test(entryPoint));
+      const chunks = [...neededBy(script, metafile), ...tables.map(([name]) => name)];
       const template = await readFile(join(HERE, "src", "index.html"), "utf8");
       const html = template
         .replace("SCRIPT", `/files/${basename(script)}`)
@@ -185,6 +209,7 @@ async function buildTests() {
     outExtension: { ".js": ".mjs" },
     entryNames: "[dir]/[name]",
     loader: { ".css": "empty", ".woff2": "empty" },
+    plugins: [languages],
   });
 }
 
@@ -207,7 +232,7 @@ async function buildPage(folder, entry) {
     minify: !isWatching,
     sourcemap: isWatching ? "inline" : false,
     metafile: true,
-    plugins: [workers, document(folder, entry), ...(folder === APP ? [oneStart(entry)] : [])],
+    plugins: [workers, languages, document(folder, entry), ...(folder === APP ? [oneStart(entry)] : [])],
   });
   if (isWatching) {
     await context.watch();

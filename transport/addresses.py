@@ -16,6 +16,7 @@ from typing import Final, Self, TypeAlias
 import msgspec
 
 from crdt.errors import InvalidError
+from fractality_client.messages import Message
 
 MAX_HOST_CHARACTERS: Final = 253
 """The longest name in the DNS."""
@@ -53,7 +54,14 @@ class Address(msgspec.Struct, frozen=True, order=True):
     def checked(cls, host: str, port: int, field: str = "address") -> Self:
         """Return the address in its canonical form, or raise `InvalidError`."""
         if not 1 <= port <= MAX_PORT:
-            raise InvalidError(field, f"the port must be 1 to {MAX_PORT}")
+            raise InvalidError(
+                field,
+                Message(
+                    "address.invalid_port",
+                    "the port must be 1 to {limit}",
+                    limit=MAX_PORT,
+                ),
+            )
         return cls(_checked_host(host, field), port)
 
     @property
@@ -95,16 +103,38 @@ def parse_address(text: str, field: str = "address") -> Address:
     Raises `InvalidError` with a sentence for the person who typed it.
     """
     if len(text) > _MAX_TEXT_CHARACTERS:
-        raise InvalidError(field, f"must be at most {_MAX_TEXT_CHARACTERS} characters")
+        raise InvalidError(
+            field,
+            Message(
+                "value.too_long",
+                "must be at most {limit} characters",
+                limit=_MAX_TEXT_CHARACTERS,
+            ),
+        )
     host, colon, port = text.rpartition(":")
     if not colon or not _PORT.fullmatch(port):
-        raise InvalidError(field, "must be HOST:PORT, as in 192.168.1.7:7411")
+        raise InvalidError(
+            field,
+            Message("address.invalid", "must be HOST:PORT, as in 192.168.1.7:7411"),
+        )
     if host.startswith("[") and host.endswith("]"):
         host = host[1:-1]
         if ":" not in host:
-            raise InvalidError(field, "only an IPv6 address is written in brackets")
+            raise InvalidError(
+                field,
+                Message(
+                    "address.needless_brackets",
+                    "only an IPv6 address is written in brackets",
+                ),
+            )
     elif ":" in host:
-        raise InvalidError(field, "an IPv6 address is written in brackets: [::1]:7411")
+        raise InvalidError(
+            field,
+            Message(
+                "address.brackets_missing",
+                "an IPv6 address is written in brackets: [::1]:7411",
+            ),
+        )
     return Address.checked(host, int(port), field)
 
 
@@ -137,7 +167,13 @@ def _checked_host(host: str, field: str) -> str:
         len(label) <= MAX_LABEL_CHARACTERS and _LABEL.fullmatch(label)
         for label in labels
     ):
-        raise InvalidError(field, "must name a host by letters, digits, dots, hyphens")
+        raise InvalidError(
+            field,
+            Message(
+                "address.invalid_host",
+                "must name a host by letters, digits, dots, hyphens",
+            ),
+        )
     return name
 
 
@@ -145,14 +181,25 @@ def _checked_ip(host: str, field: str) -> str:
     try:
         ip = ipaddress.ip_address(host)
     except ValueError:
-        raise InvalidError(field, "must be a complete IP address or a name") from None
+        raise InvalidError(
+            field,
+            Message("address.incomplete", "must be a complete IP address or a name"),
+        ) from None
     if isinstance(ip, ipaddress.IPv6Address):
         if ip.ipv4_mapped is not None:
             ip = ip.ipv4_mapped
         elif ip.scope_id is not None:
-            raise InvalidError(field, "must not name an interface (the part behind %)")
+            raise InvalidError(
+                field,
+                Message(
+                    "address.has_interface",
+                    "must not name an interface (the part behind %)",
+                ),
+            )
     if ip.is_unspecified or ip.is_multicast or ip == _BROADCAST:
-        raise InvalidError(field, "must be the address of one host")
+        raise InvalidError(
+            field, Message("address.not_one_host", "must be the address of one host")
+        )
     return str(ip)
 
 

@@ -38,6 +38,7 @@ from consensus.embedding.worker_messages import (
 )
 from consensus.errors import NoModelError, WorkerLostError
 from crdt.errors import MalformedError
+from fractality_client.messages import Message
 
 logger = logging.getLogger(__name__)
 
@@ -190,7 +191,10 @@ class Embedder:
             vectors = _vectors(request, response, self._dimension)
         except _WORKER_FAILURES as error:
             await self._handle_failure()
-            message = "The embedding process ended while it worked on these texts."
+            message = Message(
+                "model.process_ended",
+                "The embedding process ended while it worked on these texts.",
+            )
             raise WorkerLostError(message) from error
         self.life.served(self._monotonic_ms())
         return vectors
@@ -275,7 +279,9 @@ def _vectors(
     """
     match response:
         case EmbeddingFailed(number=request.number):
-            message = "The model could not embed these texts."
+            message = Message(
+                "model.embedding_failed", "The model could not embed these texts."
+            )
             raise WorkerLostError(message)
         case TextsEmbedded(number=request.number, vectors=content) if len(
             content
@@ -284,5 +290,5 @@ def _vectors(
                 content[at : at + dimension] for at in range(0, len(content), dimension)
             ]
         case _:
-            message = "a response of the embedding process does not fit the request"
-            raise MalformedError(message)
+            text = "a response of the embedding process does not fit the request"
+            raise MalformedError(text)

@@ -20,6 +20,7 @@ from consensus.embedding.model_folder import is_whole, published_folder
 from consensus.embedding.published_models import PublishedFile, PublishedModel
 from crdt.errors import FractalityError
 from fractality_client import platform
+from fractality_client.messages import Message, message_of
 
 HUB: Final = "https://huggingface.co"
 HUB_VARIABLE: Final = "HF_ENDPOINT"
@@ -51,17 +52,28 @@ def download_model(
         if _is_complete(found, model):
             return found
         if not hub.startswith(("https://", "http://")):
-            raise DownloadError(f"{HUB_VARIABLE} must begin with https:// or http://.")
+            raise DownloadError(
+                Message(
+                    "model.hub_invalid",
+                    "{variable} must begin with https:// or http://.",
+                    variable=HUB_VARIABLE,
+                )
+            )
         folder.parent.mkdir(parents=True, exist_ok=True)
         with folder.with_name(f"{model.name}.lock").open("wb") as lock:
             platform.lock(lock.fileno(), wait=True)  # a command and the daemon may ask
             if not _is_complete(folder, model):
                 _complete(folder, model, hub, progress)
     except (OSError, HTTPException, ValueError) as error:
-        message = (
-            f"The model '{model.name}' could not be downloaded from {hub}: {error}."
-            f" Search by meaning needs it; all else works. {_advice(error, folder)}:"
-            f" fractality model --download {model.name}"
+        message = Message(
+            "model.download_failed",
+            "The model '{name}' could not be downloaded from {hub}: {reason}. Search"
+            " by meaning needs it; all else works. {advice}: fractality model"
+            " --download {name}",
+            name=model.name,
+            hub=hub,
+            reason=message_of(error),
+            advice=_advice(error, folder),
         )
         raise DownloadError(message) from error
     return folder
@@ -70,10 +82,16 @@ def download_model(
 def _advice(error: Exception, folder: Path) -> str:
     if isinstance(error, HTTPError):
         error.close()
-        return "The hub refuses it now, so try again later"
+        return Message(
+            "model.download_refused", "The hub refuses it now, so try again later"
+        )
     if isinstance(error, OSError) and error.errno in _NOT_WRITABLE:
-        return f"Try again when {folder.parent} can be written, and has room"
-    return "Try again when this machine is online"
+        return Message(
+            "model.download_unwritable",
+            "Try again when {folder} is writable and has free space",
+            folder=folder.parent,
+        )
+    return Message("model.download_offline", "Try again when this machine is online")
 
 
 def _is_complete(folder: Path, model: PublishedModel) -> bool:
@@ -124,16 +142,22 @@ def _download(
                     written.write(chunk)
                     progress(len(chunk))
     if path.stat().st_size < file.size:
-        message = "the connection ended too early"
+        message = Message("model.download_truncated", "the connection ended too early")
         raise OSError(message)
     if not is_whole(path, file):
         path.unlink()
-        message = f"{path.name} is not the file that was published"
+        message = Message(
+            "model.download_mismatch",
+            "{name} is not the file that was published",
+            name=path.name,
+        )
         raise OSError(message)
 
 
 def _refuse_page(response: HTTPResponse) -> None:
     """Keep the login page of a network from replacing what has come so far."""
     if response.headers.get_content_type() == "text/html":
-        message = "a web page came instead of the file"
+        message = Message(
+            "model.download_web_page", "a web page came instead of the file"
+        )
         raise OSError(message)

@@ -14,6 +14,7 @@ import msgspec
 
 from consensus.embedding.worker_messages import ModelUnusable
 from consensus.model_tag import MAX_DIMENSION
+from fractality_client.messages import Message
 
 FIRST_PAUSE_MS: Final = 1_000
 LONGEST_PAUSE_MS: Final = 10 * 60 * 1_000
@@ -88,33 +89,46 @@ class WorkerLife(msgspec.Struct):
         return max(0, self._used_ms + self.idle_ms - now_ms)
 
 
-_LOST: Final = (
+_LOST: Final = Message(
+    "model.process_crashed",
     "The embedding process ended unexpectedly; it is started again. If this happens"
-    " again and again, check whether this machine has enough free memory."
+    " again and again, check whether this machine has enough free memory.",
 )
 _FAULTS: Final = {
-    "libraries": (
+    "libraries": Message(
+        "model.needs_library",
         "Only the library sentence-transformers can load this model, and it is not"
-        " installed. Install Fractality with its extra 'meaning': docs/installation.md."
+        " installed. Install Fractality with its extra 'meaning':"
+        " docs/installation.md.",
     ),
-    "files": "The folder of the model lacks model.safetensors or tokenizer.json.",
-    "damaged": (
+    "files": Message(
+        "model.files_missing",
+        "The folder of the model lacks model.safetensors or tokenizer.json.",
+    ),
+    "damaged": Message(
+        "model.files_damaged",
         "The files of the model are damaged. To replace them, run 'fractality model"
-        " --download' and its name."
+        " --download' and its name.",
     ),
-    "pooling": "The model does not average its words (mean pooling); name another one.",
-    "model": (
+    "pooling": Message(
+        "model.no_mean_pooling",
+        "The model does not use mean pooling; choose another one.",
+    ),
+    "model": Message(
+        "model.unloadable",
         "The model cannot be loaded: its folder is damaged or has an unknown format."
-        " Replace it by a complete copy, or remove the setting 'model'."
+        " Replace it by a complete copy, or remove the setting 'model'.",
     ),
 }
 
 
 def _explain(unusable: ModelUnusable) -> str:
     if unusable.fault == "dimension":
-        return (
-            f"The model makes vectors of {unusable.detail:,} numbers, but this program"
-            f" takes at most {MAX_DIMENSION:,}. Name another model, or remove the"
-            " setting 'model'."
+        return Message(
+            "model.too_many_dimensions",
+            "The model makes vectors of {dimensions:,} numbers, but this program takes"
+            " at most {limit:,}. Name another model, or remove the setting 'model'.",
+            dimensions=unusable.detail,
+            limit=MAX_DIMENSION,
         )
     return _FAULTS[unusable.fault]

@@ -20,6 +20,7 @@ from consensus.records.published_text import check_text
 from crdt.decoding import is_of_later_version
 from crdt.errors import ConflictError
 from crdt.keys.crypto import Domain, SigningKey, verify_signature
+from fractality_client.messages import Message
 
 VERSION: Final = 1
 CIRCLE_BYTES: Final = 32
@@ -172,9 +173,10 @@ def next_sequence(largest: int) -> int:
     Raises `ConflictError` if the numbers are used up.
     """
     if largest >= MAX_SEQUENCE:
-        detail = (
-            "One of your records has the highest possible number, so you cannot publish"
-            " anything more to this circle. What you published before stays."
+        detail = Message(
+            "circle.sequence_exhausted",
+            "One of your records has the highest possible number, so you cannot"
+            " publish anything more to this circle. What you published before stays.",
         )
         raise ConflictError(detail)
     return largest + 1

@@ -20,6 +20,7 @@ from crdt.errors import InvalidError, MalformedError
 from crdt.ids import AuthorKey, CircleId, DeviceId, has_control_characters
 from crdt.keys.crypto import SIGNATURE_BYTES, Domain, device_id, verify_signature
 from crdt.keys.identity import Identity
+from fractality_client.messages import Message
 
 VERSION: Final = 1
 MAX_ADDRESS_BYTES: Final = 255
@@ -92,9 +93,16 @@ def make_card(
         addresses=tuple(addresses),
     )
     if len(record.addresses) > MAX_ADDRESSES:
-        raise InvalidError("addresses", f"must be at most {MAX_ADDRESSES}")
+        raise InvalidError(
+            "addresses",
+            Message("value.too_many", "must be at most {limit}", limit=MAX_ADDRESSES),
+        )
     if not all(map(_is_address, record.addresses)):
-        detail = f"must be visible text of at most {MAX_ADDRESS_BYTES} bytes"
+        detail = Message(
+            "value.not_short_visible_text",
+            "must be visible text of at most {limit} bytes",
+            limit=MAX_ADDRESS_BYTES,
+        )
         raise InvalidError("addresses", detail)
     encoded = msgspec.msgpack.encode(record)
     return decode_card(

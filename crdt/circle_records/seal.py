@@ -11,6 +11,7 @@ from crdt.ids import CircleId
 from crdt.keys.crypto import derive, open_once, seal_once
 from crdt.keys.space_keys import EPOCH_KEY_ID_BYTES, EpochKey
 from crdt.roster.circle_keys import CircleKeys
+from fractality_client.messages import Message
 
 VERSION: Final = 1
 SALT_BYTES: Final = 32
@@ -40,13 +41,21 @@ def seal_items(
     """
     epoch = keys.present_epoch
     if epoch is None:
-        message = "This device has not received the circle's key yet. Nothing was sent."
+        message = Message(
+            "circle.key_not_received",
+            "This device has not received the circle's key yet. Nothing was sent.",
+        )
         raise ConflictError(message)
     if len(randomness) != SALT_BYTES:
         msg = f"a batch takes {SALT_BYTES} random bytes"
         raise ValueError(msg)
     if len(plain) + OVERHEAD_BYTES > MAX_SEALED_BYTES:
-        raise ConflictError("A batch of items is too large. Nothing was sent.")
+        raise ConflictError(
+            Message(
+                "circle.batch_too_large",
+                "A batch of items is too large. Nothing was sent.",
+            )
+        )
     box = seal_once(_box_key(epoch, circle, randomness), plain)
     return bytes([VERSION]) + epoch.id + randomness + box
 

@@ -36,6 +36,7 @@ from crdt.ids import FIRST_FORMER_CLIENT, SHARD_COUNT, DeviceId, SpaceId
 from crdt.keys.crypto import Domain, SigningKey, derive
 from crdt.keys.space_keys import EpochKey
 from crdt.vectors import MAX_SEQUENCE
+from fractality_client.messages import Message
 
 VERSION: Final = 1
 MAX_PART_BYTES: Final = MAX_ENVELOPE_BYTES
@@ -192,7 +193,9 @@ def seal_part(
         device_key,
     )
     if len(plain) > MAX_PAYLOAD_BYTES or len(encoded) > MAX_PART_BYTES:
-        raise InvalidError("checkpoint", "a part holds more than it may")
+        raise InvalidError(
+            "checkpoint", Message("checkpoint.part_too_large", "a part is too large")
+        )
     return encoded
 
 

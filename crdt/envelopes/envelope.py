@@ -29,6 +29,7 @@ from crdt.ids import DeviceId, SpaceId
 from crdt.keys.crypto import Domain, SigningKey, derive
 from crdt.keys.space_keys import EpochKey
 from crdt.vectors import MAX_SEQUENCE, NO_HASH
+from fractality_client.messages import Message
 
 VERSION: Final = 1
 MAX_ENVELOPE_BYTES: Final = 6 * 1024 * 1024
@@ -93,7 +94,11 @@ def seal(
         device_key,
     )
     if len(encoded) > MAX_ENVELOPE_BYTES:
-        detail = f"must fit an envelope of {MAX_ENVELOPE_BYTES // 2**20} MiB"
+        detail = Message(
+            "change.too_large",
+            "must fit an envelope of {limit} MiB",
+            limit=MAX_ENVELOPE_BYTES // 2**20,
+        )
         raise InvalidError("changes", detail)
     return encoded
 

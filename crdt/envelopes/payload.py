@@ -20,6 +20,7 @@ from crdt.errors import InvalidError, MalformedError
 from crdt.graph.energy import HALF_LIFE, MAX_HALF_LIFE, MAX_LANDMARK
 from crdt.ids import SHARD_COUNT, DeviceId, NodeKey, ShardNumber, check_key
 from crdt.vectors import MAX_SEQUENCE
+from fractality_client.messages import Message
 
 MAX_PAYLOAD_BYTES: Final = 8 * 1024 * 1024
 MAX_KNOWN_HEADS: Final = 1024
@@ -164,7 +165,9 @@ def encode_payload(payload: Payload) -> bytes:
     try:
         _read(plain)
     except MalformedError:
-        raise InvalidError("changes", "break the rules of an envelope") from None
+        raise InvalidError(
+            "changes", Message("change.invalid", "must be valid changes")
+        ) from None
     return pack(plain)
 
 
@@ -196,7 +199,10 @@ def check_changes(changes: Sequence[Change | ImportedEnergy]) -> None:
     for change in changes:
         _check_keys(change)
     if len(changes) > 1 and sum(map(applying_us, changes)) > MAX_APPLYING_US:
-        raise InvalidError("changes", "take too long to apply")
+        raise InvalidError(
+            "changes",
+            Message("change.too_expensive", "must not take this long to apply"),
+        )
 
 
 def padded_size(size: int) -> int:

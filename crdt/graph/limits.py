@@ -33,6 +33,7 @@ from crdt.ids import (
     has_control_characters,
     parse_id,
 )
+from fractality_client.messages import Message
 
 MAX_WEIGHT: Final = 1000
 _encode = msgspec.json.Encoder().encode
@@ -46,9 +47,19 @@ def check_asked(command: Command) -> None:
     match command:
         case PutNode(label=label) | AddNode(label=label) | PatchNode(label=str(label)):
             if label and label.isspace():
-                raise InvalidError("label", "must have a letter or a sign, not blanks")
+                raise InvalidError(
+                    "label",
+                    Message("value.blank", "must not consist only of whitespace"),
+                )
         case PutEdge(weight=weight) if not 0 <= weight <= MAX_WEIGHT:
-            raise InvalidError("weight", f"must be a number from 0 to {MAX_WEIGHT}")
+            raise InvalidError(
+                "weight",
+                Message(
+                    "value.out_of_range",
+                    "must be a number from 0 to {limit}",
+                    limit=MAX_WEIGHT,
+                ),
+            )
         case _:
             pass
 
@@ -64,7 +75,7 @@ def check_node(node: PutNode | AddNode | ImportNode) -> None:
 def check_label(label: str) -> None:
     """Check a label: text of 1 byte to 4 KiB."""
     if not label:
-        raise InvalidError("label", "must not be empty")
+        raise InvalidError("label", Message("value.empty", "must not be empty"))
     _check_text("label", label, MAX_LABEL_BYTES)
 
 
@@ -72,9 +83,12 @@ def check_label(label: str) -> None:
 def check_name(field: str, name: str) -> None:
     """Check the name of a type or network: one line of at most 64 bytes."""
     if not name:
-        raise InvalidError(field, "must not be empty")
+        raise InvalidError(field, Message("value.empty", "must not be empty"))
     if has_control_characters(name):
-        raise InvalidError(field, "must not contain control characters")
+        raise InvalidError(
+            field,
+            Message("value.control_characters", "must not contain control characters"),
+        )
     _check_text(field, name, MAX_TYPE_BYTES)
 
 
@@ -95,33 +109,66 @@ def check_metadata(metadata: dict[str, Any]) -> None:
     for name in metadata:
         if not name or has_control_characters(name):
             raise InvalidError(
-                "metadata", "names must not be empty or contain control characters"
+                "metadata",
+                Message(
+                    "metadata.invalid_name",
+                    "names must not be empty or contain control characters",
+                ),
             )
         if is_program_name(name):
-            detail = f"names that begin with '{PROGRAM}' belong to the program"
+            detail = Message(
+                "metadata.reserved_name",
+                "names that begin with '{prefix}' are reserved",
+                prefix=PROGRAM,
+            )
             raise InvalidError("metadata", detail)
         _check_text("metadata", name, MAX_KEY_BYTES)
     try:
         encoded = _encode(metadata).decode()
     except (UnicodeEncodeError, RecursionError, ValueError):
-        raise InvalidError("metadata", "must be valid JSON") from None
+        raise InvalidError(
+            "metadata", Message("value.not_json", "must be valid JSON")
+        ) from None
     if not is_shallow(encoded):
-        raise InvalidError("metadata", f"must nest at most {MAX_NESTING - 1} deep")
+        raise InvalidError(
+            "metadata",
+            Message(
+                "value.nested_too_deeply",
+                "must nest at most {limit} deep",
+                limit=MAX_NESTING - 1,
+            ),
+        )
     if len(encoded.encode()) > MAX_METADATA_BYTES:
-        raise InvalidError("metadata", f"must be at most {MAX_METADATA_BYTES} bytes")
+        raise InvalidError(
+            "metadata",
+            Message(
+                "value.too_large",
+                "must be at most {limit} bytes",
+                limit=MAX_METADATA_BYTES,
+            ),
+        )
 
 
 def checked_weight(weight: float) -> float:
     """Return a finite weight in the form in which the read model returns it."""
     if not math.isfinite(weight):
-        raise InvalidError("weight", "must be a finite number")
+        raise InvalidError(
+            "weight", Message("value.not_finite", "must be a finite number")
+        )
     return float(weight) + 0.0  # SQLite has no -0.0
 
 
 def check_energy(energy: float) -> None:
     """Check the energy of a pulse: 0 to `MAX_PULSE` ATP."""
     if not 0 <= energy <= MAX_PULSE:
-        raise InvalidError("energy", f"must be a number from 0 to {MAX_PULSE:.0f}")
+        raise InvalidError(
+            "energy",
+            Message(
+                "value.out_of_range",
+                "must be a number from 0 to {limit}",
+                limit=f"{MAX_PULSE:.0f}",
+            ),
+        )
 
 
 def check_body(text: str) -> None:
@@ -132,13 +179,18 @@ def check_body(text: str) -> None:
 def check_time(field: str, time_ms: int) -> None:
     """Check a time: from 1970 to the end of the year 9999."""
     if not 0 <= time_ms <= MAX_TIME_MS:
-        raise InvalidError(field, "must be a time from 1970 to 9999")
+        raise InvalidError(
+            field,
+            Message("value.time_out_of_range", "must be a time from 1970 to 9999"),
+        )
 
 
 def check_version(version: int) -> None:
     """Check a version: a positive integer that JavaScript represents exactly."""
     if not 1 <= version < MAX_VERSION:
-        raise InvalidError("version", "must be a positive integer")
+        raise InvalidError(
+            "version", Message("value.not_positive", "must be a positive integer")
+        )
 
 
 def format_accumulator(device: DeviceId, half_life: int) -> str:
@@ -152,7 +204,10 @@ def checked_accumulators(
 ) -> dict[tuple[DeviceId, int], float]:
     """Return the accumulators of an export by device id and half-life."""
     if not all(abs(landmark) <= MAX_LANDMARK for landmark in accumulators.values()):
-        raise InvalidError("accumulators", "must be landmarks within their limits")
+        raise InvalidError(
+            "accumulators",
+            Message("value.invalid_landmarks", "must be landmarks within their limits"),
+        )
     return {_accumulator(name): value for name, value in accumulators.items()}
 
 
@@ -161,9 +216,21 @@ def _accumulator(name: str) -> tuple[DeviceId, int]:
     if not at:
         return DeviceId(parse_id(device)), HALF_LIFE
     if not (hours.isascii() and hours.isdigit() and len(hours) <= 5):
-        raise InvalidError("accumulators", "must name half-lives in whole hours")
+        raise InvalidError(
+            "accumulators",
+            Message(
+                "energy.half_life_not_whole", "must name half-lives in whole hours"
+            ),
+        )
     if not 1 <= int(hours) <= MAX_HALF_LIFE:
-        raise InvalidError("accumulators", f"must have half-lives to {MAX_HALF_LIFE} h")
+        raise InvalidError(
+            "accumulators",
+            Message(
+                "energy.half_life_too_long",
+                "must have half-lives of at most {limit} h",
+                limit=MAX_HALF_LIFE,
+            ),
+        )
     return DeviceId(parse_id(device)), int(hours)
 
 
@@ -171,6 +238,15 @@ def _check_text(field: str, text: str, limit: int) -> None:
     try:
         size = len(text.encode())
     except UnicodeEncodeError:
-        raise InvalidError(field, "must be valid Unicode") from None
+        raise InvalidError(
+            field, Message("value.invalid_unicode", "must be valid Unicode")
+        ) from None
     if size > limit:
-        raise InvalidError(field, f"must be at most {limit} bytes of UTF-8")
+        raise InvalidError(
+            field,
+            Message(
+                "value.too_many_bytes",
+                "must be at most {limit} bytes of UTF-8",
+                limit=limit,
+            ),
+        )

@@ -11,6 +11,7 @@ from typing import Final, Literal, TypeAlias
 
 from crdt.errors import SearchBudgetError
 from crdt.index.graph_index import GraphIndex
+from fractality_client.messages import Message
 
 Direction: TypeAlias = Literal["out", "in", "both"]
 
@@ -137,9 +138,11 @@ class _Search:
             self._done[side].add(node)
             expansions += 1
             if expansions > max_expansions:
-                message = (
-                    f"The search was stopped after {max_expansions} nodes without an"
-                    " answer. Try a lower max_cost, or nodes closer to each other."
+                message = Message(
+                    "path.search_stopped",
+                    "The search was stopped after {count} nodes without an answer. Try"
+                    " a lower max_cost, or nodes closer to each other.",
+                    count=max_expansions,
                 )
                 raise SearchBudgetError(message)
             for touched in self._expand(side, node):

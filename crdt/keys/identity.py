@@ -27,12 +27,14 @@ from crdt.keys.crypto import (
     person_keys,
     verify_signature,
 )
+from fractality_client.messages import Message
 
 MAX_NAME_BYTES: Final = 255
 DEVICE_RANDOMNESS_BYTES: Final = 2 * KEY_BYTES
 """Bytes for the seeds of the signing key and the HPKE key."""
-_UNREADABLE: Final = (
-    "The identity of this device cannot be read from the store: restore a backup."
+_UNREADABLE: Final = Message(
+    "store.identity_unreadable",
+    "The identity of this device cannot be read from the store: restore a backup.",
 )
 
 
@@ -220,9 +222,22 @@ def _statement(*keys: bytes) -> bytes:
 def check_name(name: str, field: str) -> str:
     """Return the name of a person or device if it is valid, or raise `InvalidError`."""
     if not name.strip() or has_control_characters(name):
-        raise InvalidError(field, "must be visible text without control characters")
+        raise InvalidError(
+            field,
+            Message(
+                "value.not_visible_text",
+                "must be visible text without control characters",
+            ),
+        )
     if len(name.encode()) > MAX_NAME_BYTES:
-        raise InvalidError(field, f"must be at most {MAX_NAME_BYTES} bytes of UTF-8")
+        raise InvalidError(
+            field,
+            Message(
+                "value.too_many_bytes",
+                "must be at most {limit} bytes of UTF-8",
+                limit=MAX_NAME_BYTES,
+            ),
+        )
     return name
 
 

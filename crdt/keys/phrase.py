@@ -12,6 +12,7 @@ from typing import Final
 from mnemonic import Mnemonic
 
 from crdt.errors import InvalidError
+from fractality_client.messages import Message
 
 ENTROPY_BYTES: Final = 32
 WORD_COUNT: Final = 24
@@ -73,16 +74,28 @@ def parse_phrase(text: str) -> bytes:
     """
     words = [whole_word(each) or "" for each in words_in(text)]
     if len(words) != WORD_COUNT:
-        detail = f"has {len(words)} words, a phrase has {WORD_COUNT}"
+        detail = Message(
+            "phrase.wrong_length",
+            "it has {count} words, but a recovery phrase has {expected}",
+            count=len(words),
+            expected=WORD_COUNT,
+        )
         raise InvalidError("phrase", detail)
     for place, word in enumerate(words, start=1):
         if not word:
-            detail = f"word {place} is not in the word list; look for a slip of the pen"
+            detail = Message(
+                "phrase.unknown_word",
+                "word {position} is not in the word list; check its spelling",
+                position=place,
+            )
             raise InvalidError("phrase", detail)
     try:
         return bytes(_english().to_entropy(words))
     except ValueError:
-        detail = "these words do not belong together; one is wrong or out of place"
+        detail = Message(
+            "phrase.wrong_checksum",
+            "this recovery phrase is not valid; a word is wrong or out of order",
+        )
         raise InvalidError("phrase", detail) from None
 
 

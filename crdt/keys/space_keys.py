@@ -12,6 +12,7 @@ from crdt.decoding import Bytes16, Bytes32
 from crdt.errors import DamagedError
 from crdt.ids import SpaceId
 from crdt.keys.crypto import derive
+from fractality_client.messages import Message
 
 EPOCH_KEY_ID_BYTES: Final = 16
 
@@ -94,7 +95,10 @@ def decode_space_keys(record: bytes) -> SpaceKeys:
     try:
         return _DECODER.decode(record)
     except (msgspec.DecodeError, UnicodeDecodeError):
-        detail = "The keys of a space cannot be read from the store: restore a backup."
+        detail = Message(
+            "store.space_keys_unreadable",
+            "The keys of a space cannot be read from the store: restore a backup.",
+        )
         raise DamagedError(detail) from None
 
 

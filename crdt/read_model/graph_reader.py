@@ -69,6 +69,7 @@ from crdt.store.bodies import body_updates_since, load_body
 from crdt.store.database import Database, StoreReader, store_errors
 from crdt.store.erasures import ErasureKind, all_pending
 from crdt.vectors import VersionVector
+from fractality_client.messages import Message
 
 _BY_KEY: Final = f"SELECT {NODE_COLUMNS} FROM node WHERE key = ? AND state = 1"
 
@@ -267,7 +268,7 @@ class GraphReader(StoreReader):
         """Return the number of a node that is visible or in the trash."""
         number = self._index.keys.number(key)
         if self._index.states[number] not in (VISIBLE, TRASHED):
-            message = f"There is no node '{key}'."
+            message = Message("node.not_found", "There is no node '{key}'.", key=key)
             raise NotFoundError(message)
         return number
 
@@ -279,7 +280,7 @@ class GraphReader(StoreReader):
                 edge = read_edge(self._connection, self._index, number)
             if edge is not None:
                 return edge
-        message = f"There is no edge '{identity}'."
+        message = Message("edge.not_found", "There is no edge '{id}'.", id=identity)
         raise NotFoundError(message)
 
     def edge_types(self, limit: int) -> list[str]:

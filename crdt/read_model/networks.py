@@ -10,6 +10,7 @@ from crdt.graph.records import DEFAULT_NETWORK
 from crdt.index.energies import energies_of_groups
 from crdt.index.graph_index import GraphIndex
 from crdt.read_model.streams import Sums
+from fractality_client.messages import Message
 
 
 class Network(msgspec.Struct, frozen=True):
@@ -49,7 +50,9 @@ def check_network(connection: apsw.Connection, index: GraphIndex, network: str) 
         (network,),
     ).fetchone()
     if row is None:
-        message = f"There is no network '{network}'."
+        message = Message(
+            "network.not_found", "There is no network '{network}'.", network=network
+        )
         raise NotFoundError(message)
 
 

@@ -23,6 +23,7 @@ from crdt.index.graph_index import (
     VISIBLE,
     GraphIndex,
 )
+from fractality_client.messages import Message
 
 NODE_COLUMNS: Final = (
     "key, label, type, network, metadata, created_ms, updated_ms, version,"
@@ -83,9 +84,16 @@ def absence_of(key: str, field: str, *, is_in_trash: bool) -> NotFoundError:
     """Return the error for a node that is not there, or that somebody deleted."""
     name = f"'{key}'{field and f' ({field})'}"
     if not is_in_trash:
-        return NotFoundError(f"There is no node {name}.")
+        return NotFoundError(
+            Message("node.end_not_found", "There is no node {name}.", name=name)
+        )
     return NotFoundError(
-        f"The node {name} is in the trash. 'fractality restore-node' brings it back."
+        Message(
+            "node.in_trash",
+            "The node {name} is in the trash. 'fractality restore-node' brings it"
+            " back.",
+            name=name,
+        )
     )
 
 

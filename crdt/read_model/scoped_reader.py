@@ -25,6 +25,7 @@ from crdt.read_model.past.history import NodeVersion
 from crdt.read_model.past.node_past import FieldsBefore
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.store.database import Database, store_errors
+from fractality_client.messages import Message
 
 _ANYWHERE: Final = (
     f"SELECT {NODE_COLUMNS} FROM main.node WHERE id = ? AND state = {VISIBLE}"
@@ -121,7 +122,10 @@ class ScopedReader(GraphReader):
         """
         found = super().version(key, change)
         if not self._may_read(found.fields):
-            message = "This program may not read this version of the node."
+            message = Message(
+                "program.version_forbidden",
+                "This program may not read this version of the node.",
+            )
             raise NotFoundError(message)
         edges = [edge for edge in found.edges if self.has(edge.target)]
         return msgspec.structs.replace(found, edges=edges)
@@ -144,7 +148,7 @@ class ScopedReader(GraphReader):
 
     def _checked(self, number: int, key: str) -> int:
         if not self._includes(number):
-            message = f"There is no node '{key}'."
+            message = Message("node.not_found", "There is no node '{key}'.", key=key)
             raise NotFoundError(message)
         return number
 

@@ -26,6 +26,7 @@ from crdt.errors import DamagedError, ForgedError
 from crdt.keys.crypto import KEY_BYTES, derive, open_once, seal_once
 from crdt.read_model.streams import DAY_MS, HOUR_MS, Point, Sums, known_since
 from crdt.store.private_files import write_private
+from fractality_client.messages import Message
 
 MAGIC: Final = b"fractality streams 1\n"
 SALT_BYTES: Final = 32
@@ -96,10 +97,11 @@ def open_file(key: bytes, content: bytes, expected: bytes) -> tuple[OldStream, .
 
 
 def _refuse() -> NoReturn:
-    message = (
+    message = Message(
+        "archive.damaged",
         "A file of the archive of old histories is damaged or belongs to another home."
         " Everything else is safe. Copy the file back from a copy of the home, or"
-        " restore a backup into a new home."
+        " restore a backup into a new home.",
     )
     raise DamagedError(message)
 
@@ -199,10 +201,13 @@ def read_file(home: Path, part: ArchiveFile) -> bytes:
     try:
         return path.read_bytes()
     except OSError as error:
-        message = (
-            f"{path.name}, a file of the archive of old histories, cannot be read:"
-            f" {error.strerror}. Everything else is safe. Copy the file back from a"
-            " copy of the home, or restore a backup into a new home."
+        message = Message(
+            "archive.unreadable",
+            "{name}, a file of the archive of old histories, cannot be read: {reason}."
+            " Everything else is safe. Copy the file back from a copy of the home, or"
+            " restore a backup into a new home.",
+            name=path.name,
+            reason=error.strerror,
         )
         raise DamagedError(message) from None
 

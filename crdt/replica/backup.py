@@ -37,14 +37,16 @@ from crdt.store.database import (
     write_copy,
 )
 from fractality_client import platform
+from fractality_client.messages import Message
 
 MAGIC: Final = b"fractality backup 1\n"
 TRAILER_BYTES: Final = len(MAGIC) + 2 * hashlib.sha256().digest_size
 _CHUNK_BYTES: Final = 1024 * 1024
 _SEAL_LABEL: Final = b"fractality/1 backup seal\0"
-NOT_A_BACKUP: Final = (
+NOT_A_BACKUP: Final = Message(
+    "backup.incomplete",
     "This file is not a complete backup: it was cut short or changed after it was"
-    " written, or it is something else. Nothing was changed. Try another copy."
+    " written, or it is something else. Nothing was changed. Try another copy.",
 )
 
 
@@ -127,9 +129,10 @@ def _new_file(target: Path) -> Iterator[Path]:
     left that was killed meanwhile is removed first.
     """
     if target.exists():
-        message = (
-            f"The file {target} already exists and was not changed. Choose another"
-            " name."
+        message = Message(
+            "backup.file_exists",
+            "The file {path} already exists and was not changed. Choose another name.",
+            path=target,
         )
         raise ConflictError(message)
     unfinished = target.with_name(f"{target.name}.unfinished")
@@ -156,12 +159,18 @@ def _file_errors() -> Iterator[None]:
         yield
     except OSError as error:
         if error.errno in {errno.ENOSPC, errno.EDQUOT}:
-            message = (
-                "There is no room on the disk for the backup, so none was written."
-                " Free some space and try again."
+            message = Message(
+                "backup.disk_full",
+                "There is not enough space on the disk for the backup, so none was"
+                " written. Free some space and try again.",
             )
             raise DiskFullError(message) from error
-        message = f"{error.filename or 'The backup'}: {error.strerror}."
+        message = Message(
+            "backup.system_error",
+            "{path}: {reason}.",
+            path=error.filename or "The backup",
+            reason=error.strerror,
+        )
         raise StoreError(message) from error
 
 
@@ -189,9 +198,10 @@ def _verify(original: Connection, target: Path, key: bytes) -> None:
         faults = integrity_faults(copy)
         read_record(copy)
         if faults or _counts(copy) != _counts(original):
-            message = (
+            message = Message(
+                "backup.differs",
                 "The backup differs from the store, so it was removed. The store was"
-                " not changed. Run 'fractality doctor' to examine it."
+                " not changed. Run 'fractality doctor' to examine it.",
             )
             raise DamagedError(message)
 
@@ -231,9 +241,10 @@ def verify_seal(file: IO[bytes], key: bytes) -> None:
     if not trailer.startswith(MAGIC) or trailer[len(expected) :] != summed.digest():
         raise DamagedError(NOT_A_BACKUP)
     if not hmac.compare_digest(trailer[: len(expected)], expected):
-        message = (
-            "These are not the 24 words of the person who made this backup. Nothing"
-            " was changed."
+        message = Message(
+            "backup.wrong_phrase",
+            "This is not the recovery phrase of the person who made this backup."
+            " Nothing was changed.",
         )
         raise WrongKeyError(message)
 

@@ -40,6 +40,7 @@ from crdt.roster.statement_kinds import (
     StatementBody,
 )
 from crdt.vectors import ChainHead
+from fractality_client.messages import Message
 
 
 def found_space(identity: Identity, keys: SpaceKeys) -> bytes:
@@ -132,10 +133,16 @@ def grant(
     """Return the statement that gives a device all epoch keys of this device."""
     member = roster.member(device)
     if member is None:
-        raise ConflictError("There is no such device in this space.")
+        raise ConflictError(
+            Message("device.not_in_space", "There is no such device in this space.")
+        )
     handed = outermost_keys(keys.epochs, roster.epochs)[:MAX_KEYS]
     if not handed:
-        raise ConflictError("This device has no key that it could give.")
+        raise ConflictError(
+            Message(
+                "roster.no_key_to_give", "This device has no key that it could give."
+            )
+        )
     sealed = tuple(
         (epoch.id, seal_epoch_key(keys.space, epoch, member.hpke_key))
         for epoch in handed
@@ -178,18 +185,24 @@ def _parents(roster: Roster) -> tuple[bytes, ...]:
 def make_statement(roster: Roster, identity: Identity, body: StatementBody) -> bytes:
     """Sign `body` as a statement that follows all others of the roster."""
     if not roster.heads:
-        message = "This device does not know the members yet. Nothing was changed."
+        message = Message(
+            "roster.not_received",
+            "This device does not know the members yet. Nothing was changed.",
+        )
         raise ConflictError(message)
     statement = sign_statement(
         roster.anchor.space, identity.signing_key(), _parents(roster), body
     )
     fault = roster.fault_of(statement)
     if fault is not None:
-        raise ConflictError(f"Nothing was changed: {fault}.")
+        raise ConflictError(
+            Message("roster.refused", "Nothing was changed: {reason}.", reason=fault)
+        )
     if isinstance(body, Add | Rename) and not roster.has_room_for(statement):
-        message = (
-            "This device has made as many changes of this kind as others keep. Nothing"
-            " was changed. Use another device."
+        message = Message(
+            "roster.too_many_statements",
+            "This device has reached the limit for changes of this kind. Nothing was"
+            " changed. Use another device.",
         )
         raise ConflictError(message)
     return statement.encoded
@@ -227,7 +240,8 @@ def _with_epoch(keys: HeldKeys, new: EpochKey) -> HeldKeys:
     return msgspec.structs.replace(keys, epochs=(*keys.epochs, new))
 
 
-_UNENROLLED: Final = (
+_UNENROLLED: Final = Message(
+    "roster.no_enrolment",
     "This device was paired and has no enrolment, so it cannot add itself. Nothing was"
-    " changed."
+    " changed.",
 )

@@ -23,6 +23,7 @@ from crdt.keys.crypto import SigningKey, derive
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import EPOCH_KEY_ID_BYTES, EpochKey
 from crdt.roster.statement import Statement
+from fractality_client.messages import Message
 
 REFERENCE_BYTES: Final = 16
 
@@ -156,7 +157,10 @@ def decode_circle_keys(record: bytes) -> CircleKeys:
     try:
         return _DECODER.decode(record)
     except (msgspec.DecodeError, UnicodeDecodeError):
-        detail = "The keys of a circle cannot be read from the store: restore a backup."
+        detail = Message(
+            "store.circle_keys_unreadable",
+            "The keys of a circle cannot be read from the store: restore a backup.",
+        )
         raise DamagedError(detail) from None
 
 

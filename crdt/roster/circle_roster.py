@@ -39,6 +39,7 @@ from crdt.roster.statement_kinds import (
     Vouch,
 )
 from crdt.vectors import EMPTY_CHAIN
+from fractality_client.messages import Message
 
 __all__ = [
     "CircleAnchor",
@@ -195,7 +196,12 @@ def founding_of(roster: Roster) -> Statement:
     for statement in roster.statements:
         if isinstance(statement.body, FoundCircle):
             return statement
-    raise ConflictError("This device does not know yet who founded the circle.")
+    raise ConflictError(
+        Message(
+            "circle.founder_unknown",
+            "This device does not know yet who founded the circle.",
+        )
+    )
 
 
 def circle_name(roster: Roster) -> str:

@@ -34,6 +34,7 @@ from crdt.errors import (
 )
 from crdt.store.private_files import NO_ROOM, is_disk_full, write_private
 from fractality_client import platform
+from fractality_client.messages import Message
 
 Connection: TypeAlias = apsw.Connection
 """An open SQLite file."""
@@ -61,9 +62,10 @@ _REWRITE: Final = "rewrite due"
 _COPY_NAME: Final = f"{DATABASE_NAME}.new"
 _FOLD: Final = apsw.SQLITE_CHECKPOINT_PASSIVE
 _SHORTEN: Final = apsw.SQLITE_CHECKPOINT_TRUNCATE
-_RESTORE: Final = (
+_RESTORE: Final = Message(
+    "store.damaged.fix",
     "Nothing was changed. Restore a backup with 'fractality restore FILE' into a new"
-    " home, or keep this folder and ask for help."
+    " home, or keep this folder and ask for help.",
 )
 
 
@@ -79,16 +81,19 @@ def store_errors(folder: Path | None = None) -> Iterator[None]:
     except apsw.FullError as error:
         raise DiskFullError(NO_ROOM) from error
     except (apsw.CorruptError, apsw.NotADBError) as error:
-        message = (
-            f"The store's file is damaged: a part of it fails its check. {_RESTORE}"
+        message = Message(
+            "store.damaged",
+            "The store's file is damaged: a part of it fails its check. {advice}",
+            advice=_RESTORE,
         )
         raise DamagedError(message) from error
     except (apsw.IOError, apsw.CantOpenError) as error:
         if folder is not None and is_disk_full(folder):
             raise DiskFullError(NO_ROOM) from error
-        message = (
+        message = Message(
+            "store.io_error",
             "The store's file cannot be read or written. Check that its disk is"
-            " connected and that you may write to the folder, then try again."
+            " connected and that you may write to the folder, then try again.",
         )
         raise StoreError(message) from error
 
@@ -270,7 +275,7 @@ class Database:
         An unflushed one is left out: nobody relies on it yet.
         """
         if self._mark is None:
-            message = "The store is closed."
+            message = Message("store.closed", "The store is closed.")
             raise StoreError(message)
         if not self._is_flushed:
             return
@@ -339,9 +344,11 @@ def write_copy(connection: Connection, target: Path, key: bytes) -> None:
         except apsw.CantOpenError:
             if is_disk_full(target.parent):
                 raise DiskFullError(NO_ROOM) from None
-            message = (
-                f"The file {target} cannot be written. Check that its disk is connected"
-                " and that you may write to the folder, then try again."
+            message = Message(
+                "store.copy_unwritable",
+                "The file {path} cannot be written. Check that its disk is connected"
+                " and that you may write to the folder, then try again.",
+                path=target,
             )
             raise StoreError(message) from None
 
@@ -438,7 +445,12 @@ def verify_store(home: Path, key: bytes) -> None:
 def verify_no_store(home: Path) -> None:
     """Raise `DamagedError` if a home without a database once had one."""
     if marked_commit(home) or (home / f"{DATABASE_NAME}-wal").exists():
-        message = f"The file {DATABASE_NAME} is missing from the home. {_RESTORE}"
+        message = Message(
+            "store.file_missing",
+            "The file {name} is missing from the home. {advice}",
+            name=DATABASE_NAME,
+            advice=_RESTORE,
+        )
         raise DamagedError(message)
 
 
@@ -455,10 +467,12 @@ def verify_commits(connection: Connection, marked: int) -> None:
     """Raise `DamagedError` if the store lacks commits up to number `marked`."""
     missing = marked - commit_number(connection)
     if missing > 0:
-        message = (
-            f"The last {missing} acknowledged writes are missing from the store: its"
-            " file or its log was changed, cut short or replaced by an older copy."
-            f" {_RESTORE}"
+        message = Message(
+            "store.writes_missing",
+            "The last {count} acknowledged writes are missing from the store: its file"
+            " or its log was changed, cut short or replaced by an older copy. {advice}",
+            count=missing,
+            advice=_RESTORE,
         )
         raise DamagedError(message)
 
@@ -482,12 +496,18 @@ def _verify_key(path: Path, key: bytes) -> None:
     try:
         expected = path.read_bytes()
     except OSError as error:
-        message = f"The file {path.name} is missing from the home. {_RESTORE}"
+        message = Message(
+            "store.file_missing",
+            "The file {name} is missing from the home. {advice}",
+            name=path.name,
+            advice=_RESTORE,
+        )
         raise KeyUnavailableError(message) from error
     if not hmac.compare_digest(expected, _key_check(key).encode()):
-        message = (
+        message = Message(
+            "store.wrong_key",
             "The key does not open this store: it is the key or passphrase of another"
-            " store. Nothing was changed."
+            " store. Nothing was changed.",
         )
         raise WrongKeyError(message)
 
@@ -495,7 +515,11 @@ def _verify_key(path: Path, key: bytes) -> None:
 def _verify_length(path: Path) -> None:
     """Refuse a file that was cut inside a page; SQLite itself finds missing pages."""
     if path.stat().st_size % _PAGE_BYTES:
-        message = f"The store's file was cut short. {_RESTORE}"
+        message = Message(
+            "store.truncated",
+            "The store's file was cut short. {advice}",
+            advice=_RESTORE,
+        )
         raise DamagedError(message)
 
 

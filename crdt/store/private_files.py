@@ -8,10 +8,12 @@ from typing import Final
 
 from crdt.errors import DiskFullError, KeyUnavailableError
 from fractality_client import platform
+from fractality_client.messages import Message
 
-NO_ROOM: Final = (
-    "There is no room left on the disk. This write was not stored; everything stored"
-    " before is safe. Free some space and try again."
+NO_ROOM: Final = Message(
+    "store.disk_full",
+    "There is no space left on the disk. This write was not stored; everything stored"
+    " before is safe. Free some space and try again.",
 )
 _MAX_BYTES: Final = 4096
 _PROBE_BYTES: Final = 64 * 1024

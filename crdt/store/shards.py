@@ -35,6 +35,7 @@ from crdt.yjs.update import (
     join_creations,
     parse,
 )
+from fractality_client.messages import Message
 
 Entry: TypeAlias = tuple[str, str, str]
 """(map name, map key, value)."""
@@ -320,10 +321,14 @@ class Shards:
         updates += fresh
         held = document.clocks().get(self._client_id, 0)
         if held != self._shards[number].own_clock:
-            message = (
-                f"The store is damaged: shard {number} has {held} changes of this"
-                f" device, but the store counts {self._shards[number].own_clock}."
-                " Nothing was changed. Run 'fractality doctor' to learn more."
+            message = Message(
+                "store.shard_damaged",
+                "The store is damaged: shard {shard} has {held} changes of this"
+                " device, but the store counts {expected}. Nothing was changed. Run"
+                " 'fractality doctor' to learn more.",
+                shard=number,
+                held=held,
+                expected=self._shards[number].own_clock,
             )
             raise DamagedError(message)
         self._shards[number].clocks = document.clocks()

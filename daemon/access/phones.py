@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from crdt.errors import ConflictError
 from crdt.store.phones import Phone
 from daemon.access.secrets import TOKEN_BYTES, secret_hash, secret_text
+from fractality_client.messages import Message
 
 MAX_PHONES: Final = 8
 ENDED_MS: Final = 30 * 24 * 3600 * 1000
@@ -59,9 +60,11 @@ class Phones:
     def check_room(self) -> None:
         """Raise `ConflictError` if no further phone can be added."""
         if len(self.paired) >= MAX_PHONES:
-            message = (
-                f"This device has {MAX_PHONES} phones, and can have no more. End one:"
-                " 'fractality sessions' lists them."
+            message = Message(
+                "phone.too_many",
+                "This device has {limit} phones, and can have no more. Remove one:"
+                " 'fractality sessions' lists them.",
+                limit=MAX_PHONES,
             )
             raise ConflictError(message)
 

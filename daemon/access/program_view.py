@@ -33,6 +33,7 @@ from daemon.access.programs import NotGrantedError
 from daemon.meaning.meaning import EmbeddedQuestion, Meaning
 from daemon.owner.event_log import EventLog, EventsLost, Numbered
 from daemon.owner.owner import Owner
+from fractality_client.messages import Message
 
 _OF_NODES: Final = frozenset({"node.changed", "node.deleted", "pulse", "edit.lost"})
 _OF_EDGES: Final = frozenset({"edge.changed", "edge.deleted"})
@@ -61,7 +62,10 @@ class ProgramWriter:
                 self._check(command.command)
             case PutNode():
                 if reader.is_hidden(command.key):
-                    message = "This key is used already. Choose another one."
+                    message = Message(
+                        "program.key_taken",
+                        "This key is used already. Choose another one.",
+                    )
                     raise ConflictError(message)
                 check_scope(reader.scope, command.type, command.network)
             case PatchNode():
@@ -76,17 +80,21 @@ class ProgramWriter:
             case DeleteNode() | Pulse() | PutBody():
                 # A node in the trash counts: a deletion may come again with its key.
                 if not reader.has(command.key):
-                    message = f"There is no node '{command.key}'."
+                    message = Message(
+                        "node.not_found", "There is no node '{key}'.", key=command.key
+                    )
                     raise NotFoundError(message)
             case PutEdge():
                 reader.node(command.source)
                 reader.node(command.target)
             case DeleteEdge():
                 if not reader.has_edge(parse_edge_id(command.id)):
-                    message = f"There is no edge '{command.id}'."
+                    message = Message(
+                        "edge.not_found", "There is no edge '{id}'.", id=command.id
+                    )
                     raise NotFoundError(message)
             case _:
-                message = "Programs may not do this."
+                message = Message("program.forbidden", "Programs may not do this.")
                 raise NotGrantedError(message)
 
 
@@ -98,7 +106,11 @@ def check_scope(scope: NodeScope, node_type: str, network: str) -> None:
             for name, names in (("types", scope.types), ("networks", scope.networks))
             if names
         ]
-        message = f"This program may only write nodes of its {'; '.join(limits)}."
+        message = Message(
+            "program.write_out_of_scope",
+            "This program may only write nodes of its {scope}.",
+            scope="; ".join(limits),
+        )
         raise NotGrantedError(message)
 
 

@@ -17,6 +17,7 @@ from crdt.graph.scope import NodeScope
 from crdt.ids import MAX_KEY_BYTES
 from crdt.store.programs import MAX_USES, Program, ProgramUse
 from daemon.access.secrets import TOKEN_BYTES, secret_hash, secret_text
+from fractality_client.messages import Message
 
 ProgramRight: TypeAlias = Literal["read", "write"]
 """What a program must be allowed to do."""
@@ -53,13 +54,19 @@ class Programs:
     ) -> AddedProgram:
         """Let a program use the nodes of a scope. Raises `ConflictError`."""
         if any(each.name == name for each in self.all()):
-            message = (
-                f"There is a program '{name}' already. It was not changed. Remove it"
-                " first, or choose another name."
+            message = Message(
+                "program.exists",
+                "There is a program '{name}' already. It was not changed. Remove it"
+                " first, or choose another name.",
+                name=name,
             )
             raise ConflictError(message)
         if len(self._by_token) >= MAX_PROGRAMS:
-            message = f"There are {MAX_PROGRAMS} programs already. Remove one first."
+            message = Message(
+                "program.too_many",
+                "There are {limit} programs already. Remove one first.",
+                limit=MAX_PROGRAMS,
+            )
             raise ConflictError(message)
         token = secret_text(self._randomness(TOKEN_BYTES))
         program = Program(secret_hash(token), name, can_write, scope, now_ms)
@@ -80,7 +87,10 @@ class Programs:
         for each in self._by_token.values():
             if each.id == program_id:
                 return each
-        message = "There is no such program. 'fractality programs list' shows them."
+        message = Message(
+            "program.not_found",
+            "There is no such program. 'fractality programs list' shows them.",
+        )
         raise NotFoundError(message)
 
     def remove(self, program_id: str) -> None:

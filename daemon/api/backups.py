@@ -5,7 +5,6 @@ import os
 from functools import partial
 from typing import Final
 
-import msgspec
 from aiohttp import web
 
 from daemon.api import shapes
@@ -14,6 +13,7 @@ from daemon.api.streaming import check_connected, send_chunks
 from daemon.home.backup_archive import STORE_MEMBER, attachment_chunks, member_chunks
 from daemon.interchange.timestamps import format_time
 from daemon.operations.backups import back_up, backed_up_ms, note_backup
+from fractality_client.shapes import WithMessages
 
 _CHUNK_BYTES: Final = 256 * 1024
 
@@ -32,7 +32,7 @@ class BackupFolder(shapes.Request, frozen=True):
     """The path of a folder on this machine; null for no backups by schedule."""
 
 
-class ScheduleDocument(msgspec.Struct, frozen=True):
+class ScheduleDocument(WithMessages, frozen=True):
     """The backups of this device."""
 
     folder: str | None

@@ -30,6 +30,7 @@ from daemon.attachments.described import (
     safe_type,
 )
 from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
+from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_key
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import MAX_FILE_BYTES, FileHash
@@ -147,7 +148,14 @@ async def put_file(call: Call) -> web.Response:
 async def _add(call: Call) -> WantedFile:
     """Store the file in a request; refuse it at once if it announces too much."""
     if (call.request.content_length or 0) > MAX_FILE_BYTES:
-        raise InvalidError("file", f"must be at most {MAX_FILE_BYTES >> 30} GiB")
+        raise InvalidError(
+            "file",
+            Message(
+                "file.too_large",
+                "must be at most {limit} GiB",
+                limit=MAX_FILE_BYTES >> 30,
+            ),
+        )
     return await call.service.files.add(call.request.content.iter_chunked(1024 * 1024))
 
 
@@ -183,7 +191,9 @@ async def post_attached(call: Call, query: AttachQuery) -> web.Response:
     """Store a file and attach it to a thought; 200 says that it had it already."""
     thought, name = call.service.reader.node(call.path["key"]), query.name
     if not name.strip():
-        raise InvalidError("name", "must have a letter or a sign, not blanks")
+        raise InvalidError(
+            "name", Message("value.blank", "must not consist only of whitespace")
+        )
     check_label(name)
     request = call.request
     added = await _add(call)
@@ -237,7 +247,7 @@ async def get_file(call: Call) -> web.StreamResponse:
     files, hash_ = call.service.files, hash_of(call.path["hash"])
     described = await files.find(hash_)
     if described is None:
-        message = "No thought has a file with this hash."
+        message = Message("file.not_found", "No thought has a file with this hash.")
         raise NotFoundError(message)
     wanted = described.wanted
     assert wanted is not None  # noqa: S101  # `described` finds only such files
@@ -282,7 +292,11 @@ def _range(request: web.Request, size: int) -> tuple[int, int, bool]:
     if start >= end:
         raise ProblemError(
             HTTPStatus.REQUESTED_RANGE_NOT_SATISFIABLE,
-            f"The file has {size} bytes; the range is outside of it.",
+            Message(
+                "file.range_outside",
+                "The file has {size} bytes; the range is outside of it.",
+                size=size,
+            ),
             headers={hdrs.CONTENT_RANGE: f"bytes */{size}"},
         )
     return start, end, True

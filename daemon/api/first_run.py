@@ -34,13 +34,15 @@ from daemon.home.setup import InitResult, machine_name
 from daemon.pairing.afar import parse_place
 from daemon.pairing.joining import PairingLostError
 from daemon.pairing.joining_home import JoinResult
+from fractality_client.messages import message_of
+from fractality_client.shapes import WithMessages
 from transport.pairing.pairing_code import parse_link
 
 _FIELDS: Final = {"phrase": "words", "id": "belongs_to"}
 """The fields of these routes, by the names that errors have for them."""
 
 
-class SetupDocument(msgspec.Struct, frozen=True):
+class SetupDocument(WithMessages, frozen=True):
     """Whether this home has its device."""
 
     state: SetupState
@@ -189,7 +191,7 @@ async def join_by_code(call: Call, body: NewcomerContent) -> web.Response:
     try:
         joined = await _first_run(call).join(link, address, wishes)
     except PairingLostError as error:
-        raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, str(error)) from None
+        raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error)) from None
     return _made(joined)
 
 
@@ -247,9 +249,9 @@ def _words_explained() -> Iterator[None]:
         field = _FIELDS.get(error.field, error.field)
         raise InvalidError(field, error.detail) from None
     except WrongKeyError as error:
-        raise InvalidError("words", str(error)) from None
+        raise InvalidError("words", message_of(error)) from None
     except DamagedError as error:
-        raise InvalidError("file", str(error)) from None
+        raise InvalidError("file", message_of(error)) from None
 
 
 def _made(made: InitResult | JoinResult) -> web.Response:

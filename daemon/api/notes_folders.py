@@ -11,9 +11,10 @@ from aiohttp import web
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.notes_folders.report import NotesFolderReport
+from fractality_client.shapes import WithMessages
 
 
-class NotesFolderDocument(msgspec.Struct, frozen=True):
+class NotesFolderDocument(WithMessages, frozen=True):
     """A folder with notes that this device keeps in step with the graph."""
 
     path: str

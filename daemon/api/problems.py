@@ -24,6 +24,8 @@ from crdt.errors import (
 from daemon.access.programs import NotGrantedError
 from daemon.faults import NotJsonError
 from daemon.sources.importing import UnclearSourceError
+from fractality_client.messages import Message, message_of
+from fractality_client.shapes import CodedMessage
 
 CONTENT_TYPE: Final = "application/problem+json"
 _RETRY_SECONDS: Final = 5
@@ -42,6 +44,10 @@ class Problem(msgspec.Struct, frozen=True, omit_defaults=True):
     """The sources to which a folder or file may belong, if the person must say."""
     new_source: str | None = None
     """The `source` that keeps it apart from them."""
+    code: str | msgspec.UnsetType = msgspec.UNSET
+    """A stable name for what `detail` says, such as `node.not_found`."""
+    values: dict[str, str | int | CodedMessage] | msgspec.UnsetType = msgspec.UNSET
+    """What was put into `detail`, by name."""
 
 
 class ProblemError(FractalityError):
@@ -63,9 +69,13 @@ class ProblemError(FractalityError):
 def problem(status: HTTPStatus, detail: str, field: str | None = None) -> Problem:
     """Return a problem document for a status."""
     name = status.phrase.lower().replace(" ", "-")
-    return Problem(
-        f"urn:fractality:problem:{name}", status.phrase, status, detail, field
+    document = Problem(
+        f"urn:fractality:problem:{name}", status.phrase, status, str(detail), field
     )
+    if not isinstance(detail, Message):
+        return document
+    coded = CodedMessage.of(detail)
+    return msgspec.structs.replace(document, code=coded.code, values=coded.values)
 
 
 def problem_of(error: Exception) -> Problem:
@@ -76,34 +86,35 @@ def problem_of(error: Exception) -> Problem:
         case InvalidError():
             return problem(HTTPStatus.UNPROCESSABLE_ENTITY, error.detail, error.field)
         case NotJsonError():
-            return problem(HTTPStatus.BAD_REQUEST, str(error))
+            return problem(HTTPStatus.BAD_REQUEST, message_of(error))
         case NotFoundError():
-            return problem(HTTPStatus.NOT_FOUND, str(error))
+            return problem(HTTPStatus.NOT_FOUND, message_of(error))
         case NotGrantedError():
-            return problem(HTTPStatus.FORBIDDEN, str(error))
+            return problem(HTTPStatus.FORBIDDEN, message_of(error))
         case UnclearSourceError():
             return msgspec.structs.replace(
-                problem(HTTPStatus.CONFLICT, str(error)),
+                problem(HTTPStatus.CONFLICT, message_of(error)),
                 sources=tuple(error.sources),
                 new_source=error.new_source,
             )
         case ConflictError():
-            return problem(HTTPStatus.CONFLICT, str(error), error.field)
+            return problem(HTTPStatus.CONFLICT, message_of(error), error.field)
         case SearchBudgetError():
-            return problem(HTTPStatus.SERVICE_UNAVAILABLE, str(error))
+            return problem(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error))
         case DiskFullError():
-            return problem(HTTPStatus.INSUFFICIENT_STORAGE, str(error))
+            return problem(HTTPStatus.INSUFFICIENT_STORAGE, message_of(error))
         case EmbeddingError():
-            return problem(HTTPStatus.SERVICE_UNAVAILABLE, str(error))
+            return problem(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error))
         case StoreError():
-            return problem(HTTPStatus.SERVICE_UNAVAILABLE, str(error))
+            return problem(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error))
         case RefusedError():
             # It says itself what was wrong with the request or the file.
-            return problem(HTTPStatus.UNPROCESSABLE_ENTITY, str(error))
+            return problem(HTTPStatus.UNPROCESSABLE_ENTITY, message_of(error))
         case _:
-            detail = (
+            detail = Message(
+                "daemon.internal_error",
                 "The daemon had an internal error. This request changed nothing. The"
-                " daemon's log says where the error happened."
+                " daemon's log says where the error happened.",
             )
             return problem(HTTPStatus.INTERNAL_SERVER_ERROR, detail)
 

@@ -17,6 +17,7 @@ from daemon.access.program_view import ProgramEvents, ProgramMeaning, ProgramWri
 from daemon.access.programs import NotGrantedError, ProgramRight
 from daemon.api.service import Service
 from daemon.attachments.granted_files import GrantedFiles
+from fractality_client.messages import Message
 
 
 async def serve_program(
@@ -63,12 +64,16 @@ async def serve_program(
 
 def _check_right(program: Program, needed: ProgramRight | None) -> None:
     if needed is None:
-        message = "This route is not for programs with a token of their own."
+        message = Message(
+            "program.route_forbidden",
+            "This route is not for programs with a token of their own.",
+        )
         raise NotGrantedError(message)
     if needed == "write" and not program.can_write:
-        message = (
+        message = Message(
+            "program.read_only",
             "This program may only read. To let it write, remove it and add it again"
-            " with 'fractality programs add --write'."
+            " with 'fractality programs add --write'.",
         )
         raise NotGrantedError(message)
 

@@ -3,9 +3,6 @@
 import asyncio
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Final
-
-import msgspec
 
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.replica import Replica
@@ -20,38 +17,11 @@ from daemon.home.home import BEFORE_UPGRADE_NAME
 from daemon.home.home_exchange import former_stores
 from daemon.interchange.timestamps import format_time
 from daemon.operations.backups import scheduled_backups
-
-_TEXTS: Final = {
-    "device-pending": (
-        "{} has hidden it, and scrubs it 7 days after it heard of the erasure."
-        " 'fractality erasures --now' there does it at once."
-    ),
-    "device-off": (
-        "{} has not heard of the erasure yet. It scrubs 7 days after its next sync."
-    ),
-    "device-old": "{} runs an older release, and keeps it until it is upgraded.",
-    "device-removed": "{} was removed, and keeps what it had.",
-    "relay": "The relay {} keeps it, encrypted, until this device has synced with it.",
-    "folder": (
-        "The shared folder {} keeps it, encrypted, until all devices that use it have"
-        " scrubbed."
-    ),
-    "notes-folder": "The notes folder {} is paused, so its file may still have it.",
-    "backups": "Scheduled backups from before the erasure have it: {}.",
-    "old-store": "The old store in {} has it. Delete that if you do not need it.",
-    "rewrite": (
-        "Unused parts of the store's file may hold fragments until the daemon's next"
-        " start."
-    ),
-    "outside": (
-        "The key of the node and the name of its file stay. So do exports, backups that"
-        " you made, files in a browser's cache, and what you published in circles."
-        " Change a password anyway."
-    ),
-}
+from fractality_client.messages import Message
+from fractality_client.shapes import WithMessages
 
 
-class Remnant(msgspec.Struct, frozen=True):
+class Remnant(WithMessages, frozen=True):
     """A place that may still have erased content."""
 
     code: str
@@ -75,7 +45,7 @@ async def remnants(service: Service) -> list[Remnant]:
     found += (("notes-folder", each.path) for each in notes if each.is_paused)
     found += await asyncio.to_thread(lambda: list(_on_disk(service, erased)))
     found.append(("outside", ""))
-    return [Remnant(code, name, _TEXTS[code].format(name)) for code, name in found]
+    return [Remnant(code, name, _text(code, name)) for code, name in found]
 
 
 async def trash_notice(service: Service) -> list[str]:
@@ -119,3 +89,69 @@ def _on_disk(service: Service, erased: ErasedRange) -> Iterator[tuple[str, str]]
     for path in (service.home / BEFORE_UPGRADE_NAME, *former_stores(service.home)):
         if path.exists():
             yield "old-store", str(path)
+
+
+def _text(code: str, name: str) -> Message:
+    texts = {
+        "device-pending": Message(
+            "remnant.device_pending",
+            "{name} has hidden it, and erases its copy 7 days after it learned of the"
+            " erasure. 'fractality erasures --now' there does it at once.",
+            name=name,
+        ),
+        "device-off": Message(
+            "remnant.device_off",
+            "{name} has not heard of the erasure yet. It erases its copy 7 days after"
+            " its next sync.",
+            name=name,
+        ),
+        "device-old": Message(
+            "remnant.device_old",
+            "{name} runs an older release, and keeps it until it is upgraded.",
+            name=name,
+        ),
+        "device-removed": Message(
+            "remnant.device_removed",
+            "{name} was removed, and keeps what it had.",
+            name=name,
+        ),
+        "relay": Message(
+            "remnant.relay",
+            "The relay {name} keeps it, encrypted, until this device has synced with"
+            " it.",
+            name=name,
+        ),
+        "folder": Message(
+            "remnant.shared_folder",
+            "The shared folder {name} keeps it, encrypted, until all devices that use"
+            " it have erased their copies.",
+            name=name,
+        ),
+        "notes-folder": Message(
+            "remnant.notes_folder",
+            "The notes folder {name} is paused, so its file may still have it.",
+            name=name,
+        ),
+        "backups": Message(
+            "remnant.backups",
+            "Scheduled backups from before the erasure have it: {name}.",
+            name=name,
+        ),
+        "old-store": Message(
+            "remnant.old_store",
+            "The old store in {name} has it. Delete that if you do not need it.",
+            name=name,
+        ),
+        "rewrite": Message(
+            "remnant.unused_pages",
+            "Unused parts of the store's file may hold fragments until the daemon's"
+            " next start.",
+        ),
+        "outside": Message(
+            "remnant.outside",
+            "The key of the node and the name of its file stay. So do exports, backups"
+            " that you made, files in a browser's cache, and what you published in"
+            " circles. Change a password anyway.",
+        ),
+    }
+    return texts[code]

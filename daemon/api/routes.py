@@ -40,6 +40,7 @@ from daemon.api.graph import (
     tree,
 )
 from daemon.api.routing import Call, Route
+from fractality_client.messages import Message
 
 
 def _declared(*modules: ModuleType) -> list[Route]:
@@ -60,10 +61,10 @@ ROUTES: Final = (
 
 async def refuse_without_device(_: Call) -> NoReturn:
     """Say how the home gets a device."""
-    message = (
-        "This home has no device yet. Choose in the browser how it gets one:"
-        " 'fractality open' shows the page. Or end 'fractality run' there with Ctrl-C,"
-        " and use this command again."
+    message = Message(
+        "setup.no_device",
+        "This home has no device yet. Set one up in the browser: 'fractality open'. Or"
+        " end 'fractality run' there with Ctrl-C, and use this command again.",
     )
     raise ConflictError(message)
 

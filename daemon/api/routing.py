@@ -27,6 +27,7 @@ from daemon.api.problems import ProblemError, problem_response
 from daemon.api.service import Service
 from daemon.api.shapes import NoQuery, TicketQuery
 from daemon.faults import decoding_fault, places
+from fractality_client.messages import Message, message_enc_hook
 
 logger = logging.getLogger(__name__)
 
@@ -122,7 +123,7 @@ def route(
 def json_response(document: Any, status: int = HTTPStatus.OK) -> web.Response:
     """Return a response with a struct as JSON."""
     return web.Response(
-        body=msgspec.json.encode(document),
+        body=msgspec.json.encode(document, enc_hook=message_enc_hook),
         status=status,
         content_type="application/json",
     )
@@ -232,19 +233,30 @@ def _check_host(request: web.Request) -> None:
     if name.lower() not in _LOOPBACK:
         raise ProblemError(
             HTTPStatus.FORBIDDEN,
-            "The API can only be reached as 127.0.0.1 or localhost.",
+            Message(
+                "request.foreign_host",
+                "The API can only be reached as 127.0.0.1 or localhost.",
+            ),
         )
     origin = request.headers.get(hdrs.ORIGIN)
     if origin is not None and origin.lower() != f"http://{host.lower()}":
         raise ProblemError(
-            HTTPStatus.FORBIDDEN, "Web pages of other origins cannot use this API."
+            HTTPStatus.FORBIDDEN,
+            Message(
+                "request.foreign_origin",
+                "Web pages of other origins cannot use this API.",
+            ),
         )
     # Browsers send it for images and links, too, which have no Origin. Links from
     # elsewhere may lead to the page itself: that is not below /v1.
     site = request.headers.get("Sec-Fetch-Site", "")
     if site.lower() in _OTHER_SITES and request.path.startswith("/v1"):
         raise ProblemError(
-            HTTPStatus.FORBIDDEN, "Web pages of other origins cannot use this API."
+            HTTPStatus.FORBIDDEN,
+            Message(
+                "request.foreign_origin",
+                "Web pages of other origins cannot use this API.",
+            ),
         )
 
 
@@ -259,7 +271,11 @@ def _check_address(request: web.Request) -> None:
         is_broken = True
     if is_broken:
         raise ProblemError(
-            HTTPStatus.BAD_REQUEST, "The URL is not valid UTF-8 with percent-encoding."
+            HTTPStatus.BAD_REQUEST,
+            Message(
+                "request.invalid_url",
+                "The URL is not valid UTF-8 with percent-encoding.",
+            ),
         )
 
 
@@ -284,13 +300,19 @@ def _check_access(
     ):
         raise ProblemError(
             HTTPStatus.TOO_MANY_REQUESTS,
-            f"This program has {MAX_CONNECTIONS} connections open, and may have no"
-            " more. Close one of them.",
+            Message(
+                "program.too_many_connections",
+                "This program has {limit} connections open, and may have no more."
+                " Close one of them.",
+                limit=MAX_CONNECTIONS,
+            ),
             headers={hdrs.CONNECTION: "close"},
         )
     prove(request.transport)
     if isinstance(holder, Phone) and not route.phones:
-        message = "A phone may not do this. Do it on your computer."
+        message = Message(
+            "phone.forbidden", "A phone may not do this. Do it on your computer."
+        )
         raise NotGrantedError(message)
     return holder
 
@@ -303,8 +325,11 @@ def _check_ticket(
     if holder is None:
         raise ProblemError(
             HTTPStatus.UNAUTHORIZED,
-            "The ticket is for another path, or it is older than an hour. Get a new one"
-            " with POST /v1/tickets.",
+            Message(
+                "ticket.invalid",
+                "The ticket is for another path, or it is older than an hour. Get a"
+                " new one with POST /v1/tickets.",
+            ),
             headers={hdrs.WWW_AUTHENTICATE: "Bearer"},
         )
     return access.browsers.find(holder, now_ms)
@@ -326,8 +351,11 @@ def _check_token(request: web.Request, service: Service) -> Holder | None:
             return holder
     raise ProblemError(
         HTTPStatus.UNAUTHORIZED,
-        "The token is missing or wrong. Send the header 'Authorization: Bearer"
-        " TOKEN'. 'fractality token' prints the token.",
+        Message(
+            "request.invalid_token",
+            "The token is missing or wrong. Send the header 'Authorization: Bearer"
+            " TOKEN'. 'fractality token' prints the token.",
+        ),
         headers={hdrs.WWW_AUTHENTICATE: "Bearer"},
     )
 
@@ -336,7 +364,10 @@ def _check_space(service: Service, query: Any) -> None:
     space = getattr(query, "space", None)
     if space is not None and space != service.space:
         raise ProblemError(
-            HTTPStatus.NOT_FOUND, "This device does not belong to that space."
+            HTTPStatus.NOT_FOUND,
+            Message(
+                "request.foreign_space", "This device does not belong to that space."
+            ),
         )
 
 
@@ -352,7 +383,11 @@ def _decoded_query(request: web.Request, kind: type[msgspec.Struct]) -> msgspec.
     given = request.query
     if len(given) != len(set(given)):
         raise ProblemError(
-            HTTPStatus.BAD_REQUEST, "A query parameter is given more than once."
+            HTTPStatus.BAD_REQUEST,
+            Message(
+                "request.repeated_parameter",
+                "A query parameter is given more than once.",
+            ),
         )
     try:
         return msgspec.convert(dict(given), kind, strict=False)
@@ -371,7 +406,11 @@ async def _decoded_body(request: web.Request, decode: Callable[[bytes], Any]) ->
 def _too_large(limit: int) -> ProblemError:
     return ProblemError(
         HTTPStatus.REQUEST_ENTITY_TOO_LARGE,
-        f"The request body is too large: at most {limit} bytes are allowed here.",
+        Message(
+            "request.body_too_large",
+            "The request body is too large: at most {limit} bytes are allowed here.",
+            limit=limit,
+        ),
         headers={hdrs.CONNECTION: "close"},
     )
 
@@ -379,7 +418,10 @@ def _too_large(limit: int) -> ProblemError:
 def _unreadable() -> ProblemError:
     return ProblemError(
         HTTPStatus.BAD_REQUEST,
-        "The request body is not encoded as its headers say.",
+        Message(
+            "request.body_encoding",
+            "The request body is not encoded as its headers say.",
+        ),
         headers={hdrs.CONNECTION: "close"},
     )
 
@@ -388,8 +430,10 @@ def _refused(refusal: web.HTTPException) -> ProblemError:
     """Return an error of aiohttp itself (no route, wrong method) as a problem."""
     status = HTTPStatus(refusal.status)
     details = {
-        HTTPStatus.NOT_FOUND: "There is no such route.",
-        HTTPStatus.METHOD_NOT_ALLOWED: "This route does not support this method.",
+        HTTPStatus.NOT_FOUND: Message("request.no_route", "There is no such route."),
+        HTTPStatus.METHOD_NOT_ALLOWED: Message(
+            "request.method_not_allowed", "This route does not support this method."
+        ),
     }
     headers = {
         name: value for name, value in refusal.headers.items() if name == hdrs.ALLOW

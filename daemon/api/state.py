@@ -35,6 +35,8 @@ from daemon.operations.backups import backed_up_ms
 from daemon.owner.event_log import EventsLost
 from daemon.version import VERSION
 from fractality_client import platform
+from fractality_client.messages import Message, message_of
+from fractality_client.shapes import WithMessages
 
 _LAST_EVENT_ID: Final = "Last-Event-ID"
 _KEEP_ALIVE_SECONDS: Final = 60.0
@@ -60,7 +62,7 @@ class SpaceStatus(msgspec.Struct, frozen=True):
     devices: list[DeviceDocument]
 
 
-class EmbeddingStatus(msgspec.Struct, frozen=True):
+class EmbeddingStatus(WithMessages, frozen=True):
     """Whether search by meaning works."""
 
     state: str
@@ -123,7 +125,10 @@ async def get_health(call: Call) -> web.Response:
     if not call.service.is_serving:
         raise ProblemError(
             HTTPStatus.SERVICE_UNAVAILABLE,
-            "The daemon is starting or stopping. Try again in a moment.",
+            Message(
+                "daemon.not_ready",
+                "The daemon is starting or stopping. Try again in a moment.",
+            ),
         )
     return json_response(Health("serving"))
 
@@ -216,7 +221,7 @@ async def put_model(call: Call) -> web.Response:
         name = await call.service.use_present_model()
     except ConfigError as error:
         # 409 would say that there is no device yet.
-        raise ProblemError(HTTPStatus.UNPROCESSABLE_ENTITY, str(error)) from None
+        raise ProblemError(HTTPStatus.UNPROCESSABLE_ENTITY, message_of(error)) from None
     return json_response(UsedModel(name or ENGLISH.name))
 
 
@@ -259,7 +264,10 @@ async def get_events(call: Call) -> web.StreamResponse:
     given = request.headers.get(_LAST_EVENT_ID)
     if given is not None:
         if not given.isascii() or not given.isdigit() or len(given) > 18:
-            raise InvalidError(_LAST_EVENT_ID, "must be the id of an event")
+            raise InvalidError(
+                _LAST_EVENT_ID,
+                Message("request.invalid_event_id", "must be the id of an event"),
+            )
         after = int(given)
     response = web.StreamResponse(
         headers={"Content-Type": "text/event-stream", "Cache-Control": "no-store"}

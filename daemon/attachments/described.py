@@ -16,6 +16,7 @@ from crdt.errors import NotFoundError
 from crdt.graph.records import Metadata, Node
 from daemon.interchange.chunks import ByteReader
 from daemon.interchange.markdown.attachments import FILE_TYPE
+from fractality_client.messages import Message
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import MAX_FILE_BYTES, FileHash
 from transport.file_sync.piece_tree import PIECE_BYTES, PieceTree
@@ -85,7 +86,10 @@ def _read(metadata: Mapping[str, Any]) -> DescribedFile | None:
 def hash_of(text: str) -> FileHash:
     """Return a hash from its 64 hexadecimal digits, or raise `NotFoundError`."""
     if re.fullmatch("[0-9a-f]{64}", text) is None:
-        message = "No file has such a hash: it is a SHA-256, with 64 digits of 0-9a-f."
+        message = Message(
+            "file.invalid_hash",
+            "No file has such a hash: it is a SHA-256, with 64 digits of 0-9a-f.",
+        )
         raise NotFoundError(message)
     return FileHash(bytes.fromhex(text))
 

@@ -29,6 +29,7 @@ from daemon.attachments.piece_requests import Giving
 from daemon.attachments.pipes import GivingPipe, open_pipe
 from daemon.clocks import Clocks
 from daemon.connections.mesh_listener import MeshListener
+from fractality_client.messages import Message
 from transport.addresses import Address
 from transport.dialing.endpoint import Stream
 from transport.file_sync.fetching import (
@@ -68,13 +69,15 @@ _PIPE_REST_SECONDS: Final = 60.0
 """After a pipe has ended, another one is tried after this time."""
 PATIENCE_SECONDS: Final = 60.0
 """Whoever reads a file that is being fetched waits at most so long for a piece."""
-_NOWHERE: Final = (
-    "This file is not on this device, and no linked device has it. It comes as soon as"
-    " a device that has it is on; 'fractality files' shows where it is."
+_NOWHERE: Final = Message(
+    "file.unavailable",
+    "This file is not on this device, and no connected device has it. It comes as soon"
+    " as a device that has it is on; 'fractality files' shows where it is.",
 )
-_SLOW: Final = (
+_SLOW: Final = Message(
+    "file.transfer_stalled",
     "This file is on its way from another device, but nothing came for a minute. Try"
-    " again later; 'fractality devices' shows the links."
+    " again later; 'fractality devices' shows the connections.",
 )
 
 

@@ -38,6 +38,7 @@ from daemon.attachments.sealed_file import SALT_BYTES, SealedFile, piece_hash
 from daemon.home.home import FILES_NAME, FORMER_NAME
 from daemon.interchange.chunks import ByteReader
 from fractality_client import platform
+from fractality_client.messages import Message
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import MAX_FILE_BYTES, FileHash
 from transport.file_sync.piece_tree import (
@@ -129,7 +130,14 @@ class NewFile:
     def _write_piece(self, piece: bytes) -> None:
         self._size += len(piece)
         if self._size > MAX_FILE_BYTES:
-            raise InvalidError("file", f"must be at most {MAX_FILE_BYTES >> 30} GiB")
+            raise InvalidError(
+                "file",
+                Message(
+                    "file.too_large",
+                    "must be at most {limit} GiB",
+                    limit=MAX_FILE_BYTES >> 30,
+                ),
+            )
         self._whole.update(piece)
         with disk_errors():
             self._file.write_piece(len(self._pieces), piece)
@@ -234,7 +242,9 @@ class FileStore:
         self._open.move_to_end(file)
         opened, tree = self._open[file]
         if index >= piece_count(opened.size):
-            message = "There is no such piece of the file."
+            message = Message(
+                "file.chunk_not_found", "There is no such chunk of the file."
+            )
             raise NotFoundError(message)
         with disk_errors():
             return opened.read_piece(index), tree.proof(index)
@@ -385,7 +395,7 @@ class FileStore:
             try:
                 return self._opened(self.path(file))
             except FileNotFoundError:
-                message = "This file is not on this device."
+                message = Message("file.not_here", "This file is not on this device.")
                 raise NotFoundError(message) from None
 
     def _opened(self, path: Path) -> SealedFile:
@@ -403,10 +413,15 @@ def disk_errors() -> Iterator[None]:
         yield
     except OSError as error:
         if error.errno in (errno.ENOSPC, errno.EDQUOT):
-            message = (
+            message = Message(
+                "file.disk_full",
                 "The disk is full: a file could not be stored. Nothing else changed."
-                " Free some space and try again."
+                " Free some space and try again.",
             )
             raise DiskFullError(message) from None
-        message = f"A file could not be read or written: {error.strerror}."
+        message = Message(
+            "file.io_error",
+            "A file could not be read or written: {reason}.",
+            reason=error.strerror,
+        )
         raise StoreError(message) from None

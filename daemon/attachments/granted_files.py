@@ -8,6 +8,7 @@ from crdt.read_model.scoped_reader import ScopedReader
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.described import DescribedFile
 from daemon.interchange.markdown.attachments import ATTACHED
+from fractality_client.messages import Message
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
 
@@ -34,7 +35,9 @@ class GrantedFiles:
         """
         self._reader.node(to.source)
         if self._reader.has(file.key) or self._reader.is_hidden(file.key):
-            message = "This key is used already. Choose another one."
+            message = Message(
+                "program.key_taken", "This key is used already. Choose another one."
+            )
             raise ConflictError(message)
         return await self._files.attach(file, to, request)
 

@@ -13,6 +13,7 @@ from crdt.errors import NotFoundError, StoreError
 from crdt.graph.records import Metadata, Node
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.described import described_file, file_metadata, hash_of
+from fractality_client.messages import Message
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.piece_tree import piece_count
 
@@ -66,7 +67,7 @@ class AttachmentsInThreads:
         described = self._wait(self._attachments.find(hash_of(hash_)))
         wanted = None if described is None else described.wanted
         if wanted is None:
-            message = "No thought has a file with this hash."
+            message = Message("file.not_found", "No thought has a file with this hash.")
             raise NotFoundError(message)
         yield from self._pieces(wanted)
 

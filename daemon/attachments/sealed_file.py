@@ -14,6 +14,7 @@ from typing import IO, Final, Self
 from crdt.errors import DamagedError, ForgedError
 from crdt.keys.crypto import derive, open_once, seal_once
 from fractality_client import platform
+from fractality_client.messages import Message
 from transport.file_sync.frames import FileHash
 from transport.file_sync.piece_tree import (
     HASH_BYTES,
@@ -173,6 +174,9 @@ def _offset(index: int) -> int:
 
 def _damaged() -> DamagedError:
     return DamagedError(
-        "An attachment on this disk is damaged, or belongs to another home. It is"
-        " fetched again from another device that has it; everything else is safe."
+        Message(
+            "file.damaged",
+            "An attachment on this disk is damaged, or belongs to another home. It is"
+            " fetched again from another device that has it; everything else is safe.",
+        )
     )

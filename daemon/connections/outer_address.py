@@ -19,6 +19,7 @@ from msgspec import UNSET, UnsetType
 from crdt.errors import ConflictError, InvalidError
 from crdt.keys.crypto import derive
 from daemon.connections.mesh_listener import MeshListener
+from fractality_client.messages import Message
 from transport.addresses import Address, IpAddress, Reach, parse_address
 from transport.lifetime import RunningPart, run_with
 from transport.port_mapping.causes import (
@@ -242,15 +243,22 @@ def _public(text: str) -> Address:
     address = parse_address(text, "outer_address")
     fault = _why_not_outer(address)
     if fault is OuterCause.CARRIER:
-        detail = "is behind the NAT of a provider, so no port leads here; use a relay"
+        detail = Message(
+            "address.behind_carrier_nat",
+            "it is behind the NAT of a provider, so no port leads here; use a relay",
+        )
         raise InvalidError("outer_address", detail)
     if fault is not None:
-        detail = "is private; name the public address of your router, or a name for it"
+        detail = Message(
+            "address.private",
+            "it is private; name the public address of your router, or a name for it",
+        )
         raise InvalidError("outer_address", detail)
     return address
 
 
-_NO_ROUTER: Final = (
+_NO_ROUTER: Final = Message(
+    "port_mapping.not_set_up",
     "This device finds no router, so nothing was changed. Connect it to your home"
-    " network, and try again."
+    " network, and try again.",
 )

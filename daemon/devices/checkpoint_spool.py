@@ -17,6 +17,7 @@ import msgspec
 
 from crdt.envelopes.checkpoint_part import decode_part
 from crdt.errors import DiskFullError, StoreError
+from fractality_client.messages import Message
 from transport.space_sync.actions import Checkpoint, LoadedPart
 from transport.space_sync.frames import PartialCheckpoint
 
@@ -153,7 +154,10 @@ class CheckpointSpool:
         """
         spooled = self._kept.get(checkpoint)
         if spooled is None:
-            message = "A checkpoint was dropped while it was sent; it begins anew."
+            message = Message(
+                "checkpoint.dropped",
+                "A checkpoint was dropped while it was sent; it starts again.",
+            )
             raise StoreError(message)
         self._kept.move_to_end(checkpoint)
         if spooled.failure is not None:
@@ -169,10 +173,17 @@ class CheckpointSpool:
 def _as_store_error(error: OSError) -> StoreError:
     if error.errno in (errno.ENOSPC, errno.EDQUOT):
         return DiskFullError(
-            "The disk is full: a checkpoint for another device could not be written."
-            " Nothing is lost. Free some space; it is tried again by itself."
+            Message(
+                "checkpoint.disk_full",
+                "The disk is full: a checkpoint for another device could not be"
+                " written. Nothing is lost. Free some space; it is retried"
+                " automatically.",
+            )
         )
     return StoreError(
-        "A checkpoint for another device could not be written; nothing is lost."
-        " It is tried again by itself."
+        Message(
+            "checkpoint.unwritable",
+            "A checkpoint for another device could not be written; nothing is lost. It"
+            " is retried automatically.",
+        )
     )

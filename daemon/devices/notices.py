@@ -97,7 +97,8 @@ class Notices:
             if not total:
                 return None
             return Event(kind, key, done=done, total=total)
-        event = Event(kind, key, state=overview.state().value, cause=report.cause)
+        cause = None if report.cause is None else str(report.cause)
+        event = Event(kind, key, state=overview.state().value, cause=cause)
         if self._told.get(key) == event:
             return None
         return event

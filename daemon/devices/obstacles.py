@@ -4,11 +4,11 @@ Rule: a device that is off and one that is away look the same. So a text tells w
 known, and the one step that would help if the device is on.
 """
 
-from enum import StrEnum
-from typing import Final
+from enum import Enum, auto
 
 import msgspec
 
+from fractality_client.messages import Message
 from transport.port_mapping.causes import OUTER_FIXES, OuterCause
 
 
@@ -25,13 +25,13 @@ class Surroundings(msgspec.Struct, frozen=True):
     """Whether addresses of the device are known, and none is in a network here."""
 
 
-class Obstacle(StrEnum):
-    """What keeps two devices apart; `{}` stands for an address."""
+class Obstacle(Enum):
+    """What keeps two devices apart."""
 
-    RELAY_LOST = "no route, and the relay {} is not reached either"
-    PORT_CLOSED = "no route: nothing answers at its outer address {}"
-    NOT_CALLED = "no route: it is off, or has not called this device at {}"
-    NO_WAY = "no route: it was last in another network, and has no relay or open port"
+    RELAY_LOST = auto()
+    PORT_CLOSED = auto()
+    NOT_CALLED = auto()
+    NO_WAY = auto()
 
 
 class Apart(msgspec.Struct, frozen=True):
@@ -57,20 +57,55 @@ def apart(around: Surroundings) -> Apart | None:
 def explain_apart(found: Apart) -> tuple[str, str]:
     """Return the cause in plain words, and what a person can do about it."""
     obstacle, address = found.obstacle, found.address
-    if isinstance(obstacle, OuterCause):
-        return f"no route, and no port is open here: {obstacle}", OUTER_FIXES[obstacle]
-    return obstacle.value.format(address), _FIXES[obstacle].format(address)
-
-
-_FIXES: Final = {
-    Obstacle.RELAY_LOST: "Begin with the relay: 'fractality why' tells of it, too.",
-    Obstacle.PORT_CLOSED: (
-        "Check that it is on, and that its router forwards the port to it. If the"
-        " address has changed: 'fractality peers --add HOST:PORT'."
-    ),
-    Obstacle.NOT_CALLED: "If it is on, run there: fractality peers --add {}",
-    Obstacle.NO_WAY: (
-        "They sync when they are in one network again. To sync from anywhere, add a"
-        " relay on both: 'fractality relay add ADDRESS#CODE'."
-    ),
-}
+    match obstacle:
+        case OuterCause():
+            cause = Message(
+                "route.no_open_port",
+                "no route, and no port is open here: {reason}",
+                reason=obstacle,
+            )
+            fix = OUTER_FIXES[obstacle]
+        case Obstacle.RELAY_LOST:
+            cause = Message(
+                "route.relay_lost",
+                "no route, and the relay {address} is not reached either",
+                address=address,
+            )
+            fix = Message(
+                "route.relay_lost.fix",
+                "Start with the relay: 'fractality why' explains its state, too.",
+            )
+        case Obstacle.PORT_CLOSED:
+            cause = Message(
+                "route.port_closed",
+                "no route: nothing answers at its outer address {address}",
+                address=address,
+            )
+            fix = Message(
+                "route.port_closed.fix",
+                "Check that it is on, and that its router forwards the port to it. If"
+                " the address has changed: 'fractality peers --add HOST:PORT'.",
+            )
+        case Obstacle.NOT_CALLED:
+            cause = Message(
+                "route.not_called",
+                "no route: it is off, or has not called this device at {address}",
+                address=address,
+            )
+            fix = Message(
+                "route.not_called.fix",
+                "If it is on, run there: fractality peers --add {address}",
+                address=address,
+            )
+        case Obstacle.NO_WAY:
+            cause = Message(
+                "route.other_network",
+                "no route: it was last in another network, and has no relay or open"
+                " port",
+            )
+            fix = Message(
+                "route.other_network.fix",
+                "They sync when they are in one network again. To sync from anywhere,"
+                " add a relay on both: 'fractality relay add ADDRESS#CODE'.",
+            )
+    return cause, fix

@@ -30,6 +30,7 @@ from daemon.devices.status import PeerStatus, SpaceState, Unlinked, explain, spa
 from daemon.home.upgrade import steps_left
 from daemon.owner.owner import Owner
 from daemon.version import VERSION
+from fractality_client.messages import Message
 from transport.dialing.reasons import NeverSeen, NoAddress, NoRoute, explained
 from transport.discovery.local_addresses import is_any_nearby
 
@@ -111,7 +112,10 @@ class Overview(msgspec.Struct, frozen=True):
     async def remove_relay(self, device: DeviceId) -> DeviceReport:
         """Remove a relay for good; raises a `RefusedError`."""
         if not is_relay(self.mesh.view.member(device)):
-            message = "There is no such relay; 'fractality relay list' shows them."
+            message = Message(
+                "relay.not_found",
+                "There is no such relay; 'fractality relay list' shows them.",
+            )
             raise NotFoundError(message)
         return await self.revoke(device)
 
@@ -334,10 +338,12 @@ class Overview(msgspec.Struct, frozen=True):
         if status.trouble is not None:
             return explain(status.trouble)[0]
         if status.is_synced:
-            return "in step already"
+            return Message("sync.in_sync", "already in sync")
         if status.link is not None:
-            return (
-                f"sending {status.pending_out} and getting {status.pending_in}"
-                " envelopes"
+            return Message(
+                "sync.exchanging",
+                "sending {outgoing} and getting {incoming} envelopes",
+                outgoing=status.pending_out,
+                incoming=status.pending_in,
             )
         return explained(self.mesh.connections.explain(member.device)).text

@@ -33,6 +33,7 @@ from daemon.devices.sync_port import STATEMENTS_AT_ONCE
 from daemon.home.upgrade import check_enrolled
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.statements import ask_statements
+from fractality_client.messages import Message
 from transport.dialing.reasons import FIXES, FailedDial, FailureCause, RelayFailure
 from transport.relay.allowances import EnteredBox, SpaceDevice
 from transport.relay.failures import RelayError
@@ -152,9 +153,11 @@ class RelayVisits(msgspec.Struct, frozen=True):
                 return *found, False
             joined = await join(invitation, self.space, self.identity.person_public_key)
         except RelayError as error:
-            message = (
-                f"The relay was not added: {error.failure}. Nothing was changed."
-                f" {FIXES[error.failure]}"
+            message = Message(
+                "relay.not_added",
+                "The relay was not added: {reason}. Nothing was changed. {advice}",
+                reason=error.failure,
+                advice=FIXES[error.failure],
             )
             raise ConflictError(message) from None
         applicant = Applicant(
@@ -239,7 +242,8 @@ class RelayVisits(msgspec.Struct, frozen=True):
 
 
 _VISITING: Final = "transport.relay.visiting"
-_REMOVED_BEFORE: Final = (
+_REMOVED_BEFORE: Final = Message(
+    "relay.removed_before",
     "This relay was removed from the space before, and a removal is final. Nothing was"
-    " changed. Use another relay, or ask who runs this one to give it new keys."
+    " changed. Use another relay, or ask who runs this one to give it new keys.",
 )

@@ -28,6 +28,7 @@ from crdt.roster.roster import Role, Roster
 from crdt.roster.statement_kinds import SplitDevice
 from crdt.vectors import EMPTY_CHAIN
 from daemon.home.upgrade import check_enrolled
+from fractality_client.messages import Message
 
 MAX_GRANTS: Final = 32
 """Grants of this device to one that reports that it lacks keys. If a hostile device
@@ -113,9 +114,20 @@ def found_roster(replica: Replica, entropy: bytes, now_ms: int) -> RosterChange:
     """
     person = person_keys(entropy)
     if person.signing_key.public_key != replica.identity.person_public_key:
-        raise InvalidError("words", "must be yours; these are another person's")
+        raise InvalidError(
+            "words",
+            Message(
+                "phrase.of_another_person",
+                "must be your recovery phrase; this one is another person's",
+            ),
+        )
     if replica.roster.heads:
-        raise ConflictError("This device can sync already. Nothing was changed.")
+        raise ConflictError(
+            Message(
+                "device.already_enrolled",
+                "This device can sync already. Nothing was changed.",
+            )
+        )
 
     def founding(_: Roster, identity: Identity, keys: SpaceKeys) -> bytes:
         enrolment = enrol(person, identity.signing_key(), identity.hpke_key)
@@ -133,14 +145,21 @@ def remove_device(
     """
     member = replica.roster.member(device)
     if member is None:
-        message = "There is no such device; 'fractality devices' lists them."
+        message = Message(
+            "device.not_found",
+            "There is no such device; 'fractality devices' lists them.",
+        )
         raise NotFoundError(message)
     if member.is_removed:
-        message = "The device was removed before; nothing was changed."
+        message = Message(
+            "device.already_removed",
+            "The device was removed before; nothing was changed.",
+        )
         raise ConflictError(message)
     if device == replica.identity.device:
-        message = (
-            "A device cannot remove itself; nothing was changed. Do it on another one."
+        message = Message(
+            "device.cannot_remove_itself",
+            "A device cannot remove itself; nothing was changed. Do it on another one.",
         )
         raise ConflictError(message)
     secret = randomness(KEY_BYTES)
@@ -161,14 +180,26 @@ def rename_device(
     Raises `NotFoundError`, `InvalidError` or `ConflictError`.
     """
     if not name.strip() or has_control_characters(name):
-        detail = "must be visible text without control characters"
+        detail = Message(
+            "value.not_visible_text", "must be visible text without control characters"
+        )
         raise InvalidError("name", detail)
     if len(name.encode()) > MAX_NAME_BYTES:
-        raise InvalidError("name", f"must be at most {MAX_NAME_BYTES} bytes of UTF-8")
+        raise InvalidError(
+            "name",
+            Message(
+                "value.too_many_bytes",
+                "must be at most {limit} bytes of UTF-8",
+                limit=MAX_NAME_BYTES,
+            ),
+        )
     check_enrolled(replica.roster)
     member = replica.roster.member(device)
     if member is None or member.is_removed:
-        message = "There is no such device; 'fractality devices' lists them."
+        message = Message(
+            "device.not_found",
+            "There is no such device; 'fractality devices' lists them.",
+        )
         raise NotFoundError(message)
     return replica.make_statement(
         lambda roster, identity, keys: rename(roster, identity, keys, device, name),

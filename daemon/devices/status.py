@@ -16,6 +16,7 @@ import msgspec
 from crdt.ids import DeviceId
 from daemon.devices.obstacles import Apart, explain_apart
 from fractality_client import platform
+from fractality_client.messages import Message
 from transport.dialing.reasons import Reason, explained
 from transport.space_sync.actions import EndCause, StallCause
 
@@ -277,28 +278,38 @@ def explain(trouble: Trouble) -> tuple[str, str | None]:
         case Apart():
             return explain_apart(trouble)
         case Stopped():
-            return "it was stopped", "Start Fractality there; nothing is lost."
+            return Message("sync.stopped_there", "it was stopped"), Message(
+                "sync.stopped_there.fix", "Start Fractality there; nothing is lost."
+            )
         case Carried(folder):
-            return f"changes are on their way through the folder {folder}", _CARRIED
+            return Message(
+                "sync.through_folder",
+                "changes are on their way through the folder {folder}",
+                folder=folder,
+            ), _CARRIED
         case AtRelay() | OldRelay() | NotBrought() | UnknownRelay():
             return _of_relay(trouble)
         case Stuck(cause):
             fix = _WITHHELD if cause is StallCause.WITHHELD else _STUCK
-            return f"stalled: {cause}", fix
+            return Message("sync.stalled", "stalled: {reason}", reason=cause), fix
         case BrokenOff(cause):
             return (
-                f"synchronising broke off: {cause}",
-                (
-                    "It is tried again by itself. If this stays, bring both devices to"
-                    " the newest version; 'fractality doctor' looks for faults."
+                Message("sync.failed", "sync failed: {reason}", reason=cause),
+                Message(
+                    "sync.failed.fix",
+                    "It is retried automatically. If this persists, update both"
+                    " devices to the newest version; 'fractality doctor' looks for"
+                    " faults.",
                 ),
             )
         case Misbehaved() | MassDeletion() | HeldBack() | DigestsDiffer():
             return _of_strange_changes(trouble)
         case NewerVersion():
             return (
-                "it runs another version of Fractality",
-                "Bring both devices to the same version.",
+                Message("sync.other_version", "it runs another version of Fractality"),
+                Message(
+                    "sync.other_version.fix", "Update both devices to the same version."
+                ),
             )
         case Removed() | KeyMissing() | SyncPaused() | DiskFull() | Forked():
             return _of_one_side(trouble)
@@ -312,26 +323,49 @@ def _of_relay(
     match trouble:
         case AtRelay(relay, has_confirmed):
             fix = _AT_RELAY if has_confirmed else _NEVER_CONFIRMED
-            return f"not linked; the relay {relay} has everything for it", fix
+            return Message(
+                "sync.at_relay",
+                "not connected; the relay {relay} has everything for it",
+                relay=relay,
+            ), fix
         case OldRelay(relay):
             return (
-                (
-                    f"not linked; the relay {relay} has everything for it, but is too"
-                    " old to tell what has arrived"
+                Message(
+                    "sync.at_old_relay",
+                    "not connected; the relay {relay} has everything for it, but is"
+                    " too old to tell what has arrived",
+                    relay=relay,
                 ),
-                "Nothing is lost. Ask who runs the relay to update Fractality there.",
+                Message(
+                    "sync.at_old_relay.fix",
+                    "Nothing is lost. Ask the relay's operator to update Fractality"
+                    " there.",
+                ),
             )
         case NotBrought(relay):
             return (
-                f"it has changes that the relay {relay} has not brought yet",
-                "If this stays, call 'fractality sync' on that device.",
+                Message(
+                    "sync.not_relayed_yet",
+                    "it has changes that the relay {relay} has not delivered yet",
+                    relay=relay,
+                ),
+                Message(
+                    "sync.not_relayed_yet.fix",
+                    "If this persists, run 'fractality sync' on that device.",
+                ),
             )
         case UnknownRelay(relay):
             return (
-                f"it has not said yet that it knows the relay {relay}",
-                (
-                    "It learns of it at the next link. If it is away, run there:"
-                    f" fractality relay add {platform.quote(relay)}"
+                Message(
+                    "sync.relay_unknown_there",
+                    "it has not said yet that it knows the relay {relay}",
+                    relay=relay,
+                ),
+                Message(
+                    "sync.relay_unknown_there.fix",
+                    "It learns of it at the next connection. If it is away, run there:"
+                    " fractality relay add {relay}",
+                    relay=platform.quote(relay),
                 ),
             )
 
@@ -342,26 +376,51 @@ def _of_strange_changes(
     match trouble:
         case Misbehaved():
             return (
-                "it sent changes that no honest device makes; they are refused",
-                "Somebody else may control it: 'fractality revoke' removes it.",
+                Message(
+                    "sync.invalid_changes",
+                    "it sent changes that no honest device makes; they are refused",
+                ),
+                Message(
+                    "sync.invalid_changes.fix",
+                    "Somebody else may control it: 'fractality revoke' removes it.",
+                ),
             )
         case MassDeletion(nodes=nodes, all_nodes=all_nodes):
             return (
-                f"it deleted {nodes:,} of {all_nodes:,} nodes at once; here they stay",
-                "Say whether that was meant: fractality deletions",
+                Message(
+                    "sync.mass_deletion",
+                    "it deleted {count:,} of {total:,} nodes at once; here they stay",
+                    count=nodes,
+                    total=all_nodes,
+                ),
+                Message(
+                    "sync.mass_deletion.fix",
+                    "Confirm or reject the deletion: fractality deletions",
+                ),
             )
         case HeldBack():
             return (
-                "it holds back the changes of this device, as after a mass deletion",
-                "Nothing is lost. Answer the question there: fractality deletions",
+                Message(
+                    "sync.held_back",
+                    "it holds back the changes of this device, as after a mass"
+                    " deletion",
+                ),
+                Message(
+                    "sync.held_back.fix",
+                    "Nothing is lost. Answer the question there: fractality deletions",
+                ),
             )
         case DigestsDiffer():
             return (
-                "both hold the same changes and show different graphs",
-                (
-                    "Nothing is lost. If one of them joined by a device that you"
-                    " removed since, let it join anew: fractality join CODE --again."
-                    " Else the fault is ours: report it."
+                Message(
+                    "sync.digests_differ",
+                    "both hold the same changes and show different graphs",
+                ),
+                Message(
+                    "sync.digests_differ.fix",
+                    "Nothing is lost. If one of them joined through a device that you"
+                    " have since removed, let it join again: fractality join CODE"
+                    " --again. Otherwise this is a bug: report it.",
                 ),
             )
 
@@ -373,59 +432,112 @@ def _of_one_side(
     return here if trouble.is_here else there
 
 
-_STUCK: Final = "'fractality sync' links anew; 'fractality doctor' looks for faults."
-_WITHHELD: Final = (
-    "'fractality sync' links anew. If the device joined by one that you removed since,"
-    " let it join anew: fractality join CODE --again"
+_STUCK: Final = Message(
+    "sync.stalled.fix",
+    "'fractality sync' reconnects; 'fractality doctor' looks for faults.",
 )
-_CARRIED: Final = "Nothing to do, if something carries it and the other device is on."
-_AT_RELAY: Final = "Nothing to do: it gets its changes there as soon as it is on."
-_NEVER_CONFIRMED: Final = (
-    "It gets its changes there as soon as it is on. If this stays although it was,"
-    " update Fractality on it: older versions do not say what has arrived."
+_WITHHELD: Final = Message(
+    "sync.withheld.fix",
+    "'fractality sync' reconnects. If the device joined through one that you have"
+    " since removed, let it join again: fractality join CODE --again",
+)
+_CARRIED: Final = Message(
+    "sync.through_folder.fix",
+    "Nothing to do, if the folder is synced or moved there and the other device is on.",
+)
+_AT_RELAY: Final = Message(
+    "sync.at_relay.fix", "Nothing to do: it gets its changes there as soon as it is on."
+)
+_NEVER_CONFIRMED: Final = Message(
+    "sync.at_relay_unconfirmed.fix",
+    "It gets its changes there as soon as it is on. If this persists after it was on,"
+    " update Fractality on it: older versions do not say what has arrived.",
 )
 _SIDES: Final[Mapping[type, tuple[tuple[str, str], tuple[str, str]]]] = {
     Removed: (
         (
-            "this device was removed from the space",
-            (
+            Message("sync.removed_here", "this device was removed from the space"),
+            Message(
+                "sync.removed_here.fix",
                 "What it holds is still here. To take part again with it: fractality"
-                " join CODE --again"
+                " join CODE --again",
             ),
         ),
-        ("revoked", "Nothing to do: it gets no more changes."),
+        (
+            Message("sync.removed_there", "revoked"),
+            Message(
+                "sync.removed_there.fix", "Nothing to do: it gets no more changes."
+            ),
+        ),
     ),
     KeyMissing: (
         (
-            "key of epoch missing on this device",
-            "Link this device with one that has the key: it is handed over then.",
-        ),
-        (
-            "key of epoch missing there",
-            "It is handed over as soon as an admin device is linked with it.",
-        ),
-    ),
-    SyncPaused: (
-        ("paused on this device", "'fractality sync --resume' goes on."),
-        ("paused there", "'fractality sync --resume' on that device goes on."),
-    ),
-    DiskFull: (
-        ("disk full on this device", "Free some space here; the rest follows."),
-        ("disk full there", "Free some space on that device; the rest follows."),
-    ),
-    Forked: (
-        (
-            "this home was copied: two devices write in its name",
-            (
-                "Stop one of them. It can join anew with what it holds: fractality join"
-                " CODE --again"
+            Message(
+                "sync.key_missing_here", "an encryption key is missing on this device"
+            ),
+            Message(
+                "sync.key_missing_here.fix",
+                "Connect this device to one that has the key; it then receives it.",
             ),
         ),
         (
-            "its home was copied: two devices write in its name",
-            (
-                "'fractality revoke' it. Then both can join anew with what they hold:"
-                " fractality join CODE --again"
+            Message("sync.key_missing_there", "an encryption key is missing there"),
+            Message(
+                "sync.key_missing_there.fix",
+                "It receives the key as soon as it connects to an admin device.",
+            ),
+        ),
+    ),
+    SyncPaused: (
+        (
+            Message("sync.paused_here", "paused on this device"),
+            Message("sync.paused_here.fix", "To resume: 'fractality sync --resume'."),
+        ),
+        (
+            Message("sync.paused_there", "paused there"),
+            Message(
+                "sync.paused_there.fix",
+                "To resume, run 'fractality sync --resume' on that device.",
+            ),
+        ),
+    ),
+    DiskFull: (
+        (
+            Message("sync.disk_full_here", "disk full on this device"),
+            Message(
+                "sync.disk_full_here.fix",
+                "Free some space here; syncing then continues.",
+            ),
+        ),
+        (
+            Message("sync.disk_full_there", "disk full there"),
+            Message(
+                "sync.disk_full_there.fix",
+                "Free some space on that device; syncing then continues.",
+            ),
+        ),
+    ),
+    Forked: (
+        (
+            Message(
+                "sync.copied_here",
+                "this home was copied: two devices write in its name",
+            ),
+            Message(
+                "sync.copied_here.fix",
+                "Stop one of them. It can join again and keep what it holds:"
+                " fractality join CODE --again",
+            ),
+        ),
+        (
+            Message(
+                "sync.copied_there",
+                "its home was copied: two devices write in its name",
+            ),
+            Message(
+                "sync.copied_there.fix",
+                "'fractality revoke' it. Then both can join again and keep what they"
+                " hold: fractality join CODE --again",
             ),
         ),
     ),

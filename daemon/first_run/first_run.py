@@ -42,6 +42,7 @@ from daemon.home.setup import (
 from daemon.pairing.afar import InviterPlace, TypedPlace
 from daemon.pairing.joining import JoinDeps, PostToInviter
 from daemon.pairing.joining_home import JoinResult, join_home
+from fractality_client.messages import Message
 from transport.pairing.pairing_code import PairingLink
 from transport.waiting import wait_at_most
 
@@ -90,7 +91,10 @@ class DeviceWishes(Confidential, frozen=True):
         """
         source = self.key_source or ("passphrase" if self.passphrase else None)
         if (source == "passphrase") != bool(self.passphrase):
-            detail = "is needed if it locks the store, and must be left out otherwise"
+            detail = Message(
+                "setup.passphrase_mismatch",
+                "it is needed if it locks the store, and must be left out otherwise",
+            )
             raise InvalidError("passphrase", detail)
         return source
 
@@ -209,7 +213,7 @@ class FirstRun:
                 deps=deps,
                 environment=self._environment,
             ),
-            "Looking for the other device.",
+            Message("setup.searching", "Looking for the other device."),
         )
 
     async def keep_backup(self, chunks: AsyncIterator[bytes]) -> None:
@@ -241,7 +245,7 @@ class FirstRun:
                 ask_passphrase=wishes.ask_passphrase,
                 environment=self._environment,
             ),
-            "Checking the backup and bringing it back.",
+            Message("setup.restoring", "Checking the backup and restoring it."),
         )
 
     async def recover(
@@ -268,14 +272,16 @@ class FirstRun:
                 ask_passphrase=wishes.ask_passphrase,
                 environment=self._environment,
             ),
-            "Asking that place for what belongs to your words.",
+            Message(
+                "setup.recovering", "Asking there for the data of your recovery phrase."
+            ),
         )
 
     async def _make(
         self,
         wishes: DeviceWishes,
         work: Callable[[], Awaitable[_Made]],
-        told: str = "Making this device.",
+        told: str = Message("setup.creating", "Setting up this device."),
     ) -> _Made:
         self._check_empty()
         had_key = has_store_key(self.home)
@@ -306,7 +312,13 @@ class FirstRun:
 
         async def telling(address: InviterPlace, name: str, body: bytes) -> bytes:
             answer = await post(address, name, body)
-            self._tell(SetupState.MAKING, "The other device answers. Getting the keys.")
+            self._tell(
+                SetupState.MAKING,
+                Message(
+                    "setup.receiving_keys",
+                    "The other device answers. Getting the keys.",
+                ),
+            )
             return answer
 
         return telling
@@ -319,17 +331,24 @@ class FirstRun:
 
 
 _TOLD: Final[Mapping[SetupState, str]] = {
-    SetupState.EMPTY: "There is no device here yet.",
-    SetupState.MAKING: "Making this device.",
-    SetupState.STARTING: "The device is complete. It starts now.",
-    SetupState.READY: "This device is ready.",
+    SetupState.EMPTY: Message("setup.empty", "There is no device here yet."),
+    SetupState.MAKING: Message("setup.creating", "Setting up this device."),
+    SetupState.STARTING: Message(
+        "setup.starting", "The device is complete. It starts now."
+    ),
+    SetupState.READY: Message("setup.ready", "This device is ready."),
 }
-HAS_DEVICE: Final = "This home has its device already; nothing was changed."
-_BUSY: Final = (
-    "This device is being made just now, perhaps from another window. Nothing was"
-    " changed. Wait until that has ended."
+HAS_DEVICE: Final = Message(
+    "setup.already_done", "This home already has a device; nothing was changed."
 )
-_OLD_WORDS: Final = (
-    "These 24 words are void: newer ones were shown, perhaps in another window, or the"
-    " program was started again. No device was made. Cross them out and begin again."
+_BUSY: Final = Message(
+    "setup.in_progress",
+    "This device is being set up right now, perhaps from another window. Nothing was"
+    " changed. Wait until that has ended.",
+)
+_OLD_WORDS: Final = Message(
+    "setup.phrase_outdated",
+    "This recovery phrase is void: a newer one was shown, perhaps in another window,"
+    " or the program was restarted. No device was set up. Cross it out and start"
+    " again.",
 )

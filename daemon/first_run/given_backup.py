@@ -11,11 +11,13 @@ from typing import IO, Final
 from crdt.errors import DiskFullError, InvalidError
 from daemon.home.home import GIVEN_BACKUP_NAME
 from fractality_client import platform
+from fractality_client.messages import Message
 
 _NEW_FILE: Final = os.O_WRONLY | os.O_CREAT | os.O_EXCL
-_NOT_KEPT: Final = (
+_NOT_KEPT: Final = Message(
+    "setup.backup_unwritable",
     "The backup could not be written to the disk of this machine; perhaps it is full."
-    " Free some space and send it again, or name the path of the file."
+    " Free some space and send it again, or name the path of the file.",
 )
 
 
@@ -45,7 +47,10 @@ class GivenBackup:
             path = self._path if named is None else Path(named).expanduser().absolute()
             if path.is_file():
                 return path
-        detail = "there is no such file on this machine; nothing was changed"
+        detail = Message(
+            "setup.backup_not_found",
+            "there is no such file on this machine; nothing was changed",
+        )
         raise InvalidError("file", detail)
 
     def drop(self) -> None:

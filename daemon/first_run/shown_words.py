@@ -7,6 +7,7 @@ from typing import Final, Self
 from crdt.confidential import Confidential
 from crdt.errors import InvalidError
 from crdt.keys.phrase import whole_word, words_in
+from fractality_client.messages import Message
 
 ASKED_WORDS: Final = 3
 _ID_BITS: Final = 64
@@ -36,8 +37,19 @@ class ShownWords(Confidential, frozen=True):
         shown = self.words.split()
         given = [whole_word(" ".join(words_in(each))) for each in answers]
         if len(given) != len(self.asked):
-            raise InvalidError("answers", f"must be {len(self.asked)} words")
+            raise InvalidError(
+                "answers",
+                Message(
+                    "setup.wrong_word_count",
+                    "must be {count} words",
+                    count=len(self.asked),
+                ),
+            )
         for number, answer in zip(self.asked, given, strict=True):
             if answer != shown[number - 1]:
-                detail = f"word {number} is another one; look at what you wrote down"
+                detail = Message(
+                    "setup.wrong_word",
+                    "word {position} is wrong; check what you wrote down",
+                    position=number,
+                )
                 raise InvalidError("answers", detail)

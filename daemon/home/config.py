@@ -14,6 +14,7 @@ import msgspec
 from crdt.errors import ConflictError, FractalityError, InvalidError
 from crdt.store.private_files import write_private
 from daemon.home.home import CONFIG_NAME
+from fractality_client.messages import Message
 from transport.addresses import parse_address
 from transport.links.ice_servers import IceServers
 
@@ -150,9 +151,13 @@ def change_settings(
     for name, value in values.items():
         if getattr(config, name) != value:
             write_private(path, before)
-            message = (
-                f"The setting {name} comes from the variable {_PREFIX}{name.upper()} or"
-                " from the file of --config. Change it there; nothing was changed here."
+            message = Message(
+                "setting.overridden",
+                "The setting {name} comes from the variable {prefix}{variable} or from"
+                " the file of --config. Change it there; nothing was changed here.",
+                name=name,
+                prefix=_PREFIX,
+                variable=name.upper(),
             )
             raise ConflictError(message)
 

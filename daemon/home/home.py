@@ -40,6 +40,7 @@ from crdt.errors import InvalidError, KeyUnavailableError, StoreInUseError
 from crdt.store.database import DATABASE_NAME
 from crdt.store.private_files import read_small, write_private
 from fractality_client import platform
+from fractality_client.messages import Message
 
 CONFIG_NAME: Final = "config.toml"
 TOKEN_NAME: Final = "token"  # noqa: S105  # the name of its file
@@ -175,7 +176,10 @@ def forget_program_token(home: Path, name: str) -> None:
 
 def _program_path(home: Path, name: str) -> Path:
     if _PROGRAM.fullmatch(name) is None:
-        detail = "must have lower-case letters, digits and '-' only, at most 32"
+        detail = Message(
+            "program.invalid_name",
+            "must have lower-case letters, digits and '-' only, at most 32",
+        )
         raise InvalidError("name", detail)
     return home / PROGRAMS_NAME / name
 

@@ -27,6 +27,7 @@ from crdt.store.settings import LeftBehind
 from daemon.home.home import BEFORE_UPGRADE_NAME, unfinished_folder
 from daemon.home.home_exchange import install_joined_device, mark_upgraded
 from daemon.home.setup import write_converted
+from fractality_client.messages import Message
 
 _ENROLLING: Final = "fractality words --enrol"
 _NO_ROOM: Final = (
@@ -81,10 +82,12 @@ def upgrade_home(
 def check_enrolled(roster: Roster) -> None:
     """Raise `ConflictError` if the space has no roster yet, as after an upgrade."""
     if not roster.heads:
-        message = (
+        message = Message(
+            "device.not_enrolled",
             "This device was upgraded from an older Fractality. Before it can sync, it"
-            f" needs your 24 words once: {_ENROLLING}. Or let it join a device that has"
-            " had them: fractality join CODE --again"
+            " needs your recovery phrase once: {command}. Or let it join a device that"
+            " has had it: fractality join CODE --again",
+            command=_ENROLLING,
         )
         raise ConflictError(message)
 

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from crdt.errors import InvalidError
+from fractality_client.messages import Message
 
 _EAST_ASIAN: Final = ("gb18030", "cp932", "cp949", "cp950")
 OF_FILES: Final = ("cp1252", "cp1251", *_EAST_ASIAN, "cp1253", "cp1255", "cp1256")
@@ -29,7 +30,13 @@ def checked(encoding: str) -> str:
             return encoding
     except (LookupError, ValueError):
         pass
-    raise InvalidError("encoding", "is not known. Examples: cp1250, gbk, shift_jis")
+    raise InvalidError(
+        "encoding",
+        Message(
+            "import.unknown_encoding",
+            "it is not known. Examples: cp1250, gbk, shift_jis",
+        ),
+    )
 
 
 def guessed(content: bytes, among: Sequence[str] = OF_FILES) -> str:

@@ -22,6 +22,7 @@ from daemon.interchange.fitting import (
 from daemon.interchange.held import HeldRecords
 from daemon.interchange.labels import clipped
 from daemon.interchange.records import IfAbsent, Imported, RecordFailure
+from fractality_client.messages import Message
 
 _EDGES: Final = msgspec.json.Decoder(list[EdgeCommand])
 _PARTS: Final = 256
@@ -43,7 +44,10 @@ class HeldEdges:
     def with_node(self, node: NodeCommand, text: str, place: str) -> Iterator[Imported]:
         """Yield the commands for a node of the file, and note its key."""
         if not node.key:
-            yield RecordFailure(place, "a node was left out: its key is empty")
+            yield RecordFailure(
+                place,
+                Message("import.empty_key", "a node was left out: its key is empty"),
+            )
             return
         for command in fitted_node(node, text, place):
             if isinstance(command, ImportNode | PutNode):
@@ -56,7 +60,13 @@ class HeldEdges:
         Raises `InvalidError` if there are too many.
         """
         if not edge.source or not edge.target:
-            yield RecordFailure(place, "an edge was left out: it has only one end")
+            yield RecordFailure(
+                place,
+                Message(
+                    "import.edge_with_one_end",
+                    "an edge was left out: it has only one end",
+                ),
+            )
             return
         for part in fitted_edge(edge, place):
             if isinstance(part, RecordFailure):

@@ -8,7 +8,7 @@ from typing import Annotated, Any, Final
 
 import msgspec
 
-from crdt.errors import InvalidError
+from crdt.errors import InvalidError, decoder_message
 from crdt.graph.limits import check_name
 from crdt.graph.origin import ORIGIN, PROGRAM, Origin
 from crdt.graph.records import Metadata
@@ -90,7 +90,7 @@ def read(key: str, line: dict[str, Any]) -> NodeExtras | None:
     try:
         fields = msgspec.convert(line, _Fields)
     except msgspec.ValidationError as error:
-        raise InvalidError("line", str(error)) from None
+        raise InvalidError("line", decoder_message(error)) from None
     for kind, target in fields.removed_links:
         check_name("removed_links", kind)
         check_key(target)

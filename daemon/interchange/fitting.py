@@ -36,6 +36,7 @@ from crdt.ids import (
 )
 from daemon.interchange.labels import clipped, label_of
 from daemon.interchange.records import Imported, RecordFailure
+from fractality_client.messages import Message
 
 EdgeCommand: TypeAlias = ImportEdge | PutEdge
 NodeCommand: TypeAlias = ImportNode | PutNode
@@ -117,7 +118,11 @@ def _mended_node(node: NodeCommand, text: str) -> tuple[NodeCommand, str, list[s
     if len(text.encode()) > MAX_BODY_BYTES:
         text = clipped(text, MAX_BODY_BYTES)
         failures.append(
-            f"of the text, only the first {MAX_BODY_BYTES:,} bytes were kept"
+            Message(
+                "import.text_truncated",
+                "of the text, only the first {limit:,} bytes were kept",
+                limit=MAX_BODY_BYTES,
+            )
         )
     mended = msgspec.structs.replace(
         node, key=key, label=label or key, type=kind, network=network, metadata=metadata
@@ -188,7 +193,10 @@ def _taken_text(fields: dict[str, Any]) -> str:
 
 
 def _left_out(name: str) -> str:
-    return (
-        f"the field {name!r} was left out: all fields of a node or an edge may have"
-        f" {MAX_METADATA_BYTES:,} bytes together"
+    return Message(
+        "import.field_too_large",
+        "the field {name} was left out: all fields of a node or an edge may have"
+        " {limit:,} bytes together",
+        name=repr(name),
+        limit=MAX_METADATA_BYTES,
     )

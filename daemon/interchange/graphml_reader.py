@@ -33,6 +33,7 @@ from daemon.interchange.graphml_names import (
 from daemon.interchange.graphml_parser import Element, Parser, Values
 from daemon.interchange.records import IfAbsent, Imported, RecordFailure
 from daemon.interchange.timestamps import parse_time
+from fractality_client.messages import Message
 
 _CHUNK_BYTES: Final = 64 * 1024
 """Expat parses an unfinished tag again with each chunk, so tiny chunks are joined: they
@@ -98,7 +99,10 @@ def _with_node(edges: HeldEdges, element: Element) -> Iterator[Imported]:
         element.attributes["id"] = identity or _hyperedge_id(element)
         element.values.setdefault("type", _HYPEREDGE)
     if not element.attributes.get("id"):
-        yield RecordFailure(element.place, "a node was left out: it has no id")
+        yield RecordFailure(
+            element.place,
+            Message("import.node_without_id", "a node was left out: it has no id"),
+        )
         return
     node = _node(element)
     yield from edges.with_node(node, "", element.place)

@@ -13,6 +13,7 @@ from typing import Final, Generic, TypeVar
 import msgspec
 
 from crdt.errors import InvalidError
+from fractality_client.messages import Message
 
 MAX_HELD_BYTES: Final = 256 * 1024 * 1024
 _BLOCK_RECORDS: Final = 4096
@@ -53,8 +54,12 @@ class HeldRecords(Generic[Record]):
         if self._room_bytes < 0:
             raise InvalidError(
                 "body",
-                "has more edges than one import can hold in memory. Its nodes are"
-                " imported. Split the edges into several files and import those",
+                Message(
+                    "import.too_many_edges",
+                    "it has more edges than one import can hold in memory. Its nodes"
+                    " are imported. Split the edges into several files and import"
+                    " those",
+                ),
             )
         self._blocks.append(block)
         self._waiting = []

@@ -14,6 +14,7 @@ from typing import Final
 
 from crdt.errors import InvalidError, RefusedError
 from crdt.ids import has_control_characters
+from fractality_client.messages import Message
 
 IGNORE_FILE: Final = ".fractalityignore"
 MAX_IGNORE_BYTES: Final = 256 * 1024
@@ -39,7 +40,14 @@ class IgnoreFileError(RefusedError):
     """The ignore file cannot be used. Nothing is read then: it may be private."""
 
     def __init__(self, reason: str) -> None:
-        super().__init__(f"{IGNORE_FILE} cannot be read: {reason}")
+        super().__init__(
+            Message(
+                "ignore_file.unreadable",
+                "{name} cannot be read: {reason}",
+                name=IGNORE_FILE,
+                reason=reason,
+            )
+        )
         self.reason = reason
 
 
@@ -115,7 +123,11 @@ def _plain_brackets(found: re.Match[str]) -> str:
     def plain(inner: re.Match[str]) -> str:
         if (inner[2] and inner[2] not in "]^!-") or inner[1] in _CLASSES:
             return inner[2] or _CLASSES[inner[1]]
-        reason = f"{inner[0]} is not supported inside brackets"
+        reason = Message(
+            "ignore_file.unsupported_class",
+            "{pattern} is not supported inside brackets",
+            pattern=inner[0],
+        )
         raise IgnoreFileError(reason)
 
     if found[2] is None:
@@ -132,9 +144,13 @@ def not_ignored(paths: Iterable[str], text: str) -> list[str]:
 
 def decoded(content: bytes) -> str:
     """Return the text of an ignore file, or raise `IgnoreFileError`."""
-    reason = "it is not UTF-8 text"
+    reason = Message("ignore_file.not_utf8", "it is not UTF-8 text")
     if len(content) > MAX_IGNORE_BYTES:
-        reason = f"it is larger than {MAX_IGNORE_BYTES // 1024} KiB"
+        reason = Message(
+            "ignore_file.too_large",
+            "it is larger than {limit} KiB",
+            limit=MAX_IGNORE_BYTES // 1024,
+        )
         raise IgnoreFileError(reason)
     try:
         text = content.decode(_encoding(content))
@@ -172,7 +188,13 @@ def _addition(text: str, patterns: Iterable[str]) -> str:
     added = ""
     for each in dict.fromkeys(patterns):
         if has_control_characters(each) or _rule(each, re.NOFLAG) is None:
-            raise InvalidError("ignore", "must be patterns as in a .gitignore file")
+            raise InvalidError(
+                "ignore",
+                Message(
+                    "ignore_file.invalid_patterns",
+                    "must be patterns as in a .gitignore file",
+                ),
+            )
         added += "" if each in lines else f"{each}{end}"
     return end + added if added and text and not text.endswith("\n") else added
 
@@ -190,9 +212,12 @@ def ignore_bytes(folder: Path) -> bytes:
         return b""
     try:
         if not stat.S_ISREG(path.stat().st_mode):
-            reason = "it is not a file"
+            reason = Message("ignore_file.not_a_file", "it is not a file")
             raise IgnoreFileError(reason)
         with path.open("rb") as file:
             return file.read(MAX_IGNORE_BYTES + 1)
     except OSError as error:
-        raise IgnoreFileError(error.strerror or "its disk reports an error") from error
+        raise IgnoreFileError(
+            error.strerror
+            or Message("ignore_file.io_error", "its disk reports an error")
+        ) from error

@@ -23,7 +23,7 @@ from typing import Any, Final, TypeVar
 
 import msgspec
 
-from crdt.errors import InvalidError
+from crdt.errors import InvalidError, decoder_message
 from crdt.graph.commands import ImportEdge, ImportNode, PutEdge, PutNode
 from crdt.graph.derived import DERIVED, is_derived, without_mark
 from crdt.graph.records import (
@@ -45,6 +45,7 @@ from daemon.interchange.records import (
     RecordFailure,
 )
 from daemon.interchange.timestamps import format_time, parse_time
+from fractality_client.messages import Message, message_of
 
 VERSION: Final = 1
 MAX_LINE_BYTES: Final = 32 * 1024 * 1024
@@ -184,7 +185,10 @@ class LineReader:
             return
         self._faults += 1
         if self._faults == _MOST_FAULTS:
-            detail = "the file is of another kind: no line so far could be read"
+            detail = Message(
+                "import.wrong_format",
+                "the file is of another kind: no line so far could be read",
+            )
             raise InvalidError("line", detail)
 
 
@@ -193,7 +197,11 @@ def _extras(key: str, fields: dict[str, Any], place: str) -> Iterator[Imported]:
         if found := extras.read(key, fields):
             yield found
     except InvalidError as error:
-        detail = f"{_reason(error)}. The node was kept, without its origin and pin"
+        detail = Message(
+            "import.origin_dropped",
+            "{reason}. The node was kept, without its origin and pin",
+            reason=_reason(error),
+        )
         yield RecordFailure(place, detail)
 
 
@@ -238,37 +246,63 @@ def _check_header(fields: dict[str, Any]) -> None:
     try:
         header = msgspec.convert(fields, JsonlHeader)
     except msgspec.ValidationError as error:
-        raise InvalidError("fractality", str(error)) from None
+        raise InvalidError("fractality", decoder_message(error)) from None
     if header.fractality != "export":
-        raise InvalidError("fractality", 'must be "export": this is no exported graph')
+        raise InvalidError(
+            "fractality",
+            Message(
+                "import.not_an_export",
+                'must be "export": this is not an exported graph',
+            ),
+        )
     if header.version > VERSION:
         raise InvalidError(
             "version",
-            "is newer than this program can read. Update Fractality, then import again",
+            Message(
+                "import.newer_format",
+                "it is newer than this program can read. Update Fractality, then"
+                " import again",
+            ),
         )
 
 
 def _reason(error: InvalidError) -> str:
-    return error.detail if error.field == _LINE else str(error)
+    return error.detail if error.field == _LINE else message_of(error)
 
 
 def decoded(line: bytes | None) -> dict[str, Any]:
     """Return the fields of a line, or raise `InvalidError`."""
     if line is None:
-        raise InvalidError(_LINE, f"is longer than the allowed {MAX_LINE_BYTES} bytes")
+        raise InvalidError(
+            _LINE,
+            Message(
+                "import.line_too_long",
+                "it is longer than the allowed {limit} bytes",
+                limit=MAX_LINE_BYTES,
+            ),
+        )
     if line in (b"{", b"["):
-        detail = "is truncated: JSON Lines has one whole object on each line"
+        detail = Message(
+            "import.line_truncated",
+            "it is truncated: JSON Lines has one whole object on each line",
+        )
         raise InvalidError(_LINE, detail)
     try:
         fields = msgspec.json.decode(line)
     except UnicodeError:
-        raise InvalidError(_LINE, "is not UTF-8") from None
+        raise InvalidError(
+            _LINE, Message("import.line_not_utf8", "it is not UTF-8")
+        ) from None
     except RecursionError:
-        raise InvalidError(_LINE, "is nested too deeply") from None
+        raise InvalidError(
+            _LINE, Message("import.nested_too_deeply", "it is nested too deeply")
+        ) from None
     except msgspec.MsgspecError as error:
         fields = leniently_decoded(line, str(error))
     if not isinstance(fields, dict):
-        raise InvalidError(_LINE, "must be a JSON object")
+        raise InvalidError(
+            _LINE, Message("import.line_not_an_object", "must be a JSON object")
+        )
     return fields
 
 
@@ -280,7 +314,7 @@ def leniently_decoded(line: bytes, fault: str) -> Any:
     try:
         return _whole(json.loads(line, strict=False))
     except (ValueError, RecursionError):
-        raise InvalidError(_LINE, fault) from None
+        raise InvalidError(_LINE, decoder_message(fault)) from None
 
 
 def _whole(value: Any) -> Any:
@@ -308,7 +342,10 @@ def _command(
         return _converted(fields, EdgeLine, _edge_command, is_export=is_export)
     if "text" in fields and not is_export:
         return _text_command(fields)
-    detail = "must have 'key' (a node), 'from' and 'to' (an edge), or 'text'"
+    detail = Message(
+        "import.line_of_unknown_kind",
+        "must have 'key' (a node), 'from' and 'to' (an edge), or 'text'",
+    )
     raise InvalidError(_LINE, detail)
 
 
@@ -327,7 +364,7 @@ def _converted(
     try:
         return command(msgspec.convert(known, kind))
     except (msgspec.ValidationError, InvalidError) as error:
-        fault = InvalidError(_LINE, str(error))
+        fault = InvalidError(_LINE, decoder_message(error))
     if is_export:
         raise fault
     try:
@@ -416,7 +453,7 @@ def _text_command(fields: dict[str, Any]) -> tuple[NodeCommand, str]:
     """Return a node for a line without a key; equal lines always get the same key."""
     text = fields["text"]
     if not isinstance(text, str):
-        raise InvalidError("text", "must be a string")
+        raise InvalidError("text", Message("value.not_a_string", "must be a string"))
     ordered = msgspec.json.encode(fields, order="deterministic")
     key = f"line-{hashlib.sha256(ordered).hexdigest()[:16]}"
     label = label_of(text) or key

@@ -17,6 +17,7 @@ from crdt.errors import InvalidError
 from crdt.ids import has_control_characters
 from daemon.interchange.chunks import ByteReader
 from daemon.interchange.records import RecordFailure
+from fractality_client.messages import Message
 
 MAX_EXTENDED_BYTES: Final = 64 * 1024
 _BLOCK: Final = tarfile.BLOCKSIZE
@@ -132,13 +133,20 @@ def _header(reader: ByteReader) -> tarfile.TarInfo | None:
     try:
         return tarfile.TarInfo.frombuf(block, "utf-8", "surrogateescape")
     except tarfile.HeaderError:
-        raise InvalidError("archive", "is not a tar archive, or is damaged") from None
+        raise InvalidError(
+            "archive", Message("tar.invalid", "it is not a tar archive, or is damaged")
+        ) from None
 
 
 def _extended_header(reader: ByteReader, member: tarfile.TarInfo) -> dict[str, str]:
     """Return the fields that an extended header sets for the next file: path, size."""
     if not 0 <= member.size <= MAX_EXTENDED_BYTES:
-        raise InvalidError("archive", "a header is larger than any file name needs")
+        raise InvalidError(
+            "archive",
+            Message(
+                "tar.header_too_large", "a header is larger than any file name needs"
+            ),
+        )
     content = reader.read(member.size)
     if len(content) < member.size or not reader.skip(-member.size % _BLOCK):
         raise _cut_short()
@@ -156,7 +164,10 @@ def _pax_records(content: bytes) -> dict[str, str]:
     while at < len(content):
         length, _, _ = content[at : at + 20].partition(b" ")
         if not length.isdigit() or int(length) <= len(length):
-            raise InvalidError("archive", "an extended header is damaged")
+            raise InvalidError(
+                "archive",
+                Message("tar.header_damaged", "an extended header is damaged"),
+            )
         record = content[at + len(length) + 1 : at + int(length) - 1]
         name, _, value = record.partition(b"=")
         records[_text(name)] = _text(value)
@@ -180,20 +191,24 @@ def _parts(reader: ByteReader, size: int) -> Iterator[bytes]:
 
 def _size(digits: str) -> int:
     if not (digits.isascii() and digits.isdigit() and len(digits) < 20):
-        raise InvalidError("archive", "a file has an impossible size")
+        raise InvalidError(
+            "archive", Message("tar.impossible_size", "a file has an impossible size")
+        )
     return int(digits)
 
 
 def _fault(path: str, kind: bytes, size: int, limit_bytes: int) -> str | None:
     """Return why a file cannot be imported, or None."""
     if kind not in _FILE_TYPES:
-        return "it is a link or a device, not a file"
+        return Message("tar.not_a_file", "it is a link or a device, not a file")
     if has_control_characters(path):
-        return "its name is not UTF-8 text"
+        return Message("tar.name_not_utf8", "its name is not UTF-8 text")
     if path.startswith("/") or ".." in path.split("/"):
-        return "its name points outside the archive"
+        return Message("tar.name_outside", "its name points outside the archive")
     if size > limit_bytes:
-        return f"it is larger than {limit_bytes} bytes"
+        return Message(
+            "tar.file_too_large", "it is larger than {limit} bytes", limit=limit_bytes
+        )
     return None
 
 
@@ -211,4 +226,6 @@ def _text(encoded: bytes) -> str:
 
 
 def _cut_short() -> InvalidError:
-    return InvalidError("archive", "was cut short; its end is missing")
+    return InvalidError(
+        "archive", Message("tar.truncated", "it was cut short; its end is missing")
+    )

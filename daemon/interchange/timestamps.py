@@ -9,6 +9,7 @@ from typing import Final
 
 from crdt.errors import InvalidError
 from crdt.graph.schema import MAX_TIME_MS
+from fractality_client.messages import Message
 
 _EPOCH: Final = datetime(1970, 1, 1, tzinfo=UTC)
 _MILLISECOND: Final = timedelta(milliseconds=1)
@@ -45,11 +46,17 @@ def parse_time(text: str, field: str) -> int:
         moment = datetime.fromisoformat(text)
     except ValueError:
         raise InvalidError(
-            field, "must be a time such as 2026-01-02T03:04:05Z"
+            field,
+            Message(
+                "value.invalid_time", "must be a time such as 2026-01-02T03:04:05Z"
+            ),
         ) from None
     if moment.tzinfo is None:
         moment = moment.replace(tzinfo=UTC)
     time_ms = (moment - _EPOCH) // _MILLISECOND
     if not 0 <= time_ms <= MAX_TIME_MS:
-        raise InvalidError(field, "must be a time from 1970 to 9999")
+        raise InvalidError(
+            field,
+            Message("value.time_out_of_range", "must be a time from 1970 to 9999"),
+        )
     return time_ms

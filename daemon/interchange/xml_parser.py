@@ -9,6 +9,7 @@ from typing import Final
 from xml.parsers.expat import ErrorString, ExpatError, ParserCreate
 
 from crdt.errors import InvalidError
+from fractality_client.messages import Message
 
 MAX_TAG_BYTES: Final = 1024 * 1024
 
@@ -34,7 +35,13 @@ class XmlParser(ABC):
         self._parse(chunk, is_final=False)
         self._fed_bytes += len(chunk)
         if self._fed_bytes - max(self._expat.CurrentByteIndex, 0) > MAX_TAG_BYTES:
-            raise self._fault(f"one tag is longer than {MAX_TAG_BYTES} bytes")
+            raise self._fault(
+                Message(
+                    "xml.tag_too_long",
+                    "one tag is longer than {limit} bytes",
+                    limit=MAX_TAG_BYTES,
+                )
+            )
 
     def close(self) -> None:
         """Raise `InvalidError` unless the document is complete."""
@@ -55,7 +62,13 @@ class XmlParser(ABC):
     def _enter(self, tag: str, attributes: dict[str, str]) -> None:
         self._depth += 1
         if self._depth > self._max_depth:
-            raise self._fault(f"elements are nested deeper than {self._max_depth}")
+            raise self._fault(
+                Message(
+                    "xml.nested_too_deeply",
+                    "elements are nested deeper than {limit}",
+                    limit=self._max_depth,
+                )
+            )
         self._start(tag.rpartition("}")[2], attributes)
 
     def _leave(self, tag: str) -> None:
@@ -66,7 +79,11 @@ class XmlParser(ABC):
         try:
             self._expat.Parse(chunk, is_final)
         except ExpatError as error:
-            detail = f"this is not well-formed XML ({ErrorString(error.code)})"
+            detail = Message(
+                "xml.malformed",
+                "this is not well-formed XML ({reason})",
+                reason=ErrorString(error.code),
+            )
             raise InvalidError(f"line {error.lineno}", detail) from None
 
     def _place(self) -> str:
@@ -76,4 +93,8 @@ class XmlParser(ABC):
         return InvalidError(self._place(), detail)
 
     def _refuse_document_type(self, *_: object) -> None:
-        raise self._fault("a document type (DOCTYPE) is not accepted; remove it")
+        raise self._fault(
+            Message(
+                "xml.doctype", "a document type (DOCTYPE) is not accepted; remove it"
+            )
+        )

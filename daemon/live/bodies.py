@@ -12,6 +12,7 @@ from daemon.live.awareness import AwarenessSource
 from daemon.live.editor import NO_NODE, RENAMED, STOPPING, Editor
 from daemon.live.room import BodyStore, Room
 from daemon.live.y_protocol import decode_presences, encode_presences
+from fractality_client.messages import Message
 
 MAX_EDITORS: Final = 256
 
@@ -62,9 +63,11 @@ class LiveBodies:
         too many clients.
         """
         if sum(len(room.editors) for room in self._rooms.values()) >= MAX_EDITORS:
-            message = (
-                f"{MAX_EDITORS} clients are editing live already, and no more are"
-                " allowed. Close some and try again."
+            message = Message(
+                "text.too_many_editors",
+                "{limit} clients are editing live already, and no more are allowed."
+                " Close some and try again.",
+                limit=MAX_EDITORS,
             )
             raise ConflictError(message)
         room = self._rooms.get(key)

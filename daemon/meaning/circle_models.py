@@ -20,6 +20,7 @@ from consensus.embedding.published_models import (
 from consensus.errors import NoModelError
 from consensus.rule.parameters import Preset
 from daemon.meaning.meaning import TOO_LONG, Embedding
+from fractality_client.messages import Message
 from transport.lifetime import RunningPart
 
 
@@ -91,10 +92,11 @@ class CircleModel(RunningPart):
         if self._embedder is None:
             folder = find_model(self._model.name)
             if folder is None:
-                message = (
-                    f"This circle needs the model '{self._model.name}', which is not"
-                    " installed. To download it, run 'fractality model --download"
-                    f" {self._model.name}'."
+                message = Message(
+                    "circle.model_missing",
+                    "This circle needs the model '{name}', which is not installed. To"
+                    " download it, run 'fractality model --download {name}'.",
+                    name=self._model.name,
                 )
                 raise NoModelError(message)
             self._embedder = self._make_embedder(folder)

@@ -27,6 +27,7 @@ from crdt.replica.results import Committed
 from daemon.meaning.meaning import EmbeddedQuestion
 from daemon.owner.owner import Owner
 from fractality_client import platform
+from fractality_client.messages import Message
 from transport.lifetime import RunningPart, run_apart
 
 logger = logging.getLogger(__name__)
@@ -123,7 +124,9 @@ class Land(RunningPart):
         Raises `NotFoundError`.
         """
         if region not in {each.id for each in self._reader.plan.regions}:
-            message = "There is no such region on the land."
+            message = Message(
+                "land.region_not_found", "There is no such region on the land."
+            )
             raise NotFoundError(message)
         await self._owner.write(
             PutUnlisted(key=LAND_KEY, metadata=encode_name(region, name))

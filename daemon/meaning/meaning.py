@@ -34,34 +34,44 @@ from crdt.replica.results import Committed
 from daemon.meaning.embedding_queue import PROGRESS, EmbeddingQueue
 from daemon.owner.owner import Owner
 from daemon.serial_tasks import SerialTasks, serial
+from fractality_client.messages import Message
 from transport.lifetime import RunningPart
 
 Result = TypeVar("Result")
 
-NOT_YET: Final = (
-    "No text has been embedded yet. This happens in the background; try again later."
+NOT_YET: Final = Message(
+    "meaning.not_embedded_yet",
+    "No text has been embedded yet. This happens in the background; try again later.",
 )
-TURNED_OFF: Final = "Embeddings are turned off by the setting 'embeddings'."
+TURNED_OFF: Final = Message(
+    "meaning.turned_off", "Embeddings are turned off by the setting 'embeddings'."
+)
 _CACHED: Final = 500
 """How many search texts are cached with their vectors."""
-_FORMER_GONE: Final = (
+_FORMER_GONE: Final = Message(
+    "meaning.model_replaced",
     "The model was replaced, and the former one is gone, so its vectors cannot be"
-    " searched. Search by meaning works again when the new one has embedded all texts."
+    " searched. Search by meaning works again when the new one has embedded all texts.",
 )
-NO_EXTENSION: Final = (
+NO_EXTENSION: Final = Message(
+    "meaning.no_sqlite_vec",
     "Search by meaning is off, because this Python cannot load the SQLite extension"
-    " sqlite-vec. Search by words works. Install the package sqlite-vec, or use another"
-    " Python."
+    " sqlite-vec. Search by words works. Install the package sqlite-vec, or use"
+    " another Python.",
 )
-TOO_LONG: Final = "The model did not answer in time; try again in a few seconds."
+TOO_LONG: Final = Message(
+    "meaning.timed_out", "The model did not answer in time; try again in a few seconds."
+)
 
 
 def not_installed(model: str | None) -> str:
     """Return why nothing is embedded if a published model was not downloaded."""
     name = model or ENGLISH.name
-    return (
-        f"The model '{name}' for search by meaning is not installed. To download it,"
-        f" run 'fractality model --download {name}'."
+    return Message(
+        "meaning.model_missing",
+        "The model '{name}' for search by meaning is not installed. To download it,"
+        " run 'fractality model --download {name}'.",
+        name=name,
     )
 
 

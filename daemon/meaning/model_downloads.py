@@ -9,14 +9,14 @@ from collections.abc import Awaitable, Callable, Mapping
 from concurrent.futures import Future
 from typing import Literal
 
-import msgspec
-
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.published_models import PUBLISHED, PublishedModel
 from crdt.errors import FractalityError, NotFoundError
+from fractality_client.messages import Message, message_of
+from fractality_client.shapes import WithMessages
 
 
-class ModelState(msgspec.Struct, frozen=True):
+class ModelState(WithMessages, frozen=True):
     """A model for search by meaning, and how much of it is on this machine."""
 
     name: str
@@ -56,7 +56,13 @@ class ModelDownloads:
     def state(self, name: str) -> ModelState:
         """Return the state of a model, or raise `NotFoundError`."""
         if (model := PUBLISHED.get(name)) is None:
-            raise NotFoundError(f"There are only the models {' and '.join(PUBLISHED)}.")
+            raise NotFoundError(
+                Message(
+                    "model.not_found",
+                    "There are only the models {names}.",
+                    names=" and ".join(PUBLISHED),
+                )
+            )
         is_there = find_model(name) is not None
         is_running = name in self._running
         return ModelState(
@@ -93,7 +99,7 @@ class ModelDownloads:
             await asyncio.wrap_future(done)
             await self._use()
         except FractalityError as error:
-            self._causes[model.name] = str(error)
+            self._causes[model.name] = message_of(error)
         finally:
             del self._running[model.name]
 

@@ -15,6 +15,7 @@ from daemon.notes_folders.note_paths import is_kept_note
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import FileNow
 from daemon.notes_folders.settled_files import SettlingFiles
+from fractality_client.messages import message_of
 
 SETTLED_MS: Final = 60
 """A file that is the same for so long is not being written any more."""
@@ -116,7 +117,7 @@ class ChangedFiles(SettlingFiles):
                 check_whole(found[1])
                 return ReadNote(path, *found)
         except (InvalidError, BlockedFileError) as error:
-            self.left_out[path] = str(error)
+            self.left_out[path] = message_of(error)
             return None
         except NoteChangedError:
             pass
@@ -153,7 +154,7 @@ class ChangedFiles(SettlingFiles):
         try:
             self._disk.check_reachable(path)
         except BlockedFileError as error:
-            self.left_out[path] = str(error)
+            self.left_out[path] = message_of(error)
             return True
         return False
 
@@ -178,7 +179,7 @@ class ChangedFiles(SettlingFiles):
                 if read is None and path in known:
                     self._disk.check_reachable(path)
             except BlockedFileError as error:
-                self.left_out[path] = str(error)
+                self.left_out[path] = message_of(error)
                 del self.seen[path]
                 continue
             except NoteChangedError:

@@ -32,6 +32,7 @@ from daemon.notes_folders.note_paths import item_at, next_path
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.permissions import KnownFile, Permissions
 from daemon.notes_folders.planning import MoveFile, NodeNow, WriteFile
+from fractality_client.messages import Message, message_of
 
 
 class FileWrites:
@@ -231,13 +232,18 @@ class FileWrites:
     ) -> None:
         """Let a note wait, get another path, or be looked at again."""
         if isinstance(error, BlockedFileError):
-            self.blocked[key] = paths[0], str(error)
+            self.blocked[key] = paths[0], message_of(error)
             return
         if isinstance(error, NoteChangedError):
             self._files.add(paths)
             self.is_surprised = True
         elif item_at(paths[0]) in self.refused:
-            self.blocked[key] = paths[0], "no file can have its name in this folder"
+            self.blocked[key] = (
+                paths[0],
+                Message(
+                    "note.name_refused", "no file can have its name in this folder"
+                ),
+            )
             return
         else:
             self.refused[item_at(paths[0])] = key

@@ -14,6 +14,7 @@ from daemon.interchange.ignore_rules import IGNORE_FILE, add_patterns, read_rule
 from daemon.notes_folders.note_paths import is_kept_note, item_at
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.store_and_forward.disk import checked_folder as checked_place
+from fractality_client.messages import Message
 
 
 class FoundFolder(msgspec.Struct, frozen=True):
@@ -33,7 +34,9 @@ def checked_folder(
     `patterns` are ignored, too. Raises `InvalidError` or `IgnoreFileError`.
     """
     if path.is_absolute() and path.parent.is_dir() and not path.exists():
-        with _writing("path", "cannot be made"):
+        with _writing(
+            "path", Message("notes_folder.cannot_be_created", "cannot be created")
+        ):
             path.mkdir()
     place = checked_place(path, home)
     found = Path(place.path)
@@ -41,7 +44,11 @@ def checked_folder(
         other = Path(each.path)
         if found != other and (found in other.parents or other in found.parents):
             raise InvalidError(
-                "path", "must not contain another notes folder, or be in one"
+                "path",
+                Message(
+                    "notes_folder.nested",
+                    "must not contain another notes folder, or be in one",
+                ),
             )
     disk = NotesDisk(NotesFolder(place.path, "", "-", place.mount))
     disk.ignore.rules = read_rules(found, patterns)
@@ -53,7 +60,14 @@ def checked_folder(
 
 def write_patterns(folder: FoundFolder, patterns: Sequence[str]) -> None:
     """Add patterns to the ignore file of a folder, or raise a `FractalityError`."""
-    with _writing("ignore", f"cannot be written to {IGNORE_FILE}"):
+    with _writing(
+        "ignore",
+        Message(
+            "notes_folder.ignore_file_unwritable",
+            "cannot be written to {name}",
+            name=IGNORE_FILE,
+        ),
+    ):
         add_patterns(Path(folder.path), patterns)
 
 
@@ -64,4 +78,12 @@ def _writing(field: str, failure: str) -> Iterator[None]:
     except OSError as error:
         if error.errno in {errno.ENOSPC, errno.EDQUOT}:
             raise DiskFullError(NO_ROOM) from error
-        raise InvalidError(field, f"{failure}: {error.strerror}") from error
+        raise InvalidError(
+            field,
+            Message(
+                "notes_folder.system_error",
+                "{failure}: {reason}",
+                failure=failure,
+                reason=error.strerror,
+            ),
+        ) from error

@@ -29,6 +29,7 @@ from daemon.clocks import Clocks
 from daemon.notes_folders.report import NotesFolderReport, report_of, scan_report
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.scan_report import ScanReport
+from fractality_client.messages import Message
 from fractality_client.platform import quote
 from transport.lifetime import RunningPart
 
@@ -146,7 +147,9 @@ class NotesFolders(RunningPart):
         from daemon.notes_folders.sources import sampled_notes, source_of
 
         if source is not None and not is_source_name(source):
-            raise InvalidError("source", "must be a short name")
+            raise InvalidError(
+                "source", Message("notes_folder.invalid_source", "must be a short name")
+            )
         known = [e.folder for e in self._used.values() if not e.folder.is_restored]
         found = await asyncio.to_thread(
             checked_folder, Path(text), self._home, known, ignore
@@ -187,7 +190,9 @@ class NotesFolders(RunningPart):
 
     def _check_new(self, path: str) -> None:
         if path in self._used and not self._used[path].folder.is_restored:
-            message = "This device keeps that folder in step already."
+            message = Message(
+                "notes_folder.already_synced", "This device already syncs that folder."
+            )
             raise ConflictError(message)
 
     async def remove(self, path: str) -> None:
@@ -223,9 +228,11 @@ class NotesFolders(RunningPart):
         """Add a folder anew: this may be another machine, and it an older copy."""
         if not await asyncio.to_thread(os.path.isdir, folder.path):
             command = f"fractality folder add FOLDER --source {quote(folder.source)}"
-            message = (
+            message = Message(
+                "notes_folder.absent_on_resume",
                 "The folder is not there, so it stays paused. Connect its disk, or"
-                f" name a folder for these notes, which may be a new one: {command}"
+                " name a folder for these notes, which may be a new one: {command}",
+                command=command,
             )
             raise ConflictError(message)
         return await self.add(
@@ -243,9 +250,9 @@ class NotesFolders(RunningPart):
         if path not in self._used:
             path = str(await asyncio.to_thread(Path(path).resolve))
         if path not in self._used:
-            message = (
-                "This device does not keep that folder in step: see 'fractality folder"
-                " list'."
+            message = Message(
+                "notes_folder.not_synced",
+                "This device does not sync that folder: see 'fractality folder list'.",
             )
             raise NotFoundError(message)
         return self._used[path]

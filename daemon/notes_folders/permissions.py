@@ -12,6 +12,7 @@ from daemon.notes_folders.disk.modes import changed_mode
 from daemon.notes_folders.graph.node_modes import NodeModes
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.notes_disk import NotesDisk
+from fractality_client.messages import Message
 
 
 class KnownFile(msgspec.Struct, frozen=True):
@@ -69,7 +70,10 @@ class Permissions:
         try:
             self._disk.set_mode(file.path, file.mark, mode)
         except BlockedFileError:
-            self.failed[file.path] = "this device may not change its permissions"
+            self.failed[file.path] = Message(
+                "note.permissions_unchangeable",
+                "this device may not change its permissions",
+            )
             return False
         except NoteChangedError:
             return False  # it is compared when it has been read

@@ -10,6 +10,7 @@ from daemon.home.paused_parts import paused_part
 from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.store_and_forward.disk import FolderFault
 from daemon.store_and_forward.scan_report import ScanReport
+from fractality_client.messages import Message, message_of
 
 if TYPE_CHECKING:
     from daemon.notes_folders.kept_folder import KeptFolder
@@ -17,42 +18,65 @@ if TYPE_CHECKING:
 
 _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
     FolderFault.ABSENT: (
-        "the folder is not there now; your notes are safe in the graph",
-        "Connect its disk, or put the folder back; the rest follows by itself.",
+        Message(
+            "notes_folder.absent",
+            "the folder is not there now; your notes are safe in the graph",
+        ),
+        Message(
+            "notes_folder.absent.fix",
+            "Connect its disk, or put the folder back; syncing then continues.",
+        ),
     ),
     FolderFault.FULL: (
-        "the disk of the folder is full: new changes wait in the graph",
-        "Free some space there; the rest follows by itself.",
+        Message(
+            "notes_folder.full",
+            "the disk of the folder is full: new changes wait in the graph",
+        ),
+        Message("folder.full.fix", "Free some space there; syncing then continues."),
     ),
     FolderFault.READ_ONLY: (
-        "this device may not write into the folder",
-        (
-            "Allow this user to write there; the rest follows by itself. If systemd"
-            " starts the daemon, run 'fractality service install' again."
+        Message("notes_folder.read_only", "this device may not write into the folder"),
+        Message(
+            "folder.read_only.fix",
+            "Allow this user to write there; syncing then continues. If systemd starts"
+            " the daemon, run 'fractality service install' again.",
         ),
     ),
     FolderFault.CROWDED: (
-        "there are too many notes in the folder",
-        "Keep a smaller folder in step.",
+        Message("notes_folder.crowded", "there are too many notes in the folder"),
+        Message("notes_folder.crowded.fix", "Sync a smaller folder."),
     ),
 }
 _FAILING: Final = (
-    "the disk of the folder reports errors",
-    "Check it. What was read before is safe in the graph.",
+    Message("notes_folder.failing", "the disk of the folder reports errors"),
+    Message(
+        "notes_folder.failing.fix",
+        "Check it. What was read before is safe in the graph.",
+    ),
 )
 _STORE_FULL: Final = (
-    "the disk of the store is full: changes wait in the folder",
-    "Free some space there; the rest follows by itself.",
+    Message(
+        "notes_folder.store_full",
+        "the disk of the store is full: changes wait in the folder",
+    ),
+    Message("folder.full.fix", "Free some space there; syncing then continues."),
 )
 _SILENT: Final = (
-    "a file is still being written, or the disk of the folder does not answer",
-    "Try again when that is over.",
+    Message(
+        "notes_folder.silent",
+        "a file is still being written, or the disk of the folder does not answer",
+    ),
+    Message("notes_folder.silent.fix", "Try again when that is over."),
 )
 _UNWATCHED: Final = (
-    "the system does not report changes of the files; they are found seconds later",
-    (
+    Message(
+        "notes_folder.unwatched",
+        "the system does not report changes of the files; they are found seconds later",
+    ),
+    Message(
+        "notes_folder.unwatched.fix",
         "Raise its limits fs.inotify.max_user_watches and max_user_instances with"
-        " sysctl; the rest follows by itself."
+        " sysctl; no restart is needed.",
     ),
 )
 
@@ -91,11 +115,22 @@ def scan_report(
     if kept is None or any(each.has_failed for each in scans):
         return ScanReport(path, is_read=False, trouble=_trouble(folder, kept))
     if not all(each.is_over for each in scans):
-        trouble = _SILENT if is_silent else ("it is still being read", None)
+        trouble = (
+            _SILENT
+            if is_silent
+            else (Message("notes_folder.reading", "it is still being read"), None)
+        )
         return ScanReport(path, is_read=False, is_busy=not is_silent, trouble=trouble)
     if count := sum(len(each.unread) for each in scans):
-        cause = f"{count} of its files could not be read"
-        fix = "'fractality folder list' names them, with the reasons."
+        cause = Message(
+            "notes_folder.unread_files",
+            "{count} of its files could not be read",
+            count=count,
+        )
+        fix = Message(
+            "notes_folder.unread_files.fix",
+            "'fractality folder list' names them, with the reasons.",
+        )
         return ScanReport(path, is_read=False, trouble=(cause, fix))
     return ScanReport(path, is_read=True)
 
@@ -122,8 +157,14 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
 def _pause(folder: NotesFolder) -> tuple[str, str]:
     if folder.is_restored:
         command = paused_part("notes_folder", folder.path).command
-        return "paused since the restore", f"To keep it in step: {command}"
-    return "paused on this device", "'fractality folder resume' goes on."
+        return Message(
+            "folder.paused_since_restore", "paused since the restore"
+        ), Message(
+            "notes_folder.restored.fix", "To sync it: {command}", command=command
+        )
+    return Message("sync.paused_here", "paused on this device"), Message(
+        "notes_folder.paused.fix", "To resume: 'fractality folder resume'."
+    )
 
 
 def _trouble(
@@ -133,36 +174,53 @@ def _trouble(
         return _pause(folder)
     fault = kept.fault
     if isinstance(fault, IgnoreFileError):
-        return str(fault), "Mend or remove that file; the rest follows by itself."
+        return message_of(fault), Message(
+            "ignore_file.unreadable.fix",
+            "Fix or remove that file; syncing then continues.",
+        )
     if fault is not None:
         return _FAULTS.get(fault, _FAILING)
     if kept.is_store_full:
         return _STORE_FULL
     if kept.is_failing:
         return (
-            "this device could not store what is in the folder",
-            "It is tried again. See 'fractality status' and the log of the daemon.",
+            Message(
+                "notes_folder.store_failing",
+                "this device could not store what is in the folder",
+            ),
+            Message(
+                "notes_folder.store_failing.fix",
+                "It is tried again. See 'fractality status' and the log of the daemon.",
+            ),
         )
     if kept.gone is not None and kept.gone.is_in_graph:
         return (
-            (
-                f"{kept.gone.gone} of {kept.gone.known} thoughts of notes were deleted;"
-                " their files are still there"
+            Message(
+                "notes_folder.thoughts_deleted",
+                "{count} of {total} thoughts of notes were deleted; their files are"
+                " still there",
+                count=kept.gone.gone,
+                total=kept.gone.known,
             ),
-            (
+            Message(
+                "notes_folder.thoughts_deleted.fix",
                 "To remove the files as well: 'fractality folder resume --deleted'. To"
-                " bring the thoughts back: 'fractality folder resume --restore'."
+                " bring the thoughts back: 'fractality folder resume --restore'.",
             ),
         )
     if kept.gone is not None:
         return (
-            (
-                f"{kept.gone.gone} of {kept.gone.known} notes are gone from the folder,"
-                " or empty; all are safe in the graph"
+            Message(
+                "notes_folder.files_gone",
+                "{count} of {total} notes are gone from the folder, or empty; all are"
+                " safe in the graph",
+                count=kept.gone.gone,
+                total=kept.gone.known,
             ),
-            (
-                "If you deleted them: 'fractality folder resume --deleted'. To get them"
-                " back: 'fractality folder resume --restore'."
+            Message(
+                "notes_folder.files_gone.fix",
+                "If you deleted them: 'fractality folder resume --deleted'. To get"
+                " them back: 'fractality folder resume --restore'.",
             ),
         )
     return _UNWATCHED if kept.is_unwatched else (None, None)

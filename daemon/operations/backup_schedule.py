@@ -11,6 +11,7 @@ from crdt.replica.replica import Replica
 from crdt.store.settings import StoredSchedule, read_schedule, write_schedule
 from daemon.operations.backups import ScheduledBackups
 from daemon.owner.owner import Owner
+from fractality_client.messages import Message
 
 
 class BackupSchedule:
@@ -88,9 +89,24 @@ class BackupSchedule:
         path = Path(os.path.expanduser(folder))
         if not path.is_absolute() or not os.path.isdir(path):
             raise InvalidError(
-                "folder", "must be the whole path of a folder that exists"
+                "folder",
+                Message(
+                    "backup.invalid_folder",
+                    "must be the absolute path of a folder that exists",
+                ),
             )
         if path.resolve().is_relative_to(self._home.resolve()):
-            raise InvalidError("folder", "must not be in the home of this device")
+            raise InvalidError(
+                "folder",
+                Message(
+                    "backup.folder_in_home", "must not be in the home of this device"
+                ),
+            )
         if not os.access(path, os.W_OK):
-            raise InvalidError("folder", "must be a folder in which you may write")
+            raise InvalidError(
+                "folder",
+                Message(
+                    "backup.folder_not_writable",
+                    "must be a folder in which you may write",
+                ),
+            )

@@ -25,6 +25,7 @@ from crdt.store.private_files import write_private
 from daemon.home.home import BACKED_UP_NAME, BACKUP_NAME, FILES_NAME
 from daemon.operations.finding import CheckFailedError
 from fractality_client import platform
+from fractality_client.messages import Message, message_of
 
 if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
     from crdt.replica.replica import Replica
@@ -216,7 +217,7 @@ class ScheduledBackups:
                 await self._step(datetime.now(UTC))
                 self.cause = None
             except (FractalityError, OSError) as error:
-                cause = getattr(error, "strerror", None) or str(error)
+                cause = getattr(error, "strerror", None) or message_of(error)
                 if cause != self.cause:
                     logger.warning("No backup in %s for now: %s", self._folder, error)
                 self.cause = cause
@@ -267,7 +268,11 @@ class ScheduledBackups:
                 self._is_over,
             )
         except OSError as error:
-            cause = f"the graph is there, but not all attachments ({error.strerror})"
+            cause = Message(
+                "backup.attachments_missing",
+                "the graph is there, but not all attachments ({reason})",
+                reason=error.strerror,
+            )
             raise OSError(error.errno, cause) from None
 
     def _path(self, day: date) -> Path:

@@ -34,6 +34,7 @@ from crdt.replica.replica import Replica
 from crdt.replica.results import Committed, ReplicaState
 from daemon.faults import logged
 from daemon.owner.upkeep import Upkeep
+from fractality_client.messages import Message
 
 logger = logging.getLogger(__name__)
 Result = TypeVar("Result")
@@ -49,9 +50,12 @@ _MOST_BUSY_MS: Final = 10_000
 long."""
 _TAKING_MS: Final = 3_000
 """So long after a sign that another device takes very much, more signs may come."""
-_CLOSED: Final = "The store is closed; the daemon is stopping."
-_RETIRED: Final = (
-    "This device is just becoming one of another person's; ask again in a moment."
+_CLOSED: Final = Message(
+    "daemon.stopping", "The store is closed; the daemon is stopping."
+)
+_RETIRED: Final = Message(
+    "daemon.joining",
+    "This device is joining another person's devices; try again in a moment.",
 )
 
 

@@ -23,6 +23,7 @@ from daemon.interchange.ignore_rules import (
     decoded,
 )
 from daemon.packing.folder import NOTE, Notes, OpenedFile, is_ignored, is_sent
+from fractality_client.messages import Message
 
 _MAX_ZIPPED_BYTES: Final = 512 * 1024 * 1024
 """Most bytes of one file in an archive; a few bytes can stand for very many."""
@@ -44,7 +45,7 @@ class _ZippedNotes(Notes, weakref=True):
         """Open a file; it or its `stream` raise `OSError` if it cannot be read."""
         archive, member = self.members[file]
         if member.file_size > _MAX_ZIPPED_BYTES:
-            raise OSError(0, "it is too large")
+            raise OSError(0, Message("zip.file_too_large", "it is too large"))
         year, month, day, *time = member.date_time
         changed = calendar.timegm((year, month or 1, day or 1, *time))
         with contextlib.ExitStack() as stack:
@@ -69,7 +70,7 @@ def _zip_errors() -> Iterator[None]:
     try:
         yield
     except (RuntimeError, zipfile.BadZipFile, zlib.error, EOFError) as error:
-        detail = "it is damaged, or has a password"
+        detail = Message("zip.file_damaged", "it is damaged, or has a password")
         raise OSError(0, detail) from error
 
 
@@ -112,7 +113,11 @@ def _inner_files(
     path: Path, parts: list[_Member], encoding: str, remarks: list[str]
 ) -> dict[Path, _Member]:
     """Return the files of all parts: Notion packs its export twice."""
-    advice = f"{path} holds ZIP files. Unpack them, and import the folder."
+    advice = Message(
+        "zip.nested",
+        "{path} holds ZIP files. Unpack them, and import the folder.",
+        path=path,
+    )
     if sum(member.file_size for _, member in parts) > _MAX_ZIPPED_BYTES:
         raise RefusedError(advice)
     files: dict[Path, _Member] = {}
@@ -136,8 +141,13 @@ def _files(
     if odd and not encoding:
         encoding = code_pages.guessed(b"\n".join(odd.values()), code_pages.OF_NAMES)
         remarks.append(
-            f"The names of files are not UTF-8, and were read as {encoding}. If they"
-            " are wrong, undo the import and name the encoding, as in --encoding gbk."
+            Message(
+                "zip.encoding_guessed",
+                "The names of files are not UTF-8, and were read as {encoding}. If"
+                " they are wrong, undo the import and name the encoding, as in"
+                " --encoding gbk.",
+                encoding=encoding,
+            )
         )
     files: dict[PurePosixPath, zipfile.ZipInfo] = {}
     for each in members:

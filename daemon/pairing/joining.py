@@ -29,6 +29,7 @@ from daemon.pairing.afar import (
     post_to_inviter,
 )
 from daemon.version import VERSION
+from fractality_client.messages import Message, join_messages, message_of
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError
 from transport.dialing.reasons import FIXES, RelayFailure
@@ -188,7 +189,7 @@ class _Attempt(msgspec.Struct, frozen=True):
                 raise
             await self._until(self.joining.finish(is_kept=True), Finished)
         except PeerError as error:
-            raise PairingLostError(f"{error} {_AGAIN}") from None
+            raise PairingLostError(join_messages((message_of(error), _AGAIN))) from None
         return joined
 
     async def _provisioning(
@@ -205,8 +206,10 @@ class _Attempt(msgspec.Struct, frozen=True):
             refusal = self.joining.refuse(PairingFault.VERSION)
             if proposal.version or not await self._tell(refusal):
                 raise
-            message = (
-                f"{too_old(proposal.device_name)} Nothing was kept on this device."
+            message = Message(
+                "pairing.failed",
+                "{reason} Nothing was kept on this device.",
+                reason=too_old(proposal.device_name),
             )
             raise ConflictError(message) from None
         return await self._until(self.joining.receive(answer), CheckProvisioning)
@@ -220,7 +223,7 @@ class _Attempt(msgspec.Struct, frozen=True):
                 await self._tell(action.message)
             raise PairingError(action.cause)
         if not isinstance(action, kind):
-            raise PairingLostError(f"{_OUT_OF_TURN} {_AGAIN}")
+            raise PairingLostError(join_messages((_OUT_OF_TURN, _AGAIN)))
         return action
 
     async def _answer(self, message: bytes) -> bytes:
@@ -232,7 +235,7 @@ class _Attempt(msgspec.Struct, frozen=True):
                 )
             except (PostError, RelayError):
                 await asyncio.sleep(self.applicant.deps.repeat_seconds)
-        raise PairingLostError(f"{_SILENT} {_AGAIN}")
+        raise PairingLostError(join_messages((_SILENT, _AGAIN)))
 
     async def _tell(self, message: bytes) -> bool:
         """Send a last message; return whether it was answered.
@@ -247,36 +250,82 @@ class _Attempt(msgspec.Struct, frozen=True):
 
 
 def _not_by_relay(link: PairingLink, relay: TypedPlace, failure: RelayFailure) -> str:
+    fix: str
     if failure is RelayFailure.UNKNOWN_HERE:
-        cause = f"No device invites under the number {link.code.nameplate} at {relay}."
-        fix = "Check the code. Is 'fractality pair' still waiting there?"
+        cause = Message(
+            "pairing.number_unknown_at_relay",
+            "No device invites under the number {number} at {relay}.",
+            number=link.code.nameplate,
+            relay=relay,
+        )
+        fix = Message(
+            "pairing.number_unknown_at_relay.fix",
+            "Check the code. Is 'fractality pair' still waiting there?",
+        )
     elif failure is RelayFailure.MALFORMED:
-        cause = f"The relay at {relay} is too old to pair devices."
-        fix = "Ask who runs it to update it, or pair the devices in one network."
+        cause = Message(
+            "pairing.relay_too_old",
+            "The relay at {relay} is too old to pair devices.",
+            relay=relay,
+        )
+        fix = Message(
+            "pairing.relay_too_old.fix",
+            "Ask its operator to update it, or pair the devices in one network.",
+        )
     else:
-        cause, fix = f"Nobody was found at {relay}: {failure}.", FIXES[failure]
-    return f"{cause} Nothing was kept on this device. {fix}"
+        cause, fix = (
+            Message(
+                "pairing.relay_failed",
+                "Nobody was found at {relay}: {reason}.",
+                relay=relay,
+                reason=failure,
+            ),
+            FIXES[failure],
+        )
+    return Message(
+        "pairing.failed_at_relay",
+        "{reason} Nothing was kept on this device. {advice}",
+        reason=cause,
+        advice=fix,
+    )
 
 
 def _nobody(link: PairingLink, address: TypedPlace | None, *, is_seeking: bool) -> str:
     number = link.code.nameplate
     if address is not None:
-        where = f"Nobody who invites devices answers at {address}."
+        where = Message(
+            "pairing.no_answer_at_address",
+            "Nobody who invites devices answers at {address}.",
+            address=address,
+        )
     elif is_seeking:
-        where = f"No device on this network invites under the number {number}."
+        where = Message(
+            "pairing.number_unknown",
+            "No device on this network invites under the number {number}.",
+            number=number,
+        )
     else:
-        where = "It is not known where the other device is."
-    return (
-        f"{where} Nothing was kept on this device. Is 'fractality pair' still waiting"
-        " there? It shows an address: fractality join CODE --at HOST:PORT. From another"
-        " network, this needs a relay or an open port."
+        where = Message(
+            "pairing.address_unknown", "It is not known where the other device is."
+        )
+    return Message(
+        "pairing.inviter_not_found",
+        "{reason} Nothing was kept on this device. Is 'fractality pair' still waiting"
+        " there? It shows an address: fractality join CODE --at HOST:PORT. From"
+        " another network, this needs a relay or an open port.",
+        reason=where,
     )
 
 
 _NO_RELAY: Final = {RelayFailure.UNREACHABLE, RelayFailure.NO_RELAY}
-_SILENT: Final = "The other device fell silent."
-_OUT_OF_TURN: Final = "The other device answered out of turn."
-_AGAIN: Final = (
+_SILENT: Final = Message(
+    "pairing.inviter_silent", "The other device stopped answering."
+)
+_OUT_OF_TURN: Final = Message(
+    "pairing.unexpected_answer", "The other device sent an unexpected message."
+)
+_AGAIN: Final = Message(
+    "pairing.interrupted.fix",
     "Nothing was kept on this device; run 'fractality pair' there again. Should this"
-    " device be listed there all the same, revoke it: nobody holds its keys."
+    " device be listed there all the same, revoke it: nobody holds its keys.",
 )

@@ -46,6 +46,7 @@ from daemon.home.upgrade import upgrade_home
 from daemon.owner.owner import Owner
 from daemon.pairing.afar import TypedPlace
 from daemon.pairing.joining import JoinDeps, JoiningDevice, join
+from fractality_client.messages import Message
 from transport.pairing.pairing_code import PairingLink
 from transport.pairing.provisioning import CheckedProvisioning
 
@@ -87,9 +88,10 @@ def new_device_of(
     belongs to somebody else.
     """
     if former is not None and former.shard_secret != joined.keys.shard_secret:
-        message = (
+        message = Message(
+            "pairing.another_person",
             "That code belongs to another person's devices. Only a device of the same"
-            " person keeps what it holds. Nothing was changed."
+            " person keeps what it holds. Nothing was changed.",
         )
         raise ConflictError(message)
     addresses = tuple((joined.inviter, each) for each in joined.addresses)
@@ -118,12 +120,18 @@ def check_replaceable(replica: Replica) -> None:
     has_others = sum(not member.is_removed for member in members) > 1
     if not replica.totals.journal and not has_others:
         return
-    held = "has other devices" if has_others else "has held thoughts"
-    message = (
-        f"This device {held}, and would lose them by joining another person's. Nothing"
-        " was changed. If the code is from a device of yours, join anew and keep what"
-        " is here: fractality join CODE --again. Else join in a new home: fractality"
-        " --home FOLDER join CODE."
+    held = (
+        Message("pairing.has_devices", "has other devices")
+        if has_others
+        else Message("pairing.has_thoughts", "has held thoughts")
+    )
+    message = Message(
+        "pairing.would_lose_data",
+        "This device {held}, and would lose them by joining another person's. Nothing"
+        " was changed. If the code is from a device of yours, join again and keep what"
+        " is here: fractality join CODE --again. Otherwise join in a new home:"
+        " fractality --home FOLDER join CODE.",
+        held=held,
     )
     raise ConflictError(message)
 
@@ -199,7 +207,10 @@ class HomeJoiner(msgspec.Struct):
         Raises the error that prevented it; then the daemon goes on as before.
         """
         if self._lock.locked() or self.has_joined.is_set():
-            message = "This device is already joining; wait until that has ended."
+            message = Message(
+                "pairing.already_joining",
+                "This device is already joining; wait until that has ended.",
+            )
             raise ConflictError(message)
         async with self._lock:
             prepare = leave if is_again else check_replaceable

@@ -22,6 +22,7 @@ from crdt.ids import format_id
 from crdt.keys.crypto import device_id
 from daemon.faults import places
 from daemon.pairing.afar import WaitingAtRelays
+from fractality_client.messages import Message
 from transport.dialing.endpoint import network_of
 from transport.pairing.causes import describe_invitation
 from transport.pairing.inviter import (
@@ -144,9 +145,11 @@ class Pairing:
         """
         async with self._lock:
             if self._state() is InvitationState.ADDED:
-                message = (
+                message = Message(
+                    "pairing.device_joining",
                     "A device is joining now. Wait until it has finished, at most"
-                    f" {FINISH_MS // 60_000} minutes; then invite again."
+                    " {minutes} minutes; then invite again.",
+                    minutes=FINISH_MS // 60000,
                 )
                 raise ConflictError(message)
             await asyncio.to_thread(load_spake2)
@@ -223,7 +226,10 @@ class Pairing:
         """Return the status of the last invitation."""
         invitation = self._invitation
         if invitation is None:
-            told = "No invitation was opened since the daemon started."
+            told = Message(
+                "pairing.no_invitation",
+                "No invitation was opened since the daemon started.",
+            )
             return InvitationStatus("none", None, told, 0, None, self._revision)
         newcomer = invitation.newcomer
         return InvitationStatus(

@@ -7,6 +7,7 @@ from urllib.parse import urlsplit
 
 import daemon
 from crdt.errors import ConflictError, InvalidError
+from fractality_client.messages import Message
 
 _APP: Final = Path(daemon.__file__).with_name("page") / "site" / "phone"
 _MANIFEST: Final = "manifest.json"
@@ -17,7 +18,10 @@ _MANIFEST_BYTES: Final = 4096
 def app_files() -> dict[str, Path]:
     """Return the files by their names on a host, or raise `ConflictError`."""
     if not (_APP / _MANIFEST).is_file():
-        message = "This installation has no app for phones: its page was not built."
+        message = Message(
+            "phone.app_not_built",
+            "This installation has no app for phones: the web app was not built.",
+        )
         raise ConflictError(message)
     files = (each for each in _APP.rglob("*") if each.is_file())
     return {each.relative_to(_APP).as_posix(): each for each in files}
@@ -28,7 +32,13 @@ def write_app(folder: Path) -> None:
     files, manifest = app_files(), folder / _MANIFEST
     is_ours = manifest.is_file() and _is_ours(manifest.read_bytes())
     if not is_ours and any(not each.name.startswith(".") for each in folder.glob("*")):
-        raise InvalidError("folder", "has other files; name a new or an empty one")
+        raise InvalidError(
+            "folder",
+            Message(
+                "phone.folder_not_empty",
+                "it has other files; name a new or an empty one",
+            ),
+        )
     (folder / "files").mkdir(parents=True, exist_ok=True)
     for name, path in files.items():
         shutil.copyfile(path, folder / name)
@@ -45,7 +55,13 @@ def app_address(text: str, field: str = "app") -> str:
     if not is_host or not all(
         "!" <= each <= "~" and each not in "?#@" for each in address
     ):
-        raise InvalidError(field, "must be an address like https://notes.example.org/")
+        raise InvalidError(
+            field,
+            Message(
+                "phone.invalid_app_address",
+                "must be an address like https://notes.example.org/",
+            ),
+        )
     return address
 
 
@@ -60,10 +76,11 @@ def check_host(address: str) -> None:
     except (OSError, HTTPException, ValueError):
         is_there = False
     if not is_there:
-        message = (
+        message = Message(
+            "phone.app_not_found",
             "The app is not at this address, or this device does not trust its"
             " certificate. Nothing was changed. Put the files of 'fractality phone"
-            " files' there first."
+            " files' there first.",
         )
         raise ConflictError(message)
 

@@ -4,6 +4,7 @@ from typing import Final, Literal, TypeAlias
 
 from crdt.errors import ConflictError
 from crdt.store.phones import Phone
+from fractality_client.messages import Message
 from transport.phones.frames import PhoneStanding
 
 LIFE_MS: Final = 10 * 60 * 1000
@@ -30,7 +31,10 @@ class PhoneInvitation:
     def asking(self, check: str, now_ms: int) -> Phone:
         """Return the phone that asks with these digits, or raise `ConflictError`."""
         if self.phone is None or (self.state(now_ms), self.check) != ("asking", check):
-            message = "No phone asks with these digits now. Nothing was changed."
+            message = Message(
+                "phone.digits_unknown",
+                "No phone is waiting with these digits. Nothing was changed.",
+            )
             raise ConflictError(message)
         return self.phone
 

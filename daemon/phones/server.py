@@ -30,6 +30,7 @@ from daemon.faults import logged
 from daemon.phones.invitation import LIFE_MS, PhoneInvitation
 from daemon.store_and_forward.box_client import reaching_as
 from daemon.store_and_forward.visits import Visits
+from fractality_client.messages import Message
 from transport.addresses import Address
 from transport.dialing.endpoint import network_of
 from transport.discovery.local_addresses import local_addresses
@@ -119,9 +120,11 @@ class PhoneServer(MeshListener):
         self._opened = self._opened or asyncio.get_running_loop().create_future()
         if not await asyncio.shield(self._opened):
             self.cancel()
-            message = (
-                f"Phones reach this device at UDP port {self._port}, which another"
-                " program has. Set 'peer_port' in config.toml to another one."
+            message = Message(
+                "phone.port_in_use",
+                "Phones reach this device at UDP port {port}, which another program is"
+                " using. Set 'peer_port' in config.toml to another one.",
+                port=self._port,
             )
             raise ConflictError(message)
         return code, now_ms + LIFE_MS

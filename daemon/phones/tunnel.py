@@ -14,6 +14,7 @@ from aiohttp import ClientError, ClientSession, ClientTimeout, hdrs
 from yarl import URL
 
 from crdt.errors import ConflictError, MalformedError
+from fractality_client.messages import Message
 from transport.phones.frames import (
     PART_BYTES,
     WINDOW_PARTS,
@@ -54,7 +55,11 @@ async def hand_in(api: ClientSession, entry: bytes | None) -> int:
                 return int((await answer.json())["taken"])
             if answer.status in {400, 413, 422}:
                 raise MalformedError("An entry of a phone is malformed.")
-    raise ConflictError("The outbox of a phone cannot be taken now.")
+    raise ConflictError(
+        Message(
+            "phone.outbox_unavailable", "The outbox of a phone cannot be accepted now."
+        )
+    )
 
 
 async def _whole(entry: bytes) -> AsyncIterator[bytes]:

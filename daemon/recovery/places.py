@@ -27,6 +27,7 @@ from daemon.store_and_forward.disk import (
 from daemon.store_and_forward.paths import as_folder
 from daemon.store_and_forward.sealed_folder import SealedFolder
 from daemon.store_and_forward.statements import find_statements
+from fractality_client.messages import Message, message_of
 from transport.dialing.endpoint import PostError, PostFailure
 from transport.dialing.reasons import FIXES, RelayFailure
 from transport.folder_sync.sealed_file import folder_keys
@@ -74,19 +75,28 @@ def _not_given(
 ) -> str:
     """Say why nothing came. A device is silent if the words are not its person's."""
     if failure in _NO_RELAY and may_be_device:
-        return (
-            f"Nothing that belongs to these 24 words answers at {address}. Nothing"
-            " was changed here. Is your device or relay running there? On a device,"
-            " 'fractality pair' shows its address."
+        return Message(
+            "recovery.no_answer",
+            "Nothing that belongs to this recovery phrase answers at {address}."
+            " Nothing was changed here. Is your device or relay running there? On a"
+            " device, 'fractality pair' shows its address.",
+            address=address,
         )
     if failure in _NOT_REACHED:
-        return (
-            f"Nothing was reached at {address}: {failure}. Your 24 words were not"
-            f" checked, and nothing was changed here. {_NOT_REACHED[failure]}"
+        return Message(
+            "recovery.unreachable",
+            "Nothing was reached at {address}: {reason}. Your recovery phrase was not"
+            " checked, and nothing was changed here. {advice}",
+            address=address,
+            reason=failure,
+            advice=_NOT_REACHED[failure],
         )
-    return (
-        f"The relay at {address} gave nothing back: {failure}. Nothing"
-        " was changed here. Try it again later, or try another place."
+    return Message(
+        "recovery.relay_failed",
+        "The relay at {address} gave nothing back: {reason}. Nothing was changed here."
+        " Try it again later, or try another place.",
+        address=address,
+        reason=failure,
     )
 
 
@@ -104,7 +114,11 @@ async def _ask_folder(
     try:
         found = await find_statements(sealed)
     except FolderFaultError as error:
-        message = f"{error} Nothing was changed here. Try it again, or another place."
+        message = Message(
+            "recovery.failed",
+            "{reason} Nothing was changed here. Try it again, or another place.",
+            reason=message_of(error),
+        )
         raise NothingFoundError(message) from None
     statements = tuple(chain.from_iterable(found.values()))
     return FoundStatements(statements, folders=(folder,))
@@ -112,9 +126,10 @@ async def _ask_folder(
 
 _NO_RELAY: Final = frozenset({RelayFailure.UNREACHABLE, RelayFailure.NO_RELAY})
 _NOT_REACHED: Final = {
-    RelayFailure.UNREACHABLE: (
+    RelayFailure.UNREACHABLE: Message(
+        "recovery.unreachable.fix",
         "Is your device or relay running there? On a device, 'fractality pair' shows"
-        " its address."
+        " its address.",
     ),
     RelayFailure.NO_RELAY: FIXES[RelayFailure.NO_RELAY],
     RelayFailure.GATEWAY: FIXES[RelayFailure.GATEWAY],

@@ -31,6 +31,7 @@ from daemon.home.setup import (
     refuse_existing,
 )
 from daemon.recovery.source import NothingFoundError, RecoverySource
+from fractality_client.messages import Message
 
 
 async def recover_home(
@@ -78,17 +79,20 @@ def _chosen(found: Sequence[Membership], space: SpaceId | None) -> Membership:
     """Return the only space, or the one that the person chose."""
     fitting = [each for each in found if space in {None, each.keys.space}]
     if not fitting:
-        message = (
-            "Nothing was found there that belongs to these 24 words. Nothing was"
-            " changed. Check the words, or try another place."
+        message = Message(
+            "recovery.nothing_found",
+            "Nothing was found there that belongs to this recovery phrase. Nothing was"
+            " changed. Check the words, or try another place.",
         )
         raise NothingFoundError(message)
     if len(fitting) > 1:
         listed = "".join(f"\n  {_described(each)}" for each in fitting)
-        message = (
+        message = Message(
+            "recovery.several_spaces",
             "There are several spaces with your name on them. Nothing was changed."
-            " Somebody who has a device of yours may have made the others. Name the one"
-            f" with the devices that you know: --space ID{listed}"
+            " Somebody who has a device of yours may have made the others. Name the"
+            " one with the devices that you know: --space ID{spaces}",
+            spaces=listed,
         )
         raise ConflictError(message)
     return fitting[0]

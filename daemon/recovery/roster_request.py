@@ -37,6 +37,7 @@ from daemon.connections.shown_statements import (
     lacking,
 )
 from daemon.recovery.source import FoundStatements, NothingFoundError
+from fractality_client.messages import Message
 from transport.addresses import Address
 from transport.dialing.endpoint import PostError, post
 
@@ -74,10 +75,12 @@ async def ask_device(
             reply = await _posted(address, asked, _REPEATS if found else 1)
             answering, new = _read(identity, reply)
         except (PostError, PeerError) as error:
-            message = (
-                f"No device that belongs to these 24 words answers at {address}."
-                " Nothing was changed here. Is the daemon running there?"
-                " 'fractality pair' shows its address."
+            message = Message(
+                "recovery.no_device",
+                "No device that belongs to this recovery phrase answers at {address}."
+                " Nothing was changed here. Is the daemon running there? 'fractality"
+                " pair' shows its address.",
+                address=address,
             )
             raise NothingFoundError(message) from error
         known = len(found)

@@ -10,34 +10,58 @@ from crdt.vectors import VersionVector
 from daemon.home.paused_parts import paused_part
 from daemon.shared_folders.exchange import FolderStanding
 from daemon.store_and_forward.disk import FolderFault
+from fractality_client.messages import Message
 
 _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
     FolderFault.ABSENT: (
-        "the folder is not there now",
-        "Plug in its disk, or start what carries it; the rest follows by itself.",
+        Message("shared_folder.absent", "the folder is not there now"),
+        Message(
+            "shared_folder.absent.fix",
+            "Plug in its disk, or start the program that syncs it; syncing then"
+            " continues.",
+        ),
     ),
     FolderFault.FULL: (
-        "the folder is full: new changes wait on this device",
-        "Free some space there; the rest follows by itself.",
+        Message(
+            "shared_folder.full", "the folder is full: new changes wait on this device"
+        ),
+        Message("folder.full.fix", "Free some space there; syncing then continues."),
     ),
     FolderFault.READ_ONLY: (
-        "this device can read the folder, but not write there",
-        (
-            "Allow this user to write there; the rest follows by itself. If systemd"
-            " starts the daemon, run 'fractality service install' again."
+        Message(
+            "shared_folder.read_only",
+            "this device can read the folder, but not write there",
+        ),
+        Message(
+            "folder.read_only.fix",
+            "Allow this user to write there; syncing then continues. If systemd starts"
+            " the daemon, run 'fractality service install' again.",
         ),
     ),
     FolderFault.UNREADABLE: (
-        "this device may not read the folder",
-        "Allow this user to read and write there; the rest follows by itself.",
+        Message("shared_folder.unreadable", "this device may not read the folder"),
+        Message(
+            "shared_folder.unreadable.fix",
+            "Allow this user to read and write there; syncing then continues.",
+        ),
     ),
     FolderFault.CROWDED: (
-        "there are too many other files in the folder",
-        "Use a folder of its own: 'fractality relay add' takes another one.",
+        Message(
+            "shared_folder.crowded", "there are too many other files in the folder"
+        ),
+        Message(
+            "shared_folder.crowded.fix",
+            "Use a dedicated folder: add one with 'fractality relay add'.",
+        ),
     ),
     FolderFault.FAILING: (
-        "the disk or network of the folder reports errors",
-        "Check it. Nothing is lost: this device keeps everything itself.",
+        Message(
+            "shared_folder.failing", "the disk or network of the folder reports errors"
+        ),
+        Message(
+            "shared_folder.failing.fix",
+            "Check it. Nothing is lost: this device keeps everything itself.",
+        ),
     ),
 }
 
@@ -79,11 +103,18 @@ def explain_access(
     folder: SharedFolder, standing: FolderStanding
 ) -> tuple[str, str] | None:
     """Return why a folder is paused and how to resume it; None if that is no cause."""
-    fix = f"To sync through it: {paused_part('shared_folder', folder.path).command}"
+    fix = Message(
+        "shared_folder.paused.fix",
+        "To sync through it: {command}",
+        command=paused_part("shared_folder", folder.path).command,
+    )
     if folder.access == "none":
-        return "paused since the restore", fix
+        return Message("folder.paused_since_restore", "paused since the restore"), fix
     if folder.access == "read" and standing.fault in {None, FolderFault.READ_ONLY}:
-        return "only read since the recovery: changes of this device are not there", fix
+        return Message(
+            "shared_folder.read_only_since_recovery",
+            "read-only since the recovery: changes of this device are not there",
+        ), fix
     return None
 
 
@@ -95,28 +126,50 @@ def explain_folder(
     `is_silent` says that it has not answered for a long time.
     """
     if is_paused:
-        return "paused on this device", "'fractality sync --resume' goes on."
+        return Message("sync.paused_here", "paused on this device"), Message(
+            "sync.paused_here.fix", "To resume: 'fractality sync --resume'."
+        )
     if is_silent:
-        return "the folder does not answer", "Check the disk or network it is on."
+        return Message("shared_folder.silent", "the folder does not answer"), Message(
+            "shared_folder.silent.fix", "Check the disk or network it is on."
+        )
     if standing.fault is not None:
         return _FAULTS[standing.fault]
     if standing.is_copied:
         return (
-            "this home was copied: two devices write in its name",
-            (
-                "Stop one of them. It can join anew with what it holds: fractality join"
-                " CODE --again"
+            Message(
+                "sync.copied_here",
+                "this home was copied: two devices write in its name",
+            ),
+            Message(
+                "sync.copied_here.fix",
+                "Stop one of them. It can join again and keep what it holds:"
+                " fractality join CODE --again",
             ),
         )
     if standing.is_newer:
         return (
-            "a device writes a newer format there",
-            "Bring all devices to the same version of Fractality.",
+            Message(
+                "shared_folder.newer_format", "a device writes a newer format there"
+            ),
+            Message(
+                "shared_folder.newer_format.fix",
+                "Update all devices to the same version of Fractality.",
+            ),
         )
     if standing.late:
-        files = "1 file has" if standing.late == 1 else f"{standing.late} files have"
+        cause = Message(
+            "shared_folder.late",
+            "{count} files have not arrived yet",
+            count=standing.late,
+        )
+        if standing.late == 1:
+            cause = Message("shared_folder.one_late", "1 file has not arrived yet")
         return (
-            f"{files} not arrived yet",
-            "Wait for what carries the folder. Lost files are written again.",
+            cause,
+            Message(
+                "shared_folder.late.fix",
+                "Wait until the folder is synced. Lost files are written again.",
+            ),
         )
     return None, None

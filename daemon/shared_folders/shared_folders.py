@@ -39,6 +39,7 @@ from daemon.store_and_forward.disk import (
 )
 from daemon.store_and_forward.sealed_folder import SealedFolder
 from daemon.store_and_forward.visits import Visits
+from fractality_client.messages import Message
 from transport.folder_sync.carried_files import FILES_FOLDER
 from transport.folder_sync.sealed_file import folder_keys
 from transport.lifetime import RunningPart
@@ -176,7 +177,10 @@ class SharedFolders(RunningPart):
         if paused is not None and paused.folder.access != "write":
             await self._end(folder.path)
         if folder.path in self._used:
-            message = "This device uses that folder already; nothing was changed."
+            message = Message(
+                "shared_folder.already_used",
+                "This device uses that folder already; nothing was changed.",
+            )
             raise ConflictError(message)
         # It is used before it is stored, so that two calls do not lose each other's.
         used = self._begin(folder)
@@ -197,8 +201,9 @@ class SharedFolders(RunningPart):
             thread = FolderThread(self._clocks.awake_ms)
             path = str(await thread(Path(path).resolve))
         if path not in self._used:
-            message = (
-                "This device does not use that folder: see 'fractality relay list'."
+            message = Message(
+                "shared_folder.not_used",
+                "This device does not use that folder: see 'fractality relay list'.",
             )
             raise NotFoundError(message)
         await self._end(path)

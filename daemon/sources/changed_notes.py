@@ -33,6 +33,7 @@ from daemon.sources.linking.rewriting import renaming, rewritten
 from daemon.sources.linking.upgrade import uses_legacy_rules
 from daemon.sources.parts import ReadItem, parts
 from daemon.sources.source_keys import SourceIdentity, SourceKeys, visible_node
+from fractality_client.messages import Message
 
 
 class TakenNote(msgspec.Struct, frozen=True):
@@ -74,7 +75,10 @@ class SourceNotes:
         note = notes.parse(file, is_legacy=uses_legacy_rules(self._replica))
         place = place_of(file, note)
         if place is None:
-            detail = "it belongs to an export; 'fractality import' reads it"
+            detail = Message(
+                "note.of_an_export",
+                "it belongs to an export; 'fractality import' reads it",
+            )
             raise InvalidError("note", detail)
         read = parts([place, *note.commands])
         (item,) = (part for part in read if isinstance(part, ReadItem))

@@ -53,6 +53,7 @@ from daemon.sources.likeness import Sample
 from daemon.sources.naming import chosen_source, free_key, is_named_after
 from daemon.sources.parts import ReadItem
 from daemon.sources.source_keys import any_node, body_text, visible_node
+from fractality_client.messages import Message
 
 _NO_SOURCE: Final = "imported"
 """Stands before the key of a node without an origin, if a file has that key."""
@@ -286,7 +287,11 @@ def _pinning(
         if len(pins.pinned) + len(entries) < MAX_PINS:
             entries |= encode_pin(key_hash(each.key), each.pinned_ms)
         else:
-            detail = f"It was not pinned: you have {MAX_PINS} pins already."
+            detail = Message(
+                "import.not_pinned",
+                "It was not pinned: you have {limit} pins already.",
+                limit=MAX_PINS,
+            )
             refusals.append(ItemRefusal(each.key, PassedOverError(detail)))
     templates = [each.key for each in extras if each.is_template]
     if templates and pins.template is None:

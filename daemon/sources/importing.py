@@ -27,6 +27,7 @@ from crdt.graph.commands import (
 from crdt.graph.limits import is_metadata_name
 from crdt.replica.replica import Replica
 from daemon.owner.owner import Owner
+from fractality_client.messages import Message
 
 if TYPE_CHECKING:
     from concurrent.futures import Future
@@ -49,9 +50,14 @@ class UnclearSourceError(ConflictError):
         """Take the sources that it may belong to, and the name that it gets else."""
         names = ", ".join(f"'{each}'" for each in sources)
         super().__init__(
-            f"It is not clear whether this belongs to {names}. Nothing was changed. If"
-            " it does, give that name with --source. To keep it apart, use --source"
-            f" '{new_source}'."
+            Message(
+                "import.unclear_source",
+                "It is not clear whether this belongs to {names}. Nothing was changed."
+                " If it does, give that name with --source. To keep it apart, use"
+                " --source '{new_source}'.",
+                names=names,
+                new_source=new_source,
+            )
         )
         self.sources, self.new_source = sources, new_source
 
@@ -180,7 +186,10 @@ class _Chunks:
             self._loop.call_soon_threadsafe(self._room.release)
             yield chunk
         if self._is_broken:
-            message = "The input broke off; what was imported before that is safe."
+            message = Message(
+                "import.interrupted",
+                "The input was interrupted; what was imported before that is safe.",
+            )
             raise BrokenOffError(message)
 
 
@@ -196,7 +205,10 @@ def fitting_node(
     if odd:
         rest = {n: v for n, v in node.metadata.items() if n not in odd}
         node = msgspec.structs.replace(node, metadata=rest)
-        detail = "A field without a usable name was left out; the rest was kept."
+        detail = Message(
+            "import.unnamed_field",
+            "A field without a usable name was left out; the rest was kept.",
+        )
         refusals.append(ItemRefusal(node.key, PassedOverError(detail)))
     if not node.label:
         node = msgspec.structs.replace(node, label=node.key)

@@ -6,6 +6,7 @@ from crdt.graph.records import DEFAULT_EDGE_TYPE
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
 from crdt.replica.replica import Replica
+from fractality_client.messages import Message
 
 
 def create_thought(
@@ -26,7 +27,11 @@ def create_thought(
     if isinstance(outcome, RefusedError):
         raise outcome
     if not outcome.is_created:
-        message = f"The node '{key}' already exists and was not changed."
+        message = Message(
+            "node.exists",
+            "The node '{key}' already exists and was not changed.",
+            key=key,
+        )
         raise ConflictError(message)
     edges = [] if parent is None else [PutEdge(parent, key, DEFAULT_EDGE_TYPE)]
     replica.apply(edges, now_ms, request)

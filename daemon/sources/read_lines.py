@@ -15,12 +15,13 @@ from crdt.graph.commands import ImportEdge, PutEdge
 from daemon.interchange.chunks import numbered_lines
 from daemon.interchange.records import Imported
 from daemon.sources.parts import ItemLinks, Part, parts
+from fractality_client.messages import Message, message_enc_hook
 
 MAX_LINE_BYTES: Final = 32 * 1024 * 1024
 _KINDS: Final[tuple[type[Any], ...]] = get_args(Part)
 _DECODERS: Final = {each.__name__: msgspec.json.Decoder(each) for each in _KINDS}
 _LINE: Final = msgspec.json.Decoder(tuple[str, msgspec.Raw])
-_encode: Final = msgspec.json.Encoder().encode
+_encode: Final = msgspec.json.Encoder(enc_hook=message_enc_hook).encode
 
 
 def write(imported: Iterable[Imported]) -> Iterator[bytes]:
@@ -51,7 +52,14 @@ def read(chunks: Iterable[bytes]) -> Iterator[Part]:
             kind, record = _LINE.decode(line or b"")
             found: Part = _DECODERS[kind].decode(record)
         except (msgspec.MsgspecError, KeyError, UnicodeError, RecursionError):
-            raise InvalidError("body", f"line {number} is no part of a note") from None
+            raise InvalidError(
+                "body",
+                Message(
+                    "import.invalid_note_line",
+                    "line {line} is not part of a note",
+                    line=number,
+                ),
+            ) from None
         yield found
 
 

@@ -72,6 +72,7 @@ from daemon.sources.source_keys import (
 from daemon.sources.source_links import SourceLinks
 from daemon.sources.tables import SAMPLE, ReadTable, is_other_table, other_table
 from daemon.sources.vanishing import IN_IMPORTS
+from fractality_client.messages import Message
 
 _RULES: Final = 6
 """Grows when files are understood in another way, so that all are read again."""
@@ -181,15 +182,17 @@ class SourceReading:
         """Raise `ConflictError` if the daemon must read the files itself."""
         place = self._options.place
         if replica.read_store(partial(read_source_at, place=place)) is not None:
-            message = (
+            message = Message(
+                "import.read_before",
                 "This folder was read before. Nothing was changed. Send its files, so"
-                " that only those are read which changed."
+                " that only those are read which changed.",
             )
             raise ConflictError(message)
         if uses_legacy_rules(replica):
-            message = (
+            message = Message(
+                "import.older_note_rules",
                 "Another device may run 0.5.0, which reads notes by other rules."
-                " Nothing was changed. Send the files of this folder."
+                " Nothing was changed. Send the files of this folder.",
             )
             raise ConflictError(message)
 

@@ -19,6 +19,7 @@ from daemon.sources.linking.names import LinkScope
 from daemon.sources.linking.targets import AddedNodes, LinkTargets, TextEdges, summed
 from daemon.sources.parts import ItemLinks
 from daemon.sources.source_keys import SourceKeys
+from fractality_client.messages import Message
 
 _LINKS: Final = 5_000
 """So many links are written together."""
@@ -124,7 +125,16 @@ class SourceLinks:
         if target is None or not scope.key:
             what = f"edge from '{link.source}' to '{link.target}'"
             end = f"'{link.target}' (to)" if scope.key else f"'{link.source}' (from)"
-            return [ItemRefusal(what, PassedOverError(f"There is no node {end}."))]
+            return [
+                ItemRefusal(
+                    what,
+                    PassedOverError(
+                        Message(
+                            "node.end_not_found", "There is no node {name}.", name=end
+                        )
+                    ),
+                )
+            ]
         if (link.source, link.target) == (scope.key, target):
             found.links.append(link)
         elif target != scope.key or link.target == link.source:

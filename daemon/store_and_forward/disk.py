@@ -21,6 +21,7 @@ from typing import Final, TypeVar
 from crdt.errors import FractalityError, InvalidError
 from crdt.store.settings import SharedFolder
 from fractality_client import platform
+from fractality_client.messages import Message
 
 Found = TypeVar("Found")
 MAX_ENTRIES: Final = 100_000
@@ -29,19 +30,25 @@ MAX_ENTRIES: Final = 100_000
 class FolderFault(Enum):
     """The reason why a folder cannot be used now."""
 
-    ABSENT = "it is not there now"
-    FULL = "it is full"
-    READ_ONLY = "this device may not write there"
-    UNREADABLE = "this device may not read there"
-    CROWDED = "there are too many other files in it"
-    FAILING = "its disk or network reports errors"
+    ABSENT = Message("folder.absent", "it is not there now")
+    FULL = Message("folder.full", "it is full")
+    READ_ONLY = Message("folder.not_writable", "this device may not write there")
+    UNREADABLE = Message("folder.not_readable", "this device may not read there")
+    CROWDED = Message("folder.crowded", "there are too many other files in it")
+    FAILING = Message("folder.failing", "its disk or network reports errors")
 
 
 class FolderFaultError(FractalityError):
     """A folder cannot be used now. Nothing is lost; it is tried again."""
 
     def __init__(self, fault: FolderFault) -> None:
-        super().__init__(f"The folder cannot be used: {fault.value}.")
+        super().__init__(
+            Message(
+                "folder.unusable",
+                "The folder cannot be used: {reason}.",
+                reason=fault.value,
+            )
+        )
         self.fault = fault
 
 
@@ -160,10 +167,15 @@ def mount_of(path: Path) -> Path | None:
 def checked_folder(path: Path, home: Path) -> SharedFolder:
     """Return a folder for the device in `home`, or raise `InvalidError`."""
     if not path.is_absolute() or not path.is_dir():
-        raise InvalidError("path", "must be a folder that is there now")
+        raise InvalidError(
+            "path", Message("folder.not_found", "must be an existing folder")
+        )
     path, home = path.resolve(), home.resolve()
     if path == home or home in path.parents or path in home.parents:
-        detail = "must not be, contain or be in the folder with this device's data"
+        detail = Message(
+            "folder.overlaps_home",
+            "must not be, contain or be in the folder with this device's data",
+        )
         raise InvalidError("path", detail)
     mount = mount_of(path)
     return SharedFolder(str(path), None if mount is None else str(mount))

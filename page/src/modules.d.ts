@@ -11,3 +11,15 @@ declare module "worker:*" {
   const address: string;
   export default address;
 }
+
+/** The tables in `texts/`, by their language. Each function loads one export of a table. */
+declare module "languages:" {
+  export interface Language {
+    texts(): Promise<{ default: import("./texts/en.ts").Texts }>;
+    later(): Promise<{ default: import("./texts/en.ts").LaterTexts }>;
+    /** English has none: it is what the daemon sends. */
+    messages?(): Promise<{ default: import("./texts/translate.ts").MessageTable }>;
+  }
+  const languages: Partial<Record<string, Language>> & { en: Language };
+  export default languages;
+}

@@ -190,7 +190,8 @@ def test_troubleshooting_quotes_real_messages() -> None:
     """Each symptom in quotes is in the source, apart from the numbers in it."""
     page = (REPOSITORY / "docs" / "troubleshooting.md").read_text()
     quoted = re.findall(r'^\| [^|"]*"([^"]+)"', page, re.MULTILINE)
-    patterns = ("daemon/**/*.py", "fractality_client/*.py", "page/src/**/*.ts")
+    packages = ("daemon", "fractality_client", "transport")
+    patterns = [*(f"{each}/**/*.py" for each in packages), "page/src/**/*.ts"]
     files = chain.from_iterable(map(REPOSITORY.glob, patterns))
     # Join string literals that continue on the next line.
     source = re.sub(r'"\n\s*f?"', "", "".join(path.read_text() for path in files))

@@ -14,7 +14,7 @@ import pytest
 REPOSITORY: Final = Path(__file__).parents[2]
 SECRETS: Final = {"code", "password", "secret", "ticket", "token", "words"}
 """Names of fields that hold a secret, if they are texts or bytes."""
-PUBLIC: Final = {"AnnouncedDevice", "Remnant"}
+PUBLIC: Final = {"AnnouncedDevice", "CodedMessage", "Problem", "Remnant"}
 """Structs with such a field that is not secret."""
 
 FUNCTION: Final = (ast.FunctionDef, ast.AsyncFunctionDef)

@@ -32,7 +32,7 @@ def test_without_anything_set_up_it_names_the_relay(lab: Lab) -> None:
     lab.move(laptop, lab.home)
     lab.move(laptop, lab.away)
     laptop.machine.block_udp()
-    assert "Begin with the relay" in told(laptop, "desk", "is not reached either")
+    assert "Start with the relay" in told(laptop, "desk", "is not reached either")
 
 
 @pytest.mark.parametrize("nats", ["cone:sym"])

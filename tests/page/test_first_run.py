@@ -58,7 +58,7 @@ def test_a_new_person_begins_by_clicks(browser: Browser, tmp_path: Path) -> None
         for field in page.get_by_label("Word ").all():
             field.fill("wrong")
         page.get_by_role("button", name="Begin").click()
-        expect(page.get_by_role("alert")).to_contain_text("look at what you wrote")
+        expect(page.get_by_role("alert")).to_contain_text("check what you wrote")
         for field in page.get_by_label("Word ").all():
             number = field.evaluate("field => field.labels[0].innerText")
             field.fill(words[int(number.split()[1]) - 1])

@@ -63,8 +63,9 @@ def test_a_label_is_text(browser: Browser, mill: Api) -> None:
 def test_a_page_of_before_an_update_says_why(browser: Browser, mill: Api) -> None:
     """Its German sentences may be gone from the daemon; then they are English."""
     with signed_in(browser, mill, locale="de-DE") as page:
-        page.route("**/files/said_in_german-*", lambda route: route.abort())
-        page.goto(f"http://127.0.0.1:{mill.port}/#/thought/nowhere")
+        page.route("**/files/de-messages-*", lambda route: route.abort())
+        with page.expect_event("requestfailed", lambda each: "de-messages" in each.url):
+            page.goto(f"http://127.0.0.1:{mill.port}/#/thought/nowhere")
 
         gone = page.get_by_role("heading", name="Dieser Gedanke ist nicht hier")
         expect(gone).to_be_visible()

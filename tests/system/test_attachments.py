@@ -159,4 +159,4 @@ def test_a_small_device_fetches_what_it_opens() -> None:
         wait_until(lambda: len(phone.api.get("/v1/files")["items"]) == 2)
         laptop.stop()
         wait_until(lambda: phone.api.request("GET", other).status == 404)
-        assert b"no linked device" in phone.api.request("GET", other).content
+        assert b"no connected device" in phone.api.request("GET", other).content

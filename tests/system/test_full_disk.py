@@ -49,7 +49,7 @@ def is_refused(problem: Any) -> bool:
     """Whether a problem says that there is no room, and what to do."""
     return (
         problem["status"] == 507
-        and "no room left on the disk" in problem["detail"]
+        and "no space left on the disk" in problem["detail"]
         and "Free some space" in problem["detail"]
     )
 
@@ -105,7 +105,7 @@ def test_a_full_disk_is_named_when_the_store_is_opened(
     assert daemon.stop() == 0
     disk.fill()
 
-    with pytest.raises(NotServingError, match="no room left on the disk"):
+    with pytest.raises(NotServingError, match="no space left on the disk"):
         daemon.start()
     findings = [*examine_store(disk.seen(daemon.home), {}, None)]
 
@@ -185,7 +185,7 @@ def test_nothing_acknowledged_is_lost_on_a_disk_that_fills_up(
     daemon.kill()
     with pytest.raises(NotServingError) as caught:
         daemon.start()
-    assert "no room left on the disk" in caught.value.said
+    assert "no space left on the disk" in caught.value.said
     assert "is safe" in caught.value.said
     assert "Traceback" not in caught.value.said
     disk.free()

@@ -47,6 +47,28 @@ def test_a_thought_is_written_found_and_removed(graph: GraphClient) -> None:
         graph.node("mill")
 
 
+def test_an_error_has_a_code_and_values(graph: GraphClient) -> None:
+    """A program need not parse the text. A daemon of 0.5.0 sends only the text."""
+    with pytest.raises(ProblemError, match="There is no node 'barn'") as missing:
+        graph.node("barn")
+    older = ProblemError({"status": 404, "detail": str(missing.value)})
+
+    assert missing.value.code == "node.not_found"
+    assert missing.value.values == {"key": "barn"}
+    assert (older.code, older.values) == (None, {})
+
+
+def test_a_subclass_may_have_its_own_code() -> None:
+    """Programs written for 0.5.0 were free to use these names."""
+
+    class ExitError(FractalityError):
+        def __init__(self, code, values):
+            self.code, self.values = code, values
+
+    error = ExitError(3, [1])
+    assert (error.code, error.values) == (3, [1])
+
+
 def test_lists_go_on_over_pages(graph: GraphClient) -> None:
     """More nodes than fit on a page come one after the other, each once."""
     keys = [f"page-{number:03}" for number in range(230)]

@@ -396,7 +396,8 @@ def test_the_listener_is_open_only_while_it_is_needed(tmp_path: Path) -> None:
             other.bind(("127.0.0.1", port))
             refused = daemon.api.request("POST", route, {})
         assert (
-            f"UDP port {port}, which another program has" in refused.document["detail"]
+            f"UDP port {port}, which another program is using"
+            in refused.document["detail"]
         )
         assert daemon.api.request("POST", route, {}).status == 201
         assert not is_free()

@@ -233,7 +233,9 @@ def test_what_does_not_answer_leaves_no_home(is_stranger: bool) -> None:  # noqa
 
         assert made.returncode != 0
         said = " ".join(made.stderr.split())
-        assert ("Nothing that belongs to these 24 words answers" in said) == is_stranger
-        assert ("Your 24 words were not checked" in said) != is_stranger
+        assert (
+            "Nothing that belongs to this recovery phrase answers" in said
+        ) == is_stranger
+        assert ("Your recovery phrase was not checked" in said) != is_stranger
         assert not tells_words(made.stderr, typed)
         assert not (folder / "new").exists()

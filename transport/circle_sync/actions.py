@@ -5,13 +5,13 @@ Specification: docs/protocol/circle-sync.md. A session never acts itself:
 """
 
 from collections.abc import Sequence
-from enum import StrEnum
 from typing import Final, TypeAlias
 
 import msgspec
 
 from crdt.circle_records.items import ItemKind, ItemName
 from crdt.ids import CircleId, DeviceId
+from fractality_client.messages import Message, MessageEnum
 from transport.circle_sync.frames import CircleFarewell, CircleFrame
 
 
@@ -27,28 +27,63 @@ class CircleSessionName(msgspec.Struct, frozen=True):
     """Counts the sessions of this process."""
 
 
-class CircleEnd(StrEnum):
+class CircleEnd(MessageEnum):
     """The reason why a session ended."""
 
-    STOPPED = "stopped here"
-    PEER_LEFT = "the other device ended it"
-    REMOVED = "the member of the device left the circle or was removed"
-    REMOVED_HERE = "the other device says that this member left or was removed"
-    FOREIGN_CIRCLE = "the devices are of different circles"
-    VERSION = "the devices speak different versions of the protocol"
-    MALFORMED = "the device sent a malformed frame"
-    OUT_OF_PLACE = "the device sent a frame that was not allowed at that time"
-    FLOODED = "the device sent more than its limits allow"
-    ENDLESS = "the device kept comparing without an end"
-    GREEDY = "the device requested everything again and again"
-    OVERACKNOWLEDGED = "the device acknowledged more than it was sent"
-    USELESS = "the device kept sending what this one already has"
-    WITHHELD = "the device did not send items that it claims to have"
-    BROKEN_ITEM = "the device sent an invalid item"
-    DISK_FULL = "the disk of this device is full"
-    DISK_FULL_THERE = "the disk of the other device is full"
-    REJECTED = "the other device could not use what this one sent"
-    STALLED = "there was no progress for minutes"
+    STOPPED = Message("session_end.stopped_here", "stopped here")
+    PEER_LEFT = Message("session_end.stopped_there", "the other device ended it")
+    REMOVED = Message(
+        "session_end.member_gone",
+        "the member of the device left the circle or was removed",
+    )
+    REMOVED_HERE = Message(
+        "session_end.this_member_gone",
+        "the other device says that this member left or was removed",
+    )
+    FOREIGN_CIRCLE = Message(
+        "session_end.other_circle", "the devices are of different circles"
+    )
+    VERSION = Message(
+        "session_end.other_version",
+        "the devices speak different versions of the protocol",
+    )
+    MALFORMED = Message(
+        "session_end.malformed_frame", "the device sent a malformed frame"
+    )
+    OUT_OF_PLACE = Message(
+        "session_end.unexpected_frame",
+        "the device sent a frame that was not allowed at that time",
+    )
+    FLOODED = Message(
+        "session_end.flooded", "the device sent more than its limits allow"
+    )
+    ENDLESS = Message(
+        "session_end.endless_comparison", "the device kept comparing without an end"
+    )
+    GREEDY = Message(
+        "session_end.repeated_requests",
+        "the device requested everything again and again",
+    )
+    OVERACKNOWLEDGED = Message(
+        "session_end.acknowledged_too_much",
+        "the device acknowledged more than it was sent",
+    )
+    USELESS = Message(
+        "session_end.repeated_data", "the device kept sending what this one already has"
+    )
+    WITHHELD = Message(
+        "session_end.items_withheld",
+        "the device did not send items that it claims to have",
+    )
+    BROKEN_ITEM = Message("session_end.invalid_item", "the device sent an invalid item")
+    DISK_FULL = Message("session_end.disk_full_here", "the disk of this device is full")
+    DISK_FULL_THERE = Message(
+        "session_end.disk_full_there", "the disk of the other device is full"
+    )
+    REJECTED = Message(
+        "session_end.rejected", "the other device could not use what this one sent"
+    )
+    STALLED = Message("session_end.no_progress", "there was no progress for minutes")
 
 
 class Greeted(msgspec.Struct, frozen=True):

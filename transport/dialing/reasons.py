@@ -5,11 +5,11 @@ network, the text says what to check, not what is wrong.
 """
 
 from collections.abc import Mapping
-from enum import StrEnum
 from typing import Final, TypeAlias, assert_never
 
 import msgspec
 
+from fractality_client.messages import Message, MessageEnum
 from transport.link import LinkKind
 
 _SECOND_MS: Final = 1000
@@ -17,42 +17,77 @@ _MINUTE_MS: Final = 60 * _SECOND_MS
 _HOUR_MS: Final = 60 * _MINUTE_MS
 
 
-class FailureCause(StrEnum):
+class FailureCause(MessageEnum):
     """The cause with which a dial failed."""
 
-    UNREACHABLE = "nothing answered at any address"
-    DENIED = "no route; macOS may deny Fractality the local network"
-    UNANSWERED = "something answered, but not the device"
-    BLOCKED = "the device answered, but then no packet came through"
-    NOT_PASSED = "the device answered through a third, but no link came about"
-    CLOCK = "the clocks differ too much"
-    REFUSED = "the device refused"
-    TIMED_OUT = "it took too long"
-    NO_ADDRESS = "there was no address to try"
-    CUT_SHORT = "the link ended right after it was made"
+    UNREACHABLE = Message("dial.unreachable", "nothing answered at any address")
+    DENIED = Message(
+        "dial.denied", "no route; macOS may deny Fractality the local network"
+    )
+    UNANSWERED = Message("dial.wrong_answer", "something answered, but not the device")
+    BLOCKED = Message(
+        "dial.blocked", "the device answered, but then no packet came through"
+    )
+    NOT_PASSED = Message(
+        "dial.not_relayed",
+        "the device answered through a third party, but no connection was established",
+    )
+    CLOCK = Message("dial.clock_skew", "the clocks differ too much")
+    REFUSED = Message("dial.refused", "the device refused")
+    TIMED_OUT = Message("dial.timed_out", "it took too long")
+    NO_ADDRESS = Message("dial.no_address", "there was no address to try")
+    CUT_SHORT = Message(
+        "dial.closed_at_once", "the connection ended right after it was made"
+    )
 
 
-class RelayFailure(StrEnum):
+class RelayFailure(MessageEnum):
     """The reason why a relay was not reached, or did not do what it was asked."""
 
-    UNREACHABLE = "nothing answers at the address of the relay"
-    NO_RELAY = "something else than a relay answers at its address"
-    GATEWAY = (
-        "the web server in front of the relay answers, but the relay does not (502,"
-        " 503 or 504)"
+    UNREACHABLE = Message(
+        "relay.unreachable", "nothing answers at the address of the relay"
     )
-    TOO_MANY = "the relay gets too many requests from this network (429)"
-    PROXY = "the relay answers neither through the proxy of this network nor directly"
-    CERTIFICATE = "the certificate of the server at that address is not valid"
-    NOT_PROVED = "what answered could not prove to be the relay"
-    BROKE_OFF = "the connection with the relay broke off"
-    VERSION = "the relay is newer than this program"
-    MALFORMED = "the relay and this program do not understand each other"
-    UNKNOWN_HERE = "the relay does not know this space or this device"
-    WRONG_CODE = "the relay did not accept the access code"
-    REMOVED = "the relay says that this device was removed"
-    BUSY = "the relay has too much to do"
-    FULL = "the relay has no room for this space"
+    NO_RELAY = Message(
+        "relay.not_a_relay", "something other than a relay answers at its address"
+    )
+    GATEWAY = Message(
+        "relay.bad_gateway",
+        "the web server in front of the relay answers, but the relay does not (502,"
+        " 503 or 504)",
+    )
+    TOO_MANY = Message(
+        "relay.rate_limited", "the relay gets too many requests from this network (429)"
+    )
+    PROXY = Message(
+        "relay.proxy_failed",
+        "the relay answers neither through the proxy of this network nor directly",
+    )
+    CERTIFICATE = Message(
+        "relay.invalid_certificate",
+        "the certificate of the server at that address is not valid",
+    )
+    NOT_PROVED = Message(
+        "relay.not_authenticated", "what answered could not prove to be the relay"
+    )
+    BROKE_OFF = Message(
+        "relay.connection_lost", "the connection with the relay broke off"
+    )
+    VERSION = Message("relay.newer_version", "the relay is newer than this program")
+    MALFORMED = Message(
+        "relay.protocol_error",
+        "the relay and this program do not understand each other",
+    )
+    UNKNOWN_HERE = Message(
+        "relay.unknown_device", "the relay does not know this space or this device"
+    )
+    WRONG_CODE = Message(
+        "relay.wrong_access_code", "the relay did not accept the access code"
+    )
+    REMOVED = Message(
+        "relay.device_removed", "the relay says that this device was removed"
+    )
+    BUSY = Message("relay.overloaded", "the relay is overloaded")
+    FULL = Message("relay.full", "the relay has no storage left for this space")
 
 
 class FailedDial(msgspec.Struct, frozen=True):
@@ -167,32 +202,66 @@ def explained(reason: Reason) -> Explanation:
         case Linked() | SuspectLink() | Dialling() | DialPending():
             return Explanation(_progress(reason), None)
         case DialingPaused():
-            return Explanation("paused", "Resume syncing when you are ready.")
+            return Explanation(
+                Message("connection.paused", "paused"),
+                Message("connection.paused.fix", "Resume syncing when you are ready."),
+            )
         case NotWanted():
             return Explanation(
-                "not a device of this space", "Pair it if it should be one."
+                Message("connection.not_a_member", "not a device of this space"),
+                Message("connection.not_a_member.fix", "Pair it if it should be one."),
             )
         case NeverSeen():
-            return Explanation("not seen yet: no address is known", _START_IT)
+            return Explanation(
+                Message("connection.never_seen", "not seen yet: no address is known"),
+                _START_IT,
+            )
         case NoAddress(ago):
-            text = f"not seen for {_span(ago)}: no address is known"
+            text = Message(
+                "connection.no_address",
+                "not seen for {duration}: no address is known",
+                duration=_span(ago),
+            )
             return Explanation(text, _START_IT)
         case NoRoute(tried, _, next_in):
-            addresses = "1 address" if tried == 1 else f"{tried} addresses"
+            addresses = (
+                Message("connection.one_address", "1 address")
+                if tried == 1
+                else Message("connection.addresses", "{count} addresses", count=tried)
+            )
             return Explanation(
-                _again(f"no route: {addresses} tried", next_in),
-                "Check that the device is on and runs Fractality. If it is in another"
-                " network, add a relay on both: 'fractality relay add ADDRESS#CODE'.",
+                _again(
+                    Message(
+                        "connection.no_route",
+                        "no route: {addresses} tried",
+                        addresses=addresses,
+                    ),
+                    next_in,
+                ),
+                Message(
+                    "connection.no_route.fix",
+                    "Check that the device is on and runs Fractality. If it is in"
+                    " another network, add a relay on both: 'fractality relay add"
+                    " ADDRESS#CODE'.",
+                ),
             )
         case ClockSkew(skew):
             return Explanation(
-                _skew(skew), "Set the clock of the device that is wrong."
+                _skew(skew),
+                Message(
+                    "dial.clock_skew.fix", "Set the clock of the device that is wrong."
+                ),
             )
         case DialRefused():
             return Explanation(
-                "refused: the device does not accept this one",
-                "Look at the list of devices there: this one may have been removed."
-                " If it should belong to the space, pair it again.",
+                Message(
+                    "connection.refused", "refused: the device does not accept this one"
+                ),
+                Message(
+                    "connection.refused.fix",
+                    "Look at the list of devices there: this one may have been"
+                    " removed. If it should belong to the space, pair it again.",
+                ),
             )
         case DialFailed(cause, _, next_in):
             return Explanation(_again(cause, next_in), FIXES.get(cause))
@@ -203,103 +272,166 @@ def explained(reason: Reason) -> Explanation:
 def _progress(reason: Linked | SuspectLink | Dialling | DialPending) -> str:
     match reason:
         case Linked(age):
-            return f"linked for {_span(age)}"
+            return Message(
+                "connection.connected", "connected for {duration}", duration=_span(age)
+            )
         case SuspectLink():
-            return "linked, but the device does not answer: making another link"
+            return Message(
+                "connection.reconnecting",
+                "connected, but the device does not answer: reconnecting",
+            )
         case Dialling(routes):
-            addresses = "1 address" if routes == 1 else f"{routes} addresses"
-            return f"connecting, {addresses} to try"
+            addresses = (
+                Message("connection.one_address", "1 address")
+                if routes == 1
+                else Message("connection.addresses", "{count} addresses", count=routes)
+            )
+            return Message(
+                "connection.connecting",
+                "connecting, {addresses} to try",
+                addresses=addresses,
+            )
         case DialPending():
-            return "about to connect"
+            return Message("connection.pending", "about to connect")
 
 
 def _skew(skew_ms: int | None) -> str:
     if skew_ms is None:
-        return "the clocks differ too much"
+        return Message("dial.clock_skew", "the clocks differ too much")
     if skew_ms > 0:
-        return f"its clock is {_span(skew_ms)} ahead of this one"
-    return f"its clock is {_span(-skew_ms)} behind this one"
+        return Message(
+            "connection.clock_ahead",
+            "its clock is {duration} ahead of this one",
+            duration=_span(skew_ms),
+        )
+    return Message(
+        "connection.clock_behind",
+        "its clock is {duration} behind this one",
+        duration=_span(-skew_ms),
+    )
 
 
 def _again(failed: str, in_ms: int) -> str:
     """Return what failed, and when it is tried again."""
     if in_ms >= _SECOND_MS:
-        return f"{failed}, again in {_span(in_ms)}"
-    return f"{failed}, trying again now"
+        return Message(
+            "connection.retry_later",
+            "{reason}, again in {duration}",
+            reason=failed,
+            duration=_span(in_ms),
+        )
+    return Message("connection.retry_now", "{reason}, trying again now", reason=failed)
 
 
 def _span(milliseconds: int) -> str:
     """Return a duration as text, in its largest useful unit."""
     if milliseconds < 2 * _MINUTE_MS:
-        return f"{max(milliseconds, 0) // _SECOND_MS} s"
+        return Message(
+            "duration.seconds", "{count} s", count=max(milliseconds, 0) // _SECOND_MS
+        )
     if milliseconds < 2 * _HOUR_MS:
-        return f"{milliseconds // _MINUTE_MS} min"
+        return Message(
+            "duration.minutes", "{count} min", count=milliseconds // _MINUTE_MS
+        )
     if milliseconds < 48 * _HOUR_MS:
-        return f"{milliseconds // _HOUR_MS} h"
-    return f"{milliseconds // (24 * _HOUR_MS)} days"
+        return Message("duration.hours", "{count} h", count=milliseconds // _HOUR_MS)
+    return Message(
+        "duration.days", "{count} days", count=milliseconds // (24 * _HOUR_MS)
+    )
 
 
-_START_IT: Final = (
+_START_IT: Final = Message(
+    "connection.no_address.fix",
     "Start Fractality on that device in the same network, or give its address:"
-    " 'fractality peers --add HOST:PORT'."
+    " 'fractality peers --add HOST:PORT'.",
 )
-_TRY_LATER: Final = "Nothing is lost: it is tried again by itself."
+_TRY_LATER: Final = Message(
+    "relay.retry.fix", "Nothing is lost: it is retried automatically."
+)
 FIXES: Final[Mapping[FailureCause | RelayFailure, str]] = {
-    FailureCause.DENIED: (
+    FailureCause.DENIED: Message(
+        "dial.denied.fix",
         "If the device is on: allow Python in System Settings, Privacy & Security,"
-        " Local Network. If it is not listed, start 'fractality run' in Terminal."
+        " Local Network. If it is not listed, start 'fractality run' in Terminal.",
     ),
-    FailureCause.UNANSWERED: (
+    FailureCause.UNANSWERED: Message(
+        "dial.wrong_answer.fix",
         "Check that the device runs Fractality and that both clocks are right: a"
-        " device does not answer unknown devices or old messages."
+        " device does not answer unknown devices or old messages.",
     ),
-    FailureCause.BLOCKED: (
-        "Update Fractality on both devices: from 0.3.0 on, a link needs only the port"
-        " that answered. With 'is_relay_only', check the TURN server."
+    FailureCause.BLOCKED: Message(
+        "dial.blocked.fix",
+        "Update Fractality on both devices: from 0.3.0 on, a connection needs only the"
+        " port that answered. With 'is_relay_only', check the TURN server.",
     ),
-    FailureCause.NOT_PASSED: (
-        "The routers allow no direct link. From 0.3.0 on, a relay passes the link on:"
-        " update both devices and the relay, or ask who runs it about its limits."
+    FailureCause.NOT_PASSED: Message(
+        "dial.not_relayed.fix",
+        "The routers allow no direct connection. From 0.3.0 on, a relay forwards the"
+        " traffic: update both devices and the relay, or ask its operator about its"
+        " limits.",
     ),
-    RelayFailure.UNREACHABLE: (
-        "Check that the relay runs, and that this network leads there. Devices go on"
-        " syncing with each other."
+    RelayFailure.UNREACHABLE: Message(
+        "relay.unreachable.fix",
+        "Check that the relay runs, and that this network can reach it. Devices keep"
+        " syncing with each other.",
     ),
-    RelayFailure.NO_RELAY: (
+    RelayFailure.NO_RELAY: Message(
+        "relay.not_a_relay.fix",
         "Check the address and the port. Behind a reverse proxy, the path has to lead"
-        " to the relay, and WebSockets must be allowed."
+        " to the relay, and WebSockets must be allowed.",
     ),
-    RelayFailure.GATEWAY: (
-        "The address is right. If it lasts, ask who runs the relay to start it again."
+    RelayFailure.GATEWAY: Message(
+        "relay.bad_gateway.fix",
+        "The address is right. If this persists, ask the relay's operator to restart"
+        " it.",
     ),
-    RelayFailure.TOO_MANY: (
-        "Wait a minute. If it lasts, and the relay is behind a web server, it needs"
-        " the option --behind-proxy."
+    RelayFailure.TOO_MANY: Message(
+        "relay.rate_limited.fix",
+        "Wait a minute. If this persists, and the relay is behind a web server, it"
+        " needs the option --behind-proxy.",
     ),
-    RelayFailure.PROXY: (
-        "Check that the relay runs, and that HTTPS_PROXY names an HTTP proxy, with"
-        " its password if it has one. Many proxies lead only to port 443."
+    RelayFailure.PROXY: Message(
+        "relay.proxy_failed.fix",
+        "Check that the relay runs, and that HTTPS_PROXY names an HTTP proxy, with its"
+        " password if it has one. Many proxies lead only to port 443.",
     ),
-    RelayFailure.CERTIFICATE: "Ask who runs the server to renew its certificate.",
-    RelayFailure.NOT_PROVED: (
+    RelayFailure.CERTIFICATE: Message(
+        "relay.invalid_certificate.fix",
+        "Ask the server's operator to renew its certificate.",
+    ),
+    RelayFailure.NOT_PROVED: Message(
+        "relay.not_authenticated.fix",
         "Somebody may have put another relay there, or reads the connection. Nothing"
-        " was sent. If the relay was set up anew, add it again: 'fractality relay add'."
+        " was sent. If the relay was reinstalled, add it again: 'fractality relay"
+        " add'.",
     ),
     RelayFailure.BROKE_OFF: _TRY_LATER,
-    RelayFailure.VERSION: "Update Fractality on this device.",
-    RelayFailure.MALFORMED: "Bring Fractality and the relay to the same version.",
-    RelayFailure.UNKNOWN_HERE: (
-        "If the relay was emptied, add it again: 'fractality relay add'. Otherwise link"
-        " this device with another one that reaches the relay: that one introduces it."
+    RelayFailure.VERSION: Message(
+        "relay.newer_version.fix", "Update Fractality on this device."
     ),
-    RelayFailure.WRONG_CODE: (
-        "Ask who runs the relay for the code, and write it behind the address:"
-        " 'fractality relay add ADDRESS#CODE'."
+    RelayFailure.MALFORMED: Message(
+        "relay.protocol_error.fix",
+        "Update Fractality and the relay to the same version.",
     ),
-    RelayFailure.REMOVED: "Look at the list of devices on another device.",
+    RelayFailure.UNKNOWN_HERE: Message(
+        "relay.unknown_device.fix",
+        "If the relay was emptied, add it again: 'fractality relay add'. Otherwise"
+        " connect this device to another one that reaches the relay: that one"
+        " introduces it.",
+    ),
+    RelayFailure.WRONG_CODE: Message(
+        "relay.wrong_access_code.fix",
+        "Ask the relay's operator for the code, and write it behind the address:"
+        " 'fractality relay add ADDRESS#CODE'.",
+    ),
+    RelayFailure.REMOVED: Message(
+        "relay.device_removed.fix", "Look at the list of devices on another device."
+    ),
     RelayFailure.BUSY: _TRY_LATER,
-    RelayFailure.FULL: (
-        "Ask who runs the relay for more room. Devices go on syncing with each other."
+    RelayFailure.FULL: Message(
+        "relay.full.fix",
+        "Ask the relay's operator for more storage. Devices keep syncing with each"
+        " other.",
     ),
 }
 """What a person can do about a failure."""

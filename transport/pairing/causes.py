@@ -3,6 +3,7 @@
 from typing import Final
 
 from crdt.errors import ConflictError
+from fractality_client.messages import Message, join_messages
 from transport.pairing.inviter import MAX_TRIES, DeviceInvitation, InvitationState
 from transport.pairing.messages import PairingFault
 
@@ -11,65 +12,112 @@ class PairingError(ConflictError):
     """The pairing failed, and this device kept nothing."""
 
     def __init__(self, cause: PairingFault) -> None:
-        super().__init__(f"{_TO_JOINER[cause]} Nothing was kept on this device.")
+        super().__init__(
+            Message(
+                "pairing.failed",
+                "{reason} Nothing was kept on this device.",
+                reason=_TO_JOINER[cause],
+            )
+        )
         self.cause = cause
         """The reason."""
 
 
-_NEW_CODE: Final = "run 'fractality pair' on the other device again and type its code."
+_NEW_CODE: Final = Message(
+    "pairing.new_code.fix",
+    "run 'fractality pair' on the other device again and type its code.",
+)
 _TO_JOINER: Final = {
-    PairingFault.WRONG_CODE: (
-        "The code is not the one that the other device shows. Check it and try"
-        " again. If you typed it correctly, somebody on the network tried to get"
-        " between the two devices; they learned nothing."
+    PairingFault.WRONG_CODE: Message(
+        "pairing.wrong_code",
+        "The code is not the one that the other device shows. Check it and try again."
+        " If you typed it correctly, somebody on the network tried to get between the"
+        " two devices; they learned nothing.",
     ),
-    PairingFault.SPENT: (
-        f"After too many tries the code is no longer valid for this device: {_NEW_CODE}"
+    PairingFault.SPENT: Message(
+        "pairing.too_many_tries",
+        "After too many tries the code is no longer valid for this device: {advice}",
+        advice=_NEW_CODE,
     ),
-    PairingFault.EXPIRED: f"The code has expired after ten minutes: {_NEW_CODE}",
-    PairingFault.CANCELLED: (
-        f"The invitation was cancelled on the other device: {_NEW_CODE}"
+    PairingFault.EXPIRED: Message(
+        "pairing.code_expired",
+        "The code has expired after ten minutes: {advice}",
+        advice=_NEW_CODE,
     ),
-    PairingFault.TAKEN: f"Another device has joined with this code: {_NEW_CODE}",
-    PairingFault.CLASH: (
-        f"The other device could not add this one to its devices: {_NEW_CODE}"
+    PairingFault.CANCELLED: Message(
+        "pairing.cancelled",
+        "The invitation was cancelled on the other device: {advice}",
+        advice=_NEW_CODE,
     ),
-    PairingFault.FAILED: (
+    PairingFault.TAKEN: Message(
+        "pairing.code_taken",
+        "Another device has joined with this code: {advice}",
+        advice=_NEW_CODE,
+    ),
+    PairingFault.CLASH: Message(
+        "pairing.not_added",
+        "The other device could not add this one to its devices: {advice}",
+        advice=_NEW_CODE,
+    ),
+    PairingFault.FAILED: Message(
+        "pairing.not_stored",
         "The other device could not store the addition; its log says why. After that,"
-        f" {_NEW_CODE}"
+        " {advice}",
+        advice=_NEW_CODE,
     ),
-    PairingFault.VERSION: (
-        "The devices run different versions of Fractality: update both."
+    PairingFault.VERSION: Message(
+        "pairing.other_version",
+        "The devices run different versions of Fractality: update both.",
     ),
 }
 _WHILE_OPEN: Final = {
-    PairingFault.WRONG_CODE: "A device tried a wrong code.",
-    PairingFault.CLASH: "A device could not be added.",
-    PairingFault.FAILED: "A device could not be stored; the log says why.",
-    PairingFault.VERSION: "A device runs another version of Fractality: update both.",
+    PairingFault.WRONG_CODE: Message(
+        "invitation.wrong_code", "A device tried a wrong code."
+    ),
+    PairingFault.CLASH: Message("invitation.not_added", "A device could not be added."),
+    PairingFault.FAILED: Message(
+        "invitation.not_stored", "A device could not be stored; the log says why."
+    ),
+    PairingFault.VERSION: Message(
+        "invitation.other_version",
+        "A device runs another version of Fractality: update both.",
+    ),
 }
-_ALL_BEGUN: Final = (
-    f"All {MAX_TRIES} tries have begun. If no device is joining now, somebody on your"
-    " network may be guessing codes: open another invitation."
+_ALL_BEGUN: Final = Message(
+    "invitation.all_tries_begun",
+    "All {limit} tries have begun. If no device is joining now, somebody on your"
+    " network may be guessing codes: open another invitation.",
+    limit=MAX_TRIES,
 )
 _AT_THE_END: Final = {
-    PairingFault.SPENT: (
-        f"The code was tried {MAX_TRIES} times and is no longer valid."
-        " Open another invitation. If nobody mistyped it, somebody on your network is"
-        " guessing codes."
+    PairingFault.SPENT: Message(
+        "invitation.too_many_tries",
+        "The code was tried {limit} times and is no longer valid. Open another"
+        " invitation. If nobody mistyped it, somebody on your network is guessing"
+        " codes.",
+        limit=MAX_TRIES,
     ),
-    PairingFault.EXPIRED: ("Ten minutes have passed, so the code is no longer valid."),
-    PairingFault.CANCELLED: "The invitation was cancelled.",
-    PairingFault.FAILED: (
+    PairingFault.EXPIRED: Message(
+        "invitation.expired", "Ten minutes have passed, so the code is no longer valid."
+    ),
+    PairingFault.CANCELLED: Message(
+        "invitation.cancelled", "The invitation was cancelled."
+    ),
+    PairingFault.FAILED: Message(
+        "invitation.not_confirmed",
         "The device was added but did not confirm its keys, so it was removed again."
-        " It kept nothing. Open another invitation."
+        " It kept nothing. Open another invitation.",
     ),
 }
 
 
 def too_old(name: str) -> str:
     """Return the sentence for a device whose program cannot pair with this one."""
-    return f"The other device is too old for this one: update Fractality on {name}."
+    return Message(
+        "pairing.too_old",
+        "The other device is too old for this one: update Fractality on {name}.",
+        name=name,
+    )
 
 
 def describe_invitation(invitation: DeviceInvitation) -> str:
@@ -77,18 +125,28 @@ def describe_invitation(invitation: DeviceInvitation) -> str:
     cause = invitation.cause
     match invitation.state:
         case InvitationState.OPEN:
-            happened = "" if cause is None else f"{_WHILE_OPEN.get(cause, '')} "
-            if invitation.outdated is not None:
-                happened = f"{too_old(invitation.outdated)} "
             left = invitation.tries_left
             if not left:
                 return _ALL_BEGUN
-            return f"{happened}Waiting for a device; tries left: {left}.".strip()
+            waiting = Message(
+                "invitation.waiting",
+                "Waiting for a device; tries left: {count}.",
+                count=left,
+            )
+            if invitation.outdated is not None:
+                return join_messages((too_old(invitation.outdated), waiting))
+            if cause in _WHILE_OPEN:
+                return join_messages((_WHILE_OPEN[cause], waiting))
+            return waiting
         case InvitationState.ADDED:
-            return "A device was added and is receiving its keys."
+            return Message(
+                "invitation.sending_keys",
+                "A device was added and is receiving its keys.",
+            )
         case InvitationState.JOINED:
-            return "The device has joined."
+            return Message("invitation.joined", "The device has joined.")
         case InvitationState.ENDED:
             return _AT_THE_END.get(
-                cause or PairingFault.CANCELLED, "The invitation is over."
+                cause or PairingFault.CANCELLED,
+                Message("invitation.over", "The invitation is over."),
             )

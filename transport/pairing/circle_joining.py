@@ -17,6 +17,7 @@ import msgspec
 
 from crdt.errors import FractalityError, MalformedError
 from crdt.ids import CircleId
+from fractality_client.messages import Message
 from transport.pairing.circle_messages import (
     MAX_PIECES,
     NONCE_BYTES,
@@ -151,8 +152,11 @@ class ProvisioningTooLargeError(FractalityError):
 
     def __init__(self) -> None:
         super().__init__(
-            "The history of this circle is too long to be sent to a new member. Nothing"
-            " was changed. Found a new circle."
+            Message(
+                "circle_join.history_too_long",
+                "The history of this circle is too long to be sent to a new member."
+                " Nothing was changed. Found a new circle.",
+            )
         )
 
 
@@ -263,31 +267,42 @@ def _join_pieces(
     return decode_provisioning(encoded)
 
 
-_UNASKED: Final = "The inviter's answer does not fit the request."
+_UNASKED: Final = Message(
+    "circle_join.wrong_answer", "The inviter's answer does not fit the request."
+)
 
 REFUSAL_TEXTS: Final[Mapping[CircleJoinFault, str]] = {
-    CircleJoinFault.EXPIRED: "This ticket has expired. Ask for another one.",
-    CircleJoinFault.USED_UP: (
-        "This ticket has been used as often as it may be. Ask for another one."
+    CircleJoinFault.EXPIRED: Message(
+        "circle_join.ticket_expired", "This ticket has expired. Ask for another one."
     ),
-    CircleJoinFault.FULL: (
-        f"This circle has {MAX_PERSONS} members, which is as many as a circle can have."
+    CircleJoinFault.USED_UP: Message(
+        "circle_join.ticket_used_up",
+        "This ticket has been used as often as it may be. Ask for another one.",
     ),
-    CircleJoinFault.REMOVED: (
+    CircleJoinFault.FULL: Message(
+        "circle_join.circle_full",
+        "This circle has {limit} members, which is as many as a circle can have.",
+        limit=MAX_PERSONS,
+    ),
+    CircleJoinFault.REMOVED: Message(
+        "circle_join.former_member",
         "You were in this circle and have left it or were removed. That is final for"
-        " this circle; nothing was changed."
+        " this circle; nothing was changed.",
     ),
-    CircleJoinFault.CLOSED: (
+    CircleJoinFault.CLOSED: Message(
+        "circle_join.inviter_gone",
         "The person who gave you this ticket is no longer in the circle. Ask another"
-        " member for a ticket."
+        " member for a ticket.",
     ),
-    CircleJoinFault.PAUSED: (
+    CircleJoinFault.PAUSED: Message(
+        "circle_join.inviter_paused",
         "The device that issued this ticket is paused. Try again when it is no longer"
-        " paused."
+        " paused.",
     ),
-    CircleJoinFault.FAILED: (
+    CircleJoinFault.FAILED: Message(
+        "circle_join.inviter_failed",
         "The inviting device had a fault and could not add you. Nothing was changed"
-        " here. Try again; if that fails, ask for another ticket."
+        " here. Try again; if that fails, ask for another ticket.",
     ),
 }
 """What the person who was refused is told."""

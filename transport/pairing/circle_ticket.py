@@ -21,6 +21,7 @@ from crdt.confidential import Confidential
 from crdt.decoding import Bytes32, is_of_later_version
 from crdt.errors import InvalidError
 from crdt.ids import CircleId
+from fractality_client.messages import Message
 
 PREFIX: Final = "fractality-circle-"
 SECRET_BYTES: Final = 16
@@ -127,10 +128,20 @@ def _checksum(encoded: bytes) -> bytes:
 
 def _complaint(encoded: bytes) -> str:
     if is_of_later_version(encoded, _VERSION):
-        return "is of a later version: update Fractality to use it"
+        return Message(
+            "circle_join.ticket_too_new",
+            "it is of a later version: update Fractality to use it",
+        )
     return _NO_TICKET
 
 
-_NO_TICKET: Final = f"is not a ticket: a ticket begins with {PREFIX}"
-_INCOMPLETE: Final = "is incomplete or was changed: copy all of it again"
+_NO_TICKET: Final = Message(
+    "circle_join.not_a_ticket",
+    "it is not a ticket: a ticket begins with {prefix}",
+    prefix=PREFIX,
+)
+_INCOMPLETE: Final = Message(
+    "circle_join.ticket_damaged",
+    "it is incomplete or was changed: copy all of it again",
+)
 _DECODER: Final = msgspec.msgpack.Decoder(Ticket)

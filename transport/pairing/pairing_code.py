@@ -17,6 +17,7 @@ import msgspec
 
 from crdt.errors import InvalidError
 from crdt.keys.phrase import word_list
+from fractality_client.messages import Message
 
 MAX_NAMEPLATE: Final = 99
 MAX_TYPED_CHARACTERS: Final = 2048
@@ -26,7 +27,9 @@ _WORD_BITS: Final = 11
 _LEAST_PREFIX: Final = 4
 _SCHEME: Final = "fractality"
 _PURPOSE: Final = "pair"
-_FORMAT: Final = "is a number and two words, such as 7-orbit-ladder"
+_FORMAT: Final = Message(
+    "pairing_code.invalid", "must be a number and two words, such as 7-orbit-ladder"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +85,14 @@ def parse_code(text: str) -> PairingCode:
     if not number.isdecimal() or len(words) not in {1, 2}:
         raise InvalidError("code", _FORMAT)
     if len(number) > 2 or not 1 <= int(number) <= MAX_NAMEPLATE:
-        raise InvalidError("code", f"begins with a number from 1 to {MAX_NAMEPLATE}")
+        raise InvalidError(
+            "code",
+            Message(
+                "pairing_code.invalid_number",
+                "must begin with a number from 1 to {limit}",
+                limit=MAX_NAMEPLATE,
+            ),
+        )
     first, second = words if len(words) == 2 else _split_words(words[0])
     return PairingCode(
         int(number), (_complete_word(first, 1), _complete_word(second, 2))
@@ -109,10 +119,19 @@ def parse_link(text: str) -> PairingLink:
         parts = urlsplit(text.strip())
         fields = parse_qs(parts.query, max_num_fields=64)
     except ValueError:
-        raise InvalidError("code", "is a link that cannot be read") from None
+        raise InvalidError(
+            "code",
+            Message("pairing_code.unreadable_link", "it is a link that cannot be read"),
+        ) from None
     codes = fields.get("code", [])
     if parts.path != _PURPOSE or len(codes) != 1:
-        raise InvalidError("code", "is a link, but not one that pairs devices")
+        raise InvalidError(
+            "code",
+            Message(
+                "pairing_code.other_link",
+                "it is a link, but not one that pairs devices",
+            ),
+        )
     addresses, relays = (tuple(fields.get(each, [])) for each in ("at", "relay"))
     return PairingLink(parse_code(codes[0]), addresses, relays)
 
@@ -123,7 +142,11 @@ def _complete_word(typed: str, place: int) -> str:
         return typed
     found = [word for word in word_list() if word.startswith(typed)]
     if len(typed) < _LEAST_PREFIX or len(found) != 1:
-        detail = f"word {place} is not in the word list; check its spelling"
+        detail = Message(
+            "pairing_code.unknown_word",
+            "word {position} is not in the word list; check its spelling",
+            position=place,
+        )
         raise InvalidError("code", detail)
     return found[0]
 
@@ -137,5 +160,12 @@ def _split_words(joined: str) -> tuple[str, str]:
         if joined[:place] in known and joined[place:] in known
     ]
     if len(cuts) != 1:
-        raise InvalidError("code", f"{_FORMAT}; put a space between the words")
+        raise InvalidError(
+            "code",
+            Message(
+                "pairing_code.no_space",
+                "{format}; put a space between the words",
+                format=_FORMAT,
+            ),
+        )
     return cuts[0]

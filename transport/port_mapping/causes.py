@@ -1,13 +1,13 @@
 """A mapped port, and the causes for which a device has no outer address."""
 
 from collections.abc import Mapping
-from enum import StrEnum
 from ipaddress import IPv4Address, IPv4Network
 from typing import Final, Literal
 
 import msgspec
 
 from crdt.errors import FractalityError
+from fractality_client.messages import Message, MessageEnum
 from transport.addresses import IpAddress
 
 _CARRIERS: Final = (IPv4Network("100.64.0.0/10"), IPv4Network("192.0.0.0/29"))
@@ -24,16 +24,26 @@ class MappedPort(msgspec.Struct, frozen=True):
     """For how long."""
 
 
-class OuterCause(StrEnum):
+class OuterCause(MessageEnum):
     """The reason why the outer address that the person wants is not there."""
 
-    ELSEWHERE = "this is not the network in which the outer address was set up"
-    NO_ROUTER = "this device finds no router"
-    SILENT = "the router answers neither PCP, nor NAT-PMP, nor UPnP"
-    REFUSED = "the router refuses to map the port"
-    OFFLINE = "the router has no public address"
-    PRIVATE = "the outer address is a private one"
-    CARRIER = "the router is behind the NAT of its provider"
+    ELSEWHERE = Message(
+        "port_mapping.other_network",
+        "this is not the network in which the outer address was set up",
+    )
+    NO_ROUTER = Message("port_mapping.no_router", "this device finds no router")
+    SILENT = Message(
+        "port_mapping.no_answer",
+        "the router answers neither PCP, nor NAT-PMP, nor UPnP",
+    )
+    REFUSED = Message("port_mapping.refused", "the router refuses to map the port")
+    OFFLINE = Message("port_mapping.router_offline", "the router has no public address")
+    PRIVATE = Message(
+        "port_mapping.private_address", "the outer address is a private one"
+    )
+    CARRIER = Message(
+        "port_mapping.carrier_nat", "the router is behind the NAT of its provider"
+    )
 
 
 class MappingError(FractalityError):
@@ -54,29 +64,37 @@ def why_not_public(ip: IpAddress) -> OuterCause | None:
 
 
 OUTER_FIXES: Final[Mapping[OuterCause, str]] = {
-    OuterCause.ELSEWHERE: (
-        "It holds again when the device is back. If this network is your own, set it"
-        " up here: 'fractality peers --map-port on'."
+    OuterCause.ELSEWHERE: Message(
+        "port_mapping.other_network.fix",
+        "It applies again when the device is back. If this network is your own, set it"
+        " up here: 'fractality peers --map-port on'.",
     ),
-    OuterCause.NO_ROUTER: "Connect this device to your home network.",
-    OuterCause.SILENT: (
+    OuterCause.NO_ROUTER: Message(
+        "port_mapping.no_router.fix", "Connect this device to your home network."
+    ),
+    OuterCause.SILENT: Message(
+        "port_mapping.no_answer.fix",
         "Allow UPnP or PCP in the router. Or forward the port by hand, and name it:"
-        " 'fractality peers --outer HOST:PORT'."
+        " 'fractality peers --outer HOST:PORT'.",
     ),
-    OuterCause.REFUSED: (
-        "Allow this device to open ports in the router. If the router is behind the NAT"
-        " of its provider, use a relay: 'fractality relay add'."
+    OuterCause.REFUSED: Message(
+        "port_mapping.refused.fix",
+        "Allow this device to open ports in the router. If the router is behind the"
+        " NAT of its provider, use a relay: 'fractality relay add'.",
     ),
-    OuterCause.OFFLINE: (
+    OuterCause.OFFLINE: Message(
+        "port_mapping.router_offline.fix",
         "If the router is online, it is behind another router or the NAT of its"
-        " provider. Then use a relay: 'fractality relay add'."
+        " provider. Then use a relay: 'fractality relay add'.",
     ),
-    OuterCause.PRIVATE: (
+    OuterCause.PRIVATE: Message(
+        "port_mapping.private_address.fix",
         "If there are two routers, forward the port in both, and name the public"
-        " address: 'fractality peers --outer HOST:PORT'."
+        " address: 'fractality peers --outer HOST:PORT'.",
     ),
-    OuterCause.CARRIER: (
-        "No port leads here from the internet. Use a relay: 'fractality relay add'."
+    OuterCause.CARRIER: Message(
+        "port_mapping.carrier_nat.fix",
+        "No port leads here from the internet. Use a relay: 'fractality relay add'.",
     ),
 }
 """What a person can do about a cause."""

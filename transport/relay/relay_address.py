@@ -12,6 +12,7 @@ import msgspec
 
 from crdt.confidential import Confidential
 from crdt.errors import InvalidError
+from fractality_client.messages import Message
 from transport.addresses import Address, parse_address
 
 RELAY_PORT: Final = 7375
@@ -70,7 +71,13 @@ def parse_relay_invitation(text: str, field: str = "address") -> RelayInvitation
     """
     address, _, code = text.partition("#")
     if not _CODE.fullmatch(code):
-        raise InvalidError(field, "has an invalid access code behind the #")
+        raise InvalidError(
+            field,
+            Message(
+                "relay.invalid_access_code",
+                "it has an invalid access code behind the #",
+            ),
+        )
     return RelayInvitation(parse_relay_address(address, field), code)
 
 
@@ -80,7 +87,11 @@ def parse_relay_address(text: str, field: str = "address") -> RelayAddress:
     Raises `InvalidError` with a sentence for the person who typed it.
     """
     if len(text) > MAX_RELAY_ADDRESS_BYTES:
-        message = f"must be at most {MAX_RELAY_ADDRESS_BYTES} characters"
+        message = Message(
+            "value.too_long",
+            "must be at most {limit} characters",
+            limit=MAX_RELAY_ADDRESS_BYTES,
+        )
         raise InvalidError(field, message)
     if "/" not in text and ":" in text:
         return RelayAddress(parse_address(text, field), "", is_https=False)
@@ -102,6 +113,8 @@ def parse_relay_address(text: str, field: str = "address") -> RelayAddress:
     return RelayAddress(checked, path, is_https=True)
 
 
-_COMPLAINT: Final = (
-    f"must be HOST:PORT, as in relay.example.org:{RELAY_PORT}, or https://HOST/PATH"
+_COMPLAINT: Final = Message(
+    "relay.invalid_address",
+    "must be HOST:PORT, as in relay.example.org:{port}, or https://HOST/PATH",
+    port=RELAY_PORT,
 )

@@ -5,13 +5,14 @@ Specification: docs/protocol/sync.md. A session never acts itself:
 """
 
 from collections.abc import Mapping, Sequence
-from enum import Enum, StrEnum
+from enum import Enum
 from typing import TypeAlias
 
 import msgspec
 
 from crdt.ids import DeviceId, SpaceId
 from crdt.roster.roster import Member
+from fractality_client.messages import Message, MessageEnum
 from transport.space_sync.frames import (
     Condition,
     Farewell,
@@ -81,54 +82,129 @@ class LoadedPart(msgspec.Struct, frozen=True):
     """How many parts there are so far; if others follow, at least one of them."""
 
 
-class EndCause(StrEnum):
+class EndCause(MessageEnum):
     """The reason why a session ended."""
 
-    STOPPED = "stopped here"
-    PEER_LEFT = "the other device ended it"
-    FOREIGN_SPACE = "the devices are of different spaces"
-    VERSION = "the devices speak different versions of the protocol"
-    MALFORMED = "the device sent a malformed frame"
-    OUT_OF_PLACE = "the device sent a frame that was not allowed at that time"
-    FLOODED = "the device sent more than its limits allow"
-    TOO_MANY_DEVICES = "the device claims envelopes of too many devices"
-    OVERACKNOWLEDGED = "the device acknowledged more than it was sent"
-    RETREATED = "the device took back an acknowledgement"
-    USELESS = "the device kept sending what this one already has"
-    BROKEN_ENVELOPE = "the device sent an invalid envelope"
-    BROKEN_STATEMENT = "the device sent an invalid statement"
-    BROKEN_CHECKPOINT = "the device sent an invalid checkpoint"
-    FORKED = "the device has written two histories: its home was copied"
-    COPIED_HERE = "two devices write in the name of this one: its home was copied"
-    ROLLED_BACK_HERE = "this device lost changes of its own: its home was set back"
-    ROLLED_BACK_THERE = "the device lost changes of its own: its home was set back"
-    REMOVED_HERE = "this device was removed from the space"
-    REMOVED_THERE = "the device was removed from the space"
-    STRANGER_HERE = "the device does not know this one"
-    STRANGER_THERE = "the device is not in the roster"
-    DISK_FULL = "the disk of this device is full"
-    DISK_FULL_THERE = "the disk of the other device is full"
-    STORE_FAILED = "the store of this device could not be read or written"
-    REJECTED = "the other device could not use what this one sent"
-    STALLED = "there was no progress for minutes"
+    STOPPED = Message("session_end.stopped_here", "stopped here")
+    PEER_LEFT = Message("session_end.stopped_there", "the other device ended it")
+    FOREIGN_SPACE = Message(
+        "session_end.other_space", "the devices are of different spaces"
+    )
+    VERSION = Message(
+        "session_end.other_version",
+        "the devices speak different versions of the protocol",
+    )
+    MALFORMED = Message(
+        "session_end.malformed_frame", "the device sent a malformed frame"
+    )
+    OUT_OF_PLACE = Message(
+        "session_end.unexpected_frame",
+        "the device sent a frame that was not allowed at that time",
+    )
+    FLOODED = Message(
+        "session_end.flooded", "the device sent more than its limits allow"
+    )
+    TOO_MANY_DEVICES = Message(
+        "session_end.too_many_devices",
+        "the device claims envelopes of too many devices",
+    )
+    OVERACKNOWLEDGED = Message(
+        "session_end.acknowledged_too_much",
+        "the device acknowledged more than it was sent",
+    )
+    RETREATED = Message(
+        "session_end.acknowledgement_withdrawn",
+        "the device took back an acknowledgement",
+    )
+    USELESS = Message(
+        "session_end.repeated_data", "the device kept sending what this one already has"
+    )
+    BROKEN_ENVELOPE = Message(
+        "session_end.invalid_envelope", "the device sent an invalid envelope"
+    )
+    BROKEN_STATEMENT = Message(
+        "session_end.invalid_statement", "the device sent an invalid statement"
+    )
+    BROKEN_CHECKPOINT = Message(
+        "session_end.invalid_checkpoint", "the device sent an invalid checkpoint"
+    )
+    FORKED = Message(
+        "session_end.copied_there",
+        "the device has written two histories: its home was copied",
+    )
+    COPIED_HERE = Message(
+        "session_end.copied_here",
+        "two devices write in the name of this one: its home was copied",
+    )
+    ROLLED_BACK_HERE = Message(
+        "session_end.rolled_back_here",
+        "this device lost changes of its own: its home was rolled back",
+    )
+    ROLLED_BACK_THERE = Message(
+        "session_end.rolled_back_there",
+        "the device lost changes of its own: its home was rolled back",
+    )
+    REMOVED_HERE = Message(
+        "sync.removed_here", "this device was removed from the space"
+    )
+    REMOVED_THERE = Message(
+        "session_end.removed_there", "the device was removed from the space"
+    )
+    STRANGER_HERE = Message(
+        "session_end.unknown_there", "the device does not know this one"
+    )
+    STRANGER_THERE = Message(
+        "session_end.unknown_here", "the device is not in the roster"
+    )
+    DISK_FULL = Message("session_end.disk_full_here", "the disk of this device is full")
+    DISK_FULL_THERE = Message(
+        "session_end.disk_full_there", "the disk of the other device is full"
+    )
+    STORE_FAILED = Message(
+        "session_end.store_failed",
+        "the store of this device could not be read or written",
+    )
+    REJECTED = Message(
+        "session_end.rejected", "the other device could not use what this one sent"
+    )
+    STALLED = Message("session_end.no_progress", "there was no progress for minutes")
 
 
-class StallCause(StrEnum):
+class StallCause(MessageEnum):
     """What a stalled session waits for."""
 
-    NO_ANSWER = "the device does not answer"
-    UNACKNOWLEDGED = "the device does not acknowledge what was sent to it"
-    WITHHELD = "the device does not send envelopes that it claims to have"
-    PAUSED_HERE = "paused here"
-    PAUSED_THERE = "paused there"
-    DISK_FULL_HERE = "the disk of this device is full"
-    DISK_FULL_THERE = "the disk of the other device is full"
-    KEY_MISSING_THERE = "the other device lacks the key of an epoch"
-    REFUSED_THERE = "the other device does not accept an envelope"
-    KEY_MISSING_HERE = "this device lacks the key of an epoch"
-    REFUSED_HERE = "this device does not accept an envelope"
-    CHECKPOINT_AWAITED = "the other device is receiving a checkpoint from a third one"
-    BUSY_HERE = "the store of this device is busy"
+    NO_ANSWER = Message("stall.no_answer", "the device does not answer")
+    UNACKNOWLEDGED = Message(
+        "stall.unacknowledged", "the device does not acknowledge what was sent to it"
+    )
+    WITHHELD = Message(
+        "stall.withheld", "the device does not send envelopes that it claims to have"
+    )
+    PAUSED_HERE = Message("stall.paused_here", "paused here")
+    PAUSED_THERE = Message("sync.paused_there", "paused there")
+    DISK_FULL_HERE = Message(
+        "session_end.disk_full_here", "the disk of this device is full"
+    )
+    DISK_FULL_THERE = Message(
+        "session_end.disk_full_there", "the disk of the other device is full"
+    )
+    KEY_MISSING_THERE = Message(
+        "stall.key_missing_there", "the other device lacks an encryption key"
+    )
+    REFUSED_THERE = Message(
+        "stall.refused_there", "the other device does not accept an envelope"
+    )
+    KEY_MISSING_HERE = Message(
+        "stall.key_missing_here", "this device lacks an encryption key"
+    )
+    REFUSED_HERE = Message(
+        "stall.refused_here", "this device does not accept an envelope"
+    )
+    CHECKPOINT_AWAITED = Message(
+        "stall.checkpoint_awaited",
+        "the other device is receiving a checkpoint from a third one",
+    )
+    BUSY_HERE = Message("stall.store_busy", "the store of this device is busy")
 
 
 class Greeted(msgspec.Struct, frozen=True):

@@ -14,6 +14,7 @@ from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
 from crdt.read_model.past.trash import trashed_nodes
 from crdt.read_model.rows import NODE_COLUMNS, read_node, to_node
+from fractality_client.messages import Message
 
 ErasureReason: TypeAlias = Literal[
     "named", "trash", "former key", "other version", "attachment"
@@ -64,7 +65,13 @@ def plan_erasure(
 def _known(connection: apsw.Connection, index: GraphIndex, key: str) -> Node:
     node = read_node(connection, index.keys.number(key))
     if node is None or key in UNLISTED:
-        raise NotFoundError(f"There is no node '{key}'. Nothing was erased.")
+        raise NotFoundError(
+            Message(
+                "erasure.node_not_found",
+                "There is no node '{key}'. Nothing was erased.",
+                key=key,
+            )
+        )
     return node
 
 

@@ -27,6 +27,7 @@ from crdt.store.bodies import load_body
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.erasures import ErasureKind, read_pending
 from crdt.yjs.text_difference import difference
+from fractality_client.messages import Message
 
 CREATION: Final = 0
 """Id of the entry that tells of the creation of a node."""
@@ -187,7 +188,10 @@ def read_version(
     known = {each.id for each in _shown_changes(connection, number, node)}
     before = replaced_since(connection, number, change)
     if node is None or change not in known or before.was_absent:
-        message = "There is no such version of this node, or it is not kept any more."
+        message = Message(
+            "version.not_found",
+            "There is no such version of this node, or it is not kept any more.",
+        )
         raise NotFoundError(message)
     edges = {(each.type, each.target): each for each in _edges(connection, index, node)}
     edges |= {(each.type, each.target): each for each in before.edges}

@@ -6,6 +6,7 @@ from crdt.errors import (
     InvalidError,
     PeerError,
     UnfoundedError,
+    decoder_message,
 )
 from crdt.graph import limits
 from crdt.graph.commands import (
@@ -64,9 +65,9 @@ def edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
             batch.versions.add_own(number, VersionKind.TYPED, merge(updates))
         hashes = batch.bodies.save(number, document)
     except UnfoundedError as error:
-        raise ConflictError(str(error), "update") from None
+        raise ConflictError(decoder_message(error), "update") from None
     except PeerError as error:
-        raise InvalidError("update", str(error)) from None
+        raise InvalidError("update", decoder_message(error)) from None
     batch.note_edit(number)
     batch.past.note_text(number, before, is_typed=True)
     edits = [BodyChange(node.key, update) for update in updates]

@@ -21,6 +21,7 @@ from crdt.store.erasures import (
     write_lost,
     write_pending,
 )
+from fractality_client.messages import Message
 
 
 def restore(batch: WriteBatch, command: RestoreNode) -> Outcome:
@@ -91,7 +92,11 @@ def _restore_erased(batch: WriteBatch, number: int, node: Node) -> Outcome:
     pending = read_pending(store, number)
     before = pending and replaced_since(store, number, pending.first_change)
     if not pending or not before or before.fields is None:
-        message = f"The node '{node.key}' was erased, and cannot be restored."
+        message = Message(
+            "node.erased",
+            "The node '{key}' was erased, and cannot be restored.",
+            key=node.key,
+        )
         raise NotFoundError(message)
     metadata = as_used(before.fields.metadata)
     fields = replace(before.fields, metadata=metadata, is_deleted=False)

@@ -22,6 +22,7 @@ from crdt.ids import check_key, edge_id, parse_edge_id
 from crdt.replica.commands.nodes import absence
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.staging.write_batch import WriteBatch
+from fractality_client.messages import Message
 
 
 def put_edge(
@@ -78,7 +79,7 @@ def delete_edge(batch: WriteBatch, command: DeleteEdge) -> Outcome:
     number = batch.index.edge_number(identity)
     before = batch.edge(number)
     if before is None or before.is_deleted or not _is_edge_visible(batch, before):
-        message = f"There is no edge '{command.id}'."
+        message = Message("edge.not_found", "There is no edge '{id}'.", id=command.id)
         raise NotFoundError(message)
     remove_edge(batch, number, before, without_mark(before.metadata))
     return Outcome(identity)

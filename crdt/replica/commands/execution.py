@@ -63,6 +63,7 @@ from crdt.replica.commands.renames import merge_node, rename_node
 from crdt.replica.commands.undo import bring_back, undo
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.sources.given_items import undo_reading
+from fractality_client.messages import Message
 
 
 def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
@@ -124,9 +125,10 @@ def _once(batch: WriteBatch, command: Once) -> Outcome:
     ).fetchone()
     if row is not None:
         if row[0] != command.request:
-            message = (
-                "This idempotency key was already used for another request. Nothing was"
-                " changed. Use a new key for a new request."
+            message = Message(
+                "request.idempotency_key_reused",
+                "This idempotency key was already used for another request. Nothing"
+                " was changed. Use a new key for a new request.",
             )
             raise ConflictError(message)
         return msgspec.msgpack.decode(row[1], type=Outcome)
@@ -147,8 +149,9 @@ def _undo(batch: WriteBatch, command: Undo) -> Outcome:
     batch.past.write()
     plan = plan_undo(batch)
     if plan is None or plan.step != command.step:
-        message = (
-            "Something else was changed meanwhile. Nothing was undone. Look again."
+        message = Message(
+            "undo.outdated",
+            "Something else was changed meanwhile. Nothing was undone. Look again.",
         )
         raise ConflictError(message)
     batch.past.begin(UNDO_REQUEST)

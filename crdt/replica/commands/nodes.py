@@ -46,6 +46,7 @@ from crdt.read_model.rows import absence_of
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.text_merging import forget_given_text
 from crdt.replica.staging.write_batch import WriteBatch
+from fractality_client.messages import Message
 
 _SPREAD_MS: Final = 3600 * 1000
 
@@ -155,13 +156,19 @@ def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
     number = batch.index.keys.number(command.key)
     before = batch.node(number)
     if before is None or before.deleted_ms is None:
-        message = f"There is no node '{command.key}' in the trash."
+        message = Message(
+            "trash.not_found", "There is no node '{key}' in the trash.", key=command.key
+        )
         raise NotFoundError(message)
     if isinstance(command, Revive):
         revive(batch, number, before)
         return Outcome(before.key)
     if batch.now_ms > expiry_ms(batch.connection, number, before.deleted_ms):
-        message = f"The node '{command.key}' was deleted more than 30 days ago."
+        message = Message(
+            "trash.expired",
+            "The node '{key}' was deleted more than 30 days ago.",
+            key=command.key,
+        )
         raise NotFoundError(message)
     return from_trash(batch, number, before)
 
@@ -258,7 +265,9 @@ def checked_node(command: PutNode | AddNode | ImportNode) -> NodeKey:
     """Check the fields of a node; return its key, or raise `InvalidError`."""
     key = check_key(command.key)
     if key in UNLISTED:
-        raise InvalidError("key", "is the program's own; choose another one")
+        raise InvalidError(
+            "key", Message("value.reserved", "it is reserved; choose another one")
+        )
     limits.check_node(command)
     if isinstance(command, ImportNode):
         limits.check_time("created_at", command.created_ms)

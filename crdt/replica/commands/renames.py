@@ -37,15 +37,18 @@ from crdt.replica.commands.outcome import Outcome
 from crdt.replica.staging.real_deletions import real_deletions
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.circles.circle_notes import move_published
+from fractality_client.messages import Message
 
 
 def rename_node(batch: WriteBatch, command: RenameNode) -> Outcome:
     """Stage a node with the new key, which gets all that the old one has."""
     number, node = visible_node(batch, command.key)
     if batch.is_visible(batch.index.keys.number(command.to)):
-        message = (
-            f"There is a node '{command.to}' already. Nothing was changed. Choose"
-            " another key, or merge the two nodes."
+        message = Message(
+            "node.key_taken",
+            "There is a node '{key}' already. Nothing was changed. Choose another key,"
+            " or merge the two nodes.",
+            key=command.to,
         )
         raise ConflictError(message)
     moved = ImportNode(
@@ -68,7 +71,9 @@ def merge_node(batch: WriteBatch, command: MergeNode) -> Outcome:
     number, node = visible_node(batch, command.key)
     into, kept = visible_node(batch, command.into)
     if number == into:
-        raise InvalidError("into", "must be another node")
+        raise InvalidError(
+            "into", Message("node.merge_with_itself", "must be another node")
+        )
     both = joined(batch, number, into)
     own = as_used(program_metadata(node.metadata)) | program_metadata(kept.metadata)
     replace_node(

@@ -18,6 +18,7 @@ from crdt.read_model.past.node_past import changes_of
 from crdt.store.sources.given_items import source_hash
 from crdt.yjs.text_difference import difference
 from crdt.yjs.text_merge import MergedText, merge_texts
+from fractality_client.messages import Message
 
 
 def merged_text(
@@ -34,9 +35,10 @@ def merged_text(
         return MergedText(command.text)
     read = _find(connection, number, command.base)
     if read is None:
-        message = (
+        message = Message(
+            "text.changed_since_read",
             "The text was changed since you read it. Nothing was written. Read it"
-            " again, and make your change there."
+            " again, and make your change there.",
         )
         raise ConflictError(message)
     return checked_merge(read, command.text, present)

@@ -19,6 +19,7 @@ from crdt.read_model.past.node_past import (
 from crdt.read_model.past.undo_plan import FormerNode, UndoPlan, former_node
 from crdt.replica.commands.nodes import from_trash, set_aside
 from crdt.replica.staging.write_batch import WriteBatch
+from fractality_client.messages import Message
 
 
 def undo(batch: WriteBatch, plan: UndoPlan) -> None:
@@ -50,11 +51,16 @@ def bring_back(batch: WriteBatch, number: int, change: int) -> None:
     known = {each.id for each in changes_of(batch.connection, number)}
     node = batch.node(number)
     if change not in known or node is None:
-        message = "There is no such version any more. Nothing was changed."
+        message = Message(
+            "version.gone", "There is no such version any more. Nothing was changed."
+        )
         raise NotFoundError(message)
     before = replaced_since(batch.connection, number, change)
     if before.was_absent:
-        message = "The node did not exist then. To remove it, use 'fractality rm'."
+        message = Message(
+            "version.before_creation",
+            "The node did not exist then. To remove it, use 'fractality rm'.",
+        )
         raise ConflictError(message)
     revert(batch, number, former_node(batch, number, node, before, None))
 

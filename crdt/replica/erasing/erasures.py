@@ -49,6 +49,7 @@ from crdt.store.erasures import (
     write_progress,
 )
 from crdt.vectors import VersionVector, merged
+from fractality_client.messages import Message
 
 AT_ONCE: Final = 50
 """So many nodes are erased or scrubbed in one transaction."""
@@ -149,7 +150,13 @@ class Erasures:
                 number = index.keys.number(key)
                 pending = read_pending(store, number)
                 if pending is None:
-                    raise NotFoundError(f"No erasure of '{key}' is pending here.")
+                    raise NotFoundError(
+                        Message(
+                            "erasure.not_pending",
+                            "No erasure of '{key}' is pending here.",
+                            key=key,
+                        )
+                    )
                 if is_kept:
                     batch.past.begin(b"kept %d" % now_ms)
                     cancel_erasure(batch, number, pending)
@@ -182,11 +189,19 @@ class Erasures:
     def _erasable(self, key: str, kind: ErasureKind) -> Node:
         node = read_node(self._connection, self._writer.index.keys.number(key))
         if node is None or key in UNLISTED:
-            raise NotFoundError(f"There is no node '{key}'. Nothing was erased.")
+            raise NotFoundError(
+                Message(
+                    "erasure.node_not_found",
+                    "There is no node '{key}'. Nothing was erased.",
+                    key=key,
+                )
+            )
         if kind is ErasureKind.VERSIONS and node.deleted_ms is not None:
-            message = (
-                f"The node '{key}' is in the trash. Nothing was erased. Erase all of"
-                " it, or restore it first."
+            message = Message(
+                "erasure.node_in_trash",
+                "The node '{key}' is in the trash. Nothing was erased. Erase all of"
+                " it, or restore it first.",
+                key=key,
             )
             raise ConflictError(message)
         return node

@@ -10,7 +10,7 @@ import msgspec
 from aiohttp import web
 
 from crdt.confidential import Confidential
-from crdt.errors import ConflictError, InvalidError, PeerError
+from crdt.errors import ConflictError, InvalidError, PeerError, decoder_message
 from crdt.graph.commands import AddNode, Executable, PutEdge
 from crdt.store.phones import Phone, read_erasure_tag, read_taken
 from daemon.access.programs import NotGrantedError
@@ -28,13 +28,15 @@ from daemon.phones.outbox import (
     read_entry,
     take_entry,
 )
+from fractality_client.messages import Message
 
 _MOST_ADDRESSES: Final = 4
 """In a QR code; with more it would be hard to scan."""
-_NO_HOST: Final = (
+_NO_HOST: Final = Message(
+    "phone.no_app_address",
     "A phone installs the app from an HTTPS address, and none is set. Write it by"
     " 'fractality phone files FOLDER', put the files on a web host that you trust, and"
-    " name its address: fractality phone add --app URL"
+    " name its address: fractality phone add --app URL",
 )
 
 
@@ -164,7 +166,7 @@ async def post_outbox(call: Call) -> web.Response:
     try:
         entry, file = await asyncio.to_thread(read_entry, phone, signed)
     except PeerError as error:
-        raise InvalidError("entry", str(error)) from None
+        raise InvalidError("entry", decoder_message(error)) from None
     files = [await _file(call, entry, file)] if entry.kind == "file" else []
 
     def further(key: str) -> Iterator[Executable]:
@@ -212,6 +214,6 @@ async def _taken(call: Call) -> int:
 
 def _phone(call: Call) -> Phone:
     if not isinstance(call.holder, Phone):
-        message = "Only a phone has an outbox."
+        message = Message("phone.outbox_only_for_phones", "Only a phone has an outbox.")
         raise NotGrantedError(message)
     return call.holder

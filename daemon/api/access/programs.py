@@ -18,6 +18,7 @@ from daemon.api.shapes import DEFAULT_LIMIT, Limit, Request
 from daemon.home.home import forget_program_token, keep_program_token
 from daemon.installation import install_command, program_path
 from daemon.interchange.timestamps import format_time
+from fractality_client.messages import Message
 
 _Names: TypeAlias = Annotated[
     tuple[Annotated[str, msgspec.Meta(min_length=1, max_length=255)], ...],
@@ -187,7 +188,13 @@ async def list_uses(call: Call, query: UsesQuery) -> web.Response:
     """List what a program did, the latest request first."""
     before = query.cursor or str(2**63 - 1)
     if not (before.isascii() and before.isdecimal() and len(before) < 20):
-        raise InvalidError("cursor", "must be the 'next' value of an earlier answer")
+        raise InvalidError(
+            "cursor",
+            Message(
+                "request.invalid_cursor",
+                "must be the 'next' value of an earlier answer",
+            ),
+        )
     access = call.service.access
     program = access.programs.find(call.path["id"])
     await access.store_if_possible()

@@ -14,11 +14,13 @@ from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.interchange.timestamps import format_time
+from fractality_client.messages import Message
 
-_CODE_IS_BAD: Final = (
-    "This code is not good: it was used before, or it is too old. Run 'fractality open'"
-    " again. If you have not used it yourself, somebody else has: the session that it"
-    " made has ended."
+_CODE_IS_BAD: Final = Message(
+    "session.code_invalid",
+    "This code is not valid: it was used before, or it is too old. Run 'fractality"
+    " open' again. If you have not used it yourself, somebody else has: the session"
+    " that it made has ended.",
 )
 
 
@@ -74,7 +76,10 @@ async def post_session(call: Call) -> web.Response:
     if call.holder is not None:
         raise ProblemError(
             HTTPStatus.FORBIDDEN,
-            "A browser cannot sign in another one. Run 'fractality open'.",
+            Message(
+                "session.browser_cannot_sign_in",
+                "A browser cannot sign in another one. Run 'fractality open'.",
+            ),
         )
     issued = call.service.access.browsers.issue_code(call.service.wall_ms())
     return json_response(
@@ -132,7 +137,10 @@ async def delete_session(call: Call) -> web.Response:
         access.browsers.end(call.path["id"])
         or access.phones.end(call.path["id"], now_ms)
     ):
-        message = "There is no such session. 'fractality sessions' lists them."
+        message = Message(
+            "session.not_found",
+            "There is no such session. 'fractality sessions' lists them.",
+        )
         raise NotFoundError(message)
     access.cut_off(call.path["id"], call.request.transport)
     await access.store()

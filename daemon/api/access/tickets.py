@@ -12,6 +12,7 @@ from crdt.errors import InvalidError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.interchange.timestamps import format_time
+from fractality_client.messages import Message
 
 _PATH: Final = re.compile(r"/v1/(?:events|bodies/[^/?#]+|files/[0-9a-f]{64})")
 
@@ -39,7 +40,11 @@ async def post_ticket(call: Call, body: TicketContent) -> web.Response:
     """Return a new ticket for one path."""
     if _PATH.fullmatch(body.path) is None:
         raise InvalidError(
-            "path", "must be /v1/events, /v1/bodies/KEY or /v1/files/HASH"
+            "path",
+            Message(
+                "ticket.invalid_path",
+                "must be /v1/events, /v1/bodies/KEY or /v1/files/HASH",
+            ),
         )
     service = call.service
     holder = "" if call.holder is None else call.holder.id

@@ -16,6 +16,7 @@ from daemon.circles.members.joining import NobodyAnswersError
 from daemon.circles.members.overview import CircleView, MemberView
 from daemon.circles.members.waiting_joins import WaitingCircle
 from daemon.interchange.timestamps import format_time
+from fractality_client.messages import Message
 
 _ONE = 10_000
 _PRESET_NAMES: Final[Mapping[Preset, shapes.PresetName]] = {
@@ -31,7 +32,11 @@ async def post_circle(call: Call, body: shapes.CircleContent) -> web.Response:
     preset = Preset[body.preset.upper()]
     if body.on_map and body.open_at is None:
         raise InvalidError(
-            "on_map", "needs the address of a relay to open the circle at"
+            "on_map",
+            Message(
+                "circle.relay_needed",
+                "it needs the address of a relay to open the circle at",
+            ),
         )
     circle = await call.service.circles.found(
         body.name, preset, body.alias, body.open_at, is_on_map=body.on_map
@@ -246,7 +251,12 @@ def _person(call: Call) -> AuthorKey:
     except ValueError:
         found = b""
     if len(found) != 32:
-        raise InvalidError("person", "must be a member's id of 64 hex digits")
+        raise InvalidError(
+            "person",
+            Message(
+                "circle.invalid_member_id", "must be a member's id of 64 hex digits"
+            ),
+        )
     return AuthorKey(found)
 
 

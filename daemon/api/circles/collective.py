@@ -20,6 +20,8 @@ from daemon.circles.publishing import asking_map
 from daemon.circles.publishing.asking_map import MapRelay
 from daemon.circles.publishing.publishing import EMBED_TIMEOUT_SECONDS
 from daemon.interchange.timestamps import format_time
+from fractality_client.messages import Message
+from fractality_client.shapes import WithMessages
 from transport.relay.relay_address import parse_relay_invitation
 
 MapModel: TypeAlias = Literal["english", "multilingual"]
@@ -45,7 +47,7 @@ class MapQuestion(MapChoice, frozen=True):
     """As the preview said. If much more would be revealed by now, nothing is asked."""
 
 
-class MapPreview(msgspec.Struct, frozen=True):
+class MapPreview(WithMessages, frozen=True):
     """What a question to a map would reveal."""
 
     relay: str
@@ -175,6 +177,10 @@ def _chosen(call: Call, choice: MapChoice) -> tuple[MapRelay, bytes]:
                 return MapRelay(address, reader.key), model or own
     if wanted is None:
         raise InvalidError(
-            "relay", "must be named, for none of your circles is on a map"
+            "relay",
+            Message(
+                "map.relay_needed",
+                "must be given, because none of your circles is on a map",
+            ),
         )
     return MapRelay(wanted, None), model or PUBLISHED["english"].tag

@@ -23,6 +23,7 @@ from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.ledger import PublishedText
 from daemon.circles.publishing.publishing import CONSENT, ON_MAP, WITHDRAWN
 from daemon.interchange.timestamps import format_time
+from fractality_client.messages import Message
 
 
 @route(
@@ -67,7 +68,10 @@ async def put_contribution(call: Call) -> web.Response:
     if isinstance(call.holder, Phone):  # it must have shown exactly this
         draft = await call.service.publishing.draft(circle.records, node)
         if call.request.headers.get("If-Match") != draft.contribution.id.hex():
-            message = "This is not the text that was shown. Nothing was published."
+            message = Message(
+                "circle.text_differs",
+                "This is not the text that was shown. Nothing was published.",
+            )
             raise ConflictError(message)
     text, is_new = await call.service.publishing.publish(circle.records, node)
     document = shapes.PublishedDocument(_document(circle, text, {}), _consent(circle))

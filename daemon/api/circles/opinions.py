@@ -14,6 +14,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Limit, Request
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.voting import cast_on_text, room_for_votes
+from fractality_client.messages import Message
 
 _FULL: Final = (
     f"A circle keeps your {VOTES_OF_AN_AUTHOR} newest votes. Each vote on another text"
@@ -157,13 +158,17 @@ async def _named(call: Call, circle: Circle, opinions: Opinions, text: str) -> b
         labels = (each.label_id for each in nodes if each.key.hex().startswith(text))
         found = [id_ for id_ in labels if id_ in opinions.texts]
     if not found:
-        message = (
-            "There is no such contribution or consensus node in this circle now. A text"
-            " that its author changes gets another id."
+        message = Message(
+            "circle.contribution_not_found",
+            "There is no such contribution or consensus node in this circle now. A"
+            " text that its author changes gets another id.",
         )
         raise NotFoundError(message)
     if len(found) > 1:
-        raise InvalidError("contribution", "fits several; give more digits")
+        raise InvalidError(
+            "contribution",
+            Message("circle.ambiguous_id", "matches several ids; give more digits"),
+        )
     return found[0]
 
 

@@ -6,6 +6,7 @@ import msgspec
 
 from crdt.confidential import Confidential
 from daemon.api.shapes import Request
+from fractality_client.shapes import WithMessages
 
 PresetName: TypeAlias = Literal["strict", "broad", "multilingual"]
 
@@ -102,7 +103,7 @@ class CountsDocument(msgspec.Struct, frozen=True):
     """Number of consensus nodes in the last result; null before the first."""
 
 
-class ChecksDocument(msgspec.Struct, frozen=True):
+class ChecksDocument(WithMessages, frozen=True):
     """The check whether the vector of each contribution belongs to its text."""
 
     state: Literal["off", "checking", "done"]
@@ -114,7 +115,7 @@ class ChecksDocument(msgspec.Struct, frozen=True):
     cause: str | None
 
 
-class ReaderDocument(msgspec.Struct, frozen=True):
+class ReaderDocument(WithMessages, frozen=True):
     """A relay that reads an open circle and shows its map to everybody."""
 
     address: str
@@ -126,7 +127,7 @@ class ReaderDocument(msgspec.Struct, frozen=True):
     """Whether the circle's consensus is on the public map of this relay."""
 
 
-class CircleDocument(msgspec.Struct, frozen=True):
+class CircleDocument(WithMessages, frozen=True):
     """A circle as this device knows it."""
 
     id: str
@@ -160,7 +161,7 @@ class CircleDocument(msgspec.Struct, frozen=True):
     """All members; those who left or were removed come last."""
 
 
-class WaitingCircleDocument(msgspec.Struct, frozen=True):
+class WaitingCircleDocument(WithMessages, frozen=True):
     """A circle that this person has asked to join.
 
     The request waits at a relay until the device that made the ticket is on.

@@ -13,6 +13,8 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.devices.report import DeviceReport
 from daemon.interchange.timestamps import format_time
+from fractality_client.messages import Message
+from fractality_client.shapes import WithMessages
 
 
 class NamedId(msgspec.Struct, frozen=True):
@@ -22,7 +24,7 @@ class NamedId(msgspec.Struct, frozen=True):
     name: str
 
 
-class DeviceDocument(msgspec.Struct, frozen=True):
+class DeviceDocument(WithMessages, frozen=True):
     """A device of the person, and whether it is in step with this one."""
 
     id: str
@@ -50,7 +52,7 @@ class DeviceDocument(msgspec.Struct, frozen=True):
     """Of its Fractality; null if it has not said it since this device started."""
     through: str | None = None
     """Without a link: the relay or folder at which it confirmed to be in step."""
-    unknown_to: list[str] = []
+    unknown_to: list[str] = msgspec.field(default_factory=list)
     """Of a relay added here: names of the devices that may not know it yet."""
     keeps_confirmations: bool | None = None
     """Of a linked relay: false if it is too old to tell what devices have got."""
@@ -108,7 +110,7 @@ class SyncWish(Request, frozen=True):
     """With `wait`: false goes on to wait for the last scan of the notes folders."""
 
 
-class SyncPlan(msgspec.Struct, frozen=True):
+class SyncPlan(WithMessages, frozen=True):
     """What happens next with one device."""
 
     id: str
@@ -116,7 +118,7 @@ class SyncPlan(msgspec.Struct, frozen=True):
     plan: str
 
 
-class SyncPlace(msgspec.Struct, frozen=True):
+class SyncPlace(WithMessages, frozen=True):
     """A relay or a shared folder, after it was given what it lacked."""
 
     kind: Literal["relay", "folder"]
@@ -130,7 +132,7 @@ class SyncPlace(msgspec.Struct, frozen=True):
     fix: str | None
 
 
-class SyncNotesFolder(msgspec.Struct, frozen=True):
+class SyncNotesFolder(WithMessages, frozen=True):
     """A notes folder, after all of its files were looked at."""
 
     path: str
@@ -269,4 +271,6 @@ def device_of(call: Call) -> DeviceId:
     try:
         return DeviceId(parse_id(call.path["id"]))
     except InvalidError:
-        raise InvalidError("id", "must be a device id of 26 characters") from None
+        raise InvalidError(
+            "id", Message("device.invalid_id", "must be a device id of 26 characters")
+        ) from None

@@ -9,9 +9,10 @@ from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.interchange.timestamps import format_time
 from daemon.shared_folders.report import FolderReport
+from fractality_client.shapes import WithMessages
 
 
-class FolderDocument(msgspec.Struct, frozen=True):
+class FolderDocument(WithMessages, frozen=True):
     """A folder that something carries between the person's machines."""
 
     path: str

@@ -1,16 +1,16 @@
 """Routes of the address at which this device is reached from other networks."""
 
-import msgspec
 from aiohttp import web
 from msgspec import UNSET, UnsetType
 
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.connections.outer_address import OuterAddress
+from fractality_client.shapes import WithMessages
 from transport.port_mapping.causes import OUTER_FIXES
 
 
-class OuterDocument(msgspec.Struct, frozen=True):
+class OuterDocument(WithMessages, frozen=True):
     """What the person has set up, and what has come of it."""
 
     outer_address: str | None

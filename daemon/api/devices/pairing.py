@@ -21,6 +21,8 @@ from daemon.pairing.afar import parse_place
 from daemon.pairing.joining import PairingLostError
 from daemon.pairing.nearby import endpoints
 from daemon.pairing.pairing import InvitationStatus
+from fractality_client.messages import Message, message_of
+from fractality_client.shapes import WithMessages
 from transport.pairing.pairing_code import parse_link
 
 MAX_WAIT_SECONDS: Final = 30
@@ -46,7 +48,7 @@ class Opened(Confidential, frozen=True):
     """Address of a relay at which this device waits, for one in another network."""
 
 
-class PairingStanding(msgspec.Struct, frozen=True):
+class PairingStanding(WithMessages, frozen=True):
     """The status of the last invitation."""
 
     state: str
@@ -104,9 +106,10 @@ def _load_svg() -> Callable[[str], str]:
 async def post_pairing(call: Call) -> web.Response:
     """Open an invitation, in place of one that is open."""
     if call.service.mesh.view.this_device.is_removed:
-        message = (
+        message = Message(
+            "pairing.inviter_removed",
             "This device was removed from your devices, so it cannot invite another."
-            " Use one of your remaining devices."
+            " Use one of your remaining devices.",
         )
         raise ConflictError(message)
     svg = await asyncio.to_thread(_load_svg)
@@ -161,7 +164,7 @@ async def post_join(call: Call, body: JoinContent) -> web.Response:
             link, address, name, is_again=body.again
         )
     except PairingLostError as error:
-        raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, str(error)) from None
+        raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error)) from None
     identity = joined.identity
     return json_response(
         JoinedDocument(

@@ -27,6 +27,7 @@ from daemon.owner.bulk import (
     written_keys,
 )
 from daemon.owner.owner import Owner
+from fractality_client.messages import Message, message_enc_hook
 
 NDJSON: Final = "application/x-ndjson"
 _EARLY_BYTES: Final = 64 * 1024
@@ -57,7 +58,7 @@ class Done(msgspec.Struct, frozen=True):
 
 def encode_line(document: Any) -> bytes:
     """Return a document as a line of NDJSON."""
-    return msgspec.json.encode(document) + b"\n"
+    return msgspec.json.encode(document, enc_hook=message_enc_hook) + b"\n"
 
 
 class Answer:
@@ -229,5 +230,9 @@ def _fitting(lines: list[bytes]) -> list[bytes]:
 def _too_long() -> ProblemError:
     return ProblemError(
         HTTPStatus.REQUEST_ENTITY_TOO_LARGE,
-        f"A line is too long: a batch allows {MAX_LINE_BYTES} bytes for each.",
+        Message(
+            "batch.line_too_long",
+            "A line is too long: a batch allows {limit} bytes for each.",
+            limit=MAX_LINE_BYTES,
+        ),
     )

@@ -11,6 +11,7 @@ from daemon.api.routing import Call, route
 from daemon.live.editor import LEFT, NOT_BINARY, Editor
 from daemon.live.room import Room
 from daemon.live.y_protocol import MAX_MESSAGE_BYTES
+from fractality_client.messages import Message
 
 _HEARTBEAT_SECONDS: Final = 20.0
 _GRACE_SECONDS: Final = 1.0
@@ -36,7 +37,10 @@ async def edit_body(call: Call) -> web.WebSocketResponse:
     if not response.can_prepare(call.request):
         raise ProblemError(
             HTTPStatus.UPGRADE_REQUIRED,
-            "This route needs a WebSocket connection from a y-websocket client.",
+            Message(
+                "request.websocket_needed",
+                "This route needs a WebSocket connection from a y-websocket client.",
+            ),
             headers={hdrs.UPGRADE: "websocket"},
         )
     room, editor = service.live_bodies.join(key)

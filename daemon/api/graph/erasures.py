@@ -20,6 +20,7 @@ from daemon.api.remnants import Remnant, remnants
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.interchange.timestamps import format_time
+from fractality_client.messages import Message
 
 _SHOWN: Final = 100
 _SETTLE_MS: Final = 10_000
@@ -92,7 +93,7 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
     """Erase on all devices; this cannot be undone here."""
     service = call.service
     if not body.keys and (body.versions or not body.trash):
-        raise InvalidError("keys", "must name a node")
+        raise InvalidError("keys", Message("erasure.no_node", "must name a node"))
     request = ErasureRequest(body.keys, body.versions, body.trash, body.related)
     if not body.dry_run:
         await _settle_notes(service)
@@ -102,7 +103,11 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
             ErasureDocument(len(nodes), nodes[:_SHOWN], is_scrubbed=False, remains=[])
         )
     if not service.owner.replica.may_write:
-        raise ConflictError("This device may not write. Nothing was erased.")
+        raise ConflictError(
+            Message(
+                "erasure.read_only", "This device may not write. Nothing was erased."
+            )
+        )
     kept = set(body.keys if body.versions else ())
     await service.erasing.erase(list(kept), ErasureKind.VERSIONS)
     whole = [each.key for each in nodes if each.key not in kept]

@@ -19,6 +19,7 @@ from daemon.api.graph.nodes import document
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.interchange.timestamps import format_time
+from fractality_client.messages import Message
 
 
 class NodeHistoryQuery(shapes.Request, frozen=True):
@@ -153,7 +154,10 @@ async def post_deletion(call: Call, body: DeletionAnswer) -> web.Response:
 
     def answer(replica: Replica) -> None:
         if device not in replica.state.held_deletions:
-            message = "This device has deleted nothing that waits for an answer."
+            message = Message(
+                "deletions.none_pending",
+                "No mass deletion by that device is waiting for an answer.",
+            )
             raise NotFoundError(message)
         replica.answer_deletion(device, now_ms, is_kept=body.keep)
 
@@ -172,7 +176,10 @@ async def get_node_history(call: Call, query: NodeHistoryQuery) -> web.Response:
     """Return what happened to a node, the latest change first."""
     before = sys.maxsize if query.cursor is None else _number(query.cursor)
     if before is None:
-        raise InvalidError("cursor", "must be the 'next' of a history")
+        raise InvalidError(
+            "cursor",
+            Message("history.invalid_cursor", "must be the 'next' of a history"),
+        )
     entries = await call.service.read(
         lambda reader: reader.history(
             call.path["key"], limit=query.limit + 1, before=before
@@ -251,7 +258,9 @@ async def post_undo(call: Call, body: UndoContent) -> web.Response:
 async def _plan(call: Call) -> UndoDocument:
     found = await call.service.read(lambda reader: reader.undo_plan())
     if found is None:
-        raise ProblemError(HTTPStatus.NOT_FOUND, "There is nothing to undo.")
+        raise ProblemError(
+            HTTPStatus.NOT_FOUND, Message("undo.nothing", "There is nothing to undo.")
+        )
     plan, nodes = found
     return UndoDocument(
         step=plan.step,

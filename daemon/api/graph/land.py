@@ -23,6 +23,7 @@ from daemon.api.graph.thoughts import check_text
 from daemon.api.routing import Call, json_response, route
 from daemon.interchange.timestamps import format_time, parse_time
 from daemon.meaning.meaning import EmbeddedQuestion
+from fractality_client.messages import Message, message_of
 
 _ONE: Final = 10_000
 _EDGE_TYPES: Final = 200
@@ -149,7 +150,10 @@ async def get_missing(call: Call) -> web.Response:
     """Return which nodes another device lacks, or has in an earlier version."""
     view, device = call.service.mesh.view, device_of(call)
     if view.member(device) is None:
-        message = "There is no such device; 'fractality devices' shows them."
+        message = Message(
+            "device.unknown",
+            "There is no such device; 'fractality devices' shows them.",
+        )
         raise NotFoundError(message)
     held, floor = view.record(device).vector, view.holding.floor
     own = view.identity.device
@@ -179,7 +183,7 @@ async def post_near(call: Call, body: shapes.NearContent) -> web.Response:
         own = await _own(call, question, body.limit)
         place = await call.service.land.place_of(question)
     except EmbeddingError as error:
-        cause = str(error)
+        cause = message_of(error)
     spot = None if place is None else _place(place)
     return json_response(shapes.NearDocument(own, others, spot, cause))
 

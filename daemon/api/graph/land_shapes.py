@@ -5,6 +5,7 @@ from typing import Annotated, Literal
 import msgspec
 
 from daemon.api.shapes import Limit, Request
+from fractality_client.shapes import WithMessages
 
 MOST_READ = 1_000
 NodeNumber = Annotated[int, msgspec.Meta(ge=1, le=2**32 - 1)]
@@ -161,7 +162,7 @@ class OtherNear(msgspec.Struct, frozen=True):
     resonance: float
 
 
-class NearDocument(msgspec.Struct, frozen=True):
+class NearDocument(WithMessages, frozen=True):
     """What is close to a text in meaning, and where it would stand."""
 
     own: list[OwnNear]

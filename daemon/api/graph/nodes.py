@@ -38,10 +38,13 @@ from daemon.api import shapes
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, read_limited, route
 from daemon.interchange.timestamps import format_time, parse_time
+from fractality_client.messages import Message
 
 _IDEMPOTENCY_KEY: Final = "Idempotency-Key"
 _MAX_IDEMPOTENCY_KEY: Final = 255
-_WRONG_CURSOR: Final = "must be the 'next' value of an earlier answer"
+_WRONG_CURSOR: Final = Message(
+    "request.invalid_cursor", "must be the 'next' value of an earlier answer"
+)
 _MAX_DIGITS: Final = 10
 """Of the number of an edge."""
 _MOMENT: Final = re.compile(r"([0-9]{1,15}) ([0-9]{1,15})", re.ASCII)
@@ -64,7 +67,11 @@ def asked(call: Call, command: AnyCommand) -> AnyCommand | Once:
     if not 0 < len(key) <= _MAX_IDEMPOTENCY_KEY:
         raise ProblemError(
             HTTPStatus.BAD_REQUEST,
-            f"An Idempotency-Key must have 1 to {_MAX_IDEMPOTENCY_KEY} characters.",
+            Message(
+                "request.invalid_idempotency_key",
+                "An Idempotency-Key must have 1 to {limit} characters.",
+                limit=_MAX_IDEMPOTENCY_KEY,
+            ),
         )
     if isinstance(call.holder, Program):
         key = f"{call.holder.id}\0{key}"
@@ -242,9 +249,20 @@ async def list_nodes(call: Call, query: shapes.NodesQuery) -> web.Response:
         return await _recent(call, query, query.order)
     for name, value in (("since", query.since), ("until", query.until)):
         if value is not None:
-            raise InvalidError(name, "needs the order 'updated' or 'created'")
+            raise InvalidError(
+                name,
+                Message(
+                    "list.needs_time_order", "it needs the order 'updated' or 'created'"
+                ),
+            )
     if query.written:
-        raise InvalidError("written", "needs an order by time or by energy")
+        raise InvalidError(
+            "written",
+            Message(
+                "list.needs_time_or_energy_order",
+                "it needs an order by time or by energy",
+            ),
+        )
     after = decode_cursor(query.cursor)
     since = query.updated_since
     since_ms = None if since is None else parse_time(since, "updated_since")
@@ -272,7 +290,11 @@ async def _liveliest(call: Call, query: shapes.NodesQuery) -> web.Response:
     )
     if query != plain:
         raise InvalidError(
-            "order", "'energy' takes only 'limit' and 'written' beside it"
+            "order",
+            Message(
+                "list.energy_order_parameters",
+                "the order 'energy' can only be combined with 'limit' and 'written'",
+            ),
         )
     now_ms = call.service.wall_ms()
     nodes = await call.service.read(
@@ -287,7 +309,12 @@ async def _recent(
     call: Call, query: shapes.NodesQuery, order: TimeOrder
 ) -> web.Response:
     if query.updated_since is not None:
-        raise InvalidError("updated_since", "needs the order 'key'; use 'since' here")
+        raise InvalidError(
+            "updated_since",
+            Message(
+                "list.needs_key_order", "it needs the order 'key'; use 'since' here"
+            ),
+        )
     since_ms, until_ms = bounds(query.since, query.until)
     wanted = RecentQuery(
         order,
@@ -408,7 +435,10 @@ async def find_path(call: Call, query: shapes.PathQuery) -> web.Response:
     if found is None:
         raise ProblemError(
             HTTPStatus.NOT_FOUND,
-            "There is no path between these nodes, or it costs more than allowed.",
+            Message(
+                "path.not_found",
+                "There is no path between these nodes, or it costs more than allowed.",
+            ),
         )
     nodes, cost = found
     return json_response(shapes.PathDocument(documents(call, nodes), cost))
@@ -485,7 +515,8 @@ async def read_text(call: Call) -> str:
         return content.decode()
     except UnicodeDecodeError:
         raise ProblemError(
-            HTTPStatus.BAD_REQUEST, "The body must be text in UTF-8."
+            HTTPStatus.BAD_REQUEST,
+            Message("request.body_not_utf8", "The body must be text in UTF-8."),
         ) from None
 
 

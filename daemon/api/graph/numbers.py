@@ -11,6 +11,7 @@ from crdt.ids import MAX_KEY_BYTES
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.shown_numbers import MAX_NUMBERED
+from fractality_client.messages import Message
 
 Terminal = Annotated[str, msgspec.Meta(min_length=1, max_length=64)]
 
@@ -59,6 +60,10 @@ async def get_number(call: Call, query: NumberQuery) -> web.Response:
     """Return the key that has a number in the last list of a terminal."""
     key = call.service.numbers.key(query.terminal, query.number)
     if key is None:
-        message = f"The last list of this terminal has no number {query.number}."
+        message = Message(
+            "list.number_not_found",
+            "The last list of this terminal has no number {number}.",
+            number=query.number,
+        )
         raise NotFoundError(message)
     return json_response(NumberedKey(key))

@@ -16,13 +16,15 @@ from daemon.api.routing import Call, json_response, route
 from daemon.interchange.chunks import gathered
 from daemon.interchange.ignore_rules import IgnoreRules, decoded
 from daemon.packing.folder import is_ignored, is_sent
+from fractality_client.messages import Message
 
 ZIP: Final = "application/zip"
 _MAX_ZIP_BYTES: Final = 256 * 1024 * 1024
 """It is held in memory: its table is at its end, and a disk would keep it in clear."""
 _CHUNK_BYTES: Final = 256 * 1024
-_TOO_LARGE: Final = (
-    "A ZIP file may have 256 MB at most. Unpack it, and import the folder."
+_TOO_LARGE: Final = Message(
+    "import.zip_too_large",
+    "A ZIP file may have 256 MB at most. Unpack it, and import the folder.",
 )
 
 
@@ -75,7 +77,9 @@ async def unzipped(
         name = Path(query.file or "The file")
         notes = await asyncio.to_thread(zipped_notes, name, query.encoding, content)
     except (zipfile.BadZipFile, OSError, ValueError, NotImplementedError):
-        raise InvalidError("archive", "is not a ZIP file, or is damaged") from None
+        raise InvalidError(
+            "archive", Message("import.not_zip", "it is not a ZIP file, or is damaged")
+        ) from None
     remarks += notes.all_remarks()
 
     async def chunks() -> AsyncIterator[bytes]:

@@ -25,6 +25,7 @@ from daemon.api.graph.nodes import bounds, decode_number, documents, encode_curs
 from daemon.api.routing import Call, json_response, route
 from daemon.interchange.timestamps import format_time
 from daemon.meaning.meaning import EmbeddedQuestion
+from fractality_client.messages import Message
 
 HYBRID_SECONDS: Final = 1.5
 """Time that a hybrid search waits for the model; then it uses only the words."""
@@ -51,7 +52,13 @@ async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
     """Return the nodes that match a text by words, by meaning or by both."""
     skip, cause = decode_number(query.cursor), None
     if skip > _MOST_SKIPPED:
-        raise InvalidError("cursor", "leads too far; search for more words")
+        raise InvalidError(
+            "cursor",
+            Message(
+                "search.offset_too_large",
+                "it is too far into the results; search for more words",
+            ),
+        )
     page = range(skip, skip + query.limit + 1)  # one more tells whether there are more
     match query.mode:
         case "text":

@@ -24,6 +24,7 @@ from daemon.circles.publishing.bridge import Wisdom
 from daemon.circles.publishing.thinking import Consideration
 from daemon.circles.publishing.thoughts import Job
 from daemon.sources.new_thoughts import create_thought
+from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_thought_key
 
 _ONE: Final = 10_000
@@ -39,7 +40,12 @@ async def post_thought(call: Call, body: shapes.ThoughtContent) -> web.Response:
     """Add a node for a thought; an event follows when its resonance is known."""
     service = call.service
     if body.publish and body.circle is None:
-        raise InvalidError("publish", "needs 'circle', the circle to publish to")
+        raise InvalidError(
+            "publish",
+            Message(
+                "thought.circle_needed", "it needs 'circle', the circle to publish to"
+            ),
+        )
     circle = None
     if body.circle is not None:
         circle = service.circles.circle(body.circle)

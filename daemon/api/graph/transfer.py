@@ -27,6 +27,8 @@ from daemon.sources.importing import (
     Vanished,
     take_in_steps,
 )
+from fractality_client.messages import Message
+from fractality_client.shapes import WithMessages
 
 if TYPE_CHECKING:
     from daemon.interchange.formats import Format, FormatReader
@@ -59,7 +61,7 @@ class EffectLine(msgspec.Struct, frozen=True):
     """See `daemon.sources.importing.ItemEffect`."""
 
 
-class RemarkLine(msgspec.Struct, frozen=True):
+class RemarkLine(WithMessages, frozen=True):
     """What was guessed or passed over, in a sentence for the person."""
 
     remark: str
@@ -156,9 +158,11 @@ async def _missing_content(files: Attachments, hashes: Collection[str]) -> list[
     except StoreError:  # the status tells why attachments cannot be used
         return []
     count = sum(not files.copies(each).holders for each in lacking)
-    remark = (
-        f"Attachments whose content is missing: {count}. The import had only their"
-        " names. An export to a .tar file or a folder has the content."
+    remark = Message(
+        "import.attachments_missing",
+        "Attachments whose content is missing: {count}. The import had only their"
+        " names. An export to a .tar file or a folder has the content.",
+        count=count,
     )
     return [remark] if count else []
 
@@ -235,7 +239,13 @@ class _Report(msgspec.Struct):
         """End the answer when all was read."""
         if reading is not None and reading.other_table:
             name = reading.other_table
-            self.remarks.append(f"Its ids mean the same nodes as those of '{name}'.")
+            self.remarks.append(
+                Message(
+                    "import.shared_ids",
+                    "Its ids mean the same nodes as those of '{name}'.",
+                    name=name,
+                )
+            )
         for remark in self.remarks:
             await self.answer.add(encode_line(RemarkLine(remark)))
         done = Done(done=True, applied=self.applied, failed=self.failed)

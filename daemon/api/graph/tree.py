@@ -15,6 +15,7 @@ from crdt.read_model.tree import TreeKind, TreePlace
 from daemon.api import shapes
 from daemon.api.graph.nodes import decode_number, documents, encode_cursor
 from daemon.api.routing import Call, json_response, route
+from fractality_client.messages import Message
 
 
 class BranchQuery(shapes.Request, frozen=True):
@@ -91,7 +92,11 @@ def _room(call: Call, pinned: Sequence[int]) -> Metadata:
     for hashed in pinned:
         if not call.service.reader.numbered((), (), [hashed]):
             return encode_pin(hashed, None)
-    message = f"You have {MAX_PINS} pins, and more are not possible. Remove one first."
+    message = Message(
+        "pin.too_many",
+        "You have {limit} pins, and more are not possible. Remove one first.",
+        limit=MAX_PINS,
+    )
     raise ConflictError(message)
 
 

@@ -35,6 +35,7 @@ from crdt.store.database import Connection
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
 from daemon.faults import places
+from fractality_client.messages import Message, message_of
 from transport.lifetime import RunningPart, run_apart
 from transport.waiting import wait_at_most
 
@@ -44,9 +45,10 @@ AT_ONCE: Final = 32
 TRIES: Final = 3
 """How often a text may crash the embedding process before it is skipped."""
 _PAUSE_SECONDS: Final = 30.0
-_NO_MODEL: Final = (
+_NO_MODEL: Final = Message(
+    "circle.no_model",
     "There is no model for embeddings on this device, so the vectors of contributions"
-    " are not checked against their texts."
+    " are not checked against their texts.",
 )
 
 
@@ -130,7 +132,7 @@ class VectorChecker:
             except WorkerLostError:
                 is_more = True
             except NoModelError as error:
-                self._state, self._cause = CheckState.OFF, str(error)
+                self._state, self._cause = CheckState.OFF, message_of(error)
                 # Without a model the queue would only grow. It is built again later.
                 self._tag, self._queue = None, {}
                 is_more = False

@@ -40,6 +40,7 @@ from daemon.circles.members.participation import Participation, ParticipationDep
 from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
+from fractality_client.messages import Message
 from transport.space_sync.frames import OwnCircle
 
 
@@ -211,7 +212,13 @@ class Circle:
             raise ConflictError(_NOT_IN_IT)
         if address is None:
             if self.sharing is None:
-                raise InvalidError("relay", "name one: no relay reads this circle")
+                raise InvalidError(
+                    "relay",
+                    Message(
+                        "circle.reader_needed",
+                        "must be given, because no relay reads this circle",
+                    ),
+                )
             address = self.sharing.reader.address
         while (result_hash := self._result_hash()) is None:
             await self.consensus.result()
@@ -283,7 +290,10 @@ class Circle:
             raise NotFoundError(_NO_MEMBER)
 
 
-_NOT_IN_IT: Final = "You are not in this circle any more; nothing was changed."
-_NO_MEMBER: Final = (
-    "No member of this circle has that id; 'fractality circle show' lists the members."
+_NOT_IN_IT: Final = Message(
+    "circle.not_a_member", "You are not in this circle any more; nothing was changed."
+)
+_NO_MEMBER: Final = Message(
+    "circle.member_not_found",
+    "No member of this circle has that id; 'fractality circle show' lists the members.",
 )

@@ -49,6 +49,7 @@ from daemon.circles.records.store import CircleStore
 from daemon.connections.calling import ENROL, SIGNAL
 from daemon.connections.mesh_listener import MeshListener
 from daemon.faults import places
+from fractality_client.messages import Message
 from transport.dialing.endpoint import Handler
 from transport.lifetime import RunningPart, ended_with
 from transport.links.switchboard import Switchboard
@@ -167,8 +168,16 @@ class Circles(RunningPart, MeshListener):
         if len(found) == 1:
             return found[0]
         if found:
-            raise NotFoundError("Several circles have this name; use the id instead.")
-        message = "You are in no such circle; 'fractality circle list' shows yours."
+            raise NotFoundError(
+                Message(
+                    "circle.ambiguous_name",
+                    "Several circles have this name; use the id instead.",
+                )
+            )
+        message = Message(
+            "circle.not_found",
+            "You are in no such circle; 'fractality circle list' shows yours.",
+        )
         raise NotFoundError(message)
 
     async def found(
@@ -230,11 +239,17 @@ class Circles(RunningPart, MeshListener):
         parsed = parse_ticket(ticket)
         known = self._circles.get(parsed.circle)
         if known is not None and known.is_active:
-            raise ConflictError("You are in this circle already; nothing was changed.")
+            raise ConflictError(
+                Message(
+                    "circle.already_a_member",
+                    "You are in this circle already; nothing was changed.",
+                )
+            )
         if known is not None:
-            message = (
+            message = Message(
+                "circle.cannot_rejoin",
                 "You have left this circle or were removed from it, and cannot join it"
-                " again. Nothing was changed."
+                " again. Nothing was changed.",
             )
             raise ConflictError(message)
         self._check_room()
@@ -388,8 +403,10 @@ class Circles(RunningPart, MeshListener):
 
     def _check_room(self) -> None:
         if len(self._circles) >= MAX_CIRCLES:
-            message = (
-                f"You are or were in {MAX_CIRCLES} circles already, and there can be no"
-                " more. Nothing was changed."
+            message = Message(
+                "circle.too_many",
+                "You are or were in {limit} circles already, and there can be no more."
+                " Nothing was changed.",
+                limit=MAX_CIRCLES,
             )
             raise ConflictError(message)

@@ -35,6 +35,7 @@ from crdt.store.circles.circles import (
 from crdt.store.database import Connection
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
+from fractality_client.messages import Message
 from transport.pairing.circle_joining import (
     ApplicantStatus,
     ApplicantVerdict,
@@ -270,8 +271,12 @@ class Inviting:
         )
 
 
-_NOT_IN_IT: Final = "You are not in this circle any more, so you cannot invite into it."
-_UNREACHABLE: Final = (
+_NOT_IN_IT: Final = Message(
+    "circle.former_member_cannot_invite",
+    "You are not in this circle any more, so you cannot invite into it.",
+)
+_UNREACHABLE: Final = Message(
+    "circle.no_address",
     "This device has no address at which others could reach it, so no ticket was made."
-    " Connect it to a network and invite again."
+    " Connect it to a network and invite again.",
 )

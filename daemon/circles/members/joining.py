@@ -22,6 +22,7 @@ from crdt.roster.circle_membership import CircleMembership
 from crdt.roster.circle_roster import apply_to_circle, decode_founding
 from crdt.roster.statement import Statement, decode_statement
 from daemon.circles.boxes.circle_relays import relays_in
+from fractality_client.messages import Message, join_messages, message_of
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError, post
 from transport.pairing.circle_joining import (
@@ -135,7 +136,9 @@ class Application(Confidential, frozen=True):
         try:
             membership = check_provisioning(provisioning, self.who, self.founding)
         except PeerError as error:
-            raise NobodyAnswersError(f"{error} {_NOTHING_KEPT}") from None
+            raise NobodyAnswersError(
+                join_messages((message_of(error), _NOTHING_KEPT))
+            ) from None
         return JoinedCircle(
             self.who, self.founding, membership, provisioning, self.card
         )
@@ -173,21 +176,33 @@ class UnwholeCircleError(PeerError):
     """Something is missing or wrong in what the inviter gave."""
 
     def __init__(self, fault: str) -> None:
-        super().__init__(f"The inviter's answer is not complete: {fault}.")
+        super().__init__(
+            Message(
+                "circle_join.incomplete_answer",
+                "The inviter's answer is not complete: {reason}.",
+                reason=fault,
+            )
+        )
 
 
 def _fault(membership: CircleMembership) -> str | None:
     """Return what is wrong with a new membership, None if it is complete."""
     roster, me = membership.roster, membership.identity
     if roster.waiting or not roster.statements:
-        return "statements of the circle are missing"
+        return Message(
+            "circle_join.statements_missing", "statements of the circle are missing"
+        )
     member = roster.member(me.device)
     if member is None or member.is_removed:
-        return "you are not among the members"
+        return Message("circle_join.not_listed", "you are not among the members")
     if (member.public_key, member.hpke_key) != (me.public_key, me.hpke_key):
-        return "your keys are not those of the member"
+        return Message(
+            "circle_join.other_keys", "your keys are not those of the member"
+        )
     if membership.present_epoch is None:
-        return "the key of the present epoch is missing"
+        return Message(
+            "circle_join.key_missing", "the current encryption key is missing"
+        )
     return None
 
 
@@ -221,7 +236,7 @@ class _JoinAttempt(msgspec.Struct, frozen=True):
                 continue
             with suppress(PeerError):
                 return self.joining.receive(answer)
-        raise NobodyAnswersError(f"{_NOBODY} {_NOTHING_KEPT}")
+        raise NobodyAnswersError(join_messages((_NOBODY, _NOTHING_KEPT)))
 
     async def _ask_at(
         self, address: Address, number: int, question: bytes
@@ -258,10 +273,16 @@ def _addresses(ticket: Ticket) -> list[Address]:
     return addresses
 
 
-_FOREIGN: Final = "is for no circle that this version of Fractality understands"
-_NOBODY: Final = (
+_FOREIGN: Final = Message(
+    "circle_join.unknown_circle_format",
+    "it is for a kind of circle that this version of Fractality does not support",
+)
+_NOBODY: Final = Message(
+    "circle_join.no_answer",
     "The device that gave this ticket does not answer. It has to be running, and to be"
     " reachable from here at one of the addresses that the ticket names. From another"
-    " network, ask for a new ticket once it has a relay or an open port."
+    " network, ask for a new ticket once it has a relay or an open port.",
 )
-_NOTHING_KEPT: Final = "Nothing was kept on this device; try again later."
+_NOTHING_KEPT: Final = Message(
+    "circle_join.nothing_kept", "Nothing was kept on this device; try again later."
+)

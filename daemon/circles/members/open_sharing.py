@@ -25,6 +25,7 @@ from crdt.roster.circle_roster import ReadingRelay, founding_of, reading_relay
 from crdt.roster.statement import Statement
 from daemon.circles.records.records import CircleRecords
 from daemon.store_and_forward.visits import Visits
+from fractality_client.messages import Message
 from transport.dialing.reasons import RelayFailure
 from transport.lifetime import RunningPart, run_with
 from transport.relay.failures import RelayError
@@ -43,23 +44,6 @@ GATHER_SECONDS: Final = 2.0
 """Changes within this time are brought together."""
 _PAUSES: Final = (10.0, 1800.0)
 _SHARING: Final = "transport.relay.sharing"
-_OPEN_TEXT: Final = (
-    "This circle is open: the relay at {} reads all thoughts, votes and pseudonyms in"
-    " it, and shows them to everybody who knows the circle's id. Nobody can take that"
-    " back later. Nothing was sent yet. To accept that, join with --accept-open."
-)
-_NOT_ON_MAP: Final = (
-    "The circle was not founded: {}. Nothing was changed. Its relay must run 0.4.0 or"
-    " newer, with --open-circles. Ask who runs it for a map code, and add that to the"
-    " address in place of the access code."
-)
-_MAP_TEXT: Final = (
-    "This circle is on the public map of the relay at {}. That relay reads all"
-    " thoughts, votes and pseudonyms in it. It shows everybody the circle's name, and"
-    " of each consensus the text of one member, with the numbers of people and votes."
-    " Nobody can take that back later. Nothing was sent yet. To accept that, join with"
-    " --accept-map."
-)
 
 
 class OpenSharing(RunningPart):
@@ -86,7 +70,7 @@ class OpenSharing(RunningPart):
     def cause(self) -> str | None:
         """The reason why the relay lacks records, if one is known."""
         if self._is_paused() and not self.has_everything:
-            return "syncing is paused"
+            return Message("circle.reader_paused", "syncing is paused")
         fault = self._visits.fault
         return (
             None
@@ -147,12 +131,20 @@ async def found_at(
             )
             await relay.open(made[0], invitation.code)
     except RelayError as error:
-        message = (
-            f"The circle was not founded: {error.failure}. Nothing was changed. Its"
-            " relay must run with --open-circles. Add its access code to the address."
+        message = Message(
+            "circle.relay_refused",
+            "The circle was not founded: {reason}. Nothing was changed. Its relay must"
+            " run with --open-circles. Add its access code to the address.",
+            reason=error.failure,
         )
         if is_on_map:
-            message = _NOT_ON_MAP.format(error.failure)
+            message = Message(
+                "circle.map_refused",
+                "The circle was not founded: {reason}. Nothing was changed. Its relay"
+                " must run 0.4.0 or newer, with --open-circles. Ask who runs it for a"
+                " map code, and add that to the address in place of the access code.",
+                reason=error.failure,
+            )
         raise ConflictError(message) from None
     return made
 
@@ -184,7 +176,11 @@ async def bring_anchor(
         async with visiting(invitation.address) as relay:
             known = [*map(read_anchor, await relay.anchor(signed, invitation.code))]
     except RelayError as error:
-        message = f"The result was not anchored: {error.failure}. Nothing was changed."
+        message = Message(
+            "circle.not_anchored",
+            "The result was not anchored: {reason}. Nothing was changed.",
+            reason=error.failure,
+        )
         raise ConflictError(message) from None
     others = (AuthorKey(each.author) for each in known if each.contradicts(anchor))
     return [each for each in others if each in records.members]
@@ -199,9 +195,26 @@ def check_accepted(founding: Statement, *, reading: bool, mapping: bool) -> None
     if reader is None or mapping:
         return
     if reader.is_on_map:
-        raise ConflictError(_MAP_TEXT.format(reader.address), "accepts_map")
+        message = Message(
+            "circle_join.map_warning",
+            "This circle is on the public map of the relay at {relay}. That relay"
+            " reads all thoughts, votes and pseudonyms in it. It shows everybody the"
+            " circle's name, and of each consensus the text of one member, with the"
+            " numbers of people and votes. Nobody can take that back later. Nothing"
+            " was sent yet. To accept that, join with --accept-map.",
+            relay=reader.address,
+        )
+        raise ConflictError(message, "accepts_map")
     if not reading:
-        raise ConflictError(_OPEN_TEXT.format(reader.address), "accepts_reader")
+        message = Message(
+            "circle_join.open_warning",
+            "This circle is open: the relay at {relay} reads all thoughts, votes and"
+            " pseudonyms in it, and shows them to everybody who knows the circle's id."
+            " Nobody can take that back later. Nothing was sent yet. To accept that,"
+            " join with --accept-open.",
+            relay=reader.address,
+        )
+        raise ConflictError(message, "accepts_reader")
 
 
 @asynccontextmanager

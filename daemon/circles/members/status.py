@@ -9,6 +9,7 @@ from typing import Final
 
 import msgspec
 
+from fractality_client.messages import Message
 from transport.circle_sync.actions import CircleEnd
 
 
@@ -86,14 +87,24 @@ def health(facts: Facts) -> HealthReport:
     if sessions and not taking:
         return HealthReport(
             CircleHealth.ALONE,
-            "all linked devices are paused",
-            "Nothing to do: it goes on when they resume.",
+            Message("circle_sync.all_paused", "all connected devices are paused"),
+            Message(
+                "circle_sync.all_paused.fix",
+                "Nothing to do: syncing continues when they resume.",
+            ),
         )
     if facts.lacks_key:
         return HealthReport(
             CircleHealth.SYNCING,
-            "the key of the present epoch has not arrived yet",
-            "Nothing to do: any member who has it sends it, as soon as one is linked.",
+            Message(
+                "circle_sync.key_missing",
+                "the current encryption key has not arrived yet",
+            ),
+            Message(
+                "circle_sync.key_missing.fix",
+                "Nothing to do: any member who has it sends it, as soon as one is"
+                " connected.",
+            ),
         )
     is_equal = bool(taking) and all(each.is_equal for each in taking)
     return HealthReport(CircleHealth.SYNCED if is_equal else CircleHealth.SYNCING)
@@ -103,23 +114,27 @@ def _of_this_person(facts: Facts) -> HealthReport | None:
     if facts.has_left:
         return HealthReport(
             CircleHealth.LEFT,
-            "you left this circle",
-            "Its records are still on this device. You cannot join it again.",
+            Message("circle_sync.left", "you left this circle"),
+            Message(
+                "circle_sync.left.fix",
+                "Its records are still on this device. You cannot join it again.",
+            ),
         )
     if facts.is_removed:
         return HealthReport(
             CircleHealth.REMOVED,
-            "you were removed from this circle",
-            (
+            Message("circle_sync.removed", "you were removed from this circle"),
+            Message(
+                "circle_sync.removed.fix",
                 "Your own nodes stay as they are; the members drop what you published."
-                " You cannot join it again."
+                " You cannot join it again.",
             ),
         )
     if facts.is_paused:
         return HealthReport(
             CircleHealth.PAUSED,
-            "paused on this device",
-            "'fractality sync --resume' goes on.",
+            Message("sync.paused_here", "paused on this device"),
+            Message("sync.paused_here.fix", "To resume: 'fractality sync --resume'."),
         )
     return None
 
@@ -128,31 +143,49 @@ def _fault(facts: Facts) -> HealthReport | None:
     if facts.do_results_differ:
         return HealthReport(
             CircleHealth.STALLED,
-            "a member holds the same contributions and computed another consensus",
-            (
-                "Nothing is lost. This is a fault of the program: compare what"
-                " 'fractality verify' says on both devices, and report it."
+            Message(
+                "circle_sync.results_differ",
+                "a member holds the same contributions and computed another consensus",
+            ),
+            Message(
+                "circle_sync.results_differ.fix",
+                "Nothing is lost. This is a bug: compare what 'fractality verify' says"
+                " on both devices, and report it.",
             ),
         )
     if facts.is_disk_full:
         return HealthReport(
             CircleHealth.STALLED,
-            "disk full on this device",
-            "Free some space on this device; then it continues by itself.",
+            Message("sync.disk_full_here", "disk full on this device"),
+            Message(
+                "circle_sync.disk_full.fix",
+                "Free some space on this device; then it continues by itself.",
+            ),
         )
     if any(each.is_stalled for each in facts.sessions):
         return HealthReport(
             CircleHealth.STALLED,
-            "a linked device has not answered for more than a minute",
-            "'fractality sync' makes new links; 'fractality doctor' looks for faults.",
+            Message(
+                "circle_sync.stalled",
+                "a connected device has not answered for more than a minute",
+            ),
+            Message(
+                "sync.stalled.fix",
+                "'fractality sync' reconnects; 'fractality doctor' looks for faults.",
+            ),
         )
     if facts.last_end is not None and facts.last_end not in _PASSING:
         return HealthReport(
             CircleHealth.STALLED,
-            f"the exchange with a device ended: {facts.last_end}",
-            (
-                "It is tried again automatically. If this stays, update the program on"
-                " both devices."
+            Message(
+                "circle_sync.ended",
+                "the exchange with a device ended: {reason}",
+                reason=facts.last_end,
+            ),
+            Message(
+                "circle_sync.ended.fix",
+                "It is tried again automatically. If this persists, update the program"
+                " on both devices.",
             ),
         )
     return None
@@ -164,15 +197,20 @@ def _alone(facts: Facts) -> HealthReport:
     if not facts.others and not facts.devices:
         return HealthReport(
             CircleHealth.ALONE,
-            "nobody else is in this circle yet",
-            "'fractality circle invite' makes a ticket with which somebody can join.",
+            Message("circle_sync.alone", "nobody else is in this circle yet"),
+            Message(
+                "circle_sync.alone.fix",
+                "'fractality circle invite' makes a ticket with which somebody can"
+                " join.",
+            ),
         )
     return HealthReport(
         CircleHealth.ALONE,
-        "no device of the circle answers",
-        (
+        Message("circle_sync.no_answer", "no device of the circle answers"),
+        Message(
+            "circle_sync.no_answer.fix",
             "Nothing to do if they are off. If they are in other networks, one member"
-            " needs a relay: 'fractality relay add'. You also get no answer if you were"
-            " removed from the circle."
+            " needs a relay: 'fractality relay add'. You also get no answer if you"
+            " were removed from the circle.",
         ),
     )

@@ -27,6 +27,7 @@ from daemon.circles.records.store import CircleStore
 from daemon.faults import places
 from daemon.store_and_forward.box_client import BoxClient, ReachBox, entered
 from daemon.store_and_forward.visits import Visits
+from fractality_client.messages import message_of
 from transport.pairing.circle_joining import (
     REFUSAL_TEXTS,
     CircleJoiner,
@@ -166,7 +167,7 @@ class WaitingJoins:
         except TimeoutError:
             waiting.refusal = REFUSAL_TEXTS[CircleJoinFault.EXPIRED]
         except FractalityError as error:
-            waiting.refusal = str(error)
+            waiting.refusal = message_of(error)
         await self._write()
 
     async def _ask(self, waiting: _Waiting, relay: CircleRelay) -> JoinedCircle:

@@ -21,6 +21,7 @@ from crdt.ids import NodeKey
 from daemon.circles.members.open_sharing import visiting
 from daemon.circles.publishing.kept_nodes import EDGE_TYPE
 from daemon.meaning.meaning import Embedding
+from fractality_client.messages import Message
 from transport.dialing.reasons import RelayFailure
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import RelayAddress
@@ -31,14 +32,10 @@ if TYPE_CHECKING:  # it loads OpenSSL
 
 NODE_TYPE: Final = "collective"
 _ONE: Final = 10_000
-_REVEALS_NOTHING: Final = (
+_REVEALS_NOTHING: Final = Message(
+    "map.fetches_all",
     "This map is small, so all of it is fetched. The relay sees your address, and"
-    " learns nothing of your thought."
-)
-_REVEALS_CELLS: Final = (
-    "Your thought and its vector stay on this device. The relay sees your address, and"
-    " which {} of its {} cells of meaning are fetched. From that it can tell the"
-    " subject of your thought, but not what you say of it."
+    " learns nothing of your thought.",
 )
 
 
@@ -54,7 +51,14 @@ def what_it_reveals(cells: int) -> str:
     """Return what a person is told before a map with so many cells is asked."""
     if cells <= SEARCHED:
         return _REVEALS_NOTHING
-    return _REVEALS_CELLS.format(SEARCHED, f"{cells:,}")
+    return Message(
+        "map.fetches_cells",
+        "Your thought and its vector stay on this device. The relay sees your address,"
+        " and which {fetched} of its {cells:,} cells of meaning are fetched. From that"
+        " it can tell the subject of your thought, but not what you say of it.",
+        fetched=SEARCHED,
+        cells=cells,
+    )
 
 
 async def count_cells(relay: MapRelay, model: bytes) -> int:
@@ -75,7 +79,10 @@ async def nodes_near(
         centres = await visit.cells(thought.model)
         _check_vectors(centres.values(), thought)
         if cells is not None and len(centres) > _most_told_by(cells):
-            message = "The map has grown, so this would reveal more. Nothing was asked."
+            message = Message(
+                "map.grown",
+                "The map has grown, so this would reveal more. Nothing was asked.",
+            )
             raise ConflictError(message, "cells")
         chosen = (
             CellCentres(centres).nearest([thought.vector], SEARCHED)[0]
@@ -128,8 +135,10 @@ async def _visiting(relay: MapRelay) -> "AsyncIterator[OpenRelay]":
             _check_key(relay, visit.public_key)
             yield visit
     except RelayError as error:
-        message = (
-            f"The map did not answer: {error.failure}. Its relay must run 0.4.0 or"
-            " newer, with --open-circles."
+        message = Message(
+            "map.no_answer",
+            "The map did not answer: {reason}. Its relay must run 0.4.0 or newer, with"
+            " --open-circles.",
+            reason=error.failure,
         )
         raise ConflictError(message) from None

@@ -42,6 +42,7 @@ from daemon.circles.publishing.successors import successors_of
 from daemon.circles.publishing.voting import VotesOfResult, Voting, cast
 from daemon.meaning.meaning import Embedding
 from daemon.owner.graph import Graph
+from fractality_client.messages import Message
 
 _LEAST_PREFIX: Final = 8
 
@@ -147,13 +148,20 @@ class Bridge:
             heirs = await successors_of(circle, [former], view.result.nodes)
             found = [each.hex() for each in heirs.values()]
         if not found:
-            message = (
+            message = Message(
+                "consensus.not_found",
                 "There is no such consensus node in this circle now. Consensus nodes"
-                " change when members publish and withdraw."
+                " change when members publish and withdraw.",
             )
             raise NotFoundError(message)
         if len(found) > 1:
-            raise InvalidError("key", "fits several consensus nodes; give more digits")
+            raise InvalidError(
+                "key",
+                Message(
+                    "consensus.ambiguous_id",
+                    "matches several consensus nodes; give more digits",
+                ),
+            )
         return view, view.node(bytes.fromhex(found[0]))
 
     async def vote(

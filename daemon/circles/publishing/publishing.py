@@ -25,6 +25,7 @@ from crdt.graph.records import Node
 from daemon.circles.publishing.ledger import Ledger, PublishedText
 from daemon.circles.records.records import CircleRecords
 from daemon.meaning.meaning import Embedding
+from fractality_client.messages import Message
 
 EMBED_TIMEOUT_SECONDS: Final = 60.0
 """How long publishing waits for the model."""
@@ -44,8 +45,10 @@ WITHDRAWN: Final = (
     " circle deletes its text when it learns of this. Members who have read it may keep"
     " a copy."
 )
-_NO_MEANING: Final = (
-    "has no meaning that the model can represent, so nothing could resonate with it"
+_NO_MEANING: Final = Message(
+    "circle.text_without_meaning",
+    "the text has no meaning that the model can represent, so nothing could resonate"
+    " with it",
 )
 
 EmbedText: TypeAlias = Callable[[Preset, str, float], Awaitable[Embedding]]
@@ -128,17 +131,21 @@ def publishable(label: str) -> str:
     text = unicodedata.normalize("NFC", label)
     size = len(text.encode())
     if size > MAX_TEXT_BYTES:
-        detail = (
-            f"has {size} bytes of UTF-8, and a circle takes at most {MAX_TEXT_BYTES}:"
-            " write a shorter node and publish that one"
+        detail = Message(
+            "circle.text_too_long",
+            "the text has {size} bytes of UTF-8, and a circle takes at most {limit}:"
+            " write a shorter node and publish that one",
+            size=size,
+            limit=MAX_TEXT_BYTES,
         )
         raise InvalidError("label", detail)
     try:
         check_text(text)
     except InvalidRecordError:
-        detail = (
-            "must be one line without control characters, of characters that all"
-            " devices know (Unicode 14), to be published"
+        detail = Message(
+            "circle.text_not_one_line",
+            "the text must be one line without control characters, of characters that"
+            " all devices know (Unicode 14), to be published",
         )
         raise InvalidError("label", detail) from None
     return text

@@ -82,7 +82,7 @@ class Consideration(msgspec.Struct, frozen=True):
         try:
             published, _ = await self.publishing.publish(self.circle.records, self.node)
         except InvalidError as error:
-            return None, f"It was not published: its text {error.detail}."
+            return None, f"It was not published: {error.detail}."
         except ConflictError as error:
             return None, f"It was not published. {error}"
         return published, None

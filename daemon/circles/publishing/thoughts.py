@@ -20,6 +20,7 @@ from crdt.ids import CircleId
 from daemon.circles.publishing.thinking import Considered
 from daemon.meaning.meaning import Meaning
 from daemon.owner.owner import Owner
+from fractality_client.messages import Message
 
 logger = logging.getLogger(__name__)
 
@@ -87,9 +88,11 @@ class Thoughts:
     def job(self, name: str) -> Job:
         """Return the present state of a job. Raises `NotFoundError`."""
         if name not in self._jobs:
-            message = (
-                f"There is no such job. Only the newest {MOST_JOBS} are kept, until the"
-                " daemon restarts."
+            message = Message(
+                "thought.job_not_found",
+                "There is no such job. Only the newest {limit} are kept, until the"
+                " daemon restarts.",
+                limit=MOST_JOBS,
             )
             raise NotFoundError(message)
         return self._jobs[name]

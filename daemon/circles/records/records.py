@@ -72,6 +72,7 @@ from daemon.circles.records.changes import KeepResult, RecordsChange, entered
 from daemon.circles.records.store import CircleStore
 from daemon.clocks import Clocks
 from daemon.serial_tasks import SerialTasks, serial
+from fractality_client.messages import Message
 from transport.rate_limit import TokenBuckets
 
 Taken = TypeVar("Taken")
@@ -83,17 +84,20 @@ _STATEMENTS_PER_SECOND: Final = 0.1
 counts those that the roster refuses, too."""
 _PERMANENT: Final = frozenset({RecordFault.SUPERSEDED, RecordFault.BEYOND_BOUND})
 """Faults of records that can never stand, so they need not be offered again."""
-_NOT_PUBLISHED: Final = (
+_NOT_PUBLISHED: Final = Message(
+    "circle.not_published",
     "This node is not published to the circle. If another of your devices has renamed"
-    " it, give the key that it had before."
+    " it, give the key that it had before.",
 )
-_NO_MEMBER: Final = (
+_NO_MEMBER: Final = Message(
+    "circle.former_member_cannot_publish",
     "You are no longer a member of this circle, so nothing was sent to it. What you"
-    " published before may have been read and kept by others."
+    " published before may have been read and kept by others.",
 )
-_NEWER: Final = (
+_NEWER: Final = Message(
+    "circle.newer_text_published",
     "Another of your devices has just published a newer text of this node, so nothing"
-    " was changed. Look at that text, and try again if you still want to."
+    " was changed. Look at that text, and try again if you still want to.",
 )
 
 

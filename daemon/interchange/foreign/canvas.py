@@ -16,6 +16,7 @@ from daemon.interchange import jsonl
 from daemon.interchange.foreign.rows import NO_TEXT, FileGraph
 from daemon.interchange.labels import label_of
 from daemon.interchange.records import Imported, RecordFailure
+from fractality_client.messages import Message
 
 MAX_COMPARISONS: Final = 10_000_000
 """Each card is compared with each group."""
@@ -59,7 +60,10 @@ def commands(
         else:
             yield from _arrow(rows, fields, place)
     if len(groups) * len(boxes) > MAX_COMPARISONS:
-        detail = "there are too many groups and cards, so none was put below its group"
+        detail = Message(
+            "import.too_many_groups",
+            "there are too many groups and cards, so none was put below its group",
+        )
         yield RecordFailure("groups", detail)
     elif groups:
         for group, key in _members(boxes, groups):

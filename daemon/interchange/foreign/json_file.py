@@ -10,13 +10,14 @@ from typing import Any, Final
 
 import msgspec
 
-from crdt.errors import InvalidError
+from crdt.errors import InvalidError, decoder_message
 from daemon.interchange import jsonl
 from daemon.interchange.chunks import as_utf8, gathered
 from daemon.interchange.foreign import canvas
 from daemon.interchange.foreign.rows import FileGraph, taken_ends
 from daemon.interchange.foreign.whole_file import MAX_FILE_BYTES, ReadOptions, whole
 from daemon.interchange.records import Imported, RecordFailure
+from fractality_client.messages import Message
 
 _ARRAY: Final = re.compile(rb"(?:\xef\xbb\xbf)?\s*\[\s*[{\]]")
 _SECOND_LINE: Final = re.compile(rb"\s*\{[^\n]*\}[ \t\r]*\n\s*\{")
@@ -48,7 +49,11 @@ def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
     if others := [name for name in parts if name not in graph]:
         shown = ", ".join(name[:40] for name in others[:10])
         reading.remarks.append(
-            f"These are no nodes or edges, and were left out: {shown}."
+            Message(
+                "import.unknown_parts",
+                "These are not nodes or edges, and were left out: {names}.",
+                names=shown,
+            )
         )
     if canvas.is_canvas(graph.get("nodes", ())):
         yield from canvas.commands(graph.get("nodes", ()), graph.get("edges", ()))
@@ -79,16 +84,21 @@ def _parts(content: bytes) -> _Parts:
     try:
         parts: _Parts = msgspec.json.decode(content, type=_Parts)
     except msgspec.ValidationError:
-        raise InvalidError("file", "must be a JSON array or object") from None
+        raise InvalidError(
+            "file",
+            Message("import.not_array_or_object", "must be a JSON array or object"),
+        ) from None
     except RecursionError:
-        raise InvalidError("file", "is nested too deeply") from None
+        raise InvalidError(
+            "file", Message("import.nested_too_deeply", "it is nested too deeply")
+        ) from None
     except msgspec.DecodeError as error:
         try:
             lenient = jsonl.leniently_decoded(content, str(error))
         except InvalidError:
             byte = re.search(r"byte (\d+)", str(error))
             line = content.count(b"\n", 0, int(byte[1]) if byte else None) + 1
-            raise InvalidError(f"line {line}", str(error)) from None
+            raise InvalidError(f"line {line}", decoder_message(error)) from None
         return _parts(msgspec.json.encode(lenient))
     return parts
 
@@ -144,8 +154,18 @@ def _tree(rows: FileGraph, top: dict[str, Any], place: str) -> Iterator[Imported
         children = fields.pop("children") if _has_children(fields) else []
         found = rows.node_of(fields)
         if found is None:
-            detail = "it has no id, key, label, name, title or text, and is no edge"
-            yield RecordFailure(place, f"an object was left out: {detail}")
+            detail = Message(
+                "import.object_without_id",
+                "it has no id, key, label, name, title or text, and is not an edge",
+            )
+            yield RecordFailure(
+                place,
+                Message(
+                    "import.object_skipped",
+                    "an object was left out: {reason}",
+                    reason=detail,
+                ),
+            )
         else:
             yield from rows.node(*found, place)
             if parent:

@@ -20,6 +20,7 @@ from daemon.interchange.foreign.whole_file import ReadOptions, whole
 from daemon.interchange.labels import label_of
 from daemon.interchange.records import Imported, RecordFailure
 from daemon.interchange.xml_parser import XmlParser
+from fractality_client.messages import Message
 
 MAX_DEPTH: Final = 1_000
 _CHUNK_BYTES: Final = 256 * 1024
@@ -117,7 +118,12 @@ class _Parser(XmlParser):
     def _start(self, name: str, attributes: dict[str, str]) -> None:
         if self._depth == 1:
             if name not in _TOPICS:
-                raise self._fault("the document is neither OPML nor a map of FreeMind")
+                raise self._fault(
+                    Message(
+                        "import.not_an_outline",
+                        "the document is neither OPML nor a map of FreeMind",
+                    )
+                )
             self._topic_tag = _TOPICS[name]
         elif self._skipped_depth:
             pass
@@ -133,7 +139,10 @@ class _Parser(XmlParser):
             make = _outline if name == "outline" else _map_node
             self._open.append(make(attributes, self._place()))
             if "ENCRYPTED_CONTENT" in attributes:
-                detail = "what is below this topic has a password, and was left out"
+                detail = Message(
+                    "import.topic_encrypted",
+                    "what is below this topic has a password, and was left out",
+                )
                 self._ready.append(RecordFailure(self._place(), detail))
         elif self._open:
             self._add_part(name, attributes)

@@ -24,6 +24,7 @@ from daemon.interchange.graphml_reader import LINK, NUMBERED
 from daemon.interchange.jsonl import dated
 from daemon.interchange.labels import label_of
 from daemon.interchange.records import Imported, RecordFailure
+from fractality_client.messages import Message
 
 IDS: Final = ("id", "key", "uid", "nodeid")
 TEXTS: Final = ("text", "body", "content", "string")
@@ -57,7 +58,12 @@ class FileGraph:
     def node(self, node: PutNode, text: str, place: str) -> Iterator[Imported]:
         """Yield the commands for a node, unless another one had its key."""
         if node.key in self._keys:
-            yield RecordFailure(place, "a node was left out: another one has its id")
+            yield RecordFailure(
+                place,
+                Message(
+                    "import.duplicate_id", "a node was left out: another one has its id"
+                ),
+            )
             return
         self._keys.add(node.key)
         yield from self.edges.with_node(dated(node), text, place)
@@ -112,8 +118,13 @@ def with_remark(found: Iterator[Imported], remarks: list[str]) -> Iterator[Impor
         name = found_name(each.metadata, _DATES)
         if name and dated(each) is each:
             remarks.append(
-                f"'{name}' of '{each.label[:40]}' is no clear date, and is only kept as"
-                " metadata. Write dates as 2026-01-31."
+                Message(
+                    "import.unclear_date",
+                    "'{name}' of '{label}' is an ambiguous date, and is only kept as"
+                    " metadata. Write dates as 2026-01-31.",
+                    name=name,
+                    label=each.label[:40],
+                )
             )
             break
     yield from found

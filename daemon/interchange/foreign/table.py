@@ -28,6 +28,7 @@ from daemon.interchange.records import (
     NotePlace,
     RecordFailure,
 )
+from fractality_client.messages import Message
 
 MAX_COLUMNS: Final = 1_000
 MAX_CELL_CHARACTERS: Final = 8 * 1024 * 1024
@@ -40,9 +41,10 @@ _TEXT_COLUMNS: Final = _NAMING | {"type", "kind", *(e for ends in ENDS for e in 
 _KNOWN: Final = _TEXT_COLUMNS | {*WEIGHTS}
 _TOTALS: Final = ("total", "grand total", "sum", "summe", "gesamt")
 _TRUTH: Final = {"true": True, "false": False}
-_NO_HEADER: Final = (
-    "has no header that is known. A table of nodes needs a column Id, Label, Name or"
-    " Text; one of edges needs Source and Target. A matrix cannot be read"
+_NO_HEADER: Final = Message(
+    "import.unknown_header",
+    "it has no header that is known. A table of nodes needs a column Id, Label, Name"
+    " or Text; one of edges needs Source and Target. A matrix cannot be read",
 )
 
 csv.field_size_limit(MAX_CELL_CHARACTERS)
@@ -66,7 +68,11 @@ def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
     header = _header(content[:_TOP_BYTES])
     if header.has_title:
         reading.remarks.append(
-            f"Line {header.line} is the header. What stands above it was left out."
+            Message(
+                "import.header_line",
+                "Line {line} is the header. What is above it was left out.",
+                line=header.line,
+            )
         )
     names = _names(header.cells)
     marks = _decimal_marks(content, header, names, reading)
@@ -81,12 +87,21 @@ def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
             if cell
         }
         if any(cells[len(names) :]):
-            detail = (
-                f"it has more cells than the header. Is a '{header.sign}' in a cell"
+            detail = Message(
+                "import.too_many_cells",
+                "it has more cells than the header. Is a '{separator}' in a cell"
+                " without quotes? It was left out",
+                separator=header.sign,
             )
-            yield RecordFailure(place, f"{detail} without quotes? It was left out")
+            yield RecordFailure(place, detail)
         elif _is_total(names, values):
-            reading.remarks.append(f"The sum in {place} was left out.")
+            reading.remarks.append(
+                Message(
+                    "import.sum_skipped",
+                    "The sum in {place} was left out.",
+                    place=place,
+                )
+            )
         else:
             yield from _row(rows, values, place, has_edges=header.has_edges)
     for each in rows.edges.drain():
@@ -116,7 +131,13 @@ def _row(
                 yield NotePlace(each.key, "", ROW_FORM)
             yield each
     else:
-        yield RecordFailure(place, "a row was left out: it has no id, label or text")
+        yield RecordFailure(
+            place,
+            Message(
+                "import.row_without_id",
+                "a row was left out: it has no id, label or text",
+            ),
+        )
 
 
 def _rows(content: bytes, sign: str) -> Iterator[tuple[int, list[str] | str]]:
@@ -132,9 +153,21 @@ def _rows(content: bytes, sign: str) -> Iterator[tuple[int, list[str] | str]]:
         except csv.Error as error:
             is_long = "limit" in str(error)
             cause = (
-                "a cell is too long" if is_long else 'a quote (") is not closed well'
+                Message("import.cell_too_long", "a cell is too long")
+                if is_long
+                else Message(
+                    "import.unclosed_quote", 'a quote (") is not closed properly'
+                )
             )
-            yield line, f"{cause}; all up to line {reader.line_num} was left out"
+            yield (
+                line,
+                Message(
+                    "import.lines_skipped",
+                    "{reason}; all up to line {line} was left out",
+                    reason=cause,
+                    line=reader.line_num,
+                ),
+            )
         else:
             if any(cells):
                 yield line, cells
@@ -155,7 +188,14 @@ def _header(top: bytes) -> _Header:
                 if (has_edges or names & _NAMING) and (known > most or is_above):
                     best, most = _Header(sign, line, cells, has_edges, count > 0), known
         if best is not None and len(best.cells) > MAX_COLUMNS:
-            raise InvalidError("file", f"has more than {MAX_COLUMNS:,} columns")
+            raise InvalidError(
+                "file",
+                Message(
+                    "import.too_many_columns",
+                    "it has more than {limit:,} columns",
+                    limit=MAX_COLUMNS,
+                ),
+            )
         if best is not None:
             return best
     raise InvalidError("file", _NO_HEADER)
@@ -201,7 +241,12 @@ def _decimal_marks(
             if len(fitting) == 2 and read["."] != read[","]:
                 doubtful.setdefault(name, cell)
     reading.remarks += (
-        f"A weight that is no number is 1, and kept as metadata: {e}." for e in odd
+        Message(
+            "import.invalid_weight",
+            "A weight that is not a number counts as 1, and kept as metadata: {value}.",
+            value=e,
+        )
+        for e in odd
     )
     told = {mark for marks in possible.values() if len(marks) == 1 for mark in marks}
     marks = {name: max(each) for name, each in possible.items() if each}
@@ -210,8 +255,14 @@ def _decimal_marks(
             marks[name] = min(told) if len(told) == 1 else "," if "," in cell else "."
             if len(told) != 1 and marks[name] + header.sign not in (".,", ",;"):
                 reading.remarks.append(
-                    f"In the column '{name}', {cell} was read as a number with decimal"
-                    " places. If it means thousands, save it without the separator."
+                    Message(
+                        "import.decimal_guessed",
+                        "In the column '{name}', {cell} was read as a number with"
+                        " decimal places. If it means thousands, save it without the"
+                        " separator.",
+                        name=name,
+                        cell=cell,
+                    )
                 )
     return marks | {n: "" for n in possible if n not in marks}
 

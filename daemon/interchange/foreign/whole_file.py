@@ -10,6 +10,7 @@ import msgspec
 from crdt.errors import InvalidError
 from daemon.interchange import code_pages
 from daemon.interchange.chunks import as_utf8
+from fractality_client.messages import Message
 
 MAX_FILE_BYTES: Final = 64 * 1024 * 1024
 _MARKS: Final = (BOM_UTF8, BOM_UTF16_LE, BOM_UTF16_BE, BOM_UTF32_BE)
@@ -31,7 +32,11 @@ def whole(chunks: Iterable[bytes], reading: ReadOptions) -> bytes:
         held += chunk
         if len(held) > MAX_FILE_BYTES:
             limit = MAX_FILE_BYTES // 1024**2
-            detail = f"is larger than {limit} MiB. Split it, or save it as JSON Lines"
+            detail = Message(
+                "import.file_too_large",
+                "it is larger than {limit} MiB. Split it, or save it as JSON Lines",
+                limit=limit,
+            )
             raise InvalidError("file", detail)
     content = bytes(held)
     if content.startswith(_MARKS):
@@ -47,8 +52,12 @@ def whole(chunks: Iterable[bytes], reading: ReadOptions) -> bytes:
         encoding = declared or code_pages.guessed(content)
         if not declared:
             reading.remarks.append(
-                f"The file is not UTF-8, and was read as {encoding}. If letters are"
-                " wrong, undo the import and name the encoding: --encoding cp1250."
+                Message(
+                    "import.encoding_guessed",
+                    "The file is not UTF-8, and was read as {encoding}. If letters are"
+                    " wrong, undo the import and name the encoding: --encoding cp1250.",
+                    encoding=encoding,
+                )
             )
         return _recoded(content, encoding)
     return content
@@ -69,5 +78,9 @@ def _recoded(content: bytes, encoding: str) -> bytes:
     try:
         return content.decode(encoding).encode()
     except UnicodeError:
-        detail = f"is no text in {encoding}. Save it as UTF-8, or name its encoding"
+        detail = Message(
+            "import.wrong_encoding",
+            "it is not text in {encoding}. Save it as UTF-8, or name its encoding",
+            encoding=encoding,
+        )
         raise InvalidError("file", detail) from None

@@ -44,6 +44,7 @@ from daemon.interchange.records import (
     WrittenNode,
 )
 from daemon.interchange.tar import ArchivedFile
+from fractality_client.messages import Message, message_of
 
 _FILES: Final = msgspec.json.Decoder(list[ArchivedFile])
 
@@ -74,7 +75,14 @@ class ExportedNotes:
         try:
             self._file = GraphFile(content)
         except InvalidError as error:
-            yield RecordFailure(GRAPH_FILE, f"{error}. The notes are read without it")
+            yield RecordFailure(
+                GRAPH_FILE,
+                Message(
+                    "import.graph_file_ignored",
+                    "{reason}. The notes are read without it",
+                    reason=message_of(error),
+                ),
+            )
             return
         yield from self._file.failures
         with_notes = {line.key for line in self._file.notes.values()}
@@ -112,7 +120,10 @@ class ExportedNotes:
         if told_by(changed) == told_by(node):
             return
         if any(line.key == node.key for line in self._file.notes.values()):
-            detail = "it was changed, but its thought has a note and keeps the old file"
+            detail = Message(
+                "import.changed_file_ignored",
+                "it was changed, but its thought has a note and keeps the old file",
+            )
             yield RecordFailure(path, detail)
             return
         yield from self._extras(node.key)
@@ -178,7 +189,11 @@ class ExportedNotes:
             label = node.label if label_of(node.label) in labels else labels.present
             if text.fault is not None:
                 now, label = then, node.label
-                detail = f"{text.fault}. What was changed there was left out"
+                detail = Message(
+                    "import.changes_skipped",
+                    "{reason}. What was changed there was left out",
+                    reason=text.fault,
+                )
                 faults.append(RecordFailure(file.path, detail))
             types = {edge.type for edge in self._file.edges[key]}
             old = _pointers(path, then, body if is_same_text else "", types)

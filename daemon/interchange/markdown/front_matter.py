@@ -16,10 +16,11 @@ import yaml
 
 from crdt.errors import InvalidError
 from crdt.ids import MAX_METADATA_BYTES
+from fractality_client.messages import Message
 
 MAX_DEPTH: Final = 16
 MAX_VALUES: Final = 100_000
-_TOO_DEEP: Final = "it is nested too deeply"
+_TOO_DEEP: Final = Message("front_matter.nested_too_deeply", "it is nested too deeply")
 _NOTE: Final = re.compile(
     r"\ufeff?---[ \t]*\r?\n((?:.*?\n)??)---[ \t]*(?:\r?\n|\Z)", re.DOTALL
 )
@@ -72,10 +73,20 @@ def decode(front: str) -> dict[str, Any]:
         line = last if mark is None else min(mark.line, last)
         raise _refusal(_reason(error), line) from None
     except yaml.YAMLError:
-        raise _refusal("it holds characters that YAML does not allow") from None
+        raise _refusal(
+            Message(
+                "front_matter.forbidden_characters",
+                "it holds characters that YAML does not allow",
+            )
+        ) from None
     fields = {} if builder.root is None else builder.root
     if not isinstance(fields, dict):
-        raise _refusal("it does not consist of fields like 'name: value'")
+        raise _refusal(
+            Message(
+                "front_matter.not_fields",
+                "it does not consist of fields like 'name: value'",
+            )
+        )
     return fields
 
 
@@ -179,7 +190,13 @@ class _Builder:
             case yaml.DocumentStartEvent():
                 self._documents += 1
                 if self._documents > 1:
-                    raise _refusal("it holds more than one document", _line(event))
+                    raise _refusal(
+                        Message(
+                            "front_matter.several_documents",
+                            "it holds more than one document",
+                        ),
+                        _line(event),
+                    )
             case yaml.MappingStartEvent():
                 self._open({}, event)
             case yaml.SequenceStartEvent():
@@ -191,7 +208,10 @@ class _Builder:
                 self._place_scalar(event)
             case yaml.AliasEvent():
                 if event.anchor not in self._anchors:
-                    detail = "it refers to a name that it does not define"
+                    detail = Message(
+                        "front_matter.undefined_alias",
+                        "it refers to a name that it does not define",
+                    )
                     raise _refusal(detail, _line(event))
                 self._place(*self._anchors[event.anchor], None)
             case _:
@@ -204,7 +224,12 @@ class _Builder:
             raise _refusal(_TOO_DEEP, _line(event))
         frame = self._frames[-1] if self._frames else None
         if frame and isinstance(frame.values, dict) and frame.name is None:
-            raise _refusal("the name of a field is not text", _line(event))
+            raise _refusal(
+                Message(
+                    "front_matter.name_not_text", "the name of a field is not text"
+                ),
+                _line(event),
+            )
         self._frames.append(_Frame(values, event.anchor))
 
     def _place_scalar(self, event: yaml.ScalarEvent) -> None:
@@ -214,7 +239,10 @@ class _Builder:
             value = event.value if is_quoted else _plain_scalar(event.value)
             self._place(value, 1, event.anchor)
         elif event.value in frame.values:
-            raise _refusal("it names a field twice", _line(event))
+            raise _refusal(
+                Message("front_matter.duplicate_field", "it names a field twice"),
+                _line(event),
+            )
         else:
             frame.name = event.value
 
@@ -227,11 +255,15 @@ class _Builder:
         frame = self._frames[-1]
         frame.count += count
         if frame.count > MAX_VALUES:
-            raise _refusal("it holds too many values")
+            raise _refusal(
+                Message("front_matter.too_many_values", "it holds too many values")
+            )
         if isinstance(frame.values, list):
             frame.values.append(value)
         elif frame.name is None:
-            raise _refusal("the name of a field is not text")
+            raise _refusal(
+                Message("front_matter.name_not_text", "the name of a field is not text")
+            )
         else:
             frame.values[frame.name] = value
             frame.name = None
@@ -239,9 +271,15 @@ class _Builder:
 
 def _refusal(detail: str, line: int | None = None) -> InvalidError:
     """Return the error for a line of the front matter, the first one being 0."""
-    # The first line of a note is the one above its front matter.
-    place = "" if line is None else f"line {line + 2}: "
-    return InvalidError("front matter", place + detail)
+    if line is not None:
+        # The first line of a note is the one above its front matter.
+        detail = Message(
+            "front_matter.at_line",
+            "line {line}: {reason}",
+            line=line + 2,
+            reason=detail,
+        )
+    return InvalidError("front matter", detail)
 
 
 def _line(event: yaml.Event) -> int | None:
@@ -257,11 +295,19 @@ def _as_text(value: str) -> str | list[str]:
 
 def _reason(error: yaml.MarkedYAMLError) -> str:
     """Return what is wrong, and what to do about the two usual mistakes."""
-    problem = error.problem or "it is not valid YAML"
+    problem = error.problem or Message(
+        "front_matter.invalid_yaml", "it is not valid YAML"
+    )
     if problem.startswith("mapping values are not allowed"):
-        return "a value with a colon and a space in it needs quotes"
+        return Message(
+            "front_matter.unquoted_colon",
+            "a value with a colon and a space in it needs quotes",
+        )
     if problem.startswith("found character that cannot start any token"):
-        return "a value that begins with a sign such as @ needs quotes"
+        return Message(
+            "front_matter.unquoted_sign",
+            "a value that begins with a sign such as @ needs quotes",
+        )
     if problem == "exceeded maximum nesting depth":
         return _TOO_DEEP
     return problem

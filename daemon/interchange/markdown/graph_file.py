@@ -25,6 +25,7 @@ from daemon.interchange.records import (
     NodeExtras,
     RecordFailure,
 )
+from fractality_client.messages import Message
 
 GRAPH_FILE: Final = ".fractality/graph.jsonl"
 MISSING_FILE: Final = ".fractality/missing.jsonl"
@@ -114,7 +115,10 @@ class GraphFile:
                     self.files[folded(file.file)] = NodeKey(file.key)
                     self.paths[file.key] = file.file
         except (msgspec.MsgspecError, UnicodeError, RecursionError):
-            raise InvalidError(GRAPH_FILE, "the line of a note is damaged") from None
+            raise InvalidError(
+                GRAPH_FILE,
+                Message("import.note_line_damaged", "the line of a note is damaged"),
+            ) from None
         for item in jsonl.read(
             each for each in lines if not each.startswith((_NOTE_LINE, _FILE_LINE))
         ):

@@ -17,6 +17,7 @@ from daemon.interchange.markdown import front_matter, links
 from daemon.interchange.markdown.notes import SUFFIX, Note, Pointers
 from daemon.interchange.tar import ArchivedFile
 from daemon.interchange.timestamps import parse_time
+from fractality_client.messages import message_of
 
 _FIELD: Final = "fractality"
 _DIGEST_CHARACTERS: Final = 16
@@ -74,7 +75,7 @@ def parse(file: ArchivedFile) -> Note | None:
         source = check_key(more.more_edges_of)
         return Note([], Pointers(path, source, edges=_edges(source, more.edges)))
     except (msgspec.MsgspecError, RecursionError) as error:
-        raise InvalidError(_FIELD, str(error)) from None
+        raise InvalidError(_FIELD, message_of(error)) from None
 
 
 def _note(path: str, block: _NodeBlock, fields: Metadata, body: str) -> Note:

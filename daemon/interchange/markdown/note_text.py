@@ -14,6 +14,7 @@ from crdt.graph.origin import Origin
 from crdt.ids import MAX_BODY_BYTES
 from daemon.interchange.labels import clipped
 from daemon.interchange.markdown import front_matter
+from fractality_client.messages import Message, message_of
 
 MAX_FRONT_MATTER: Final = 2 * 1024 * 1024
 """Most characters that are read: room for the edges of an exported note."""
@@ -74,7 +75,9 @@ def part(content: bytes) -> NoteText:
     try:
         text = content.decode()
     except UnicodeDecodeError:
-        raise InvalidError("text", "it is not UTF-8") from None
+        raise InvalidError(
+            "text", Message("note.not_utf8", "it is not UTF-8")
+        ) from None
     has_mark = text.startswith(_MARK)
     text = text.removeprefix(_MARK)
     line_end = "\n"
@@ -87,12 +90,14 @@ def part(content: bytes) -> NoteText:
         return NoteText({}, text, NoteForm("", has_mark, line_end))
     form = NoteForm(text[: len(text) - len(body)], has_mark, line_end)
     if len(front) > MAX_FRONT_MATTER:
-        return NoteText({}, body, form).with_fault("front matter: it is too large")
+        return NoteText({}, body, form).with_fault(
+            Message("front_matter.too_large", "front matter: it is too large")
+        )
     try:
         return NoteText(front_matter.decode(front), body, form)
     except InvalidError as error:
         fields = front_matter.salvage(front)
-        return NoteText(fields, body, form).with_fault(str(error))
+        return NoteText(fields, body, form).with_fault(message_of(error))
 
 
 def check_whole(content: bytes) -> None:
@@ -100,7 +105,14 @@ def check_whole(content: bytes) -> None:
     missing = len(content) > MAX_BODY_BYTES and fitting(part(content).body)[1]
     if missing:
         limit = MAX_BODY_BYTES // 1024**2
-        raise InvalidError("text", f"a thought can hold at most {limit} MiB of it")
+        raise InvalidError(
+            "text",
+            Message(
+                "note.too_large",
+                "a thought can hold at most {limit} MiB of it",
+                limit=limit,
+            ),
+        )
 
 
 def fitting(body: str) -> tuple[str, list[str]]:
@@ -113,10 +125,22 @@ def fitting(body: str) -> tuple[str, list[str]]:
     missing: list[str] = []
     body, count = _DATA_URL.subn(r"\1", body)
     if count:
-        missing.append(f"{count} files inside its text were left out: it is too large")
+        missing.append(
+            Message(
+                "note.embedded_files_dropped",
+                "{count} files inside its text were left out: it is too large",
+                count=count,
+            )
+        )
     text = clipped(body, MAX_BODY_BYTES)
     if len(text) < len(body):
-        missing.append(f"only the first {MAX_BODY_BYTES} bytes of its text were taken")
+        missing.append(
+            Message(
+                "note.text_truncated",
+                "only the first {limit} bytes of its text were taken",
+                limit=MAX_BODY_BYTES,
+            )
+        )
     return text, missing
 
 

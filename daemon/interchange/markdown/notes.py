@@ -32,6 +32,7 @@ from daemon.interchange.markdown.links import Dialect, FoundLinks, MarkdownLink
 from daemon.interchange.markdown.note_text import NoteForm, NoteText
 from daemon.interchange.records import Imported, KnownNote, RecordFailure
 from daemon.interchange.tar import ArchivedFile
+from fractality_client.messages import Message
 
 MAX_NOTE_BYTES: Final = 32 * 1024 * 1024
 """More than a body may have: there may be pictures inside the text."""
@@ -139,7 +140,17 @@ def parse(file: ArchivedFile, *, is_legacy: bool = False) -> Note:
     node = PutNode(key=key_of(path), label=label, type=NOTE_TYPE, metadata=metadata)
     times = field_times.times(said.fields, posixpath.basename(path), file.modified_ms)
     body, missing = note_text.fitting(text.body)
-    kept = [f"{text.fault}. It was left in the text"] if text.fault else []
+    kept = (
+        [
+            Message(
+                "front_matter.left_in_text",
+                "{reason}. It was left in the text",
+                reason=text.fault,
+            )
+        ]
+        if text.fault
+        else []
+    )
     faults = [RecordFailure(name, fault) for fault in [*kept, *missing]]
     return Note([*_commands(node, body, times)], said.pointers, text.form, faults)
 
@@ -229,7 +240,11 @@ def text_of(content: bytes) -> NoteText:
     """Return the parts of a file; a front matter that is too large stays text."""
     text = note_text.part(content)
     if not text.fault and len(msgspec.json.encode(text.fields)) > MAX_METADATA_BYTES:
-        limit = f"front matter: it has more than {MAX_METADATA_BYTES} bytes of JSON"
+        limit = Message(
+            "front_matter.too_much_json",
+            "front matter: it has more than {limit} bytes of JSON",
+            limit=MAX_METADATA_BYTES,
+        )
         return text.with_fault(limit)
     return text
 

@@ -46,6 +46,7 @@ from daemon.interchange.records import (
     RecordFailure,
 )
 from daemon.interchange.tar import ArchivedFile, StreamedFile
+from fractality_client.messages import Message, message_of
 
 MAX_NOTES: Final = 2_000_000
 _DIGEST_BYTES: Final = 16
@@ -170,7 +171,7 @@ class _Vault:
             if note is not None:
                 self._add(note)
         except InvalidError as error:
-            yield RecordFailure(file.path, str(error))
+            yield RecordFailure(file.path, message_of(error))
         else:
             if note is not None:
                 place = place_of(file, note) if self._with_places else None
@@ -198,7 +199,7 @@ class _Vault:
             node = attachment_node(path, metadata)
             self._note_key(NodeKey(node.key))
         except InvalidError as error:
-            yield RecordFailure(file.path, str(error))
+            yield RecordFailure(file.path, message_of(error))
             return
         self._index.add_attachment(path, NodeKey(node.key))
         yield NotePlace(path, front="", form="")
@@ -206,9 +207,18 @@ class _Vault:
 
     def _note_key(self, key: NodeKey) -> None:
         if key in self._read:
-            raise InvalidError("key", "another note has this key already")
+            raise InvalidError(
+                "key", Message("note.key_taken", "another note has this key already")
+            )
         if len(self._read) == MAX_NOTES:
-            raise InvalidError("archive", f"it holds more than {MAX_NOTES} notes")
+            raise InvalidError(
+                "archive",
+                Message(
+                    "import.too_many_notes",
+                    "it holds more than {limit} notes",
+                    limit=MAX_NOTES,
+                ),
+            )
         self._read.add(key)
 
     def _add(self, note: Note) -> None:

@@ -51,6 +51,7 @@ from daemon.sources.source_keys import (
     any_node,
     visible_node,
 )
+from fractality_client.messages import Message
 
 
 class NodeFile(msgspec.Struct, frozen=True):
@@ -186,7 +187,13 @@ class AttachmentGraph:
             taken = self._file_of(visible_node(replica, node))
             if taken is None or taken.hash != metadata[FILE_FIELD]["hash"]:
                 refused = [each for each in outcomes if isinstance(each, RefusedError)]
-                raise refused[0] if refused else InvalidError("file", "cannot be kept")
+                raise (
+                    refused[0]
+                    if refused
+                    else InvalidError(
+                        "file", Message("attachment.not_stored", "cannot be stored")
+                    )
+                )
             return node
 
         return self._in_owner(take)

@@ -53,15 +53,24 @@ from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.permissions import Permissions
 from daemon.notes_folders.settled_files import SettlingFiles
 from daemon.sources.vanishing import GoneNotes, Question
+from fractality_client.messages import Message, message_of
 
 SETTLED_MS: Final = 300
 """A file that is the same for so long is not being written any more."""
 _RETRY_MS: Final = 3_000
-_ELSEWHERE: Final = "no device that is connected now has this file; it follows later"
-_REFUSED: Final = "the disk does not allow its name"
+_ELSEWHERE: Final = Message(
+    "attachment.elsewhere",
+    "no device that is connected now has this file; it follows later",
+)
+_REFUSED: Final = Message("attachment.name_refused", "the disk does not allow its name")
 _PASSING: Final = frozenset({_ELSEWHERE, HELD})
-_NO_FILE: Final = "its thought describes no file any more"
-_TAKEN: Final = "another file or folder is in its way here; rename one of them"
+_NO_FILE: Final = Message(
+    "attachment.no_longer_described", "its thought describes no file any more"
+)
+_TAKEN: Final = Message(
+    "attachment.name_taken",
+    "another file or folder is in its way here; rename one of them",
+)
 
 
 class AttachmentMirror:
@@ -323,7 +332,7 @@ class AttachmentMirror:
         try:
             yield
         except BlockedFileError as error:
-            self._named[path] = str(error)
+            self._named[path] = message_of(error)
         except NoteChangedError:
             self._files.seen[path] = None
         except NameRefusedError as error:
@@ -333,7 +342,7 @@ class AttachmentMirror:
         except NotFoundError:
             self._named[path] = _ELSEWHERE
         except RefusedError as error:
-            self._named[path] = str(error)
+            self._named[path] = message_of(error)
 
     def _spelt_else(self, path: str) -> str | None:
         """Return the known file for whose name the disk takes this one, if any."""
@@ -427,7 +436,13 @@ class AttachmentMirror:
         temporary = self._disk.prepare_large(path, chunks, node.shared_mode)
         if hashed.hexdigest() != node.hash:  # any program may write such a node
             self._disk.discard(temporary)
-            raise InvalidError("file", "its thought does not describe it rightly")
+            raise InvalidError(
+                "file",
+                Message(
+                    "attachment.invalid_description",
+                    "its thought does not describe it correctly",
+                ),
+            )
         modes = None if mark else self._permissions.written(temporary, node.shared_mode)
         self._disk.date(temporary, path, node.time_ms)
         try:

@@ -7,21 +7,24 @@ from typing import Final
 
 from crdt.errors import FractalityError
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from fractality_client.messages import Message
 
-HELD: Final = "another program holds it"
+HELD: Final = Message("note.locked", "another program has locked it")
 HELD_MS: Final = 1_000
 """After this time such a file is tried again."""
 CHANGED: Final = "A note was changed since it was read. It is read again."
 REFUSED_NAMES: Final = (errno.EINVAL, errno.EILSEQ, errno.ENAMETOOLONG)
 REFUSED: Final = "The disk does not allow the name of a note."
-UNREADABLE: Final = "this device may not read it"
-LINKED: Final = "a symbolic link is in its place, or in that of its folder"
+UNREADABLE: Final = Message("note.unreadable", "this device may not read it")
+LINKED: Final = Message(
+    "note.symbolic_link", "a symbolic link is in its place, or in that of its folder"
+)
 BLOCKS: Final = {
-    errno.EACCES: "this device may not write there",
-    errno.EPERM: "this device may not write there",
-    errno.EROFS: "this device may not write there",
-    errno.EFBIG: "it is too large for the disk",
-    errno.EIO: "the disk reports an error for it",
+    errno.EACCES: Message("folder.not_writable", "this device may not write there"),
+    errno.EPERM: Message("folder.not_writable", "this device may not write there"),
+    errno.EROFS: Message("folder.not_writable", "this device may not write there"),
+    errno.EFBIG: Message("note.too_large_for_disk", "it is too large for the disk"),
+    errno.EIO: Message("note.io_error", "the disk reports an error for it"),
     errno.EBUSY: HELD,
     errno.ETXTBSY: HELD,
 }

@@ -45,6 +45,7 @@ from daemon.sources.changed_notes import is_as_read
 from daemon.sources.linking.linker import linker_of
 from daemon.sources.reading import ReadingOptions, SourceReading
 from daemon.sources.source_keys import any_node, visible_node
+from fractality_client.messages import message_of
 
 _LATE_MS: Final = 2_000
 """If a change is taken sooner, the time of its node is that of the file."""
@@ -136,7 +137,7 @@ class FileIntake:
 
         for step in reading.steps(reader.commands(files(), reading.known)):
             for refusal in self._in_owner(step).refusals:
-                yield refusal.item, str(refusal.error)
+                yield refusal.item, message_of(refusal.error)
         self._source.forget_notes()  # it knows none of these
 
     def agree(

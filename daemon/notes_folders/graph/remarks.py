@@ -18,6 +18,7 @@ from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.in_owner import InOwner, in_groups
 from daemon.sources.source_keys import visible_node
+from fractality_client.messages import join_messages
 
 
 class Remarks:
@@ -64,5 +65,5 @@ def _fault(note: AgreedNote, content: bytes) -> str:
     with suppress(InvalidError):
         if note_text.part(content).front:
             faults = notes.parse(ArchivedFile(note.item, content)).faults
-            return "; ".join(each.detail for each in faults)
+            return join_messages([each.detail for each in faults], "; ")
     return ""

@@ -1,8 +1,7 @@
 // Asks the daemon. The types of all routes come from its OpenAPI document.
 
 import { signal } from "@preact/signals";
-import { texts } from "../texts/texts.ts";
-import { wholeSentence } from "../texts/words.ts";
+import { loadMessages, problemText } from "../texts/messages.ts";
 import { phone } from "./companion.ts";
 import type { Routes } from "./schema.ts";
 import { forgetSession, session } from "./session.ts";
@@ -119,7 +118,7 @@ async function problemOf(response: Response): Promise<Problem> {
   if (response.status === 401) {
     forgetSession();
   }
-  const { detail = "", field = null, sources, new_source } = await response.json().catch(() => ({}));
-  await texts.learn();
-  return new Problem(wholeSentence(texts.said(detail)), response.status, field, sources ? { sources, new_source } : null);
+  const { field = null, sources, new_source, ...problem } = await response.json().catch(() => ({}));
+  await loadMessages();
+  return new Problem(problemText(problem), response.status, field, sources ? { sources, new_source } : null);
 }

@@ -4,7 +4,7 @@
 // exchanges it for the token of a session. No cookie is used: those go to every port.
 
 import { signal } from "@preact/signals";
-import { texts } from "../texts/texts.ts";
+import { loadMessages, problemText } from "../texts/messages.ts";
 
 const NAME = "fractality-session";
 const CODE = /^#open=([\w-]+)$/;
@@ -58,8 +58,8 @@ async function redeem(code: string): Promise<void> {
     const made: Session = { token: content.token, id: content.id, code };
     localStorage.setItem(NAME, JSON.stringify(made));
   } else {
-    await texts.learn();
-    refusal.value = texts.said(content.detail);
+    await loadMessages();
+    refusal.value = problemText(content);
   }
 }
 

@@ -8,6 +8,7 @@ import { Field } from "../shell/field.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { tellUndoable } from "../shell/undo.ts";
+import { loadMessages, messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
 
@@ -23,7 +24,7 @@ export function AskingMap({ of: key, circles, onClose }: AskingMapProps) {
   const [preview, setPreview] = useState<MapPreview | null>(null);
   const [found, setFound] = useState<readonly FoundOnMap[] | null>(null);
   const look = async () => {
-    await texts.learn();
+    await loadMessages();
     setPreview(await ask("POST /v1/collective/preview", { body: { relay: relay.trim() } }));
   };
   const fetch = async ({ relay, cells }: MapPreview) =>
@@ -37,7 +38,7 @@ export function AskingMap({ of: key, circles, onClose }: AskingMapProps) {
     <Dialog title={words.title} onClose={onClose}>
       {found === null && <Field name={words.relay} value={relay} onText={name} />}
       <div aria-live="polite">
-        {found === null && preview && <p class="soft">{texts.said(preview.notice)}</p>}
+        {found === null && preview && <p class="soft">{messageOf(preview, "notice")}</p>}
         {found && <p class="soft">{found.length === 0 ? words.none : words.notAgreed}</p>}
       </div>
       <ul>

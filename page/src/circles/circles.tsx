@@ -11,6 +11,7 @@ import type { ScreenProps } from "../screens.ts";
 import { ErrorLine, FromScript } from "../shell/pieces.tsx";
 import { Parts } from "../shell/parts.tsx";
 import { addressTo } from "../shell/route.ts";
+import { loadMessages, messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { changesCircles } from "./changes.ts";
 import { Enter } from "./enter.tsx";
@@ -20,7 +21,7 @@ import { People } from "./people.tsx";
 import { Resonance } from "./resonance.tsx";
 import { Told } from "./told.tsx";
 
-await texts.learn(); // this screen shows what the daemon says
+await loadMessages(); // this screen shows what the daemon says
 
 /** The parts of a circle that have an address of their own; others are consensus nodes. */
 const PARTS = new Map([
@@ -64,9 +65,9 @@ function Choice({ list: { items, waiting }, chosen }: { list: CircleList; chosen
           </a>
         </nav>
       )}
-      {waiting.map(({ id, name, refusal }) => (
+      {waiting.map(({ id, name, ...circle }) => (
         <p key={id} class="circle-waiting" role="status">
-          <strong dir="auto">{name}</strong> {refusal ? texts.said(refusal) : texts.circles.waits}
+          <strong dir="auto">{name}</strong> {messageOf(circle, "refusal") || texts.circles.waits}
         </p>
       ))}
     </>

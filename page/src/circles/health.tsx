@@ -2,12 +2,13 @@
 
 import type { CircleDocument } from "../api/schema.ts";
 import { ModelOffer } from "../shell/model_offer.tsx";
+import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
 
 /** Who can read the circle, whether all have the same, and whether it was checked. */
 export function HealthLine({ circle }: { circle: CircleDocument }) {
-  const { reader, state, counts, cause, fix, in_step, checks, preset } = circle;
+  const { reader, state, counts, cause, in_step, checks, preset } = circle;
   const { health } = texts.circles;
   const isAlone = counts.members === 1; // the headline says so
   const isActive = state === "active";
@@ -17,19 +18,19 @@ export function HealthLine({ circle }: { circle: CircleDocument }) {
         <p class="circle-open">
           {health.open(reader.address)}
           {reader.on_map && ` ${words.onMap}`}
-          {reader.cause && ` ${health.readerLacks(texts.said(reader.cause))}`}
+          {reader.cause && ` ${health.readerLacks(messageOf(reader, "cause"))}`}
         </p>
       )}
       {isActive && !isAlone && cause && (
         <p>
-          {health.notInStep(texts.said(cause))} <span class="faint">{fix && texts.said(fix)}</span>
+          {health.notInStep(messageOf(circle, "cause"))} <span class="faint">{messageOf(circle, "fix")}</span>
         </p>
       )}
       {isActive && !isAlone && !cause && !in_step && <p>{health.exchanging}</p>}
       {isActive && checks.state === "off" && (
         <>
           <p>
-            {health.unchecked} <span class="faint">{checks.cause && texts.said(checks.cause)}</span>
+            {health.unchecked} <span class="faint">{messageOf(checks, "cause")}</span>
           </p>
           <ModelOffer name={preset === "multilingual" ? preset : "english"} />
         </>

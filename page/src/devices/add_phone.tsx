@@ -8,41 +8,12 @@ import { usePolling } from "../notes/polling.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { inLanguage, texts } from "../texts/texts.ts";
+import { laterTexts, texts } from "../texts/texts.ts";
 import { AddField } from "./parts.tsx";
 
 const LOOK_MS = 500;
 
-export const words = inLanguage(
-  {
-    add: "Add a phone",
-    isPhone: "Phone",
-    needsHost: "A phone installs the app from an HTTPS address. Write its files into a folder, and put them on a web host:",
-    trust: "The host gets no thoughts. But by changed files, whoever controls it could read and change them. Choose one that you trust.",
-    app: "Address of the app",
-    use: "Use it",
-    install: "On the phone, open this address and install the app:",
-    scan: "In the installed app, scan this or type it. It works once, for ten minutes, in this network.",
-    asks: (name: string) => `${name} asks to read and change your thoughts. Does your phone show these digits?`,
-    confirm: "Yes, pair it",
-    paired: "The phone is paired.",
-    over: "This code has ended.",
-  },
-  {
-    add: "Telefon hinzufügen",
-    isPhone: "Telefon",
-    needsHost: "Ein Telefon installiert die App von einer HTTPS-Adresse. Schreib ihre Dateien in einen Ordner, und leg sie auf einen Webserver:",
-    trust: "Der Server bekommt keine Gedanken. Aber wer ihn beherrscht, könnte sie mit geänderten Dateien lesen und ändern. Wähle einen, dem du traust.",
-    app: "Adresse der App",
-    use: "Verwenden",
-    install: "Öffne auf dem Telefon diese Adresse, und installiere die App:",
-    scan: "Scanne oder tippe das in der installierten App. Es gilt einmal, zehn Minuten lang, in diesem Netz.",
-    asks: (name) => `${name} möchte deine Gedanken lesen und ändern. Zeigt dein Telefon diese Ziffern?`,
-    confirm: "Ja, koppeln",
-    paired: "Das Telefon ist gekoppelt.",
-    over: "Dieser Code gilt nicht mehr.",
-  },
-);
+export const words = (await laterTexts()).addPhone;
 
 export function AddPhone({ onClose }: { onClose: () => void }) {
   const { value: now, refresh } = useAnswer("GET /v1/phones/invitation", {});

@@ -6,10 +6,11 @@ import type { DeviceDocument, MissingNodes } from "../api/schema.ts";
 import { Dialog, Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, ThoughtLine } from "../shell/pieces.tsx";
+import { messageOf, sentencesOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { DeviceLand, type LandPicture } from "./land_picture.tsx";
 import { NameForm } from "./name_form.tsx";
-import { explained, isNew, standingOf, wayOf } from "./standing.ts";
+import { isNew, standingOf, wayOf } from "./standing.ts";
 
 const FEW = 3; // thoughts that are named on the card itself
 
@@ -83,7 +84,7 @@ export function OtherStanding({ device }: { device: DeviceDocument }) {
     <>
       <p class={isTrouble ? "device-behind" : ""}>{text}</p>
       {way && <p class="soft">{way}</p>}
-      {device.cause && <p class="soft">{explained([device.cause, device.fix], texts)}</p>}
+      {device.cause && <p class="soft">{sentencesOf(device, "cause", "fix")}</p>}
       {device.last_ack && <p class="faint">{texts.devices.confirmed(ago(device.last_ack))}</p>}
     </>
   );
@@ -150,8 +151,8 @@ async function tryNow({ id, name }: DeviceDocument): Promise<void> {
     tell(texts.devices.paused, { name: texts.devices.resume, run: resume });
     return;
   }
-  const plan = devices.find((each) => each.id === id)?.plan;
+  const plan = devices.find((each) => each.id === id);
   if (plan !== undefined) {
-    tell(texts.devices.tried(name, texts.said(plan)));
+    tell(texts.devices.tried(name, messageOf(plan, "plan")));
   }
 }

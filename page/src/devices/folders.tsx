@@ -4,9 +4,9 @@ import { ask } from "../api/client.ts";
 import type { FolderDocument } from "../api/schema.ts";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { AddField, Entry, Part } from "./parts.tsx";
-import { explained } from "./standing.ts";
 
 export function Folders({ folders, onChange }: { folders: readonly FolderDocument[]; onChange: () => void }) {
   const { folders: words } = texts.devices;
@@ -22,7 +22,7 @@ export function Folders({ folders, onChange }: { folders: readonly FolderDocumen
   return (
     <Part title={words.title} about={words.about}>
       <ul>
-        {folders.map(({ path, complete, devices, cause, fix, paused }) => (
+        {folders.map(({ path, complete, devices, paused, ...trouble }) => (
           <Entry
             key={path}
             name={path}
@@ -34,7 +34,7 @@ export function Folders({ folders, onChange }: { folders: readonly FolderDocumen
             }
           >
             <p class={complete ? "" : "device-behind"}>{complete ? words.complete : words.incomplete}</p>
-            {cause && <p class="soft">{explained([cause, fix], texts)}</p>}
+            {trouble.cause && <p class="soft">{sentencesOf(trouble, "cause", "fix")}</p>}
             {devices.length > 0 && <p class="faint">{words.usedBy(devices.join(", "))}</p>}
           </Entry>
         ))}

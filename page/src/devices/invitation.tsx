@@ -6,6 +6,7 @@ import { ask, isReachable } from "../api/client.ts";
 import type { Opened, PairingStanding } from "../api/schema.ts";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { JoinForm } from "./join_form.tsx";
 
@@ -46,7 +47,7 @@ export function Invitation({ joining, isAgain, onJoined }: InvitationProps) {
       <div class="device-words">
         <h2>{texts.devices.add.title}</h2>
         {isOver ? (
-          <p class="device-behind">{standing?.cause ? texts.said(standing.detail) : texts.devices.add.over}</p>
+          <p class="device-behind">{standing?.cause ? messageOf(standing, "detail") : texts.devices.add.over}</p>
         ) : (
           <p class="soft">{texts.devices.add.why}</p>
         )}
@@ -86,7 +87,7 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
         ) : (
           <p class="soft">{add.how(minutes)}</p>
         )}
-        {standing?.cause && <p class="device-behind">{texts.said(standing.detail)}</p>}
+        {standing?.cause && <p class="device-behind">{messageOf(standing, "detail")}</p>}
         {invitation.endpoint && (
           <p class="faint">
             {add.address} <span class="device-address">{invitation.endpoint}</span>

@@ -3,9 +3,7 @@ import { test } from "node:test";
 import type { DeviceDocument } from "../api/schema.ts";
 import { de } from "../texts/de.ts";
 import { en } from "../texts/en.ts";
-import { explained, newsOf, standingOf, wayOf } from "./standing.ts";
-
-await de.learn();
+import { newsOf, standingOf, wayOf } from "./standing.ts";
 
 function device(name: string, more: Partial<DeviceDocument> = {}): DeviceDocument {
   return {
@@ -77,11 +75,4 @@ test("the way to a device is told in plain words", () => {
   assert.equal(told({ link: "relay", role: "relay" }), null);
   assert.equal(told({ link: null, through: "relay.example:7375" }), "In step, through relay.example:7375");
   assert.equal(told({ link: null }), null);
-});
-
-test("phrases of the API become sentences", () => {
-  const phrases = ["paused there", "Bring both devices to the same version."];
-  assert.equal(explained(phrases, en), "Paused there. Bring both devices to the same version.");
-  assert.equal(explained(phrases, de), "Dort angehalten. Bring beide Geräte auf dieselbe Version.");
-  assert.equal(explained(["paused there", null], en), "Paused there.");
 });

@@ -2,7 +2,6 @@
 
 import type { DeviceDocument } from "../api/schema.ts";
 import type { Texts } from "../texts/en.ts";
-import { upper } from "../texts/words.ts";
 
 /** The news in large type, and what is to be added to it. */
 export interface News {
@@ -91,13 +90,4 @@ function isMoving({ online, fix }: DeviceDocument): boolean {
 /** Whether it only keeps sealed changes, and cannot read them. */
 export function isRelay({ role }: DeviceDocument): boolean {
   return role === "relay";
-}
-
-/** Returns a trouble and its remedy, phrases of the API, as sentences. */
-export function explained(phrases: readonly (string | null)[], { said }: Texts): string {
-  const sentences = phrases.filter((each) => each !== null).map((phrase) => {
-    const text = upper(said(phrase));
-    return /[.!?]$/.test(text) ? text : `${text}.`;
-  });
-  return sentences.join(" ");
 }

@@ -5,7 +5,7 @@
 import { Problem, ask } from "../api/client.ts";
 import type { NamedNode } from "../api/schema.ts";
 import { type Command, refusalIn, sendBatch, tagging } from "../lists/steps.ts";
-import { texts } from "../texts/texts.ts";
+import { loadMessages } from "../texts/messages.ts";
 import { namesIn } from "./property_values.ts";
 
 const REFUSED = 422;
@@ -16,7 +16,7 @@ export async function changeProperty(key: string, name: string, value: unknown):
   const label = name === "title" && value !== null && value !== "" ? { label: String(value) } : {};
   const links = await linkChanges(key, name, value);
   const answer = await sendBatch([{ op: "patch_node", key, metadata: { [name]: value }, ...label }, ...links]);
-  await texts.learn();
+  await loadMessages();
   const refusal = refusalIn(answer);
   if (refusal !== null) {
     throw new Problem(refusal.detail, REFUSED);

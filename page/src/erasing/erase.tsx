@@ -5,9 +5,12 @@ import { type Answer, ask } from "../api/client.ts";
 import { erases, useAnswer, useReading } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { loadMessages, messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { type Erasing, erasing } from "./erasing.ts";
 import { words } from "./texts.ts";
+
+await loadMessages(); // this dialog shows what the daemon says
 
 type Erased = Answer<"POST /v1/erasures">;
 
@@ -84,8 +87,8 @@ function Remains({ erased }: { erased: Erased }) {
       {remains.length > 0 && <p class="soft">{words.remains}</p>}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, also by keyboard */}
       <ul class="erasing-list" tabIndex={0}>
-        {remains.map(({ code, name, text }) => (
-          <li key={`${code} ${name}`}>{words.remnants[code]?.(name ?? "") ?? text}</li>
+        {remains.map((each) => (
+          <li key={`${each.code} ${each.name}`}>{messageOf(each, "text")}</li>
         ))}
       </ul>
       <div class="dialog-ways">

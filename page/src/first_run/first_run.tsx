@@ -4,12 +4,13 @@ import type { ComponentType } from "preact";
 import { useState } from "preact/hooks";
 import { Headline } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
+import { loadMessages, messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { WithBackup, WithDevice, WithWords } from "./known_person.tsx";
 import { NewPerson } from "./new_person.tsx";
 import { setup } from "./setup.ts";
 
-await texts.learn(); // this screen shows what the daemon says
+await loadMessages(); // this screen shows what the daemon says
 
 const WAYS: Record<keyof typeof texts.firstRun.ways, ComponentType<{ onBack: () => void }>> = {
   new: NewPerson,
@@ -44,7 +45,7 @@ export function FirstRun() {
           ))}
         </ul>
       ) : (
-        <p role="status">{setup.value && texts.said(setup.value.detail)}</p>
+        <p role="status">{setup.value && messageOf(setup.value, "detail")}</p>
       )}
     </main>
   );

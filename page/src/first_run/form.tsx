@@ -6,6 +6,7 @@ import { Problem } from "../api/client.ts";
 import type { NewcomerContent } from "../api/schema.ts";
 import { Field, Labelled, PRIVATE } from "../shell/field.tsx";
 import { Headline } from "../shell/pieces.tsx";
+import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { setup } from "./setup.ts";
 import { WORD_COUNT, wordsIn } from "./words.ts";
@@ -67,7 +68,7 @@ export function Way({ title, more, action, canBegin = true, onBegin, onBack, chi
           {texts.firstRun.back}
         </button>
         <span class="faint" role="status">
-          {isBusy && setup.value && texts.said(setup.value.detail)}
+          {isBusy && setup.value && messageOf(setup.value, "detail")}
         </span>
       </p>
     </form>

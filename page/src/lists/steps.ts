@@ -2,8 +2,8 @@
 
 import { Problem, ask } from "../api/client.ts";
 import { tellUndoable } from "../shell/undo.ts";
+import { loadMessages, problemText } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { wholeSentence } from "../texts/words.ts";
 
 /** A line of `POST /v1/batch`. */
 export type Command = { op: string } & Record<string, unknown>;
@@ -24,7 +24,7 @@ export async function sendBatch(commands: readonly Command[]): Promise<string> {
 /** Carries out commands, then says what was done, with a button that undoes exactly this. */
 export async function carryOut(commands: readonly Command[], done: string): Promise<void> {
   const answer = await sendBatch(commands);
-  await texts.learn();
+  await loadMessages();
   const refusal = refusalIn(answer);
   if (refusal !== null && refusal.applied === 0) {
     throw new Problem(refusal.detail, 409);
@@ -39,7 +39,7 @@ export function refusalIn(answer: string): { detail: string; applied: number } |
   if (done === undefined) {
     throw new Problem(texts.several.interrupted, 503);
   }
-  return failed === 0 ? null : { detail: wholeSentence(texts.said(lines[0].problem.detail)), applied };
+  return failed === 0 ? null : { detail: problemText(lines[0].problem), applied };
 }
 
 /** Returns a tag without its sign, as its key has it. */

@@ -6,6 +6,7 @@ import { useAnswer } from "../api/use_answer.ts";
 import { AddField, Entry, Part } from "../devices/parts.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { messageOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { download } from "./export.tsx";
 import { unquoted } from "./folders.tsx";
@@ -29,7 +30,7 @@ export function Backup() {
       {value?.folder && (
         <ul>
           <Entry name={value.folder} ways={<Button onClick={() => schedule(null)}>{words.backups.stop}</Button>}>
-            {value.cause ? <p class="device-behind">{words.backups.failed(value.cause)}</p> : <p>{words.backups.daily}</p>}
+            {value.cause ? <p class="device-behind">{words.backups.failed(messageOf(value, "cause"))}</p> : <p>{words.backups.daily}</p>}
           </Entry>
         </ul>
       )}

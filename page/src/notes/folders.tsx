@@ -5,9 +5,9 @@ import { Problem, type SourceChoice, ask } from "../api/client.ts";
 import type { NotesFolderDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { AddField, Entry, Part } from "../devices/parts.tsx";
-import { explained } from "../devices/standing.ts";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { entriesOf, sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { usePolling } from "./polling.ts";
 import { Reasons } from "./reasons.tsx";
@@ -58,7 +58,7 @@ export function unquoted(path: string): string {
 }
 
 function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: () => void }) {
-  const { path, source, notes, paused, gone, cause, fix } = folder;
+  const { path, source, notes, paused, gone, cause } = folder;
   const pause = () => ask("POST /v1/notes-folders/pause", { body: { path } }).then(onChange);
   const resume = (deleted: boolean | null) => ask("POST /v1/notes-folders/resume", { body: { path, deleted } }).then(onChange);
   const leave = async () => {
@@ -73,8 +73,8 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
       <Button onClick={leave}>{words.folders.leave}</Button>
     </>
   );
-  const lines = (reasons: Record<string, string>) => Object.entries(reasons).map(([name, why]) => `${name}: ${texts.said(why)}`);
-  const [leftOut, remarks] = [lines(folder.left_out), lines(folder.remarks)];
+  const lines = (field: "left_out" | "remarks") => entriesOf(folder, field).map(([name, why]) => `${name}: ${why}`);
+  const [leftOut, remarks] = [lines("left_out"), lines("remarks")];
   return (
     <Entry name={path} ways={ways}>
       {cause === null && <p>{folder.in_step ? words.folders.inStep(notes) : words.folders.busy}</p>}
@@ -84,7 +84,7 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
         </p>
       ))}
       {/* Here are buttons for what the fix says in commands. */}
-      {cause !== null && <p class="device-behind">{explained([cause, paused || gone > 0 ? null : fix], texts)}</p>}
+      {cause !== null && <p class="device-behind">{paused || gone > 0 ? sentencesOf(folder, "cause") : sentencesOf(folder, "cause", "fix")}</p>}
       {gone > 0 && (
         <div class="notes-ways">
           <Button kind="main" onClick={() => resume(false)}>

@@ -3,8 +3,7 @@
 import { signal } from "@preact/signals";
 import { Problem, type SourceChoice, addressOf, ask } from "../api/client.ts";
 import { session } from "../api/session.ts";
-import { texts } from "../texts/texts.ts";
-import { wholeSentence } from "../texts/words.ts";
+import { loadMessages, messageOf, problemText } from "../texts/messages.ts";
 import { type Parcel, folderParcel, parcelsOf } from "./parcels.ts";
 import { type Packed, tarOf } from "./tar.ts";
 import { words } from "./texts.ts";
@@ -72,7 +71,7 @@ export function begin(parcel: Parcel, deletes = false, source = ""): void {
   };
   last = last.then(async () => {
     try {
-      await texts.learn();
+      await loadMessages();
       change(await imported(parcel, deletes, source, change));
     } catch (error) {
       change({ failures: [(error instanceof Problem && error.message) || words.import.broken] });
@@ -136,7 +135,7 @@ function upload(address: string, body: Blob, onSent: (share: number) => void): P
     request.onerror = reject;
     request.onload = () => {
       const refusal = request.status === 200 ? null : JSON.parse(request.responseText);
-      return refusal === null ? resolve(request.responseText) : reject(new Problem(sentenceOf(refusal), request.status));
+      return refusal === null ? resolve(request.responseText) : reject(new Problem(problemText(refusal), request.status));
     };
     request.send(body);
   });
@@ -157,13 +156,9 @@ function reportOf(answer: string): Partial<Report> {
     applied,
     effects: { ...effects, unchanged },
     vanished,
-    remarks: lines.flatMap(({ remark }) => (remark ? texts.said(remark) : [])),
-    failures: lines.flatMap(({ item, problem }) => (problem ? `${item}: ${sentenceOf(problem)}` : [])),
+    remarks: lines.flatMap((line) => (line.remark ? messageOf(line, "remark") : [])),
+    failures: lines.flatMap(({ item, problem }) => (problem ? `${item}: ${problemText(problem)}` : [])),
   };
-}
-
-function sentenceOf({ detail, title }: { detail?: string; title: string }): string {
-  return wholeSentence(texts.said(detail ?? title));
 }
 
 function fileOf(entry: FileSystemEntry): Promise<File> {

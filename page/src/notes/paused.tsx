@@ -5,30 +5,9 @@ import type { PausedPart } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { restored } from "../first_run/setup.ts";
 import { Button } from "../shell/pieces.tsx";
-import { inLanguage } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-const words = inLanguage(
-  {
-    sync: "Sync with devices, relays and circles is paused.",
-    shared_folder: "Writing to this shared folder is paused:",
-    notes_folder: "This notes folder is paused:",
-    backup_schedule: "Daily backups to this folder are paused:",
-    resume: "Resume",
-    lacking: (count: number) =>
-      `Attachments that the backup lacked: ${count}. They come back from a notes folder or a device that has them.`,
-    close: "Close",
-  },
-  {
-    sync: "Der Abgleich mit Geräten, Relays und Kreisen ist angehalten.",
-    shared_folder: "Das Schreiben in diesen geteilten Ordner ist angehalten:",
-    notes_folder: "Dieser Notizordner ist angehalten:",
-    backup_schedule: "Die täglichen Sicherungen in diesen Ordner sind angehalten:",
-    resume: "Fortsetzen",
-    lacking: (count) =>
-      `Anhänge, die der Sicherung fehlten: ${count}. Sie kommen aus einem Notizordner oder von einem Gerät zurück, das sie hat.`,
-    close: "Schließen",
-  },
-);
+const words = texts.paused;
 
 const RESUME: Record<PausedPart["kind"], (path: string) => Promise<unknown>> = {
   sync: () => ask("POST /v1/sync", { body: { paused: false } }),

@@ -34,7 +34,7 @@ type NewEntry = Omit<Entry, "number" | "time">;
 export const waiting = signal(await store.getAll("outbox"));
 
 /** Why the daemon did not take the next entry, or an empty text. */
-export const refusal = signal("");
+export const refusal = signal<{ detail: string } | null>(null);
 
 /** Stores entries in place of a share, all or none; throws a `Problem`. Edits that were not sent yet become one. */
 export async function add(made: NewEntry[], share?: number): Promise<void> {
@@ -91,8 +91,8 @@ export function handIn(link: Link): Promise<void> {
   return inTurn(async (pairing) => {
     const bring = async (request: RequestInit): Promise<number> => {
       const response = await link.fetch(OUTBOX, request);
-      const { taken, detail = "" } = await response.json();
-      refusal.value = detail;
+      const { taken, ...problem } = await response.json();
+      refusal.value = problem.detail ? problem : null;
       await (response.ok ? removeTaken(taken) : Promise.reject(broken()));
       return taken;
     };

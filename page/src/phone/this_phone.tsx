@@ -6,14 +6,15 @@ import { Part } from "../devices/parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { Button, Headline, ThoughtLine } from "../shell/pieces.tsx";
 import { safety } from "../shell/top_bar.tsx";
-import { ago, texts } from "../texts/texts.ts";
+import { loadMessages, problemText } from "../texts/messages.ts";
+import { ago } from "../texts/texts.ts";
 import { keptCount, keptNotes, megabytes, refresh, setSize } from "./kept.ts";
 import { link, unpair, way } from "./linking.ts";
 import { refusal, waiting } from "./outbox.ts";
 import { useAge, waitingCount } from "./parts.tsx";
 import { words } from "./texts.ts";
 
-await texts.learn(); // this screen shows what the daemon says
+await loadMessages(); // this screen shows what the daemon says
 
 const SIZES = [1, 10, 50, 200];
 
@@ -33,7 +34,7 @@ export function ThisPhone() {
       <div class="devices-parts">
         {count > 0 && (
           <Part title={words.outbox} about={words.outboxAbout}>
-            {refusal.value && <p class="error-line">{texts.said(refusal.value)}</p>}
+            {refusal.value && <p class="error-line">{problemText(refusal.value)}</p>}
             <ul>
               {[...thoughts.values()].map(({ key, label, time, isLeft }) => (
                 <li key={key}>

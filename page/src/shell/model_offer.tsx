@@ -3,6 +3,7 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { useAnswer } from "../api/use_answer.ts";
+import { loadMessages, messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { tell } from "./notice.tsx";
 import { Button } from "./pieces.tsx";
@@ -30,6 +31,7 @@ export function ModelOffer({ name, isCard = false }: OfferProps) {
     const timer = model?.state === "downloading" ? setInterval(refresh, ASK_MS) : undefined;
     return () => clearInterval(timer);
   }, [model?.state]);
+  useEffect(() => void (model?.cause && loadMessages()), [model?.cause]);
   if (model === undefined || model.state === "installed" || isPutOff) {
     return null;
   }
@@ -54,7 +56,7 @@ export function ModelOffer({ name, isCard = false }: OfferProps) {
           <p>{name === undefined ? texts.model.forSearch(size) : texts.model.forCircle(size)}</p>
           {model.cause !== null && (
             <p class="error-line" role="alert">
-              {model.cause}
+              {messageOf(model, "cause")}
             </p>
           )}
           <Button onClick={download}>{texts.model.download}</Button>{" "}

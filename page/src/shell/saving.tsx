@@ -6,7 +6,7 @@ import { signal } from "@preact/signals";
 import { render } from "preact";
 import { Problem, ask, isReachable } from "../api/client.ts";
 import { newThought } from "../say/new_thought.ts";
-import { inLanguage, texts } from "../texts/texts.ts";
+import { laterTexts, texts } from "../texts/texts.ts";
 import { Button } from "./pieces.tsx";
 import { readable } from "./reading.ts";
 import { go } from "./route.ts";
@@ -17,32 +17,7 @@ const PATIENCE_MS = 1500;
 const RETRY_MS = 1000;
 const MOST_SHOWN = 20_000; // letters; the buttons take all
 
-const words = inLanguage(
-  {
-    waits: ["Not saved yet.", "Keep this tab open. If you close it, this is lost:"],
-    refused: ["Not saved.", "This is only in this tab:"],
-    count: (count: number) => (count === 1 ? "1 change" : `${count} changes`),
-    of: (title: string) => `Not saved in “${title}”`,
-    onlyDeleted: "You have only deleted. What you deleted would come back.",
-    copy: "Copy",
-    copied: "Copied",
-    download: "Save to the disk",
-    asNew: "Keep as a new thought",
-    discard: "Discard",
-  },
-  {
-    waits: ["Noch nicht gespeichert.", "Lass diesen Tab offen. Schließt du ihn, geht das verloren:"],
-    refused: ["Nicht gespeichert.", "Das gibt es nur in diesem Tab:"],
-    count: (count: number) => (count === 1 ? "1 Änderung" : `${count} Änderungen`),
-    of: (title: string) => `Nicht gespeichert in „${title}“`,
-    onlyDeleted: "Du hast nur gelöscht. Was du gelöscht hast, käme zurück.",
-    copy: "Kopieren",
-    copied: "Kopiert",
-    download: "Auf der Platte speichern",
-    asNew: "Als neuen Gedanken behalten",
-    discard: "Verwerfen",
-  },
-);
+const words = (await laterTexts()).saving;
 
 /** All that is not stored, also what is only on its way. */
 const kept = new Map<object, { describe: () => Unsaved; timer: ReturnType<typeof setTimeout> }>();

@@ -4,24 +4,13 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useId } from "preact/hooks";
 import { isReachable } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
-import { inLanguage, texts } from "../texts/texts.ts";
+import { laterTexts, texts } from "../texts/texts.ts";
 import { addressTo } from "./route.ts";
 import { Title } from "./title.tsx";
 import { hasUnsaved } from "./unsaved.ts";
 import { isWhole } from "./whole.ts";
 
-const words = inLanguage(
-  {
-    whole: "The whole window",
-    unsaved: "Something that you wrote is not saved.",
-    away: "What you write now is not saved until the daemon is back.",
-  },
-  {
-    whole: "Das ganze Fenster",
-    unsaved: "Etwas, das du geschrieben hast, ist nicht gespeichert.",
-    away: "Was du jetzt schreibst, wird erst gespeichert, wenn der Dienst zurück ist.",
-  },
-);
+const words = (await laterTexts()).sheet;
 
 interface SheetProps {
   /** Small words over the title: what kind of thing this is. */

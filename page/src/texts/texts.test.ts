@@ -20,7 +20,7 @@ test("relations are said as people say them", () => {
 });
 
 test("what is wrong with a field is a whole sentence", () => {
-  assert.equal(wholeSentence("must not be empty"), "It must not be empty.");
+  assert.equal(wholeSentence("must not be empty"), "Must not be empty.");
   assert.equal(wholeSentence("word 3 is not in the word list"), "Word 3 is not in the word list.");
   assert.equal(wholeSentence("There is no such device."), "There is no such device.");
 });

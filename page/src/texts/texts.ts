@@ -1,14 +1,15 @@
 // The texts in the language of the browser, and how times and figures are said in it.
 
-import type { Texts } from "./en.ts";
+import LANGUAGES, { type Language } from "languages:";
+import { figuresIn, whenNeeded } from "./words.ts";
 
-const isGerman = globalThis.navigator?.language.startsWith("de") ?? false;
+export const language: Language = LANGUAGES[globalThis.navigator?.language.split("-")[0] ?? ""] ?? LANGUAGES.en;
 
-export const texts: Texts = isGerman ? (await import("./de.ts")).de : (await import("./en.ts")).en;
+export const texts = (await language.texts()).default;
 
-/** Chooses among texts that are loaded with a part of the page, and not at its start. */
-export function inLanguage<T>(english: T, german: NoInfer<T>): T {
-  return isGerman ? german : english;
+/** Returns the texts that are loaded with a part of the page, and not at its start. */
+export async function laterTexts() {
+  return (await language.later()).default;
 }
 
 const UNITS = [
@@ -21,15 +22,8 @@ const UNITS = [
   ["second", 1],
 ] as const;
 
-/** To make a formatter takes a slow phone some hundredths of a second. */
-function whenNeeded<T>(make: () => T): () => T {
-  let made: T | undefined;
-  return () => (made ??= make());
-}
-
 const dates = (options: Intl.DateTimeFormatOptions) => whenNeeded(() => new Intl.DateTimeFormat(texts.language, options));
 const relative = whenNeeded(() => new Intl.RelativeTimeFormat(texts.language, { numeric: "auto" }));
-const figures = whenNeeded(() => new Intl.NumberFormat(texts.language, { maximumFractionDigits: 1 }));
 
 /** Returns how long ago a time of the API was: "yesterday", "8 months ago". */
 export function ago(time: string, now = Date.now()): string {
@@ -46,9 +40,7 @@ export function day(time: string): string {
 }
 
 /** Returns a number with at most one decimal place. */
-export function figure(value: number): string {
-  return figures().format(value);
-}
+export const figure = figuresIn(texts.language);
 
 const fullDay = dates({ weekday: "long", day: "numeric", month: "long" });
 const oldDay = dates({ dateStyle: "long" });

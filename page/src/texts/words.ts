@@ -11,8 +11,19 @@ export function upper(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
-/** Returns what the daemon says of a field, such as `must be short`, as a whole sentence. */
+/** Returns a phrase, such as `must be short`, as a whole sentence. */
 export function wholeSentence(text: string): string {
-  const whole = /^(?:must|is|has|needs|begins)\b/.test(text) ? `It ${text}` : upper(text);
-  return text === "" || /[.!?]$/.test(text) ? whole : `${whole}.`;
+  return text === "" || /[.!?]$/.test(text) ? upper(text) : `${upper(text)}.`;
+}
+
+/** To make a formatter takes a slow phone some hundredths of a second. */
+export function whenNeeded<T>(make: () => T): () => T {
+  let made: T | undefined;
+  return () => (made ??= make());
+}
+
+/** Returns a function that writes a number with at most one decimal place. */
+export function figuresIn(language: string): (value: number) => string {
+  const figures = whenNeeded(() => new Intl.NumberFormat(language, { maximumFractionDigits: 1 }));
+  return (value) => figures().format(value);
 }

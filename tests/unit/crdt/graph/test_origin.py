@@ -53,6 +53,6 @@ def test_no_node_became_itself() -> None:
 
 def test_nobody_else_sets_what_belongs_to_the_program() -> None:
     """Metadata from outside have no name of the program."""
-    with pytest.raises(InvalidError, match="belong to the program"):
+    with pytest.raises(InvalidError, match="are reserved"):
         check_metadata({".fractality/origin": None})
     assert not is_metadata_name(".fractality/origin")

@@ -104,8 +104,8 @@ def test_case_and_white_space_of_a_phrase_do_not_matter() -> None:
     [
         (PHRASE.split()[:-1], "has 23 words"),
         ([*PHRASE.split()[:6], "kage", *PHRASE.split()[7:]], "word 7 "),
-        ([*PHRASE.split()[:-1], "abandon"], "do not belong together"),
-        (PHRASE.split()[::-1], "do not belong together"),
+        ([*PHRASE.split()[:-1], "abandon"], "phrase is not valid"),
+        (PHRASE.split()[::-1], "phrase is not valid"),
     ],
 )
 def test_a_wrong_phrase_says_what_is_wrong(words: list[str], complaint: str) -> None:

@@ -93,7 +93,7 @@ def test_few_are_kept_and_those_in_use_longest(device: Device) -> None:
             spooled(device, spool)
 
         assert spool.part(given.id, 0).part
-        with pytest.raises(StoreError, match="begins anew"):
+        with pytest.raises(StoreError, match="starts again"):
             spool.part(dropped.id, 0)
 
 

@@ -142,7 +142,7 @@ async def test_changes_that_the_relay_withholds_are_missed(scene):
     await scene.show(KeepsConfirmations(), sealed(old), sealed(new), sealed(old))
 
     assert (scene.phone.pending_in, scene.phone.through) == (2, None)
-    assert "has not brought yet" in scene.phone.cause
+    assert "has not delivered yet" in scene.phone.cause
 
 
 async def test_another_graph_is_an_alarm(scene):

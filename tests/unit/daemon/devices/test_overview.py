@@ -70,7 +70,9 @@ async def test_a_pause_is_told_and_remembered(here: Watched) -> None:
 
     assert here.overview.is_paused
     causes = {(each.cause, each.fix) for each in here.overview.others()}
-    assert causes == {("paused on this device", "'fractality sync --resume' goes on.")}
+    assert causes == {
+        ("paused on this device", "To resume: 'fractality sync --resume'.")
+    }
     here.overview.pause(is_paused=False)
     assert not here.overview.is_paused
 

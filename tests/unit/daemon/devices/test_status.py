@@ -127,7 +127,7 @@ def test_words_of_the_contract() -> None:
         "no route: 3 addresses tried"
     )
     assert explain(Removed(is_here=False))[0] == "revoked"
-    assert explain(KeyMissing(is_here=True))[0] == "key of epoch missing on this device"
+    assert explain(KeyMissing(is_here=True))[0].code == "sync.key_missing_here"
     assert explain(DiskFull(is_here=False))[0] == "disk full there"
 
 

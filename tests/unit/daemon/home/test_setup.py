@@ -221,7 +221,7 @@ def test_another_persons_words_leave_nothing_behind(
     home: Path, former: InitResult
 ) -> None:
     """One sentence, and no home."""
-    with pytest.raises(WrongKeyError, match="24 words"):
+    with pytest.raises(WrongKeyError, match="recovery phrase"):
         restored(home, new_phrase(bytes(32)))
     with pytest.raises(InvalidError, match="phrase"):
         restored(home, former.words + " abandon")

@@ -161,7 +161,7 @@ def test_a_line_that_cannot_be_read_costs_no_other(line: bytes, detail: str) -> 
     ("line", "detail"),
     [
         (b'{"fractality": "export", "version": 2}', "Update Fractality"),
-        (b'{"fractality": "backup", "version": 1}', "no exported graph"),
+        (b'{"fractality": "backup", "version": 1}', "not an exported graph"),
         (b'{"fractality": "export"}', "missing required field"),
     ],
 )

@@ -175,7 +175,7 @@ async def test_a_way_that_breaks_leaves_nothing(
     opened = await inviter.pairing.open()
     inviter.lose = lambda asked: asked >= number
 
-    with pytest.raises(PairingLostError, match="fell silent"):
+    with pytest.raises(PairingLostError, match="stopped answering"):
         await inviter.join(home, opened.code)
 
     assert is_absent(home)
@@ -347,7 +347,7 @@ async def test_a_served_device_takes_nothing_in_once_it_has_joined(
         joined = await joiner.join(parse_link(code), PLACE, "tablet")
 
         assert joiner.has_joined.is_set()
-        with pytest.raises(StoreError, match="just becoming"):
+        with pytest.raises(StoreError, match="is joining another"):
             await served.owner.write(PutNode("late", "Too late"))
         with pytest.raises(ConflictError, match="already joining"):
             await joiner.join(parse_link(code), PLACE, "tablet")

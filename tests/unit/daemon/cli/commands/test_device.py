@@ -101,7 +101,7 @@ def test_a_refusal_is_one_sentence(command_line: CommandLine, tmp_path: Path) ->
     assert (again.exit_code, again.stdout) == (4, "")
     assert again.stderr == f"{occupied} changed.\n"
     assert (strangers.exit_code, strangers.stdout) == (4, "")
-    assert strangers.stderr.startswith("Error: These are not the 24 words of")
+    assert strangers.stderr.startswith("Error: This is not the recovery phrase of")
 
 
 def test_a_home_gets_a_passphrase_later(command_line: CommandLine) -> None:
@@ -129,7 +129,7 @@ def test_no_words_are_asked_for_in_vain(
         command_line.run("restore", str(tmp_path / "backup"), input=""),
     ]
 
-    assert "must be a folder that is there" in missing.stderr
+    assert "must be an existing folder" in missing.stderr
     assert all("There is a device" in result.stderr for result in taken)
 
 

@@ -230,10 +230,10 @@ def test_peers_takes_an_address(others: FakeDaemon, command_line: CommandLine) -
 
 def test_sync_says_what_is_done(others: FakeDaemon, command_line: CommandLine) -> None:
     """Each device with what is done about it now."""
-    plan = {"id": PHONE["id"], "name": "phone", "plan": "in step already"}
+    plan = {"id": PHONE["id"], "name": "phone", "plan": "already in sync"}
     others.answers["POST", "/v1/sync"] = ok({"paused": False, "devices": [plan]})
 
-    assert command_line.run("sync").stdout == "phone: in step already\n"
+    assert command_line.run("sync").stdout == "phone: already in sync\n"
     assert others.requests[-1].document == {"wait": True}
 
 

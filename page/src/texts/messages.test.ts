@@ -1,0 +1,50 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { messages } from "./de.ts";
+import { entriesOf, messageOf, problemText, sentencesOf } from "./messages.ts";
+import { translate } from "./translate.ts";
+
+type Values = Parameters<typeof translate>[0]["values"];
+
+const message = (code: string, values: Values = {}) => ({ code, values, text: "English" });
+const german = (code: string, values?: Values) => translate(message(code, values), messages, "de");
+
+test("a message is translated by its code, and so are the messages in it", () => {
+  assert.equal(german("sync.paused_there"), "dort angehalten");
+  const reason = message("connection.no_route", {
+    addresses: message("connection.addresses", { count: 2 }),
+  });
+  assert.equal(
+    german("connection.retry_later", {
+      reason,
+      duration: message("duration.minutes", { count: 5 }),
+    }),
+    "kein Weg dorthin: 2 Adressen versucht, nächster Versuch in 5 min",
+  );
+});
+
+test("counts are grouped as the language does it, and ports are not", () => {
+  assert.match(german("sync.mass_deletion", { count: 5000, total: 6100 }), /5\.000 von 6\.100/);
+  assert.match(german("address.invalid_port", { limit: 65535 }), /65535/);
+});
+
+test("a name stays as it is, whatever it looks like", () => {
+  for (const key of ["revoked", "sync.paused_there", "{key} $&"]) {
+    assert.equal(german("node.not_found", { key }), `Es gibt keinen Gedanken „${key}“.`);
+  }
+});
+
+test("what another version of the daemon says stays English", () => {
+  assert.equal(german("moon.full"), "English");
+  assert.equal(german("constructor"), "English");
+  assert.equal(german("node.not_found", { id: "mill" }), "English");
+  assert.equal(german("sync.stalled", { reason: message("moon.full") }), "es stockt: English");
+});
+
+test("an answer without codes shows its English", () => {
+  const answer = { cause: "paused there", fix: null, left_out: { "a.md": "it is too large" } };
+  assert.equal(messageOf(answer, "cause"), "paused there");
+  assert.equal(sentencesOf(answer, "cause", "fix"), "Paused there.");
+  assert.deepEqual(entriesOf(answer, "left_out"), [["a.md", "it is too large"]]);
+  assert.equal(problemText({ detail: "must not be empty" }), "Must not be empty.");
+});

@@ -1,0 +1,67 @@
+// Shows the daemon's messages in the language of the page, once `loadMessages` has finished.
+
+import { signal } from "@preact/signals";
+import type { CodedMessage } from "../api/schema.ts";
+import { language, texts } from "./texts.ts";
+import { type MessageTable, translate } from "./translate.ts";
+import { wholeSentence } from "./words.ts";
+
+/** An answer whose texts have codes. An older daemon sends none. */
+interface WithMessages {
+  messages?: Record<string, CodedMessage>;
+}
+
+/** The fields of a problem document that say what happened. */
+interface ProblemText {
+  detail?: string;
+  code?: string;
+  values?: CodedMessage["values"];
+}
+
+const table = signal<MessageTable>({});
+
+/** Loads the table, which is large. If it is gone after a new build, messages stay English. */
+export async function loadMessages(): Promise<void> {
+  const loaded = await language.messages?.().catch(() => null);
+  if (loaded) {
+    table.value = loaded.default;
+  }
+}
+
+/** Returns a text field of an answer, translated; an empty text if the field is null. */
+export function messageOf<Field extends string>(
+  answer: WithMessages & Record<NoInfer<Field>, string | null>,
+  field: Field,
+): string {
+  return translated(answer.messages?.[field], answer[field] ?? "");
+}
+
+/** Returns the entries of a field that maps names to texts, with the texts translated. */
+export function entriesOf<Field extends string>(
+  answer: WithMessages & Record<NoInfer<Field>, Record<string, string>>,
+  field: Field,
+): [name: string, text: string][] {
+  const entries: Record<string, string> = answer[field];
+  return Object.entries(entries).map(([name, text]) => [
+    name,
+    translated(answer.messages?.[`${field}/${name}`], text),
+  ]);
+}
+
+/** Returns some text fields of an answer, such as a cause and its fix, as sentences. */
+export function sentencesOf<Field extends string>(
+  answer: WithMessages & Record<NoInfer<Field>, string | null>,
+  ...fields: Field[]
+): string {
+  const sentences = fields.map((field) => wholeSentence(messageOf(answer, field)));
+  return sentences.filter((each) => each !== "").join(" ");
+}
+
+/** Returns what a problem document says, as a sentence. */
+export function problemText({ detail = "", code = "", values = {} }: ProblemText): string {
+  return wholeSentence(translated({ code, values, text: detail }, detail));
+}
+
+function translated(message: CodedMessage | undefined, english: string): string {
+  return message === undefined ? english : translate(message, table.value, texts.language);
+}
