@@ -82,19 +82,31 @@ def absent_node(
 
 def absence_of(key: str, field: str, *, is_in_trash: bool) -> NotFoundError:
     """Return the error for a node that is not there, or that somebody deleted."""
-    name = f"'{key}'{field and f' ({field})'}"
-    if not is_in_trash:
-        return NotFoundError(
-            Message("node.end_not_found", "There is no node {name}.", name=name)
+    if is_in_trash and field:
+        message = Message(
+            "node.end_in_trash",
+            "The node '{key}' ({field}) is in the trash. 'fractality restore-node'"
+            " brings it back.",
+            key=key,
+            field=field,
         )
-    return NotFoundError(
-        Message(
+    elif is_in_trash:
+        message = Message(
             "node.in_trash",
-            "The node {name} is in the trash. 'fractality restore-node' brings it"
+            "The node '{key}' is in the trash. 'fractality restore-node' brings it"
             " back.",
-            name=name,
+            key=key,
         )
-    )
+    elif field:
+        message = Message(
+            "node.end_not_found",
+            "There is no node '{key}' ({field}).",
+            key=key,
+            field=field,
+        )
+    else:
+        message = Message("node.not_found", "There is no node '{key}'.", key=key)
+    return NotFoundError(message)
 
 
 def to_node(row: Sequence[Any]) -> Node:

@@ -124,17 +124,14 @@ class SourceLinks:
         target = keys.of_other(link.target) if known is None else known[1]
         if target is None or not scope.key:
             what = f"edge from '{link.source}' to '{link.target}'"
-            end = f"'{link.target}' (to)" if scope.key else f"'{link.source}' (from)"
-            return [
-                ItemRefusal(
-                    what,
-                    PassedOverError(
-                        Message(
-                            "node.end_not_found", "There is no node {name}.", name=end
-                        )
-                    ),
-                )
-            ]
+            key, field = (link.target, "to") if scope.key else (link.source, "from")
+            message = Message(
+                "node.end_not_found",
+                "There is no node '{key}' ({field}).",
+                key=key,
+                field=field,
+            )
+            return [ItemRefusal(what, PassedOverError(message))]
         if (link.source, link.target) == (scope.key, target):
             found.links.append(link)
         elif target != scope.key or link.target == link.source:

@@ -151,8 +151,8 @@ async def get_missing(call: Call) -> web.Response:
     view, device = call.service.mesh.view, device_of(call)
     if view.member(device) is None:
         message = Message(
-            "device.unknown",
-            "There is no such device; 'fractality devices' shows them.",
+            "device.not_found",
+            "There is no such device; 'fractality devices' lists them.",
         )
         raise NotFoundError(message)
     held, floor = view.record(device).vector, view.holding.floor

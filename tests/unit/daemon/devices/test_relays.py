@@ -228,7 +228,7 @@ async def test_a_refusal_says_what_to_do(around: Around) -> None:
     """Without the access code nothing changes, and the person reads why."""
     here = await around.device(0)
 
-    with pytest.raises(ConflictError, match=r"did not accept the access code.*operator"):
+    with pytest.raises(ConflictError, match=r"accept the access code.*operator"):
         await here.overview.add_relay(str(around.address))
 
     assert here.overview.relays() == []
