@@ -197,7 +197,7 @@ class _Attempt(msgspec.Struct, frozen=True):
     ) -> CheckProvisioning:
         """Return the answer to the introduction.
 
-        The release 52c76a9 names no version, and drops an introduction of today. It
+        Release 0.1.0a names no version, and drops an introduction of today. It
         still answers a refusal, which a device that is gone does not.
         """
         try:

@@ -172,7 +172,7 @@ class Newcomer(msgspec.Struct, frozen=True, array_like=True):
 
 
 class LegacyNewcomer(msgspec.Struct, frozen=True, array_like=True):
-    """What the release 52c76a9 sends in its place. No roster of today can add it."""
+    """What release 0.1.0a sends in its place. No roster of today can add it."""
 
     public_key: Bytes32
     hpke_key: Bytes32

@@ -1,4 +1,4 @@
-"""Reads a note that the release 52c76a9 exported.
+"""Reads a note that release 0.1.0a exported.
 
 Such a note describes its node in the field `fractality` of its front matter. All other
 fields are metadata. If the text was edited since, its links and tags count, too.
