@@ -47,13 +47,12 @@ from daemon.services.notify import is_service
 from daemon.terminal import lines_heard
 from fractality_client import platform
 
-_INVITATION: Final = """\
-There is no device in {home} yet.
-Choose in your browser how it gets one: {address}
-
-Without a browser, press Enter: then this is the first device of a new person. If you
-have another device or a backup, press Ctrl-C and run 'fractality join', 'fractality
-restore' or 'fractality recover'."""
+_INVITATION: Final = (
+    "There is no device in {home} yet.\nSet one up in your browser:"
+    " {address}\n\nWithout a browser, press Enter to create a new identity with this"
+    " as its first device.\nIf you have another device or a backup, press Ctrl-C and"
+    " run 'fractality join',\n'fractality restore' or 'fractality recover'."
+)
 
 
 class FirstRunEnd(Enum):
@@ -84,8 +83,8 @@ def make_device(
     """Give an empty home its device; None if nobody was asked in a browser."""
     if is_service(os.environ, sys.stdout.fileno()):
         message = (
-            f"There is no device in {home} yet. Make one with 'fractality init':"
-            " its 24 words are for your eyes, not for the system's log."
+            f"There is no device in {home} yet. Create one with 'fractality init': its"
+            " recovery phrase must not end up in the system log."
         )
         raise ConflictError(message)
     first = None
@@ -95,9 +94,9 @@ def make_device(
             return first
     made = initialise(home, None, None, ask_passphrase)
     sys.stdout.write(
-        f"A new person and device were made. {words_shown(made.words)}\n"
-        "To check what you wrote down: fractality words --check\n"
-        "Then make a backup: fractality backup FILE\n\n"
+        f"Created a new identity and device.\n\n{words_shown(made.words)}\nTo check"
+        " what you wrote down: fractality words --check\nThen make a backup:"
+        " fractality backup FILE\n\n"
     )
     sys.stdout.flush()
     return first

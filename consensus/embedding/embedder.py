@@ -237,7 +237,9 @@ class Embedder:
         process = self._process
         await self._kill()
         if unusable is None and process is not None:
-            logger.warning("the embedding process ended: %s", process.returncode)
+            logger.warning(
+                "the embedding process exited with status %s", process.returncode
+            )
         self.life.ended(self._monotonic_ms(), unusable)
 
     async def _kill(self) -> None:

@@ -1,4 +1,4 @@
-"""Reads a legacy store: the store or a backup of the release 52c76a9.
+"""Reads a legacy store: the store or a backup of release 0.1.0a.
 
 Its shards and bodies still mean the same, but its signed formats do not: identity,
 roster, envelopes and circles. So no migration can upgrade it; `crdt.replica.upgrading`
@@ -44,8 +44,8 @@ class LegacyStore:
         """Raise `OlderStoreError` if it is even older than the release."""
         if connection.pragma("user_version") < VERSION:
             message = (
-                "This store is older than the first release. Nothing was changed. Open"
-                " it once with the program of commit 52c76a9, and then with this one."
+                "This store is older than the first release. Nothing was changed."
+                " Open it once with Fractality 0.1.0a, and then with this version."
             )
             raise OlderStoreError(message)
         self.connection: Final = connection

@@ -189,7 +189,7 @@ class Access(msgspec.Struct):
         try:
             await self.store()
         except StoreError:
-            logger.warning("it could not be stored what programs did last")
+            logger.warning("could not save the request log of programs")
 
 
 def access_without_store(randomness: Callable[[int], bytes]) -> Access:

@@ -55,7 +55,7 @@ async def trash_notice(service: Service) -> list[str]:
         return []
     notice = (
         "The trash now empties itself after 30 days. What was in it already is erased"
-        f" for good from {format_time(start_ms + TRASH_MS)[:10]} on. To keep it, set"
+        f" permanently on {format_time(start_ms + TRASH_MS)[:10]}. To keep it, set"
         " empty_trash = false in config.toml on each device."
     )
     return [notice]

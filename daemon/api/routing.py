@@ -218,7 +218,7 @@ async def _answered(request: web.Request, handler: _Handle) -> web.StreamRespons
             error = _unreadable()
         if not isinstance(error, FractalityError):
             fault = places(error)
-            logger.error("a request failed by %s", fault)  # noqa: TRY400  # see there
+            logger.error("request failed: %s", fault)  # noqa: TRY400  # see there
         if request.writer.output_size:
             # The answer has begun, so only a closed connection can show the error.
             message = "an answer was interrupted"

@@ -116,7 +116,7 @@ async def _send(
 
 def _disconnect(request: web.Request) -> NoReturn:
     logger.warning(
-        "%s ended: its client read nothing for %d seconds; it can ask again",
+        "%s closed: its client read nothing for %d seconds; it can retry",
         request.path,
         _STALL_SECONDS,
     )

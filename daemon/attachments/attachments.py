@@ -356,7 +356,7 @@ class Attachments(RunningPart):
             await self._begin()
         except StoreError as error:
             if self._fault is None:
-                logger.warning("attachments cannot be used now: %s", error)
+                logger.warning("attachments are unavailable: %s", error)
             self._fault = error
         else:
             self._fault = None
@@ -390,7 +390,7 @@ class Attachments(RunningPart):
                 found, is_all = await self._read_changed(changed)
             except Exception as error:  # noqa: BLE001  # they are read later
                 what = logged(error)
-                logger.warning("attachments do not follow the graph: %s", what)
+                logger.warning("could not update attachments from the graph: %s", what)
                 await self._wait_after_fault(changed)
                 continue
             if is_all:
@@ -437,7 +437,7 @@ class Attachments(RunningPart):
             try:
                 await work()
             except Exception as error:  # noqa: BLE001  # it is tried again
-                logger.warning("a task about attachments failed: %s", logged(error))
+                logger.warning("attachment task failed: %s", logged(error))
 
     async def _save_news(self) -> None:
         """Wait until another device says something, and store it."""

@@ -115,7 +115,7 @@ class FilesByFolder:
                 records = await self._folder.open(name, FileKind.WISHES)
                 self._lists[name] = read_wishes(records)
             except PeerError:
-                logger.debug("a list of files is not whole yet")
+                logger.debug("an attachment request list is still incomplete")
 
     async def _take(self, files: Collection[WantedFile]) -> None:
         now_ms, names = self._wall_ms(), by_nonce(self._folder.names)
@@ -129,10 +129,12 @@ class FilesByFolder:
             try:
                 if not await self._files.take(file, self._content(file.hash, whole)):
                     logger.warning(
-                        "a file in a folder is another one than its name says"
+                        "an attachment in a shared folder does not match its hash"
                     )
             except (PeerError, StoreError) as error:
-                logger.warning("a file was not used: %s", type(error).__name__)
+                logger.warning(
+                    "skipped an attachment in a shared folder: %s", type(error).__name__
+                )
 
     async def _content(
         self, file: FileHash, names: Collection[bytes]

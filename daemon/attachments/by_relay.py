@@ -45,7 +45,9 @@ class FilesByRelays(MeshListener):
                 for gone in self._visitors.keys() - relays:
                     self._visitors.pop(gone)[1].cancel()
                 for new in relays - self._visitors.keys():
-                    visits = Visits("a visit for files", gather_seconds=GATHER_SECONDS)
+                    visits = Visits(
+                        "attachment sync through a relay", gather_seconds=GATHER_SECONDS
+                    )
                     visitor = _Visitor(new, RelayKnowledge(self._files, self._deps))
                     task = tasks.create_task(visits.keep(visitor.visit_if_due))
                     self._visitors[new] = visits, task

@@ -377,7 +377,7 @@ class FileExchange(RunningPart, MeshListener):
         try:
             kept = await self._local_files.run(lambda store: store.resume(file))
         except StoreError as error:
-            logger.warning("a file cannot be fetched now: %s", type(error).__name__)
+            logger.warning("could not download an attachment: %s", type(error).__name__)
             self._fetching.forget(file.hash)
             self._fetching.prepared(file.hash, (), self._now())
             self._postpone(file)
@@ -411,7 +411,9 @@ class FileExchange(RunningPart, MeshListener):
                 lambda store: store.finish(file.hash)
             )
         except StoreError as error:
-            logger.warning("a file could not be finished: %s", type(error).__name__)
+            logger.warning(
+                "could not finish an attachment download: %s", type(error).__name__
+            )
             self._postpone(file)
             return
         finally:
@@ -420,7 +422,9 @@ class FileExchange(RunningPart, MeshListener):
             self._local_files.note_whole(file.hash, file.size)
             self.added(file.hash)
         else:
-            logger.warning("a file is not what a node says about it; it was deleted")
+            logger.warning(
+                "deleted an attachment that does not match its node's metadata"
+            )
         self._move()
 
     async def read_piece(self, file: FileHash, index: int) -> tuple[bytes, bytes]:

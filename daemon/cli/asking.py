@@ -46,14 +46,16 @@ def with_source(
         if not (sources and may_ask and sys.stdin.isatty()):
             raise
         names = [*sources, error.document["new_source"]]
-    lines = [f"It belongs to '{each}': bring the two together" for each in sources]
-    lines.append(f"It is something else: keep it apart, as '{names[-1]}'")
-    click.echo("It is not clear where this belongs. Nothing was changed yet.", err=True)
+    lines = [f"Merge it into the existing source '{each}'" for each in sources]
+    lines.append(f"Keep it separate, as the new source '{names[-1]}'")
+    click.echo(
+        "It is unclear which source this belongs to. Nothing was changed yet.", err=True
+    )
     for number, line in enumerate(lines, start=1):
         click.echo(f"  {number}  {safe_line(line)}", err=True)
     _drop_typed()
     chosen = click.prompt(
-        "Which is right", type=click.IntRange(1, len(names)), err=True
+        "Enter a number", type=click.IntRange(1, len(names)), err=True
     )
     return send(names[chosen - 1])
 
@@ -61,7 +63,7 @@ def with_source(
 def ask_present_passphrase() -> str:
     """Ask for the passphrase that a home has."""
     _drop_typed()
-    answer: str = click.prompt("Present passphrase", hide_input=True, err=True)
+    answer: str = click.prompt("Current passphrase", hide_input=True, err=True)
     return answer
 
 
@@ -79,7 +81,7 @@ def read_words() -> str:
     from crdt.keys.phrase import WORD_COUNT, is_all_typed, words_in
 
     if sys.stdin.isatty():
-        hint("Type or paste your 24 words, on one line or on several:")
+        hint("Type or paste your recovery phrase (24 words), on one or more lines:")
     text = ""
     while not is_all_typed(text) and (line := sys.stdin.readline()):
         text += line

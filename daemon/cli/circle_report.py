@@ -13,8 +13,10 @@ from daemon.client import Document
 _MARKUP: Final = re.compile(r"[\\`*_\[\]<>&|~#$@!=%^{}]|:(?=//)|(?<=www)\.")
 _TALLY: Final = "This is the plain tally."
 _BASES: Final = {
-    "too_few": "Too few have voted to tell sides apart: that takes 20 people with 7"
-    f" votes each. {_TALLY}",
+    "too_few": (
+        "Too few votes to identify sides: that needs 20 people with 7 votes"
+        f" each. {_TALLY}"
+    ),
     "no_sides": f"The votes show no two sides beyond what chance would give. {_TALLY}",
 }
 _LISTS_OF_SIDES: Final = (
@@ -45,8 +47,9 @@ def _lines(name: str, report: Document) -> Iterator[str]:
     turnout = report["turnout"]
     yield f"# What {_text(name)} thinks\n"
     yield (
-        f"{_people(turnout['authors'])} told {many(turnout['texts'], 'thought')}."
-        f" {_people(turnout['voters'])} gave {many(turnout['votes'], 'vote')}.\n"
+        f"{_people(turnout['authors'])} published"
+        f" {many(turnout['texts'], 'contribution')}."
+        f" {_people(turnout['voters'])} cast {many(turnout['votes'], 'vote')}.\n"
     )
     yield _basis(report)
     titles = _LISTS_OF_SIDES if turnout["sides"] else _LISTS_OF_TALLY
@@ -54,11 +57,13 @@ def _lines(name: str, report: Document) -> Iterator[str]:
         yield f"\n## {title}\n\n{meaning}\n"
         yield from _listed(report[part])
     yield "\n## Topics\n"
-    yield "People talk about these. Only the votes say what they think of a text.\n"
+    yield (
+        "Topics group similar contributions. Only the votes show what people think.\n"
+    )
     for topic in report["topics"]:
         yield from _topic(topic)
     if not turnout["topics"]:
-        yield "None yet: a topic takes thoughts of three people."
+        yield "None yet: a topic needs contributions from three people."
     elif more := turnout["topics"] - len(report["topics"]):
         yield f"\nNot listed: {many(more, 'smaller topic')}."
     yield f"\nHash of this report: `{safe_line(report['hash'])}`"
@@ -71,7 +76,7 @@ def _basis(report: Document) -> str:
     return (
         f"The votes show two sides: A with {larger} people, and B with {smaller}."
         " Nobody's side is named. People with fewer than 7 votes are on no side, and"
-        " only two count of each branch of invitations."
+        " at most two per invitation branch count."
     )
 
 

@@ -37,8 +37,8 @@ def chosen_circle(client: Client, text: str | None) -> Document:
     active = [each for each in listed if each["state"] == "active"]
     if not active:
         message = (
-            "You are not in a circle. Found one with 'fractality circle found NAME', or"
-            " join one with 'fractality circle join TICKET'."
+            "You are not in a circle. Create one with 'fractality circle found NAME',"
+            " or join one with 'fractality circle join TICKET'."
         )
         if listed:
             message = (
@@ -68,7 +68,7 @@ def _only(found: list[Any], text: str) -> Document:
         raise NotFoundError(message)
     if len(active) > 1:
         message = (
-            f"{text!r} fits {many(len(active), 'circle')}. Use the id instead:"
+            f"{text!r} matches {many(len(active), 'circle')}. Use the id instead:"
             " 'fractality circle list' shows it."
         )
         raise ConflictError(message)
@@ -95,7 +95,7 @@ def chosen_member(circle: Document, text: str) -> Document:
         raise NotFoundError(message)
     if len(found) > 1:
         message = (
-            f"{text!r} fits {many(len(found), 'member')}. Use the id instead:"
+            f"{text!r} matches {many(len(found), 'member')}. Use the id instead:"
             " 'fractality circle show' shows it."
         )
         raise ConflictError(message)
@@ -116,7 +116,7 @@ class Duration(click.ParamType[int]):
             return value
         parsed = _DURATION.fullmatch(value)
         if parsed is None:
-            self.fail(f"{value!r} is not a duration. Write it like 30m, 12h or 7d.")
+            self.fail(f"{value!r} is not a duration, such as 30m, 12h or 7d.")
         return int(parsed[1]) * _SECONDS[parsed[2]]
 
 
@@ -128,5 +128,5 @@ def paragraph(text: str) -> str:
 CIRCLE_OPTION: Final = click.option(
     "--circle",
     metavar="CIRCLE",
-    help="Name or id of the circle. Needed only if you are in several.",
+    help="Name or id of the circle. Required if you are in several.",
 )

@@ -167,7 +167,7 @@ def _table(titles: Sequence[str]) -> "Table":
 
 def _device_cells(device: DeviceView) -> tuple[str, ...]:
     return (
-        safe_line(device.title) + (" (cut off)" if device.is_paused else ""),
+        safe_line(device.title) + (" (offline)" if device.is_paused else ""),
         str(device.thoughts),
         safe_line(device.digest[:_HASH_CHARACTERS]),
         str(device.contributions),

@@ -91,7 +91,7 @@ def in_editor(text: str) -> Iterator[str]:
         is_stored = True
     finally:
         if not is_stored and file.exists() and _read(file) != text:
-            hint(f"What you wrote is in {safe_line(str(file))}")
+            hint(f"Your edits are saved in {safe_line(str(file))}")
         else:
             shutil.rmtree(file.parent)
 
@@ -101,8 +101,8 @@ def _open_editor(file: Path) -> None:
         click.edit(filename=str(file))
     except click.ClickException as error:
         message = (
-            "Your editor did not start, or ended with an error. Nothing was changed."
-            " The variable EDITOR says which editor is used."
+            "Your editor did not start, or exited with an error. Nothing was changed."
+            " Set EDITOR to choose the editor."
         )
         raise click.ClickException(message) from error
 

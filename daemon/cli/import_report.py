@@ -13,11 +13,17 @@ from daemon.packing.folder import Notes
 _FAILURES_SHOWN: Final = 20
 _EFFECTS: Final = {
     "new": ("new", "New"),
-    "changed": ("changed", "Changed there since the last time"),
+    "changed": ("changed", "Changed in the source since the last import"),
     "merged": ("merged with your changes", "Changed on both sides, will be merged"),
     "renamed": ("renamed", "Renamed"),
-    "removed": ("moved to the trash", "Gone there, will go to the trash"),
-    "kept": ("gone there but kept", "Gone there, will stay: you changed them here"),
+    "removed": (
+        "moved to the trash",
+        "Missing from the source, will be moved to the trash",
+    ),
+    "kept": (
+        "missing from the source but kept",
+        "Missing from the source, will be kept because you edited them",
+    ),
 }
 """What happened, and the headings of what would happen."""
 
@@ -67,8 +73,8 @@ class ImportReport(msgspec.Struct):
         if vanished is None:
             return None
         return (
-            f"{vanished['gone']:,} of {many(vanished['known'], 'item')} are gone from"
-            f" '{safe_line(self.last['source'])}'."
+            f"{vanished['gone']:,} of {many(vanished['known'], 'item')} are missing"
+            f" from '{safe_line(self.last['source'])}'."
         )
 
     def print(self, notes: Notes | None, *, is_trial: bool = False) -> None:
@@ -79,12 +85,14 @@ class ImportReport(msgspec.Struct):
         for remark in (*self.remarks, *(notes.all_remarks() if notes else ())):
             click.echo(safe_line(remark))
         if not self.is_complete:
-            click.echo("A fault stopped the import; the rest was not read:", err=True)
+            click.echo("An error stopped the import; the rest was not read:", err=True)
         if unlinked := self.last.get("unlinked"):
-            click.echo(f"Kept {many(unlinked, 'file')} to which no note links.")
+            click.echo(f"Kept {many(unlinked, 'file')} that no note links to.")
         if notes and notes.left_out:
             skipped = many(notes.left_out, "file")
-            what = "hidden, no plain files, or copies and backups of other programs"
+            what = (
+                "hidden or special files, or copies and backups made by other programs"
+            )
             click.echo(f"Skipped {skipped}: {what}.")
         reasons = notes.unreadable if notes else {}
         lines = [

@@ -101,7 +101,8 @@ def _chunks(path: Path, opener: _Opener) -> Iterator[bytes]:
 
 def _damaged(path: Path) -> RefusedError:
     return RefusedError(
-        f"{safe_line(path)} is damaged or not complete. What was imported stays."
+        f"{safe_line(path)} is damaged or incomplete. What was already imported is"
+        " kept."
     )
 
 

@@ -22,7 +22,7 @@ from daemon.home.machine_home import give_back
 from fractality_client import platform
 
 SECTIONS: Final = {
-    "Thoughts": {
+    "Nodes": {
         "add": "thoughts.adding.add",
         "show": "thoughts.reading.show",
         "list": "thoughts.reading.list_nodes",
@@ -42,7 +42,7 @@ SECTIONS: Final = {
         "tag": "thoughts.arranging.tag",
         "pulse": "thoughts.writing.pulse",
     },
-    "Finding": {
+    "Search": {
         "search": "thoughts.reading.search",
         "resonant": "thoughts.reading.resonant",
         "neighbours": "thoughts.reading.neighbours",
@@ -106,8 +106,18 @@ SECTIONS: Final = {
 _PLACES: Final = {
     name: place for commands in SECTIONS.values() for name, place in commands.items()
 }
+_FIRST_STEPS: Final = (
+    ("fractality run", "Set up this device and start the daemon; leave it running."),
+    ("fractality folder add ~/notes", "In another terminal: sync your Markdown notes."),
+    ("fractality pair", "To add a second computer: show a pairing code."),
+    ("fractality join CODE", "On the second computer, before 'run': enter the code."),
+)
+_MANUAL: Final = (
+    "Run 'fractality COMMAND --help' for details. The manual is in the source"
+    " repository: start with README.md; docs/commands.md lists all commands."
+)
 _NO_ROOM: Final = (
-    "There is no room left on the disk. Everything stored before is safe. Free some"
+    "There is no space left on the disk. Everything stored before is safe. Free some"
     " space, then run this command again."
 )
 
@@ -157,6 +167,13 @@ class Commands(click.Group):
                     ]
                 )
 
+    def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """Write where to begin. It comes last, since the top scrolls off the screen."""
+        with formatter.section("Getting started"):
+            formatter.write_dl(_FIRST_STEPS)
+        formatter.write_paragraph()
+        formatter.write_text(_MANUAL)
+
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse the global options; `--json` may also stand after the command."""
         end = args.index("--") if "--" in args else len(args)
@@ -179,7 +196,7 @@ class Commands(click.Group):
             click.echo("\nStopped, because the question was not answered.", err=True)
             ctx.exit(Exit.FAILED if ended else Exit.INTERRUPTED)
         except UnicodeEncodeError:
-            _say("An argument is not text in UTF-8. Nothing was sent.")
+            _say("An argument is not valid UTF-8. Nothing was sent.")
             ctx.exit(Exit.WRONG_USAGE)
         except OSError as error:
             if platform.means_unread(error):  # then click ends without a message
@@ -200,13 +217,16 @@ class Commands(click.Group):
     "--home",
     type=click.Path(file_okay=False, path_type=Path),
     envvar="FRACTALITY_HOME",
-    help="Folder with this device's data.  [default: ~/.local/state/fractality]",
+    help="This device's data directory.  [default: ~/.local/state/fractality]",
 )
-@click.option("--json", "as_json", is_flag=True, help="Print answers as JSON.")
+@click.option("--json", "as_json", is_flag=True, help="Print results as JSON.")
 @click.version_option(package_name="fractality", message="fractality %(version)s")
 @click.pass_context
 def cli(ctx: click.Context, *, home: Path | None, as_json: bool) -> None:
-    """Your knowledge graph: on your own devices, encrypted, and usable offline."""
+    """Your notes as a knowledge graph: on your own devices, encrypted, usable offline.
+
+    New to Fractality? Begin with 'fractality run', and see "Getting started" below.
+    """
     if os.environ.get("NO_COLOR"):
         ctx.color = False
     ctx.obj = Session(

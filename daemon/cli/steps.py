@@ -17,5 +17,5 @@ def carry_out(client: Client, commands: Sequence[Document]) -> None:
     failures = client.batch(commands)
     if failures:
         if len(failures) < len(commands):
-            hint("Only a part was done. To take it back: fractality undo")
+            hint("The command was only partly applied. To revert it: fractality undo")
         raise ProblemError(failures[0]["problem"])

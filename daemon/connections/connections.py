@@ -169,7 +169,7 @@ class Connections(RunningPart):
         try:
             outcome = await self._call(dial.peer, dial.steps)
         except Exception as error:  # noqa: BLE001  # a dial that fails is tried again
-            logger.error("a dial failed by %s", places(error))  # noqa: TRY400  # no content
+            logger.error("connection attempt failed: %s", places(error))  # noqa: TRY400  # no content
             outcome = FailedDial(FailureCause.UNANSWERED)
         self._dials.pop((dial.peer, dial.attempt), None)
         if isinstance(outcome, FailedDial):
@@ -204,7 +204,7 @@ class Connections(RunningPart):
         try:
             await self._converse(link)
         except Exception as error:  # noqa: BLE001  # ends this link only; it is made anew
-            logger.error("a link ended by %s", places(error))  # noqa: TRY400  # no content
+            logger.error("connection failed: %s", places(error))  # noqa: TRY400  # no content
         finally:
             links = self._open[link.peer]
             del links[link]

@@ -35,7 +35,7 @@ class _Place:
 
     def __init__(self, enter: EnterMeeting) -> None:
         self.enter = enter
-        self.visits = Visits("a meeting at a relay", pauses=PAUSES)
+        self.visits = Visits("rendezvous at a relay", pauses=PAUSES)
         self.meeting: Attendance | None = None
         self.is_tried = asyncio.Event()
         """Set once it is known who is there, or that it cannot be entered."""

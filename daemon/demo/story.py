@@ -55,7 +55,9 @@ class Story:
         """
         self._begin()
         self._found()
-        self._screen.begin_part("All publish thoughts; devices compute what resonates")
+        self._screen.begin_part(
+            "Everyone publishes; each device computes the consensus"
+        )
         self._say(SAID_TOGETHER)
         self._wait_for_one_result()
         self._vote()
@@ -84,7 +86,7 @@ class Story:
             for person in OWNERS_OF_TWO
         ]
         self._start(phones, self._phones)
-        self._wait(self._are_pairs_in_step, "the devices of a person to be in step")
+        self._wait(self._are_pairs_in_step, "each person's devices to be in sync")
 
     def _start(
         self, starts: Iterable[Callable[[], DemoDevice]], kept: dict[str, DemoDevice]
@@ -177,7 +179,7 @@ class Story:
 
     def _cut_off(self) -> None:
         self._screen.begin_part(
-            f"{' and '.join(CUT_OFF)} are cut off; all go on publishing"
+            f"{' and '.join(CUT_OFF)} go offline; everyone keeps publishing"
         )
         before = self._now()
         self._pause(is_paused=True)
@@ -189,12 +191,14 @@ class Story:
         )
 
     def _link_again(self) -> None:
-        self._screen.begin_part("They are linked again; all devices compute the same")
+        self._screen.begin_part("They reconnect; all devices compute the same result")
         self._pause(is_paused=False)
         self._wait_for_one_result()
 
     def _vote_on_texts(self) -> None:
-        self._screen.begin_part("They vote on single thoughts; all get the same report")
+        self._screen.begin_part(
+            "They vote on contributions; all devices get the same report"
+        )
         route, before = f"/v1/circles/{self._circle}", self.report()["turnout"]["votes"]
         for text, others in ASKED.items():
             for person, device in self._main.items():
@@ -210,14 +214,14 @@ class Story:
             is_whole = first["turnout"]["votes"] == before + len(ASKED) * len(PERSONS)
             return is_whole and all(each == first for each in rest)
 
-        self._wait(is_one, "all devices to make the same report")
+        self._wait(is_one, "all devices to compute the same report")
 
     def _report_of(self, device: DemoDevice) -> Document:
         report: Document = device.client.get(f"/v1/circles/{self._circle}/report")
         return report
 
     def _end(self) -> TownView:
-        self._wait(self._are_pairs_in_step, "the devices of a person to be in step")
+        self._wait(self._are_pairs_in_step, "each person's devices to be in sync")
         view = self._now()
         self._screen.show(view)
         result = view.devices[0].result
@@ -246,7 +250,7 @@ class Story:
             view = self._now()
             return view.is_same_everywhere and view.devices[0].contributions == said
 
-        self._wait(is_one, "all devices to hold the same and compute the same")
+        self._wait(is_one, "all devices to have the same data and result")
 
     def _are_parted(self) -> bool:
         """Whether each side has all its own new statements and none of the other's."""

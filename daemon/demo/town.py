@@ -198,7 +198,7 @@ def wait_for(
     deadline = time.monotonic() + seconds
     while not (result := check()):
         if time.monotonic() > deadline:
-            message = f"The demonstration waited {seconds:.0f} s in vain for {what}."
+            message = f"The demo timed out after {seconds:.0f} s waiting for {what}."
             raise StuckError(message)
         time.sleep(_POLL_SECONDS)
     return result

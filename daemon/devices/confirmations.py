@@ -75,7 +75,7 @@ class Confirmations:
         self._relays: dict[DeviceId, _AtRelay] = {}
         self._compared: dict[DeviceId, tuple[object, ...]] = {}
         """What the last comparison with each device was made of."""
-        self._visits = Visits("a confirmation", gather_seconds=GATHER_SECONDS)
+        self._visits = Visits("exchanging confirmations", gather_seconds=GATHER_SECONDS)
 
     async def keep_leaving(self) -> None:
         """Leave a confirmation at each relay whenever it says something new."""
@@ -156,7 +156,7 @@ class Confirmations:
         try:
             sealed = read_confirmation(frame.content)
         except PeerError as error:
-            logger.info("a confirmation was not used: %s", type(error).__name__)
+            logger.info("ignored a confirmation: %s", type(error).__name__)
             return
         if len(known.unread) < MAX_UNREAD or sealed.device in known.unread:
             known.unread[sealed.device] = sealed
@@ -173,7 +173,7 @@ class Confirmations:
             try:
                 confirmation = sealed.opened(keys.space, epoch)
             except PeerError as error:
-                logger.info("a confirmation was not used: %s", type(error).__name__)
+                logger.info("ignored a confirmation: %s", type(error).__name__)
                 continue
             if device == view.identity.device:
                 known.own = confirmation

@@ -277,7 +277,7 @@ class Mesh(RunningPart):
         self.view.is_paused = is_paused
         self._sessions.tell_condition()
         storing = self._deps.owner.run(lambda replica: replica.write_store(store_pause))
-        self._run_in_background("storing the pause", storing)
+        self._run_in_background("saving the paused state", storing)
         self._tell_pause()
 
     def sync_now(self) -> None:
@@ -439,7 +439,9 @@ class Mesh(RunningPart):
             self._tell("sync.state", error.device)
 
     def _keep_up_roster(self, *reported: DeviceId) -> None:
-        self._run_in_background("making a statement", self._make_statements(reported))
+        self._run_in_background(
+            "writing a roster statement", self._make_statements(reported)
+        )
 
     async def _make_statements(self, reported: Sequence[DeviceId]) -> None:
         """State what follows from the roster: keys that members lack, and histories.

@@ -112,7 +112,7 @@ class RelayScrub:
                 await self.save()
                 await self.read()
             except StoreError as error:
-                logger.warning("scrubbing relays failed: %s", type(error).__name__)
+                logger.warning("could not scrub relays: %s", type(error).__name__)
                 await asyncio.sleep(_LOOK_SECONDS)
                 continue
             self._offer_all()

@@ -109,7 +109,7 @@ class Sessions:
         try:
             partial = await port.owner.run(_partial)
             cause = await exchange.run(self._clocks.wall_ms(), partial)
-            logger.info("a session ended: %s", cause)
+            logger.info("sync session ended: %s", cause)
         except* LinkClosedError:
             pass
         except* DiskFullError:
@@ -237,7 +237,7 @@ class Sessions:
                 self._view.lacks_key |= refusal is RefusalCode.NO_KEY
                 is_held = device in self._view.holding.held_deletions
                 cause = "it deletes many nodes" if is_held else refusal.name.lower()
-                logger.warning("an envelope was not taken: %s", cause)
+                logger.warning("rejected an envelope: %s", cause)
             case NotAccepted(refusal=RefusalCode.NO_KEY):
                 self._key_missing(peer)
             case NotAccepted(device, sequence, RefusalCode.GAP):
@@ -254,7 +254,7 @@ class Sessions:
                 return
             case Stalled(cause):
                 self._view.stalls += 1
-                logger.warning("synchronising stalled: %s", cause)
+                logger.warning("sync stalled: %s", cause)
             case _:
                 pass
         self._tell("sync.state", peer)

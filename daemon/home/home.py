@@ -138,8 +138,8 @@ def api_token(home: Path) -> str:
             return read_token(home)
         except KeyUnavailableError:
             logger.warning(
-                "The file %s was damaged, or others could read it. So a new token was"
-                " made; programs that have the old one must read it again.",
+                "The file %s was damaged, or readable by other users. A new token was"
+                " created; programs that have the old one must read the file again.",
                 path,
             )
     token = secrets.token_urlsafe(_TOKEN_BYTES)

@@ -294,8 +294,9 @@ def load_secrets(connection: Connection) -> Secrets:
     rows = dict(found)
     if len(rows) != 2:
         message = (
-            "The store does not say which device it belongs to: it was not completely"
-            " made. If nothing was written yet, remove the home and start again."
+            "The store does not say which device it belongs to: its creation was"
+            " interrupted. If nothing was written yet, remove the home and start"
+            " again."
         )
         raise DamagedError(message)
     identity = decode_identity(rows["identity"])
@@ -368,7 +369,8 @@ def refuse_existing(home: Path) -> None:
     if (home / f"{DATABASE_NAME}-wal").exists():
         # SQLite would replay it as the write-ahead log of the new store.
         message = (
-            f"{home} holds {DATABASE_NAME}-wal, the end of a store whose other files"
-            " are gone; nothing was changed. Put them back, or take another home."
+            f"{home} contains {DATABASE_NAME}-wal, the write-ahead log of a store"
+            " whose other files are missing; nothing was changed. Put them back, or"
+            " use another home."
         )
         raise ConflictError(message)

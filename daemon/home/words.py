@@ -7,9 +7,9 @@ from crdt.keys.phrase import parse_phrase
 from daemon.home.setup import new_device
 
 WORDS_PURPOSE: Final = """\
-They open your thoughts, but do not contain them. To get everything back, you need the
-words and one more thing: another device of yours, a relay, a shared folder or a backup.
-Anybody else who has the words and reaches one of these gets everything, too."""
+The phrase is a key, not a copy of your data. To recover your data, you also need
+another of your devices, a relay, a shared folder or a backup. Anyone who has the phrase
+and access to one of these can read everything, too."""
 _WORDS_A_ROW: Final = 4
 
 
@@ -20,8 +20,8 @@ def words_shown(words: str) -> str:
     rows = ("  ".join(numbered[start : start + _WORDS_A_ROW]) for start in starts)
     grid = "\n".join(f"  {row}".rstrip() for row in rows)
     return (
-        "These are your 24 words. Write them down: they are shown only once.\n"
-        f"{WORDS_PURPOSE}\n\n{grid}\n"
+        "These are your 24 words. They are your recovery phrase, which is shown only"
+        f" once.\nWrite them down.\n{WORDS_PURPOSE}\n\n{grid}\n"
     )
 
 

@@ -158,7 +158,9 @@ class Land(RunningPart):
                 await self._save_places()
                 await self._read(_release_memory)
             except FractalityError as error:
-                logger.warning("the land was not laid out: %s", type(error).__name__)
+                logger.warning(
+                    "could not compute the layout of the land: %s", type(error).__name__
+                )
 
     async def _pause(self) -> None:
         """Return when much work is over, and when changes pause or go on for long."""

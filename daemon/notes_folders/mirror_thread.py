@@ -225,7 +225,9 @@ class MirrorThread:
         except Exception as error:  # noqa: BLE001  # it is tried again
             if not self.is_failing and not self._ended.is_set():
                 what = logged(error)
-                logger.warning("the %s of a folder were left: %s", self._name, what)
+                logger.warning(
+                    "could not sync the %s of a notes folder: %s", self._name, what
+                )
             self.is_store_full = isinstance(error, DiskFullError)
             self.is_failing = True
             return False

@@ -153,7 +153,7 @@ class Watcher:
             ):
                 if not self.is_refused:
                     kind = type(error).__name__
-                    logger.warning("a notes folder cannot be watched: %s", kind)
+                    logger.warning("could not watch a notes folder: %s", kind)
                 self.is_refused = True
                 return False
         finally:

@@ -219,7 +219,9 @@ class ScheduledBackups:
             except (FractalityError, OSError) as error:
                 cause = getattr(error, "strerror", None) or message_of(error)
                 if cause != self.cause:
-                    logger.warning("No backup in %s for now: %s", self._folder, error)
+                    logger.warning(
+                        "scheduled backup to %s failed: %s", self._folder, error
+                    )
                 self.cause = cause
             await asyncio.sleep(_LOOK_SECONDS)
 

@@ -49,8 +49,9 @@ LEAST_FREE_BYTES: Final = 1 << 30
 _ANSWER_SECONDS: Final = 5.0
 _MIB: Final = 1 << 20
 _UNKNOWN: Final = (
-    "If you have a backup of the store that they belong to, restore it into a new home,"
-    " and move them to its folder 'files'. Else nobody can open them: delete them."
+    "If you have a backup of the store that they belong to, restore it into a new"
+    " home, and move them to its folder 'files'. Otherwise they cannot be decrypted:"
+    " delete them."
 )
 
 
@@ -86,15 +87,17 @@ def rebuild(home: Path, *, environment: Mapping[str, str] = os.environ) -> "Tota
 def _examine(
     home: Path, environment: Mapping[str, str], manager: ServiceManager | None
 ) -> Iterator[Finding]:
-    yield check("program", _program, f"Install it again: {install_command()}")
+    yield check("program", _program, f"Reinstall it: {install_command()}")
     if not home.is_dir():
-        fix = "Make one: fractality init; or restore one: fractality restore FILE"
-        yield Finding(ok=False, title="home", detail=f"{home} is not there", fix=fix)
+        fix = "Create one: fractality init; or restore one: fractality restore FILE"
+        yield Finding(ok=False, title="home", detail=f"{home} does not exist", fix=fix)
         return
     yield from _rights(home)
     settings = check("settings", lambda: _settings(home, environment), "Correct them.")
     yield settings
-    yield check("token", lambda: _token(home), "Start the daemon again: it makes one.")
+    yield check(
+        "token", lambda: _token(home), "Restart the daemon, which creates a new one."
+    )
     yield check("disk", lambda: _disk(home), "Free some space.")
     aside = home / FORMER_NAME / FILES_NAME
     if aside.is_dir():
@@ -102,21 +105,22 @@ def _examine(
     yield check(
         "daemon",
         lambda: _daemon(home),
-        "It may be starting or stopping: look again. If this lasts, stop it and see"
-        " what it logged.",
+        "It may be starting or stopping: try again. If this persists, stop it and"
+        " check its log.",
     )
     if has_store(home):
         yield check(
             "backup",
             lambda: backup_age(home),
-            "Make one: fractality backup FILE; or set 'backup_folder' for one each day",
+            "Create one: fractality backup FILE; or set 'backup_folder' for daily"
+            " backups",
         )
     manager = manager or service.this_manager(
         "system" if home == SYSTEM_HOME else "user", home, environment
     )
     yield check("service", lambda: _service(manager), f"See: {manager.log}")
     yield from examine_store(home, environment, _passphrase_prompt())
-    detail = "known once the settings are valid"
+    detail = "unknown until the settings are valid"
     if settings.ok:
         detail = _meaning(load_config(home, environment, {}))
     yield Finding(ok=True, title="meaning", detail=detail)
@@ -134,15 +138,15 @@ def _program() -> str:
 def _rights(home: Path) -> Iterator[Finding]:
     name = platform.quote(str(home))
     close = platform.COMMANDS["close folder"].format(name)
-    yield check("home", lambda: _home(home), f"Close it: {close}")
+    yield check("home", lambda: _home(home), f"Restrict access: {close}")
     close = platform.COMMANDS["close content"].format(name)
-    yield check("files", lambda: _files(home), f"Close them: {close}")
+    yield check("files", lambda: _files(home), f"Restrict access: {close}")
 
 
 def _home(home: Path) -> str:
     if not platform.is_private(home):
-        raise CheckFailedError(f"others on this machine can enter {home}")
-    return f"{home}, closed to others"
+        raise CheckFailedError(f"other users can access {home}")
+    return f"{home}, accessible only to its owner"
 
 
 def _files(home: Path) -> str:
@@ -154,8 +158,8 @@ def _files(home: Path) -> str:
         if path.is_file() and not platform.is_private(path)
     )
     if open_files:
-        raise CheckFailedError(f"others have rights to {', '.join(open_files)}")
-    return "all are their owner's alone"
+        raise CheckFailedError(f"other users can access {', '.join(open_files)}")
+    return "all are accessible only to their owner"
 
 
 def _settings(home: Path, environment: Mapping[str, str]) -> str:
@@ -164,20 +168,20 @@ def _settings(home: Path, environment: Mapping[str, str]) -> str:
 
 
 def _meaning(config: Config) -> str:
-    off = "search goes by words alone; everything else works"
+    off = "only full-text search is available; everything else works"
     if not config.embeddings:
         return f"turned off by the setting 'embeddings': {off}"
     folder = find_model(config.model)
     if folder is None:
-        return f"off: {off}; 'fractality model' shows which models there are"
-    return f"on; the model lies in {folder}"
+        return f"off: {off}; 'fractality model' lists the models"
+    return f"on; the model is in {folder}"
 
 
 def _token(home: Path) -> str:
     if not (home / TOKEN_NAME).exists():
-        return "made by the first start"
+        return "will be created at the first start"
     read_token(home)
-    return "there, its owner's alone"
+    return "present, accessible only to its owner"
 
 
 def _disk(home: Path) -> str:
@@ -190,7 +194,7 @@ def free_space(free_bytes: int, store_bytes: int) -> str:
     told = f"{free_bytes // _MIB:,} MiB free, the store takes {store_bytes // _MIB:,}"
     if free_bytes < max(LEAST_FREE_BYTES, store_bytes):
         raise CheckFailedError(
-            f"{told}; a full disk refuses writes, and backups need room"
+            f"{told}; writes fail on a full disk, and backups need space"
         )
     return told
 
@@ -202,7 +206,7 @@ def _unknown(folder: Path) -> str:
         return "none"
     files = "1 file" if len(sizes) == 1 else f"{len(sizes):,} files"
     raise CheckFailedError(
-        f"{files} with {sum(sizes) // 1_000_000:,} MB in {folder}: damaged, or of"
+        f"{files} with {sum(sizes) // 1000000:,} MB in {folder}: damaged, or from"
         " another store"
     )
 
@@ -217,16 +221,18 @@ def _daemon(home: Path) -> str:
         client = connect(home, _ANSWER_SECONDS)
         client.get("/healthz")
     except DaemonAbsentError as error:
-        detail = "a process holds the home, and no daemon answers"
+        detail = "a process has locked the home, but no daemon responds"
         raise CheckFailedError(detail) from error
-    return f"runs and answers at port {client.port}"
+    return f"running on port {client.port}"
 
 
 def _service(manager: ServiceManager) -> str:
     try:
         told = service.status(manager)
     except (NotFoundError, ConflictError):
-        return "none for this home; make one with: fractality service install"
+        return (
+            "not installed for this home; install it with: fractality service install"
+        )
     except ServiceError as error:
         return f"unknown: {error}"
     state = told.partition("\n")[0]

@@ -36,27 +36,27 @@ _RESTORE: Final = (
     " fractality --home NEW restore FILE"
 )
 _KEY: Final = (
-    "Put the key back where it is said to be. If it is gone, restore a backup into a"
-    " new home: fractality --home NEW restore FILE"
+    "Put the key back in its original location. If it is lost, restore a backup into"
+    " a new home: fractality --home NEW restore FILE"
 )
 _UPGRADE: Final = "Install the newest version of this program."
 _ARCHIVE: Final = (
-    "Put the file back from a copy of the home. Without it only old histories lack;"
-    " everything else goes on."
+    "Restore the file from a copy of the home. Without it, only old history is"
+    " missing; everything else works."
 )
 _FORMER: Final = (
-    "Put the folder 'former' back from a copy of the home. Without it the thoughts lack"
-    " that were written here last, before this device joined anew. The daemon tries"
-    " again each hour, and deletes nothing of it."
+    "Restore the folder 'former' from a copy of the home. Without it, the last"
+    " changes made before this device rejoined are missing. The daemon retries every"
+    " hour, and deletes nothing in that folder."
 )
 _FAULTS_SHOWN: Final = 3
 _KEPT: Final[dict[KeySource, str]] = {
-    "systemd-credential": "systemd keeps it and passes it to the service",
-    "keyring": "the keyring of this login session keeps it",
-    "passphrase": "it comes from a passphrase",
+    "systemd-credential": "stored by systemd, which passes it to the service",
+    "keyring": "stored in the keyring of this login session",
+    "passphrase": "protected by a passphrase",
     "key-file": (
-        f"it lies in {KEY_FILE_NAME} beside the store: who can copy this home can read"
-        " it; a keyring or a passphrase protects better"
+        f"stored in {KEY_FILE_NAME} beside the store: anyone who can copy this home"
+        " can read it; a keyring or a passphrase is safer"
     ),
 }
 
@@ -66,7 +66,7 @@ def examine_store(
 ) -> Iterator[Finding]:
     """Check the key, the store, its pages, its last writes and its archive."""
     if not has_store(home):
-        fix = "Make one: fractality init; or restore one: fractality restore FILE"
+        fix = "Create one: fractality init; or restore one: fractality restore FILE"
         yield Finding(ok=False, title="device", detail="there is none yet", fix=fix)
         return
     try:
@@ -75,7 +75,7 @@ def examine_store(
     except StoreError as error:
         fix = _RESTORE if isinstance(error, DamagedError) else _KEY
         if isinstance(error, NotAskableError):
-            fix = "Call it in a terminal: fractality doctor"
+            fix = "Run it in a terminal: fractality doctor"
         yield Finding(ok=False, title="store key", detail=str(error), fix=fix)
         return
     yield Finding(ok=True, title="store key", detail=_KEPT[key.source])
@@ -134,8 +134,10 @@ def _schema(connection: Connection) -> str:
         ((library,),) = connection.execute("SELECT sqlite_version()").fetchall()
     newest = newest_schema()
     if version > newest:
-        raise CheckFailedError(f"has version {version}; this program knows {newest}")
-    later = "" if version == newest else f"; the next start brings it to {newest}"
+        raise CheckFailedError(
+            f"has version {version}; this program supports up to {newest}"
+        )
+    later = "" if version == newest else f"; the next start migrates it to {newest}"
     return f"opens, schema version {version}{later}, SQLite {library}"
 
 
@@ -150,13 +152,13 @@ def _pages(connection: Connection) -> str:
         more = len(faults) - _FAULTS_SHOWN
         shown = "; ".join(faults[:_FAULTS_SHOWN])
         raise CheckFailedError(shown + (f"; and {more} more" if more > 0 else ""))
-    return f"all {connection.pragma('page_count'):,} verify"
+    return f"all {connection.pragma('page_count'):,} are intact"
 
 
 def _writes(connection: Connection, marked: int) -> str:
     verify_commits(connection, marked)
     with store_errors():
-        return f"all {commit_number(connection):,} acknowledged ones are there"
+        return f"all {commit_number(connection):,} acknowledged writes are present"
 
 
 def _archive(connection: Connection, home: Path) -> str:
@@ -166,7 +168,7 @@ def _archive(connection: Connection, home: Path) -> str:
         found = archive_files(connection)
         for part in found:
             read_streams(connection, home, part)
-    return f"all {len(found):,} files of old histories verify"
+    return f"all {len(found):,} files of old history are intact"
 
 
 def _former(connection: Connection, home: Path, key: bytes) -> str:
@@ -181,10 +183,10 @@ def _former(connection: Connection, home: Path, key: bytes) -> str:
             _pages(former)
     if waiting:
         return (
-            "what was written here before this device joined anew is added once it is"
-            " in step with another one"
+            "changes made before this device rejoined will be added once it is in"
+            " sync with another device"
         )
     return (
-        "all that was written here before this device joined anew is there; the old"
-        " store is deleted after 30 days"
+        "all changes made before this device rejoined are present; the old store is"
+        " deleted after 30 days"
     )

@@ -62,8 +62,8 @@ def _end(thread: int) -> None:
     frame = sys._current_frames().get(thread)  # noqa: SLF001  # documented, CPython's own
     places = "".join(traceback.format_list(traceback.extract_stack(frame)))
     logger.critical(
-        "The daemon was blocked and ends itself. What was acknowledged is safe;"
-        " start it again. It was blocked here:\n%s",
+        "The daemon is blocked and will exit. Acknowledged writes are safe; start it"
+        " again. It was blocked here:\n%s",
         places,
     )
     os._exit(STUCK)

@@ -260,7 +260,7 @@ class Owner:
         except Exception as error:  # noqa: BLE001  # the caller gets it
             # A commit that fails is rolled back as a whole, so go on with the next.
             if upkeep.note_fault(type(error)):
-                logger.error("the store could not write: %s", logged(error))  # noqa: TRY400  # no content
+                logger.error("could not write to the store: %s", logged(error))  # noqa: TRY400  # no content
             return False
         return True
 

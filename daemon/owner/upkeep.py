@@ -148,7 +148,7 @@ class Upkeep:
             store, now_ms = replica.maintenance, self._wall_ms()
             is_more = store.archive(now_ms) or store.thin_past(now_ms)
         except StoreError as error:
-            logger.warning("old histories stay in the store for now: %s", error)
+            logger.warning("could not archive old history: %s", error)
         if not is_more:
             self._archive_due_ms = self._monotonic_ms() + _EVERY_MS
         return is_more

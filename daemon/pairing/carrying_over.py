@@ -60,7 +60,7 @@ class CarryingOver(msgspec.Struct, frozen=True):
                 await asyncio.to_thread(self._delete_if_old, folder)
             except Exception as error:  # noqa: BLE001  # the daemon goes on without it
                 what = error if isinstance(error, StoreError) else places(error)
-                logger.error("%s was not carried over: %s", folder, what)  # noqa: TRY400  # no content
+                logger.error("could not carry over changes from %s: %s", folder, what)  # noqa: TRY400  # no content
 
     def _delete_if_old(self, folder: Path) -> None:
         # The folder changed last when it was carried over. The store in it may be much

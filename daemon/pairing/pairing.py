@@ -263,10 +263,10 @@ class Pairing:
         except RefusedError:
             return invitation.rejected(PairingFault.CLASH)
         except FractalityError as error:
-            logger.warning("a device could not be added: %s", type(error).__name__)
+            logger.warning("could not add a device: %s", type(error).__name__)
             return invitation.rejected(PairingFault.FAILED)
         except Exception as error:  # noqa: BLE001  # the joiner must be told either way
-            logger.error("a device could not be added: %s", places(error))  # noqa: TRY400  # no content
+            logger.error("could not add a device: %s", places(error))  # noqa: TRY400  # no content
             return invitation.rejected(PairingFault.FAILED)
         return invitation.admitted(provisioning, self._monotonic_ms())
 

@@ -103,7 +103,7 @@ class PhoneRelayBox(msgspec.Struct, frozen=True):
                 if number > taken:
                     return
             except PeerError:
-                logger.warning("a relay gave a damaged entry of a phone")
+                logger.warning("a relay returned a damaged entry from a phone")
             await box.remove(view, names)
 
     async def _fetch(self, box: BoxClient, names: list[bytes]) -> bytes:

@@ -173,7 +173,11 @@ class PhoneServer(MeshListener):
                 IceLiteListener(self._port, self._visitors, may_knock)
             )
         except OSError as error:
-            logger.warning("no phones at UDP port %d: %s", self._port, error.strerror)
+            logger.warning(
+                "cannot listen for phones on UDP port %d: %s",
+                self._port,
+                error.strerror,
+            )
             return False
         return True
 
@@ -202,7 +206,7 @@ class PhoneServer(MeshListener):
         except (OSError, PeerError):
             pass
         except Exception as error:  # noqa: BLE001  # it ends only this link
-            logger.warning("a link with a phone failed by %s", logged(error))
+            logger.warning("phone connection failed: %s", logged(error))
         finally:
             self._connections -= {connection}
 
@@ -274,9 +278,9 @@ class PhoneServer(MeshListener):
             )
 
         try:
-            await Visits("the box of a phone", pauses=_PAUSES).succeed(visit)
+            await Visits("polling a phone's mailbox", pauses=_PAUSES).succeed(visit)
         except Exception as error:  # noqa: BLE001  # the phone has its other ways
-            logger.warning("the box of a phone failed by %s", logged(error))
+            logger.warning("polling a phone's mailbox was aborted: %s", logged(error))
 
 
 def _load() -> None:

@@ -18,8 +18,8 @@ from crdt.store.os_keyring import is_keyring_closed
 from daemon.services.notify import notify, patience, ready, status
 
 WAITING: Final = (
-    "Waiting for the keyring, which has the key of this home. Log in to your desktop or"
-    " unlock the keyring; then the daemon starts by itself."
+    "Waiting for the keyring, which has the key of this home. Log in to your desktop"
+    " or unlock the keyring; the daemon then starts automatically."
 )
 _LOOK_SECONDS: Final = 2.0
 _LONGEST_SECONDS: Final = 600.0

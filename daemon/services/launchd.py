@@ -75,7 +75,7 @@ class Launchd(msgspec.Struct, frozen=True):
             call(self.launchctl, "print", self._domain)
         except ServiceError as error:
             advice = "Log in at the screen of this Mac, and try again without sudo."
-            raise ServiceError(f"launchd does not answer: {error} {advice}") from None
+            raise ServiceError(f"launchd is not responding: {error} {advice}") from None
 
     def define(self, folders: Iterable[Path]) -> str:
         check_program(self.program, self.home)
@@ -115,7 +115,7 @@ class Launchd(msgspec.Struct, frozen=True):
             call(self.launchctl, "bootout", f"{self._domain}/{LABEL}")
         # It may return before launchd has let go; a bootstrap would fail then.
         if not wait_until(lambda: not self._is_loaded(), 30):
-            raise ServiceError(f"launchd does not unload {LABEL}.")
+            raise ServiceError(f"launchd did not unload {LABEL}.")
 
     def state(self) -> ServiceState:
         switches = call(self.launchctl, "print-disabled", self._domain)

@@ -72,8 +72,8 @@ class LoginStart(msgspec.Struct, frozen=True):
         command = f'"{self.python}" {self._arguments("service", "run")}'
         if len(command) > _MAX_CHARACTERS:
             raise ServiceError(
-                f"Windows starts no command of more than {_MAX_CHARACTERS} characters"
-                f" at login. Choose shorter paths: {command}"
+                f"Windows cannot run a command longer than {_MAX_CHARACTERS}"
+                f" characters at login. Choose shorter paths: {command}"
             )
         return command
 

@@ -90,10 +90,12 @@ def call(tool: Path, *arguments: str) -> str:
             check=False,
         )
     except subprocess.TimeoutExpired:
-        raise ServiceError(f"{tool.name} did not end within {MAX_SECONDS} s.") from None
+        raise ServiceError(
+            f"{tool.name} did not finish within {MAX_SECONDS} s."
+        ) from None
     if ended.returncode != 0:
         complaint = ended.stderr.strip().split("\n")[0]
-        complaint = complaint or f"{tool.name} ended with status {ended.returncode}"
+        complaint = complaint or f"{tool.name} exited with status {ended.returncode}"
         raise ServiceError(complaint.rstrip(".") + ".")
     return ended.stdout.strip()
 
@@ -103,7 +105,9 @@ def check_program(program: Path, home: Path) -> None:
     if not program.exists():
         raise ServiceError(f"{program} is not fully installed: install it again.")
     if not str(home).isprintable():
-        raise InvalidError("home", "must be of printable characters, for a service")
+        raise InvalidError(
+            "home", "must contain only printable characters, for a service"
+        )
 
 
 def wait_until(condition: Callable[[], bool], seconds: float) -> bool:

@@ -55,9 +55,9 @@ def install(manager: ServiceManager, folders: Iterable[Path] = ()) -> str:
     if not has_store(manager.home):
         option = "" if manager.home == default_home() else f' --home "{manager.home}"'
         raise ServiceError(
-            f"There is no device in {manager.home} yet, so nothing was installed. Make"
-            f" one: fractality{option} init (or join, restore or recover). Then install"
-            " the service."
+            f"There is no device in {manager.home} yet, so nothing was installed."
+            f" Create one: fractality{option} init (or join, restore or recover). Then"
+            " install the service."
         )
     try:
         manager.write(definition)
@@ -65,7 +65,11 @@ def install(manager: ServiceManager, folders: Iterable[Path] = ()) -> str:
     except ServiceError as error:
         cause = _last_words(manager) or str(error)
         _roll_back(manager, previous)
-        before = "Nothing was installed" if previous is None else "It is as it was"
+        before = (
+            "Nothing was installed"
+            if previous is None
+            else "The previous service was restored"
+        )
         msg = f"The service did not start: {cause} {before}; see {manager.log}."
         raise ServiceError(msg) from None
     except BaseException:
@@ -83,7 +87,7 @@ def remove(manager: ServiceManager) -> str:
     manager.stop()
     manager.write(None)
     manager.set_menu_entry(is_there=False)
-    return f"Removed {manager.place}.\n{manager.home} stays, with everything in it."
+    return f"Removed {manager.place}.\nThe data in {manager.home} is kept."
 
 
 def status(manager: ServiceManager) -> str:
@@ -110,7 +114,10 @@ def status(manager: ServiceManager) -> str:
 def _installed(manager: ServiceManager) -> str | None:
     definition = manager.read()
     if definition is not None and not manager.is_ours(definition):
-        msg = f"{manager.place} is another home's: its `service remove` comes first."
+        msg = (
+            f"{manager.place} belongs to another home: run `service remove` for that"
+            " home first."
+        )
         raise ConflictError(msg)
     return definition
 

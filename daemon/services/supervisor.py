@@ -61,7 +61,7 @@ def keep(home: Path) -> None:
     try:
         # Who asks for the state takes the lock, too, for a moment.
         if not wait_until(lambda: _has_locked(file), 1):
-            raise ConflictError(f"The service of {home} runs already.")
+            raise ConflictError(f"The service of {home} is already running.")
         log = RotatingFileHandler(home / LOG_NAME, "a", _LOG_BYTES, 1, "utf-8")
         with closing(log):
             log.setFormatter(logging.Formatter("%(asctime)s %(message)s"))
@@ -86,7 +86,7 @@ def start_supervisor(home: Path, launch: Callable[[], object]) -> None:
         if not _read(home).text:  # an upgrade takes as long as it takes
             break
     if _read(home).state != _RUNNING:
-        raise ServiceError("The daemon did not get ready.")
+        raise ServiceError("The daemon did not become ready.")
 
 
 def stop_supervisor(home: Path) -> None:
@@ -95,7 +95,7 @@ def stop_supervisor(home: Path) -> None:
         with suppress(OSError):  # it has just ended
             platform.ask_to_stop(pid)
     if not wait_until(lambda: not _read(home).pid, 2 * _STOP_SECONDS):
-        raise ServiceError(f"The process {pid} of the service does not end.")
+        raise ServiceError(f"The service's process {pid} did not exit.")
 
 
 class _Supervisor:
@@ -113,7 +113,7 @@ class _Supervisor:
                 starts.append(time.monotonic())
                 self._set(state=_STARTING, text="", restarts=len(starts) - 1)
                 status = await self._run_daemon(stopped)
-                self._write(f"The daemon has ended with status {status}.")
+                self._write(f"The daemon exited with status {status}.")
                 if status == 0 or stop.is_set():
                     break
                 lately = sum(time.monotonic() - at < _WITHIN_SECONDS for at in starts)

@@ -56,7 +56,7 @@ class Systemd(msgspec.Struct, frozen=True):
     def of(cls, scope: Scope, home: Path, environment: Mapping[str, str]) -> Self:
         """Return those of this machine; raise `InvalidError` for a wrong home."""
         if scope == "system" and home != SYSTEM_HOME:
-            detail = f"the machine's service keeps it in {SYSTEM_HOME}"
+            detail = f"the system service keeps it in {SYSTEM_HOME}"
             raise InvalidError("home", detail)
         systemctl = shutil.which("systemctl", path=environment.get("PATH"))
         own = Path(environment.get("XDG_CONFIG_HOME") or Path.home() / ".config")
@@ -83,24 +83,27 @@ class Systemd(msgspec.Struct, frozen=True):
     @property
     def advice(self) -> str:
         if self.scope == "system":
-            return f"Speak to it as root: fractality --home {self.home} status"
+            return f"Run commands as root: fractality --home {self.home} status"
         return "It runs while you are logged in; with `loginctl enable-linger`, always."
 
     def check(self, *, is_change: bool) -> None:
         if is_change and self.scope == "system" and not self.is_root:
-            msg = "A service of the machine is root's to install and remove: use sudo."
+            msg = "Only root can install or remove a system service: use sudo."
             raise ServiceError(msg)
         if self.systemctl is None:
-            msg = "This machine has no systemd: start `fractality run` in your own way."
+            msg = (
+                "This machine has no systemd: start `fractality run` with your own"
+                " supervisor."
+            )
             raise ServiceError(msg)
         try:
             self._call("show", "--property=Version")
         except ServiceError as error:
             advice = {
-                "user": "Log in as yourself, not by way of sudo or su, and try again.",
-                "system": "Is this machine run by systemd?",
+                "user": "Log in directly, not through sudo or su, and try again.",
+                "system": "Is systemd the init system of this machine?",
             }
-            msg = f"systemd does not answer: {error} {advice[self.scope]}"
+            msg = f"systemd is not responding: {error} {advice[self.scope]}"
             raise ServiceError(msg) from None
 
     def define(self, folders: Iterable[Path]) -> str:

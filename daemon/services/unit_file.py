@@ -28,6 +28,8 @@ def _escape(name: str, path: Path) -> str:
     """Return `path` as it is written inside double quotes."""
     text = str(path)
     if not (path.is_absolute() and text.isprintable()):
-        detail = "must be absolute and of printable characters, to be in a systemd unit"
+        detail = (
+            "must be absolute and contain only printable characters, for a systemd unit"
+        )
         raise InvalidError(name.lower(), detail)
     return text.replace("\\", "\\\\").replace('"', '\\"').replace("%", "%%")

@@ -319,7 +319,9 @@ class FolderExchange:
         try:
             await self._port.keep_checkpoint(len(files), read)
         except PeerError as error:
-            logger.warning("a checkpoint was not used: %s", type(error).__name__)
+            logger.warning(
+                "ignored a checkpoint in a shared folder: %s", type(error).__name__
+            )
         while await self._take_envelopes():
             pass
 
@@ -336,7 +338,9 @@ class FolderExchange:
             statements = await self._folder.open(file.name, FileKind.STATEMENTS)
             await self._port.keep_statements(writer, statements)
         except PeerError as error:
-            logger.warning("statements were not used: %s", type(error).__name__)
+            logger.warning(
+                "ignored statements in a shared folder: %s", type(error).__name__
+            )
         return True
 
     async def _take_envelopes(self) -> bool:
@@ -352,7 +356,9 @@ class FolderExchange:
             envelopes = await self._folder.open(file.name, FileKind.ENVELOPES)
             await self._port.keep_envelopes(writer, envelopes[known:])
         except PeerError as error:
-            logger.warning("envelopes were not used: %s", type(error).__name__)
+            logger.warning(
+                "ignored envelopes in a shared folder: %s", type(error).__name__
+            )
         return True
 
     async def _give(self, *, is_urgent: bool) -> None:

@@ -112,11 +112,11 @@ class Handover(msgspec.Struct, frozen=True):
                 await self._hand_over(STOP_MS, is_stop=True)
                 if not any(e.is_busy for e in notes) or self.awake_ms() >= until_ms:
                     break
-                logger.info("the stop waits for a notes folder that is being read")
+                logger.info("shutdown is waiting for a notes folder scan")
             for each in notes:
                 if not each.is_read:
                     cause = each.trouble[0]
-                    logger.warning("a notes folder was not read to the end: %s", cause)
+                    logger.warning("notes folder scan incomplete: %s", cause)
 
     async def _hand_over(self, most_ms: int, *, is_stop: bool) -> list[HandedPlace]:
         mesh = self.overview.mesh

@@ -69,7 +69,7 @@ class FolderManifests:
             except NewerManifestError:
                 self.is_newer = True
             except PeerError:
-                logger.debug("a manifest is not whole yet")
+                logger.debug("a manifest is still incomplete")
         own = [each.number for each in self.all if each.device == self._device]
         if self._own_number is None:
             # An earlier one of this device may still be on its way back to the folder.

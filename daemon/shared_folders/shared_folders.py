@@ -80,9 +80,11 @@ class _Used(msgspec.Struct, eq=False):
     exchange: FolderExchange
     standing: FolderStanding = msgspec.field(default_factory=FolderStanding)
     last_ms: int | None = None
-    steps: _Steps = msgspec.field(default_factory=lambda: _Steps(Visits("a folder")))
+    steps: _Steps = msgspec.field(
+        default_factory=lambda: _Steps(Visits("shared folder sync"))
+    )
     inner_steps: _Steps = msgspec.field(
-        default_factory=lambda: _Steps(Visits("an inner folder"))
+        default_factory=lambda: _Steps(Visits("inner folder sync"))
     )
     tasks: "list[asyncio.Task[None]]" = []
 
@@ -273,7 +275,7 @@ class SharedFolders(RunningPart):
             await step()
         except Exception as error:  # noqa: BLE001  # it is tried again
             # If the store of this device failed, `status` says so.
-            logger.warning("a folder was left: %s", logged(error))
+            logger.warning("could not sync a shared folder: %s", logged(error))
         steps.served = asked
         return LOOK_SECONDS
 

@@ -81,7 +81,7 @@ class NoteUpgrade(RunningPart, MeshListener):
                 if upgrade.is_due(self._rules):
                     await self._read_again(self._rules)
             except Exception as error:  # noqa: BLE001  # it is tried again
-                logger.warning("notes were not read again: %s", logged(error))
+                logger.warning("could not reread notes: %s", logged(error))
                 self._changed.set()
                 await asyncio.sleep(_RETRY_SECONDS)
             await asyncio.sleep(_PAUSE_SECONDS)

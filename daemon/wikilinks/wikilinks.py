@@ -211,7 +211,7 @@ class Wikilinks(RunningPart):
         try:
             return await self.run(work, UNDO_REQUEST)
         except Exception as error:  # noqa: BLE001  # the next text must be followed
-            logger.warning("links got no edges: %s", logged(error))
+            logger.warning("could not create edges for links: %s", logged(error))
             return None
 
 

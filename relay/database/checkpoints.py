@@ -68,7 +68,7 @@ async def put_part(connection: PostgresConnection, new: NewPart) -> None:
         new.checkpoint,
     )
     if known is not None and known["giver_id"] != new.giver:
-        message = "Another device gives this checkpoint. Nothing was changed."
+        message = "Another device is uploading this checkpoint. Nothing was changed."
         raise ConflictError(message)
     if known is not None and known["parts"] is not None:
         return

@@ -228,8 +228,8 @@ async def is_of_other_machine(connection: PostgresConnection, error: Exception) 
 def full_disk() -> DiskFullError:
     """Return the error for a write that has no room on the disk."""
     return DiskFullError(
-        "There is no room left on the disk of the relay's database. This write was not"
-        " stored; everything stored before is safe. Free some space."
+        "The disk of the relay's database is full. This write was not stored;"
+        " everything stored before is safe. Free some space."
     )
 
 

@@ -201,7 +201,10 @@ class EmbeddedServer:
         may belong to other programs by now, or to the dead.
         """
         if (lock := self._server_lock()) is None:
-            _log.warning("A part of the last server still runs; it is stopped first.")
+            _log.warning(
+                "Processes of the previous database server are still running;"
+                " stopping them."
+            )
             stopping = await asyncio.create_subprocess_exec(
                 self._programs / "pg_ctl",
                 *("stop", "--mode=fast", "--no-wait", "--silent", "-D", self._data),
@@ -248,7 +251,7 @@ class EmbeddedServer:
         while True:
             started = clock()
             await self._process.wait()
-            _log.warning("The relay's database server has ended; it is started again.")
+            _log.warning("The relay's database server exited; restarting it.")
             if clock() - started > _MAX_PAUSE_SECONDS:
                 pause = _PAUSE_SECONDS
             await asyncio.sleep(pause)

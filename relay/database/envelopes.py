@@ -215,6 +215,6 @@ def unknown_space() -> NotFoundError:
 def full_space() -> QuotaError:
     """Return the error for a space that has no room left."""
     return QuotaError(
-        "The space has used up its room on the relay. This was not stored there; your"
-        " devices keep it. Ask the relay's operator for more room."
+        "The space has used up its quota on the relay. This was not stored there;"
+        " your devices keep it. Ask the relay's operator for a larger quota."
     )

@@ -59,8 +59,8 @@ async def writers_waiting(dsn: str, tables: Sequence[str]) -> AsyncIterator[None
     finally:
         await connection.close()
     raise StoreError(
-        f"Somebody writes to {order[0]} all the time, so the machines have no common"
-        " moment. Nothing was changed: try again later."
+        f"{order[0]} is being written to constantly, so no consistent snapshot of all"
+        " machines could be taken. Nothing was changed: try again later."
     )
 
 

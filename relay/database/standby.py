@@ -160,9 +160,9 @@ class StandbyReader(RunningPart):
 
 _LOG: Final = "system_identifier || '/' || timeline_id"
 _CONTROL: Final = "FROM pg_control_system(), pg_control_checkpoint()"
-_IN_STEP: Final = "The standby is in step and answers again."
+_IN_STEP: Final = "The standby has caught up and is in use again."
 _BEHIND: Final = (
-    "The standby does not answer or is too far behind: the primary answers instead."
+    "The standby is not responding or lags too far behind: using the primary instead."
 )
 
 

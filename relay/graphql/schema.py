@@ -112,7 +112,9 @@ class _QuietSchema(federation.Schema):
     ) -> None:
         """Log the kinds of errors that are faults of the relay."""
         for error in filter(_is_internal, errors):
-            logger.warning("a field failed: %s", type(error.original_error).__name__)
+            logger.warning(
+                "GraphQL resolver failed: %s", type(error.original_error).__name__
+            )
 
 
 _LIMITS: Final = [

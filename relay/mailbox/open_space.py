@@ -115,7 +115,7 @@ class OpenSpace:
             with suppress(StoreError):  # the device says it again
                 await self._save_acknowledged()
             await self.confirmations.wait_stored()
-            _log.info("a session ended: %s", cause or "the link was lost")
+            _log.info("sync session ended: %s", cause or "connection lost")
 
     async def keep(self, encoded: Sequence[bytes]) -> StoredEnvelopes:
         """Judge and store envelopes, and pass them on to all who are linked.
@@ -302,7 +302,9 @@ class OpenSpace:
         """End all sessions, so that the mailbox is read again; return the error."""
         self.is_outdated = True
         self._begin_anew()
-        return StoreError("The mailbox lacks what it had: its database was set back.")
+        return StoreError(
+            "The mailbox is missing data that it had: its database was rolled back."
+        )
 
     def _set_condition(self, condition: Condition) -> None:
         if condition is self._condition:

@@ -85,7 +85,7 @@ class RelayPort:
         space = self._space
         giver = space.state.roster.member(self._peer)
         if giver is None or not giver.may_write:
-            raise MalformedError("A device gave a checkpoint that may not write.")
+            raise MalformedError("A device without write access uploaded a checkpoint.")
         with suppress(ConflictError):  # another device gave a newer one meanwhile
             for index, part in enumerate(parts.parts, parts.first):
                 check_part(part, (parts.id, index), space.id, giver)

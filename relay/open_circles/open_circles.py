@@ -161,5 +161,5 @@ class OpenCircles(RunningPart):
             try:
                 await self.tables.archive(now, self._archive)
             except (OSError, StoreError) as error:
-                logger.warning("nothing was archived: %s", type(error).__name__)
+                logger.warning("archiving failed: %s", type(error).__name__)
             await asyncio.sleep(ARCHIVE_SECONDS)

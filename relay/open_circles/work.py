@@ -158,7 +158,7 @@ async def keep_working(
             finally:
                 connection.terminate()
         except Exception as error:  # noqa: BLE001  # one job must not end the worker
-            logger.warning("some work was not done: %s", type(error).__name__)
+            logger.warning("job failed: %s", type(error).__name__)
             await asyncio.sleep(_IDLE_SECONDS / 100 if has_begun else _IDLE_SECONDS)
 
 

@@ -118,7 +118,7 @@ class Dispatcher:
                 await self._join(socket, there)
                 return True
             await asyncio.sleep(_PAUSE_SECONDS)
-        _log.warning("the process at %s did not take a visitor", holder)
+        _log.warning("the process at %s did not accept a forwarded connection", holder)
         return False
 
     async def pass_elsewhere(self, number: bytes, socket: MessageSocket) -> None:

@@ -60,7 +60,7 @@ async def back_up(place: RelayPlace, target: Path) -> BackupContents:
         _check_owner(place.folder)
         if not (place.folder / KEYS_FILE).exists():
             raise StoreError(
-                f"No relay has run in {place.folder}. Name its folder by --folder."
+                f"No relay has run in {place.folder}. Specify its folder with --folder."
             )
         if place.dsn is None and not (home.database / "data").exists():
             raise StoreError(
@@ -142,7 +142,7 @@ def _in_todays_format(backup: Path, place: RelayPlace) -> Iterator[Path]:
         return
     if not (backup / dumps.MAILBOX_DUMP).exists():
         raise StoreError(
-            f"{backup} is no backup of a relay: it has neither {CONTENTS_FILE} nor"
+            f"{backup} is not a relay backup: it has neither {CONTENTS_FILE} nor"
             f" {dumps.MAILBOX_DUMP}. Nothing was changed."
         )
     with tempfile.TemporaryDirectory() as name:

@@ -102,7 +102,7 @@ class RelayWeb:
                 local_addr=(host, port),
             )
         except OSError as error:
-            _log.warning("no STUN at UDP port %d: %s", port, error.strerror)
+            _log.warning("cannot serve STUN on UDP port %d: %s", port, error.strerror)
             yield 0
             return
         self._stun_port = port
@@ -225,9 +225,9 @@ class RelayWeb:
             elif entered is not None:
                 await self._converse(entered, address)
         except FractalityError as error:
-            _log.warning("a visit ended: %s", error)
+            _log.warning("connection ended: %s", error)
         except Exception:  # noqa: BLE001  # logged here, without the address
-            _log.exception("a visit ended by a fault of this program")
+            _log.exception("connection ended because of an internal error")
 
     async def _converse(
         self, entered: tuple[SpaceId, Link] | BoxVisit, address: str

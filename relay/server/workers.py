@@ -44,9 +44,9 @@ async def running_workers(order: WorkerOrder, count: int) -> AsyncIterator[None]
 async def _keep_one(order: WorkerOrder) -> None:
     while True:
         try:
-            _log.warning("a worker ended with status %d", await _run_one(order))
+            _log.warning("a worker exited with status %d", await _run_one(order))
         except OSError as error:
-            _log.warning("a worker did not start: %s", type(error).__name__)
+            _log.warning("could not start a worker: %s", type(error).__name__)
         await asyncio.sleep(_PAUSE_SECONDS)
 
 

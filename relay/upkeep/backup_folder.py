@@ -87,8 +87,8 @@ def new_backup(target: Path) -> Iterator[Path]:
     """Yield a private folder that becomes `target`, or is deleted after an error."""
     if os.path.lexists(target):
         raise StoreError(
-            f"{target} is there already. Nothing was changed: give each backup a name"
-            " of its own."
+            f"{target} already exists. Nothing was changed: give each backup a name of"
+            " its own."
         )
     target.parent.mkdir(parents=True, exist_ok=True)
     folder = Path(tempfile.mkdtemp(".unfinished", f"{target.name}.", target.parent))

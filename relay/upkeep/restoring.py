@@ -135,9 +135,9 @@ async def _compare(
         found = await read_rows(connection, table, is_remote=bool(is_remote))
         if found.rows != saved.rows or saved.digest not in {None, found.digest}:
             raise DamagedError(
-                f"The table {table.path} did not come back as it was: it has"
-                f" {found.rows} rows, and the backup lists {saved.rows} with another"
-                " digest. Nothing was changed: use another backup."
+                f"The table {table.path} differs after the restore: it has"
+                f" {found.rows} rows, and the backup lists {saved.rows} with a"
+                " different digest. Nothing was changed: use another backup."
             )
 
 

@@ -119,7 +119,8 @@ def keep_places(program, laptop, relay, work, out):
 
     def have_all():
         listed = program.run(laptop.home, "relay", "list").stdout
-        return "in step" in listed and "has all changes" in listed
+        is_synced = "in sync" in listed or "in step" in listed  # up to 0.5.0
+        return is_synced and "has all changes" in listed
 
     wait_until(have_all)
     wait_until(lambda: relay.sql("SELECT count(*) FROM open_circles.contribution") == 2)

@@ -27,7 +27,7 @@ from tests.networks.lab import PUBLIC, RELAY_PORT, Lab
 from tests.networks.machines import Device, Machine
 from tests.networks.routers import Router
 from tests.support.daemons.browser import FLAGS, NARROW, chromium_program, note_fault
-from tests.support.daemons.daemons import node_path, wait_until
+from tests.support.daemons.daemons import FAULT_IN_LOG, node_path, wait_until
 from tests.support.relay.nginx import nginx, write_certificate
 from tests.support.relay.running import Relay
 
@@ -287,4 +287,4 @@ def phone_home(lab: Lab, playwright: Playwright | None) -> Iterator[PhoneHome]:
         yield home
         faults = [fault for each in home.phones for fault in each.faults]
         assert not faults, faults
-        assert not re.search("failed by|Traceback", home.desk.log), home.desk.log
+        assert not re.search(FAULT_IN_LOG, home.desk.log), home.desk.log

@@ -173,7 +173,7 @@ def test_a_code_is_typed_and_confirmed_on_the_command_line(home: PhoneHome) -> N
             adding.kill()
             raise
 
-    assert f"Chrome on Android asks. Does your phone show {check}?" in said
+    assert f"Chrome on Android wants to pair. Does your phone show {check}?" in said
     assert adding.returncode == 0
     phone.wait_until_it_says("Linked directly.")
     assert desk.command("sessions").count("Chrome on Android (phone)") == 1
@@ -492,7 +492,7 @@ def test_a_relay_that_tampers_changes_and_loses_nothing(home: PhoneHome) -> None
         " WHERE get_byte(name, 7) = 2",
     )
     desk.start()
-    wait_until(lambda: "a relay gave a damaged entry" in desk.log, 60)
+    wait_until(lambda: "a relay returned a damaged entry" in desk.log, 60)
     assert home.labels() == ["First"]
 
     ways = {

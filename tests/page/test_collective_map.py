@@ -89,7 +89,7 @@ def test_it_is_asked_on_the_command_line(town) -> None:
         True,
         True,
     )
-    assert "nothing near" in TODAY.run(ada.home, "wisdom", "soup").stdout
+    assert "nothing similar" in TODAY.run(ada.home, "wisdom", "soup").stdout
     TODAY.run(ada.home, "wisdom", "bikes", "--keep", node["id"][:8])
     (edge,) = ada.api.get("/v1/edges", **{"from": "bikes"})["items"]
     kept = ada.api.get(node_path(edge["to"]))

@@ -146,7 +146,7 @@ def test_an_invitation_is_accepted_while_the_inviter_sleeps(persons: Persons) ->
     assert answer.status == 202, answer
     assert answer.document["name"] == "The old mill"
     listed = CommandLine(dan.home).run("circle", "list").stdout
-    assert "waits until the inviter's device is on" in listed
+    assert "is queued until the inviting device is online" in listed
     assert dan.stop() == 0
     persons.wake("ada")
     wait_until(lambda: persons.told("ada")["counts"]["members"] == 4)

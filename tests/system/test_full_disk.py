@@ -91,7 +91,7 @@ def test_a_full_disk_refuses_writes_and_answers_reads(
     assert len(api.get(node_path("old", "/neighbours"))["items"]) == 1
     assert len(api.get("/v1/search", q="older")["items"]) == 1
     assert len(api.export().splitlines()) == 4
-    assert daemon.log.count("the store could not write") <= 2
+    assert daemon.log.count("could not write to the store") <= 2
 
     disk.free()
     assert api.put_node("new", "x" * 4000).status == 201

@@ -66,7 +66,7 @@ def test_a_search_says_why_it_used_words_alone(tmp_path: Path) -> None:
 
         assert [hit["found_by"] for hit in late["items"]] == ["words"]
         assert "did not answer in time" in late["cause"]
-        assert "by words only" in CommandLine(home).run("search", HANGS).stderr
+        assert "Only full-text search" in CommandLine(home).run("search", HANGS).stderr
         assert api.get("/v1/search", q=HANGS, mode="text")["cause"] is None
     finally:
         if daemon.process is not None:
@@ -102,7 +102,7 @@ def test_the_model_changes_while_the_daemon_runs(
 
         told = command_line.run("model", "multilingual").stdout
 
-        assert "embeds all texts by the model multilingual now" in told
+        assert "now embedding all texts with the model multilingual" in told
         shown = {each["name"]: each for each in command_line.json("model")}
         assert shown["multilingual"]["is_used"]
         assert found(api, LAST) == found(api, LAST, "text") == [f"n{TEXTS - 1}"]

@@ -41,7 +41,7 @@ def take_turns(laptop, phone, place):
 def check_in_step(laptop, phone, place):
     line = CommandLine(laptop.home)
     assert f"yes, confirmed through {place}" in line.run("why", "phone").stdout
-    assert "in step on all devices, as they last" in line.run("status").stdout
+    assert "in sync on all devices, as they last" in line.run("status").stdout
     told, copies = standing(laptop, phone), laptop.api.get(node_path("sack-19"))["sync"]
     assert (told["link"], told["cause"], told["through"]) == (None, None, place)
     assert copies["safe_on"] - copies.get("at_relays", 0) == 2
@@ -69,7 +69,7 @@ def test_a_relay_alone_tells_the_state():
 
             phone.start(*ALONE)
             learnt = CommandLine(phone.home).run(*command.split())
-            assert (learnt.exit_code, "not told" in learnt.stdout) == (0, False)
+            assert (learnt.exit_code, "not informed" in learnt.stdout) == (0, False)
             assert "has all changes" in CommandLine(phone.home).run("sync").stdout
             phone.kill()
             relay.kill()

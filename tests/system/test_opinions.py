@@ -53,7 +53,7 @@ def test_nothing_is_claimed_before_a_vote(circle):
     """Though three thoughts resonate."""
     said = run(circle, 0, "circle", "report")
 
-    assert "3 people told 5 thoughts. 0 people gave 0 votes." in said
+    assert "3 people published 5 contributions. 0 people cast 0 votes." in said
     assert said.count("Nothing yet.") == 2
     assert "3 people talk about it. On this text: no vote yet." in said
 
@@ -80,11 +80,11 @@ def test_a_round_asks_for_each_text_once(circle):
     (node,) = circle.get(0, "consensus")["items"]
     assert circle.get(0, "round")["items"][0]["text"] == node["label"]
 
-    assert "1 vote given, 4 left." in run(circle, 0, "circle", "round", typed="x\nd\n")
+    assert "1 vote cast, 4 left." in run(circle, 0, "circle", "round", typed="x\nd\n")
     assert circle.get(0, "consensus")["items"][0]["vote"] == "dissent"
     for number, left in enumerate((4, 5, 5)):
         said = run(circle, number, "circle", "round", typed="a\n" * 9)
-        assert f"{left} votes given, 0 left." in said
+        assert f"{left} votes cast, 0 left." in said
     wait_until(lambda: circle.get(0, "report")["turnout"]["votes"] == 15)
     (node,) = circle.get(0, "consensus")["items"]
     assert (node["affirm"], node["dissent"]) == (2, 1)

@@ -19,6 +19,7 @@ from daemon.phones.outbox import MAX_ENTRY_BYTES
 from daemon.phones.tunnel import MAX_REQUESTS
 from tests.compat.programs import WITH_MODEL
 from tests.support.daemons.daemons import (
+    FAULT_IN_LOG,
     Api,
     Daemon,
     environment,
@@ -50,7 +51,7 @@ def daemon() -> Iterator[Daemon]:
         running = Daemon(folder / "home", variables=variables).start()
         yield running
         assert running.stop() == 0
-        assert not re.search("Traceback|failed by", running.log)
+        assert not re.search(FAULT_IN_LOG, running.log)
 
 
 @pytest.fixture

@@ -74,7 +74,7 @@ def test_a_relay_survives_what_is_killed(laptop_and_phone: list[Daemon]) -> None
         receive(phone, "mill", "weir", "sluice")
 
         log = relay.log + (relay.folder / "database" / "server.log").read_text()
-        assert "has ended; it is started again" in log
+        assert "exited; restarting it" in log
         assert "Traceback" not in log, log
         person = phone.api.get("/v1/status")["person"]["id"]
         code = relay.invitation.partition("#")[2]

@@ -20,7 +20,7 @@ def test_a_relay_is_added_and_removed_by_commands() -> None:
         devices(folder, "laptop") as (laptop,),
     ):
         line, address = CommandLine(laptop.home), relay.address
-        assert "There is none" in line.run("relay", "list").stdout
+        assert "No relays" in line.run("relay", "list").stdout
         refused = line.run("relay", "add", address + "x")
         assert refused.exit_code != 0
         assert "did not accept the access code" in refused.stderr
@@ -31,10 +31,10 @@ def test_a_relay_is_added_and_removed_by_commands() -> None:
         again = line.run("relay", "add", "-", input=address + "\n")
         assert f"Added the relay {name}" in again.stdout
         assert re.search("stored there +everything", said(line, name))
-        assert "in step" in line.run("relay", "list").stdout
+        assert "in sync" in line.run("relay", "list").stdout
         assert line.run("relay", "remove", "elsewhere", "--yes").exit_code != 0
         assert "Removed" in line.run("relay", "remove", name, "--yes").stdout
-        assert "There is none" in line.run("relay", "list").stdout
+        assert "No relays" in line.run("relay", "list").stdout
         again = line.run("relay", "add", address)
         assert "removed from the space before" in again.stderr
 

@@ -51,7 +51,7 @@ def lost(tmp_path_factory):
         run("sync")
         run("backup", "--schedule", str(root / "disk"))
         wait_until(lambda: {p.suffix for p in root.glob("disk/*-files/*")} == {""})
-        assert "not in it" in run("backup", str(root / "plain")).stderr
+        assert "not included" in run("backup", str(root / "plain")).stderr
         assert run("backup", str(root / "whole"), "--with-attachments").exit_code == 0
     shutil.rmtree(vault)
     shutil.copytree(root / "older", vault)
@@ -89,7 +89,7 @@ def test_one_backup_brings_the_attachments(lost, tmp_path, pattern):
     file, line = min(root.glob(pattern)), CommandLine(tmp_path / "new")
     before = contents(root)
     checked = line.run("restore", "--check", str(file), input=words)
-    assert (checked.exit_code, "Whole: 1 attachment" in checked.stdout) == (0, True)
+    assert (checked.exit_code, "Intact: 1 attachment" in checked.stdout) == (0, True)
     assert (contents(root), list(tmp_path.iterdir())) == (before, [])
 
     line.run("restore", str(file), "--key-file", input=words)

@@ -66,7 +66,7 @@ def test_a_folder_that_is_gone_is_not_made(tmp_path: Path) -> None:
     (home / "config.toml").write_text(f'backup_folder = "{tmp_path / "disk"}"\n')
 
     with serving(home) as daemon:
-        wait_until(lambda: "No backup in" in daemon.log)
+        wait_until(lambda: "scheduled backup to" in daemon.log)
         assert daemon.api.get("/v1/status")
 
     assert not (tmp_path / "disk").exists()

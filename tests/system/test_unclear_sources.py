@@ -38,7 +38,7 @@ def test_nothing_changes_until_the_person_has_answered(command, tmp_path: Path) 
         typing, terminal = os.openpty()
         with subprocess.Popen(asked, stdin=terminal, **how) as process:
             printed = b""
-            while b"Which is right" not in printed:
+            while b"Enter a number" not in printed:
                 printed += (more := process.stdout.read1())
                 assert more, printed
             os.write(typing, b"2\n")
@@ -47,6 +47,6 @@ def test_nothing_changes_until_the_person_has_answered(command, tmp_path: Path) 
         os.close(terminal)
 
         assert process.returncode == 0
-        assert b"2  It is something else" in printed
+        assert b"2  Keep it separate" in printed
         wait_until(lambda: b"Only for work." in daemon.api.export())
         assert b'"body":"Only for diary.\\n"' in daemon.api.export()

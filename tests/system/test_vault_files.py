@@ -47,7 +47,7 @@ def test_a_vault_comes_in_with_its_pictures(folder: Path) -> None:
     with serving(folder / "home") as daemon:
         told = run(daemon, "import", str(folder / "vault"))
         assert "4 new" in told
-        assert "Kept 1 file to which no note links." in told
+        assert "Kept 1 file that no note links to." in told
         film = daemon.api.get(node_path("film.mp4"))["metadata"]["file"]
         assert daemon.api.request("GET", f"/v1/files/{film['hash']}").content == FILM
         (folder / "vault" / "Other.md").write_text("[[Trip]]")

@@ -115,7 +115,7 @@ def test_the_machines_service_follows_its_messages(root: Shell) -> None:
     said = root.attempt("fractality service install --system")[1]
     said = root(re.findall(r"Make one: (.* init)", said)[0] + " --yes")
     said = root(said.split("Start it with: ")[1])
-    said = root(said.split("Speak to it as root: ")[1] + " --json")
+    said = root(said.split("Run commands as root: ")[1] + " --json")
 
     assert "systemd-credential" in said
     assert root(f"cat {CREDENTIAL}") == own

@@ -77,7 +77,7 @@ def test_it_starts_at_once_and_at_a_login_and_stops_in_order(home: Path) -> None
     assert wait_until((home / "open.html").exists, 120)
 
     fractality(home, "service", "remove")
-    assert log.read_text().endswith("The daemon has ended with status 0.\n")
+    assert log.read_text().endswith("The daemon exited with status 0.\n")
     assert "mill" not in log.read_text()
     assert not (home / "run.json").exists()
     assert "There is no service" in fractality(home, "service", "status", status=5)

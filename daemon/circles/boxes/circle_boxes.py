@@ -137,7 +137,7 @@ class RelayVisitor:
         """The epoch whose box this device wanted to use last."""
         self._left: set[tuple[EpochKey, frozenset[bytes]]] = set()
         """By which statements a former epoch leads on, as far as they are there."""
-        self.visits: Final = Visits("an exchange by a relay")
+        self.visits: Final = Visits("circle sync through a relay")
         self._changed = self.visits.is_due
         """Set when the box or the records of this device have changed."""
         self.is_in_step = False

@@ -75,7 +75,7 @@ class TicketBoxes:
         self._views: defaultdict[tuple[CircleRelay, bytes], BoxView] = defaultdict(
             BoxView
         )
-        self._visits = Visits("a look for requests")
+        self._visits = Visits("polling for join requests")
         self._expected_until = 0.0
 
     def expect(self) -> None:
@@ -97,7 +97,9 @@ class TicketBoxes:
             try:
                 await self._look(relay, ticket)
             except FractalityError as error:
-                logger.info("no requests by a relay: %s", type(error).__name__)
+                logger.info(
+                    "could not poll a relay for join requests: %s", type(error).__name__
+                )
         if boxes and asyncio.get_running_loop().time() < self._expected_until:
             return min(SOON_SECONDS * len(boxes), LOOK_SECONDS)
         return LOOK_SECONDS

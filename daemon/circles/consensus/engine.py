@@ -252,7 +252,9 @@ class CircleConsensus(RunningPart):
         try:
             await self._on_result(result)
         except FractalityError as error:
-            logger.warning("a result was not noted: %s", type(error).__name__)
+            logger.warning(
+                "could not save a consensus result: %s", type(error).__name__
+            )
 
     async def _catch_up(self) -> None:
         if self._engine is None:

@@ -137,7 +137,9 @@ class VectorChecker:
                 self._tag, self._queue = None, {}
                 is_more = False
             except StoreError as error:
-                logger.warning("checking waits: %s", type(error).__name__)
+                logger.warning(
+                    "embedding verification postponed: %s", type(error).__name__
+                )
                 is_more = False
             if is_more:
                 continue
@@ -220,7 +222,7 @@ class VectorChecker:
             if len(wanted) > 1 or self._crashes[wanted[0].id] < TRIES:
                 raise
             del self._crashes[wanted[0].id]
-            logger.warning("a contribution ended the embedding process")
+            logger.warning("a contribution crashed the embedding process")
             return [None]
         for each in wanted:
             self._crashes.pop(each.id, None)
@@ -231,7 +233,7 @@ class VectorChecker:
             return
         await self._records.quarantine(forged)
         self._forged += len(forged)
-        logger.warning("vectors that were not of their texts: %d", len(forged))
+        logger.warning("embeddings that did not match their texts: %d", len(forged))
 
     async def _note_checked(self, sound: Collection[bytes]) -> None:
         def write(connection: Connection) -> None:
@@ -275,4 +277,4 @@ async def _run(checker: VectorChecker) -> None:
     try:
         await checker.run()
     except Exception as error:  # noqa: BLE001  # the other circles go on
-        logger.error("checking ended by %s", places(error))  # noqa: TRY400  # no content
+        logger.error("embedding verification failed: %s", places(error))  # noqa: TRY400  # no content

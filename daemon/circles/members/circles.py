@@ -112,7 +112,7 @@ class Circles(RunningPart, MeshListener):
             try:
                 await self._open(stored)
             except FractalityError as error:
-                logger.error("a circle was not opened: %s", type(error).__name__)  # noqa: TRY400  # no content
+                logger.error("could not open a circle: %s", type(error).__name__)  # noqa: TRY400  # no content
         await self.waiting.resume()
 
     async def _close_records(self) -> None:
@@ -305,7 +305,10 @@ class Circles(RunningPart, MeshListener):
             try:
                 await self._follow_device(announced)
             except FractalityError as error:
-                logger.warning("a circle was not taken up: %s", type(error).__name__)
+                logger.warning(
+                    "could not adopt a circle from another device: %s",
+                    type(error).__name__,
+                )
 
     async def _follow_device(self, announced: OwnCircle) -> None:
         circle = self._circles.get(announced.circle)
@@ -372,7 +375,7 @@ class Circles(RunningPart, MeshListener):
         try:
             await circle.run()
         except Exception as error:  # noqa: BLE001  # the other circles go on
-            logger.error("a circle ended by %s", places(error))  # noqa: TRY400  # no content
+            logger.error("circle task failed: %s", places(error))  # noqa: TRY400  # no content
 
     async def _answer_offer(self, sealed: bytes, source: str) -> bytes | None:
         for circle in list(self._circles.values()):

@@ -203,7 +203,7 @@ class Inviting:
             await self._complete(request)
             return self._provisioning_cache.piece(request, self._provisioning)
         except FractalityError as error:
-            logger.warning("a person was not let in: %s", type(error).__name__)
+            logger.warning("could not admit a member: %s", type(error).__name__)
             return CircleJoinRefused(CircleJoinFault.FAILED)
 
     async def _admit(

@@ -293,9 +293,7 @@ class Participation(RunningPart):
             try:
                 await self._do_what_is_due()
             except FractalityError as error:
-                logger.warning(
-                    "a circle failed to do its duties: %s", type(error).__name__
-                )
+                logger.warning("circle maintenance failed: %s", type(error).__name__)
             else:
                 if not (self._leaving or self._owed):
                     seconds = _REST_SECONDS

@@ -100,13 +100,15 @@ class CircleSessions:
         cause: CircleEnd | None = None
         try:
             cause = await running.exchange.run()
-            logger.info("a session of a circle ended: %s", cause)
+            logger.info("circle session ended: %s", cause)
         except* LinkClosedError:
             pass
         except* DiskFullError:
             cause = CircleEnd.DISK_FULL
         except* StoreError as errors:
-            logger.warning("a session ended by %s", type(errors.exceptions[0]).__name__)
+            logger.warning(
+                "circle session failed: %s", type(errors.exceptions[0]).__name__
+            )
         finally:
             if self._running.get(peer) is running:
                 del self._running[peer]
@@ -129,7 +131,7 @@ class CircleSessions:
             case Stalled(since_ms):
                 running.is_stalled = since_ms is not None
                 if running.is_stalled:
-                    logger.warning("synchronising a circle stalled")
+                    logger.warning("circle sync stalled")
 
     def announce_items(
         self, kind: ItemKind, names: Sequence[ItemName], *, is_own: bool

@@ -150,7 +150,7 @@ class WaitingJoins:
         try:
             await self._join(waiting)
         except Exception as error:  # noqa: BLE001  # the circles go on
-            logger.error("a request to join ended by %s", places(error))  # noqa: TRY400  # no content
+            logger.error("join request failed: %s", places(error))  # noqa: TRY400  # no content
 
     async def _join(self, waiting: _Waiting) -> None:
         """Wait for the answer at all relays of the ticket; then join the circle."""
@@ -182,7 +182,7 @@ class WaitingJoins:
             except NotAdmittedError as refusal:  # an answer: nothing is tried again
                 return refusal
 
-        answer = await Visits("a request by a relay").succeed(visit)
+        answer = await Visits("join request through a relay").succeed(visit)
         if isinstance(answer, NotAdmittedError):
             raise answer
         return answer

@@ -84,7 +84,7 @@ class LiveResults:
             if self._is_watched() or await bridge.keeps(circle.id):
                 await bridge.refresh(circle)
         except FractalityError as error:
-            logger.warning("a consensus was not computed: %s", type(error).__name__)
+            logger.warning("could not compute a consensus: %s", type(error).__name__)
         if self._is_watched():
             event = Event(CIRCLE_CHANGED, "", circle=circle.id.hex())
             self._events.put_nowait([event])
@@ -95,7 +95,9 @@ class LiveResults:
             try:
                 await self._owner.run(partial(Replica.note_events, events=events))
             except FractalityError as error:
-                logger.warning("watchers were not told: %s", type(error).__name__)
+                logger.warning(
+                    "could not notify event subscribers: %s", type(error).__name__
+                )
 
 
 def consensus_events(circle: CircleId, changes: Changes) -> list[Event]:

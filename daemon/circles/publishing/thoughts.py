@@ -118,7 +118,10 @@ class Thoughts:
             job.cause = str(error)
         except FractalityError as error:
             job.cause = "An error kept the thought from being compared; it is stored."
-            logger.warning("a thought was not compared: %s", type(error).__name__)
+            logger.warning(
+                "could not compare a node with a circle's contributions: %s",
+                type(error).__name__,
+            )
         finally:
             job.is_done = True
 

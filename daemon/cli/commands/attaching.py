@@ -32,7 +32,7 @@ _COLUMNS: Final = (
 )
 
 
-@click.command(short_help="Attach files to a thought.")
+@click.command(short_help="Attach files to a node.")
 @click.argument(
     "paths",
     metavar="FILE...",
@@ -40,12 +40,12 @@ _COLUMNS: Final = (
     nargs=-1,
     required=True,
 )
-@click.option("--to", "key", type=NODE_KEY, help="Link them to this node.")
+@click.option("--to", "key", type=NODE_KEY, help="Link the files to this node.")
 @pass_session
 def attach(session: Session, paths: tuple[Path, ...], key: str | None) -> None:
-    """Attach each FILE: a picture, a document, a sound, anything.
+    """Store each FILE as an attachment: an image, a document or any other file.
 
-    A file becomes a node, and is copied, encrypted, to your other devices.
+    Each file becomes a node, and syncs to your other devices in encrypted form.
     """
     client = session.client()
     if key is not None:
@@ -102,23 +102,23 @@ def _chunks(path: Path) -> Iterator[bytes]:
             yield chunk
 
 
-@click.command(short_help="List attached files, or save one.")
+@click.command(short_help="List attachments, or save one.")
 @click.argument("key", metavar="[KEY]", type=NODE_KEY, required=False)
 @click.option(
     "--save",
     "target",
     type=click.Path(dir_okay=False, path_type=Path),
-    help="Write the file of the node KEY there.",
+    help="Write the file of the node KEY to this path.",
 )
 @click.option("--force", is_flag=True, help="Replace the file if it exists.")
 @pass_session
 def files(
     session: Session, key: str | None, target: Path | None, *, force: bool
 ) -> None:
-    """List attached files, and the devices that hold them.
+    """List attachments and the devices that have them.
 
-    With KEY and --save, write the file of that node. If it is not on this device, it
-    comes from a linked one.
+    With KEY and --save, write that node's file to disk. If the file is not on this
+    device, it is downloaded from a connected one.
     """
     if (key is None) != (target is None):
         message = "To save a file, give both its KEY and --save PATH."
@@ -128,7 +128,8 @@ def files(
         described = client.get(node_path(key))["metadata"].get(FILE_FIELD)
         if not isinstance(described, dict) or "hash" not in described:
             message = (
-                f"The node {safe_line(key)} is no file; 'fractality files' lists them."
+                f"The node {safe_line(key)} is not an attachment; 'fractality files'"
+                " lists them."
             )
             raise AnswerError(message)
         refuse_existing(target, force=force)

@@ -26,14 +26,14 @@ _SHOWN: Final = 10
 @click.command(short_help="Write an encrypted backup.")
 @click.argument("file", required=False, type=click.Path(dir_okay=False, path_type=Path))
 @click.option("--force", is_flag=True, help="Replace the file if it exists.")
-@click.option("--with-attachments", is_flag=True, help="Put the attachments into FILE.")
+@click.option("--with-attachments", is_flag=True, help="Include attachments in FILE.")
 @click.option(
     "--schedule",
     metavar="FOLDER",
     type=click.Path(path_type=Path),
-    help="Instead, write a backup with attachments into FOLDER each day.",
+    help="Instead of FILE, write a daily backup with attachments to FOLDER.",
 )
-@click.option("--no-schedule", is_flag=True, help="Instead, end the daily backups.")
+@click.option("--no-schedule", is_flag=True, help="Turn off daily backups.")
 @pass_session
 def backup(
     session: Session,
@@ -46,10 +46,12 @@ def backup(
 ) -> None:
     """Write an encrypted backup of this device to FILE.
 
-    To restore it, you need your 24 words: fractality restore FILE
+    Restoring it with 'fractality restore FILE' requires your recovery phrase.
     """
     if (file is not None) + (schedule is not None) + no_schedule != 1:
-        raise click.UsageError("Give one of FILE, --schedule FOLDER and --no-schedule.")
+        raise click.UsageError(
+            "Specify exactly one of FILE, --schedule FOLDER and --no-schedule."
+        )
     if file is None:
         _change_schedule(session, schedule)
         return
@@ -61,9 +63,12 @@ def backup(
     print_saved(session, file, written, "Backed up to")
     if with_attachments:
         if lacking := client.get(_SCHEDULE)["attachments_elsewhere"]:
-            hint(f"It lacks {many(lacking, 'attachment')} that this device lacks.")
+            hint(
+                f"The backup omits {many(lacking, 'attachment')} that this device does"
+                " not have."
+            )
     elif not session.as_json and items(client.get("/v1/files", {"limit": 1})):
-        hint("The attachments are not in it. To have them, add --with-attachments.")
+        hint("Attachments are not included. To include them, add --with-attachments.")
 
 
 def _change_schedule(session: Session, folder: Path | None) -> None:
@@ -72,19 +77,21 @@ def _change_schedule(session: Session, folder: Path | None) -> None:
     if session.as_json:
         print_json(answer)
     elif path is None:
-        click.echo("There are no daily backups any more. Those that were made stay.")
+        click.echo("Daily backups are off. Existing backups are kept.")
     else:
-        click.echo(f"{safe_line(path)} gets a backup each day, with the attachments.")
+        click.echo(
+            f"A backup with attachments will be written to {safe_line(path)} every day."
+        )
 
 
-@click.command(short_help="Make a new device from a backup, or check one.")
+@click.command(short_help="Restore a backup as a new device, or verify one.")
 @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
-@click.option("--name", help="Name of this device.  [default: the machine's name]")
+@click.option("--name", help="Name of this device.  [default: the host name]")
 @click.option(
     "--check",
     "is_check",
     is_flag=True,
-    help="Only check that FILE opens whole, with its attachments; change nothing.",
+    help="Only verify FILE and its attachments; change nothing.",
 )
 @key_options
 @pass_session
@@ -96,10 +103,10 @@ def restore(
     is_check: bool,
     key_source: "KeySource | None",
 ) -> None:
-    """Make a new device from the backup FILE, in an empty home.
+    """Create a new device from the backup FILE, in an empty home.
 
-    Sync, folders and daily backups come back paused; the command says how to resume
-    them. It asks for your 24 words and reads them from standard input.
+    Sync, folders and daily backups start paused; the command prints how to resume them.
+    The recovery phrase is read from standard input.
     """
     from daemon.first_run.restoring import restore_backup
     from daemon.home.setup import refuse_existing as refuse_device
@@ -122,7 +129,9 @@ def restore(
     click.echo("Restored the backup. This is now a new device of the same person.")
     _print_attachments(found)
     if found.missing or found.damaged:
-        click.echo("They come back from a notes folder or a device that has them.")
+        click.echo(
+            "They can be recovered from a notes folder or a device that has them."
+        )
     click.echo()
     print_made(session, made)
     if all(each.kind != "backup_schedule" for each in made.paused):
@@ -136,7 +145,7 @@ def _check(session: Session, file: Path) -> None:
     if session.as_json:
         print_json({"nodes": nodes, "attachments": msgspec.to_builtins(found)})
     else:
-        click.echo(f"The graph opens whole: {many(nodes, 'node')}.")
+        click.echo(f"The graph is intact: {many(nodes, 'node')}.")
         _print_attachments(found)
     if found.is_faulty:
         click.get_current_context().exit(Exit.FAILED)
@@ -145,10 +154,10 @@ def _check(session: Session, file: Path) -> None:
 def _print_attachments(found: "FoundAttachments") -> None:
     if found.missing and not found.included:
         lacking = many(len(found.missing), "attachment")
-        click.echo(f"The backup was made without attachments: it lacks {lacking}.")
+        click.echo(f"The backup was made without attachments: it omits {lacking}.")
         return
     if found.whole:
-        click.echo(f"Whole: {many(found.whole, 'attachment')}.")
+        click.echo(f"Intact: {many(found.whole, 'attachment')}.")
     for title, names in (("Missing", found.missing), ("Damaged", found.damaged)):
         if names:
             click.echo(f"{title}: {many(len(names), 'attachment')}.")

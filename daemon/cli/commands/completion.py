@@ -28,10 +28,13 @@ _INSTALLING: Final[dict[Shell, str]] = {
 }
 
 
-@click.command(short_help="Let your shell complete commands and keys.")
+@click.command(short_help="Print a shell completion script.")
 @click.argument("shell", type=click.Choice(sorted(_INSTALLING)))
 def completion(shell: Shell) -> None:
-    """Print the completion script for SHELL. Its last lines say how to install it."""
+    """Print the completion script for SHELL.
+
+    The script's last lines explain how to install it.
+    """
     from daemon.cli.shells import replace_clicks_completion
 
     replace_clicks_completion()
@@ -72,7 +75,7 @@ class NodeKeyType(click.ParamType[str]):
         if len(keys) > 1:
             message = (
                 f"Several keys begin with {value}, such as {keys[0]} and {keys[1]}."
-                " Type more of it. Nothing was changed."
+                " Use a longer prefix. Nothing was changed."
             )
             raise ConflictError(message)
         return keys[0]

@@ -24,7 +24,7 @@ class NoModelHereError(FractalityError):
     """The model that embeds texts is not installed."""
 
 
-@click.command(short_help="Watch six devices of four people, on this machine.")
+@click.command(short_help="Run a local demo with four people and six devices.")
 @click.option("--keep", is_flag=True, help="Leave the daemons running at the end.")
 @pass_session
 def demo(session: Session, *, keep: bool) -> None:
@@ -58,7 +58,7 @@ def _check_model() -> None:
 
     if find_model(None) is None:
         message = (
-            "The demonstration needs a model for embeddings, and none is installed."
+            "The demonstration needs an embedding model, and none is installed."
             " Nothing was started. To download it, run: fractality model --download"
             " english"
         )

@@ -40,9 +40,11 @@ _Command = TypeVar("_Command", bound=Callable[..., Any])
 def key_options(command: _Command) -> _Command:
     """Add the options that choose where the key of the store is kept."""
     choices = {
-        "key-file": "Keep the encryption key in a file in the home folder.",
-        "keyring": "Keep the encryption key in the keyring of your desktop.",
-        "passphrase": "Protect the data with a passphrase, asked at each start.",
+        "key-file": "Store the database key in a file in the home.",
+        "keyring": "Store the database key in the system keyring.",
+        "passphrase": (
+            "Protect the database key with a passphrase, required at each start."
+        ),
     }
     for source, text in choices.items():
         command = click.option(
@@ -51,21 +53,23 @@ def key_options(command: _Command) -> _Command:
     return command
 
 
-@click.command(short_help="Make a new person and their first device.")
-@click.option("--name", help="Name of this device.  [default: the machine's name]")
+@click.command(short_help="Create a new identity and its first device.")
+@click.option("--name", help="Name of this device.  [default: the host name]")
 @click.option(
-    "--yes", is_flag=True, help="Do not ask whether you have written the words down."
+    "--yes",
+    is_flag=True,
+    help="Do not ask whether you have written down the recovery phrase.",
 )
 @key_options
 @pass_session
 def init(
     session: Session, *, name: str | None, yes: bool, key_source: "KeySource | None"
 ) -> None:
-    """Make a new person with this device as the first one, and show the 24 words.
+    """Create a new identity and its first device, and show the recovery phrase.
 
-    The 24 words are your recovery phrase, and they are shown only once. They open your
-    thoughts, but do not contain them. So to get everything back, you also need another
-    device of yours, a relay, a shared folder or a backup.
+    The recovery phrase (24 words) is shown only once. It is a key, not a copy of your
+    data: recovery also needs another of your devices, a relay, a shared folder or a
+    backup.
     """
     from daemon.home.setup import initialise
 
@@ -76,12 +80,14 @@ def init(
     _print_words(made.words)
     print_made(session, made)
     try:
-        while not yes and not confirm("\nHave you written the words down?", err=False):
+        while not yes and not confirm(
+            "\nHave you written down the recovery phrase?", err=False
+        ):
             _print_words(made.words)
     except click.Abort:
         hint(
-            "\nThe device is made, and these are its words. Write them down now: nobody"
-            " can show them again."
+            "\nThe device was created. Write down its recovery phrase now: it cannot"
+            " be shown again."
         )
         raise
 
@@ -110,19 +116,21 @@ def _print_words(words: str) -> None:
     click.echo(words_shown(words))
 
 
-@click.command("words", short_help="Check the 24 words that you wrote down.")
-@click.option("--check", "is_check", is_flag=True, help="Type them, and compare.")
+@click.command("words", short_help="Verify your recovery phrase (24 words).")
+@click.option(
+    "--check", "is_check", is_flag=True, help="Enter the phrase to verify it."
+)
 @click.option(
     "--enrol",
     "is_enrolment",
     is_flag=True,
-    help="Type them, so that an upgraded device can sync again.",
+    help="Enter the phrase, so that an upgraded device can sync again.",
 )
 @pass_session
 def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None:
-    """Say what your 24 words are for; with --check, say whether yours are right.
+    """Explain the recovery phrase (24 words), or verify your copy of it.
 
-    The words are read from standard input. They cannot be shown again.
+    The phrase is read from standard input. It cannot be shown again.
     """
     from daemon.home.words import WORDS_PURPOSE, are_words_of
 
@@ -134,29 +142,33 @@ def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None
         click.echo("This device can sync now. To invite the others: fractality pair")
         return
     if not is_check:
-        click.echo(f"Nobody can show your 24 words again.\n{WORDS_PURPOSE}")
+        click.echo(
+            f"Your recovery phrase (24 words) cannot be shown again.\n{WORDS_PURPOSE}"
+        )
         hint("To check what you wrote down: fractality words --check")
         return
     person = session.client().get("/v1/status")["person"]
     if not are_words_of(read_words(), person["id"]):
         message = (
-            "These are the words of somebody else, or of an earlier home. They do not"
-            " open this one. Nothing was changed."
+            "This recovery phrase belongs to somebody else, or to an earlier home. It"
+            " does not open this one. Nothing was changed."
         )
         raise WrongKeyError(message)
     if session.as_json:
         print_json({"is_right": True})
         return
-    click.echo(f"These are the words of {safe_line(person['name'])}. Keep them safe.")
+    click.echo(
+        f"This is the recovery phrase of {safe_line(person['name'])}. Keep it safe."
+    )
 
 
 @click.command(short_help="Set or change the passphrase.")
 @pass_session
 def passphrase(session: Session) -> None:
-    """Lock this home by a new passphrase, also if it had none.
+    """Set or change the passphrase that protects this home.
 
-    Stop the daemon first. It then asks for the passphrase at each start, so start it in
-    a terminal, not as a service. Backups still open with your 24 words.
+    Stop the daemon first. Afterwards it asks for the passphrase at each start, so run
+    it in a terminal, not as a service. Backups still open with your recovery phrase.
     """
     from daemon.home.setup import change_passphrase
 
@@ -164,7 +176,7 @@ def passphrase(session: Session) -> None:
     if session.as_json:
         print_json({"key_source": "passphrase"})
         return
-    click.echo("The new passphrase opens this home now, and nothing else does.")
+    click.echo("This home now opens only with the new passphrase.")
 
 
 @click.command(short_help="Run the daemon in the foreground.")
@@ -176,7 +188,7 @@ def passphrase(session: Session) -> None:
 @click.option(
     "--peer-port",
     type=WholeNumber(0, 65535),
-    help="Port for your other devices.  [default: 7374]",
+    help="Port for connections from other devices.  [default: 7374]",
 )
 @click.option(
     "--no-discovery",
@@ -186,23 +198,22 @@ def passphrase(session: Session) -> None:
 @click.option(
     "--browser/--no-browser",
     default=None,
-    help="Set a new home up in the browser.  [default: if there is a terminal]",
+    help="Set up a new home in the browser.  [default: if there is a terminal]",
 )
 @click.option("--relay", metavar="URL", hidden=True)
 @click.option(
     "--config",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
-    help="File with settings.  [default: config.toml in the home folder]",
+    help="Settings file.  [default: config.toml in the home]",
 )
 @pass_session
 def run(session: Session, /, *, no_discovery: bool, **flags: object) -> None:
     """Run the daemon of this home until Ctrl-C.
 
-    If the home is empty, you choose in your browser how it gets its device. Without a
-    terminal, a new person is made at once, as by 'fractality init'.
+    If the home is empty, setup opens in your browser. Without a terminal, a new
+    identity is created immediately, as with 'fractality init'.
 
-    Port 0 means any free port; the file run.json in the home says which ones were
-    chosen.
+    Port 0 selects any free port. The file run.json in the home lists the ports in use.
     """
     from daemon.memory import uncollected
 
@@ -215,11 +226,11 @@ def run(session: Session, /, *, no_discovery: bool, **flags: object) -> None:
     click.get_current_context().exit(app.run(session.home, given))
 
 
-@click.command(short_help="Get everything back with the 24 words.")
+@click.command(short_help="Recover your graph with the recovery phrase.")
 @click.argument("place", metavar="ADDRESS|FOLDER")
-@click.option("--name", help="Name of this device.  [default: the machine's name]")
+@click.option("--name", help="Name of this device.  [default: the host name]")
 @click.option(
-    "--space", metavar="ID", help="Which space, if there are several with your name."
+    "--space", metavar="ID", help="The space to recover, if you have several."
 )
 @key_options
 @pass_session
@@ -231,16 +242,16 @@ def recover(
     space: str | None,
     key_source: "KeySource | None",
 ) -> None:
-    """Make a new device in an empty home, with your 24 words and what has your data.
+    """Create a new device in an empty home, using your recovery phrase.
 
-    ADDRESS is that of another device of yours whose daemon is running ('fractality
-    pair' shows it there), or that of your relay, without an access code. FOLDER is one
-    through which your devices sync. With a backup, use 'fractality restore'.
+    ADDRESS is the address of another of your devices whose daemon is running
+    ('fractality pair' shows it there), or of your relay, without an access code. FOLDER
+    is a shared folder of your devices. For a backup, use 'fractality restore'.
 
-    The new device gets your thoughts when you start it. It can only know what it was
-    given: the newest changes and removals of devices can be held back.
+    The new device downloads your graph when you start it. It cannot detect whether the
+    latest changes or device removals were withheld from it.
 
-    The command asks for your 24 words and reads them from standard input.
+    The recovery phrase (24 words) is read from standard input.
     """
     from crdt.ids import SpaceId, parse_id
     from daemon.event_loop import run_measured
@@ -263,27 +274,27 @@ def recover(
     if session.as_json:
         print_json(made_document(made))
         return
-    click.echo("This is a new device of yours now. It gets your thoughts when it runs.")
+    click.echo("Created a new device. It downloads your graph when you start it.")
     text = "Remove the devices that you have lost: fractality revoke DEVICE\n"
     click.echo(pasteable(text))
     print_made(session, made)
 
 
-@click.command(short_help="Find problems and say how to solve them.")
+@click.command(short_help="Diagnose problems and suggest fixes.")
 @click.option(
     "--rebuild",
     "is_rebuild",
     is_flag=True,
-    help="Rebuild lists and text search instead. Stop the daemon first.",
+    help="Rebuild the list and search indexes. Stop the daemon first.",
 )
 @pass_session
 def doctor(session: Session, *, is_rebuild: bool) -> None:
-    """Check this home, the daemon and the system, and say how to solve problems.
+    """Check this home, the daemon and the system, and suggest fixes.
 
     Without --rebuild, nothing is changed. The exit status is 1 if there is a problem.
 
-    Use --rebuild if lists or searches are wrong. It makes them again from your
-    thoughts, together with the counts and the digest. The thoughts stay unchanged.
+    Use --rebuild if lists or search results are wrong. It rebuilds the indexes, the
+    counts and the digest from the graph, and does not change your data.
     """
     from daemon.operations.doctor import examine, rebuild
 
@@ -293,8 +304,7 @@ def doctor(session: Session, *, is_rebuild: bool) -> None:
             print_json({"nodes": totals.nodes, "edges": totals.edges})
         else:
             click.echo(
-                "Rebuilt lists and text search from your thoughts:"
-                f" {totals.nodes:,} nodes, {totals.edges:,} edges."
+                f"Rebuilt the indexes: {totals.nodes:,} nodes, {totals.edges:,} edges."
             )
         return
     findings = examine(session.home)
@@ -331,7 +341,7 @@ def _shared_folders(home: Path) -> list[Path]:
 @click.option(
     "--system",
     is_flag=True,
-    help="Start it with the machine, not when you log in. Needs Linux and root.",
+    help="Start at boot instead of at login. Requires Linux and root.",
 )
 @pass_session
 def service(
@@ -340,11 +350,11 @@ def service(
     verb: Literal["install", "remove", "run", "status"],
     system: bool,
 ) -> None:
-    """Install or remove the service that runs the daemon, or show its state and log.
+    """Install or remove the background service, or show its status and log.
 
-    On Linux it is a unit of systemd, on macOS an agent of launchd, and on Windows a
-    program that starts when you log in. The last two use 'run': it runs the daemon,
-    starts it again after a failure, and keeps its log in the home.
+    The service is a systemd unit on Linux, a launchd agent on macOS, and a startup
+    program on Windows. The last two use 'service run', a supervisor that restarts the
+    daemon after a failure and writes its log to the home.
     """
     if verb == "run":
         from daemon.services.supervisor import keep

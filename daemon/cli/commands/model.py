@@ -19,15 +19,16 @@ if TYPE_CHECKING:
 
 @click.command(short_help="Show or change the model for search by meaning.")
 @click.argument("name", required=False)
-@click.option("--download", is_flag=True, help="Download the model, but keep yours.")
+@click.option(
+    "--download", is_flag=True, help="Download the model without switching to it."
+)
 @pass_session
 def model(session: Session, *, name: str | None, download: bool) -> None:
-    """Show the models for search by meaning, or use the model NAME from now on.
+    """List the embedding models for search by meaning, or switch to the model NAME.
 
-    If the model is not installed, it is downloaded from Hugging Face. The daemon then
-    embeds all texts anew in the background. Meanwhile, searches use the former model.
-
-    --download without a NAME downloads the model that you use.
+    A model that is not installed is downloaded from Hugging Face. The daemon then
+    recomputes all embeddings in the background, and searches use the previous model
+    until it has finished. --download without NAME downloads the current model.
     """
     from consensus.embedding.published_models import ENGLISH, PUBLISHED
     from daemon.home.config import load_config, write_model
@@ -52,15 +53,15 @@ def model(session: Session, *, name: str | None, download: bool) -> None:
         click.echo(f"The model {name} is installed.")
     elif used != name:
         click.echo(
-            f"The model {safe_line(used)} is still used: the variable FRACTALITY_MODEL"
-            " or the option --config of the daemon names it."
+            f"The model {safe_line(used)} is still used: it is set by FRACTALITY_MODEL"
+            " or by the daemon's --config option."
         )
     elif present is None:
-        click.echo(f"The model {name} is used when the daemon starts the next time.")
+        click.echo(f"The model {name} will be used the next time the daemon starts.")
     elif cause := _embeddings(session).get("cause"):
         click.echo(f"The model {name} is chosen. {safe_line(cause)}")
     else:
-        click.echo(f"The daemon embeds all texts by the model {name} now.")
+        click.echo(f"The daemon is now embedding all texts with the model {name}.")
         hint("To see how many are left: fractality model")
 
 

@@ -29,34 +29,35 @@ NOTES_FOLDER_COLUMNS: Final = (
 _SHOWN: Final = 10
 
 
-@click.group("folder", short_help="Keep your notes in a folder, for any editor.")
+@click.group("folder", short_help="Sync a folder of Markdown notes, for any editor.")
 def folder() -> None:
-    """Keep a folder with Markdown notes in step with your thoughts, both ways.
+    """Sync a folder of Markdown notes with your graph, in both directions.
 
-    You edit the notes with any program, on each of your devices. The files are plain
-    text: whoever can read the folder can read them.
+    You can edit the notes with any editor, on any of your devices. The files are not
+    encrypted: anyone who can read the folder can read them.
     """
 
 
-@folder.command("add", short_help="Keep a folder in step from now on.")
+@folder.command("add", short_help="Start syncing a notes folder.")
 @click.argument("path", type=click.Path(path_type=Path, file_okay=False))
 @click.option(
     "--source",
     metavar="NAME",
-    help="The name of these notes on all devices.  [default: found by the notes]",
+    help="Name of these notes on all devices.  [default: detected from the notes]",
 )
 @click.option(
     "--with-new-thoughts",
     is_flag=True,
-    help="Also write thoughts there that did not come from a file. Whoever can read the"
-    " folder can read them then.",
+    help="Also write nodes that did not come from a file into the folder. Anyone who"
+    " can read the folder can then read them.",
 )
 @click.option(
     "--ignore",
     metavar="PATTERN",
     multiple=True,
-    help="Leave out what this matches, as in .gitignore. It is added to the file"
-    " .fractalityignore in the folder, which you can edit later. Can be repeated.",
+    help="Ignore files that match this .gitignore pattern. It is added to"
+    " .fractalityignore in the folder, which you can edit later. Can be"
+    " repeated.",
 )
 @pass_session
 def add(
@@ -67,18 +68,18 @@ def add(
     *,
     with_new_thoughts: bool,
 ) -> None:
-    """Keep the folder PATH in step with your thoughts from now on.
+    """Start syncing the notes folder PATH with your graph.
 
-    Each note becomes a thought. On your other devices, add a folder for the same notes:
-    an empty one, or one that has them already.
+    Each note becomes a node. On your other devices, add either an empty folder or one
+    that already contains the same notes.
     """
     wanted = path.expanduser().absolute()
     if not wanted.exists() and wanted.parent.is_dir():
-        missing = f"There is no folder {safe_line(wanted)}."
-        if sys.stdin.isatty() and not confirm(f"{missing} Make it?"):
+        missing = f"The folder {safe_line(wanted)} does not exist."
+        if sys.stdin.isatty() and not confirm(f"{missing} Create it?"):
             click.echo("Nothing was changed.")
             return
-        click.echo(f"{missing} It is made now.", err=True)
+        click.echo(f"{missing} Creating it.", err=True)
 
     def send(name: str | None) -> Document:
         asked = {"path": str(wanted), "source": name, "new_thoughts": with_new_thoughts}
@@ -93,22 +94,24 @@ def add(
         print_json(answer)
         return
     shown, name = safe_line(answer["path"]), safe_line(answer["source"])
-    click.echo(f"{shown} is now kept in step. Its notes are called '{name}'.")
+    click.echo(f"Now syncing {shown} as the source '{name}'.")
     # No `hint`: it would name the home of this device.
     there = "On your other devices: fractality folder add FOLDER"
     click.secho(there, err=True, dim=True)
 
 
-@folder.command("list", short_help="List the folders that are kept in step.")
+@folder.command("list", short_help="List your notes folders.")
 @pass_session
 def list_folders(session: Session) -> None:
-    """List the folders with notes, and what is the matter with them."""
+    """List your notes folders, with their status and any problems."""
     found = items(session.client().get("/v1/notes-folders"))
     if session.as_json:
         print_json(found)
         return
     if not found:
-        click.echo(pasteable("There is none. To add one: fractality folder add FOLDER"))
+        click.echo(
+            pasteable("No notes folders. To add one: fractality folder add FOLDER")
+        )
         return
     print_table(NOTES_FOLDER_COLUMNS, [notes_folder_row(each) for each in found])
     for each in found:
@@ -116,47 +119,46 @@ def list_folders(session: Session) -> None:
             print_why_notes_folder(each)
 
 
-@folder.command("remove", short_help="Keep a folder in step no longer.")
+@folder.command("remove", short_help="Stop syncing a notes folder.")
 @click.argument("path", required=False, type=click.Path(path_type=Path))
 @pass_session
 def remove(session: Session, path: Path | None) -> None:
-    """Keep the folder PATH in step no longer. Its files and their thoughts stay."""
+    """Stop syncing the notes folder PATH. Its files and their nodes are kept."""
     chosen = _chosen(session, path)
     session.client().call("DELETE", "/v1/notes-folders", query={"path": chosen})
     if session.as_json:
         print_json({"path": chosen})
         return
     click.echo(
-        f"{safe_line(chosen)} is no longer kept in step. Its files stay, and so do your"
-        " thoughts."
+        f"Stopped syncing {safe_line(chosen)}. Its files and their nodes are kept."
     )
 
 
-@folder.command("pause", short_help="Leave a folder alone for now.")
+@folder.command("pause", short_help="Pause syncing of a notes folder.")
 @click.argument("path", required=False, type=click.Path(path_type=Path))
 @pass_session
 def pause(session: Session, path: Path | None) -> None:
-    """Leave the folder PATH alone until you resume it."""
-    _change(session, "pause", {"path": _chosen(session, path)}, "is left alone for now")
+    """Pause syncing of the notes folder PATH until you resume it."""
+    _change(session, "pause", {"path": _chosen(session, path)}, "is paused")
 
 
-@folder.command("resume", short_help="Go on with a folder.")
+@folder.command("resume", short_help="Resume syncing of a notes folder.")
 @click.argument("path", required=False, type=click.Path(path_type=Path))
 @click.option(
     "--deleted/--restore",
     default=None,
-    help="If many files are gone: you deleted them, or you want them back.",
+    help="If many files are missing: confirm their deletion, or restore them.",
 )
 @pass_session
 def resume(session: Session, path: Path | None, *, deleted: bool | None) -> None:
-    """Go on with the folder PATH after a pause, a restore, or many lost files."""
+    """Resume the notes folder PATH after a pause, a restore or a mass deletion."""
     asked = {"path": _chosen(session, path), "deleted": deleted}
-    _change(session, "resume", asked, "is kept in step again")
+    _change(session, "resume", asked, "is syncing again")
 
 
 def notes_folder_row(found: Document) -> tuple[str, ...]:
     """Return the cells of `NOTES_FOLDER_COLUMNS`."""
-    state = "in step" if found["in_step"] else "being compared"
+    state = "in sync" if found["in_step"] else "being compared"
     if found["left_out"] and not found["in_step"]:
         state = f"{many(len(found['left_out']), 'file')} left out"
     if stalled := _stall(found):
@@ -178,7 +180,7 @@ def _stall(found: Document) -> str:
 def print_why_notes_folder(found: Document) -> None:
     """Print what keeps a folder from being in step, and what a person can do."""
     click.echo(f"notes in {click.style(safe_line(found['path']), bold=True)}")
-    fields = [("in step", "yes" if found["in_step"] else "not yet")]
+    fields = [("in sync", "yes" if found["in_step"] else "not yet")]
     if stalled := _stall(found):
         fields.append(("but", f"{stalled}: see 'fractality why'"))
     if found["cause"]:
@@ -210,6 +212,6 @@ def _chosen(session: Session, path: Path | None) -> str:
         return str(path.expanduser().absolute())
     found = items(session.client().get("/v1/notes-folders"))
     if len(found) != 1:
-        message = f"There are {len(found)} such folders. Say which one you mean."
+        message = f"There are {len(found)} notes folders. Specify a path."
         raise NotFoundError(message)
     return str(found[0]["path"])

@@ -18,20 +18,20 @@ from daemon.cli.text import duration, many, safe_line
 from daemon.client import DaemonAbsentError, Document, ServerSentEvent, parse_events
 
 _STATES: Final = {
-    "synced": "in step on all devices",
+    "synced": "in sync on all devices",
     "syncing": "syncing",
-    "behind": "some devices lack changes",
+    "behind": "some devices are missing changes",
     "alone": "on this device only",
-    "stalled": "stalled: changes are waiting, and nothing moves",
+    "stalled": "stalled: changes are pending, but sync makes no progress",
 }
 _DIGEST_SHOWN: Final = 12
 _TYPE_COLUMN: Final = 18
 
 
-@click.command(short_help="Show the state of this device.")
+@click.command(short_help="Show the status of this device.")
 @pass_session
 def status(session: Session) -> None:
-    """Show this device, its encryption, its graph, your other devices and circles."""
+    """Show the status of this device, its graph, your other devices and circles."""
     client = session.client()
     answer = client.get("/v1/status")
     if session.as_json:
@@ -63,11 +63,11 @@ def _print_parts(answer: Document) -> None:
         click.echo(f"\n{safe_line(step)}")
     if count := answer.get("pending_erasures"):
         click.echo(f"\nOther devices erased content of {many(count, 'node')}.")
-        click.echo("'fractality erasures' shows it, and can bring it back.")
+        click.echo("'fractality erasures' lists it, and can restore it.")
     if answer.get("other_versions"):
         click.echo(
-            "\nTwo devices changed the same thing, and both versions were kept."
-            "\nTake what you need from these, then delete them:"
+            "\nTwo devices made conflicting changes, and both versions were"
+            " kept.\nCopy what you need from these conflict copies, then delete them:"
         )
         for key in answer["other_versions"]:
             click.echo(f"  {safe_line(key)}")
@@ -77,18 +77,18 @@ def _print_parts(answer: Document) -> None:
         click.echo()
         print_table(FOLDER_COLUMNS, [folder_row(each) for each in answer["folders"]])
         if any(each["cause"] for each in answer["folders"]):
-            hint("To see what you can do: fractality why")
+            hint("For causes and fixes: fractality why")
     if answer.get("notes_folders"):
         click.echo()
         found = answer["notes_folders"]
         print_table(NOTES_FOLDER_COLUMNS, [notes_folder_row(each) for each in found])
         if any(each["cause"] for each in found):
-            hint("To see what you can do: fractality why")
+            hint("For causes and fixes: fractality why")
     if answer.get("circles"):
         click.echo()
         print_table(CIRCLE_COLUMNS, [circle_row(each) for each in answer["circles"]])
         if any(each["cause"] for each in answer["circles"]):
-            hint("To see what you can do: fractality why")
+            hint("For causes and fixes: fractality why")
 
 
 def _up(answer: Document) -> str:
@@ -118,7 +118,7 @@ def _print_space(space: Document) -> None:
         state += (
             ", as they last confirmed"
             if is_confirmed
-            else " when they were last linked"
+            else " when they were last connected"
         )
     if space["state"] == "stalled":
         state = click.style(state, fg="red", bold=True)
@@ -138,7 +138,7 @@ def _print_space(space: Document) -> None:
         click.echo()
         print_table(DEVICE_COLUMNS, [device_row(each) for each in space["devices"]])
         if any(each["cause"] for each in space["devices"]):
-            hint("To see what you can do: fractality why")
+            hint("For causes and fixes: fractality why")
 
 
 @click.command(short_help="Print events as they happen.")
@@ -146,7 +146,7 @@ def _print_space(space: Document) -> None:
     "--since",
     type=WholeNumber(0),
     metavar="ID",
-    help="Also print past events, beginning after this one.",
+    help="Also print past events, starting after this one.",
 )
 @pass_session
 def events(session: Session, since: int | None) -> None:

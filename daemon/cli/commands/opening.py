@@ -15,12 +15,13 @@ from daemon.client import Document
 _COLUMNS: Final = (Column("browser", wide=True), Column("id"), Column("last used"))
 
 
-@click.command("open", short_help="Open your graph in the browser.")
+@click.command("open", short_help="Open the web app in the browser.")
 @pass_session
 def open_page(session: Session) -> None:
-    """Open your graph in the browser of this machine, signed in.
+    """Open the web app in this machine's browser, signed in.
 
-    The address contains a code that works once, within a minute. Give it to nobody.
+    The address contains a single-use code that is valid for one minute. Do not share
+    it.
     """
     from daemon.home.home import OPEN_NAME
     from daemon.operations.browser import open_address
@@ -42,12 +43,12 @@ def open_page(session: Session) -> None:
 @click.group(
     "sessions",
     invoke_without_command=True,
-    short_help="List the browsers in which you are signed in.",
+    short_help="List signed-in browsers and phones.",
 )
 @pass_session
 @click.pass_context
 def sessions(context: click.Context, session: Session) -> None:
-    """List your browsers and phones, or end the session of one."""
+    """List signed-in browsers and phones, or sign one out."""
     if context.invoked_subcommand is not None:
         return
     answer = session.client().get("/v1/sessions")
@@ -55,16 +56,16 @@ def sessions(context: click.Context, session: Session) -> None:
         print_json(answer)
         return
     if not items(answer):
-        click.echo(pasteable("You are signed in nowhere. To sign in: fractality open"))
+        click.echo(pasteable("No browser is signed in. To sign in: fractality open"))
         return
     print_table(_COLUMNS, [_row(each) for each in items(answer)])
 
 
-@sessions.command("end", short_help="Sign a browser out.")
+@sessions.command("end", short_help="Sign out a browser or phone.")
 @click.argument("session_id", metavar="ID")
 @pass_session
 def end(session: Session, *, session_id: str) -> None:
-    """Sign the browser or phone with this ID out. It can do nothing more."""
+    """Sign out the browser or phone with this ID."""
     session.client().call("DELETE", f"/v1/sessions/{quote(session_id, safe='')}")
     if not session.as_json:
         click.echo("That browser is signed out.")

@@ -20,6 +20,6 @@ _NAMES: Final = {
 def print_paused(parts: Sequence[Document]) -> None:
     """Print the paused parts of a device, if there are any."""
     if parts:
-        click.echo("\nPaused. To resume, while the daemon runs:")
+        click.echo("\nPaused. To resume, with the daemon running:")
         commands = ((e["kind"], pasteable(safe_line(e["command"]))) for e in parts)
         print_fields([(_NAMES.get(k, safe_line(k)), c) for k, c in commands], indent=2)

@@ -25,21 +25,23 @@ _USE_COLUMNS: Final = (Column("when"), Column("request"), Column("nodes", wide=T
 _NOT_INSTALLED: Final = (
     "The packages for assistants are not installed; nothing was changed. Install them:"
 )
-_NONE: Final = "No program has a token. To let one read: fractality programs add NAME"
+_NONE: Final = "No program has a token. To create one: fractality programs add NAME"
 
 
-@click.group("programs", short_help="Let other programs use a part of your graph.")
+@click.group("programs", short_help="Manage access tokens for other programs.")
 def programs() -> None:
-    """Let other programs use a part of your graph, and see what they did.
+    """Give other programs restricted access to your graph, and review their requests.
 
-    Each has a token of its own, which you can take away.
+    Each program has its own token, which you can revoke.
     """
 
 
-@programs.command("add", short_help="Let a program read, or also write.")
+@programs.command("add", short_help="Create a token for a program.")
 @click.argument("name")
 @click.option(
-    "--write/--read", "can_write", help="Let it write, too.  [default: only read]"
+    "--write/--read",
+    "can_write",
+    help="Allow writing as well as reading.  [default: read only]",
 )
 @click.option(
     "--type", "types", multiple=True, help="Only nodes of this type. Can be repeated."
@@ -59,7 +61,7 @@ def add(
     types: tuple[str, ...],
     networks: tuple[str, ...],
 ) -> None:
-    """Let the program NAME use your graph, or only some types and networks of it.
+    """Give the program NAME access to your graph, or to some types and networks.
 
     Its token is written to a file in the home that only you can read.
     """
@@ -74,14 +76,14 @@ def add(
     if session.as_json:
         print_json({**answer["program"], "token_file": str(path)})
         return
-    click.echo(f"{name} may {_may(answer['program'])} now. Its token is in {path}")
-    hint(f"For an assistant that speaks MCP: fractality mcp {name}")
+    click.echo(f"{name} may now {_may(answer['program'])}. Its token is in {path}")
+    hint(f"For an MCP assistant: fractality mcp {name}")
 
 
 @programs.command("list", short_help="List the programs that have a token.")
 @pass_session
 def list_programs(session: Session) -> None:
-    """List the programs that may use your graph, and what each may do."""
+    """List the programs that have a token, and their permissions."""
     answer = session.client().get("/v1/programs")
     if session.as_json:
         print_json(answer)
@@ -92,26 +94,32 @@ def list_programs(session: Session) -> None:
     print_table(_COLUMNS, [_row(each) for each in items(answer)])
 
 
-@programs.command("remove", short_help="Take the token of a program away.")
+@programs.command("remove", short_help="Revoke a program's token.")
 @click.argument("name")
 @pass_session
 def remove(session: Session, *, name: str) -> None:
-    """Let the program NAME do nothing more. What it wrote stays."""
+    """Revoke the token of the program NAME. What it wrote is kept."""
     from daemon.home.home import forget_program_token
 
     client = session.client()
     client.call("DELETE", f"/v1/programs/{_find(client, name)['id']}")
     forget_program_token(session.home, name)
     if not session.as_json:
-        click.echo(f"{safe_line(name)} can do nothing more here.")
+        click.echo(f"Revoked the token of {safe_line(name)}.")
 
 
-@programs.command("uses", short_help="Show what a program did.")
+@programs.command("uses", short_help="Show a program's latest requests.")
 @click.argument("name")
-@click.option("--limit", type=click.IntRange(1, 1000), default=50, show_default=True)
+@click.option(
+    "--limit",
+    type=click.IntRange(1, 1000),
+    default=50,
+    show_default=True,
+    help="Maximum number of results.",
+)
 @pass_session
 def uses(session: Session, *, name: str, limit: int) -> None:
-    """Show the latest requests of the program NAME, and the nodes they were about."""
+    """Show the latest requests of the program NAME, and the nodes they accessed."""
     client = session.client()
     path = f"/v1/programs/{_find(client, name)['id']}/uses"
     answer = client.get(path, {"limit": limit})
@@ -119,20 +127,20 @@ def uses(session: Session, *, name: str, limit: int) -> None:
         print_json(answer)
         return
     if not items(answer):
-        click.echo(f"{safe_line(name)} has done nothing yet.")
+        click.echo(f"{safe_line(name)} has made no requests yet.")
         return
     print_table(_USE_COLUMNS, [_use_row(each) for each in items(answer)])
 
 
-@click.command("mcp", short_help="Serve your graph to an assistant, by MCP.")
+@click.command("mcp", short_help="Serve your graph to an AI assistant over MCP.")
 @click.argument("name", required=False)
 @pass_session
 def mcp(session: Session, *, name: str | None) -> None:
-    """Serve your graph to an assistant that speaks the Model Context Protocol.
+    """Serve your graph to an AI assistant over the Model Context Protocol.
 
     The assistant starts this command itself: see docs/programs.md. NAME is a program
-    from `programs add` or from the page. Without it, the token is in the variable
-    FRACTALITY_TOKEN.
+    created with 'fractality programs add' or in the web app. Without NAME, the token is
+    read from FRACTALITY_TOKEN.
     """
     from daemon.installation import install_command
     from fractality_client.graph_client import TOKEN_VARIABLE, GraphClient
@@ -152,7 +160,9 @@ def mcp(session: Session, *, name: str | None) -> None:
         if given := os.environ.get(TOKEN_VARIABLE):
             return given
         # Never the home's own token: an assistant would then have all rights.
-        raise InvalidError("name", "name a program that has a token: programs add")
+        raise InvalidError(
+            "name", "specify a program that has a token; 'programs add' creates one"
+        )
 
     token()  # without one it does not begin to serve
     server = make_server(

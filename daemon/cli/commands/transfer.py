@@ -48,11 +48,11 @@ _CONTENT_TYPES: Final = {
     "markdown": "application/x-tar",
 }
 _HOW_TO_DELETE: Final = (
-    "They stay here. If they were deleted on purpose, use --force-deletions."
+    "They were kept here. If they were deleted on purpose, use --force-deletions."
 )
 _NOT_WRITTEN: Final = {
     "left_out": "Not written, because a symbolic link is in the way:",
-    "missing": "Not exported, because no device that can be reached has all of them:",
+    "missing": "Not exported, because no reachable device has a complete copy:",
 }
 _LEFT_OUT: Final = {
     "texts": "text",
@@ -83,22 +83,22 @@ def _format_of(path: Path) -> str:
 @click.option(
     "--source",
     metavar="NAME",
-    help="Take it for the folder or file that you know by this name, or give it a new"
-    " name.",
+    help="Import into the source with this name, which may be a new one.",
 )
 @click.option(
-    "--dry-run", is_flag=True, help="Change nothing, only say what would happen."
+    "--dry-run", is_flag=True, help="Show what would happen, without changing anything."
 )
 @click.option(
     "--force-deletions",
     is_flag=True,
-    help="Move to the trash what is gone there, even if it is most of it.",
+    help="Move items that are missing from the source to the trash, even if most are"
+    " missing.",
 )
 @click.option(
     "--encoding",
     metavar="NAME",
     default="",
-    help="Read a table, or the names in a .zip file, in this encoding, such as cp1250.",
+    help="Encoding of a table, or of the file names in a .zip file, such as cp1250.",
 )
 @pass_session
 def import_file(
@@ -110,15 +110,15 @@ def import_file(
     force_deletions: bool,
     encoding: str = "",
 ) -> None:
-    """Import PATH: a folder of Markdown notes with their pictures, or a file.
+    """Import PATH: a folder of Markdown notes with their attachments, or a file.
 
-    A file is a note (.md), a .zip or .tar file of notes, a graph (.jsonl, .json,
-    .graphml), a table of nodes or edges (.csv), or a mind map (.opml, .mm, .canvas).
-    It may be compressed: .gz, .bz2 or .xz.
+    A file can be a note (.md), a .zip or .tar archive of notes, a graph (.jsonl, .json,
+    .graphml), a table of nodes or edges (.csv), or a mind map (.opml, .mm, .canvas). It
+    may be compressed: .gz, .bz2 or .xz.
 
-    If you import it again, only what changed there changes here, and what you wrote
-    here stays. If some items cannot be imported, they are listed, the others are
-    imported, and the exit status is 1.
+    Importing it again applies only what changed in the source, and keeps your own
+    edits. If some items cannot be imported, they are listed, the others are imported,
+    and the exit status is 1.
     """
     options: _Query = {
         "file": path.absolute().name,
@@ -212,8 +212,8 @@ def _sent(
                 click.echo(line)
     if not report.is_told:
         raise AnswerError(
-            f"The import stopped after {many(report.applied, 'item')}. These are safe."
-            " You can import again: nothing is added twice."
+            f"The import stopped after {many(report.applied, 'item')}, which are"
+            " saved. You can import again: nothing is added twice."
         )
     return report
 
@@ -231,17 +231,17 @@ def _digest(given: Importable) -> str:
     return digest.hexdigest()
 
 
-@click.command(short_help="Export the whole graph, not encrypted.")
+@click.command(short_help="Export the whole graph, unencrypted.")
 @click.argument("path", metavar="PATH")
 @click.option("--force", is_flag=True, help="Replace existing files.")
 @pass_session
 def export(session: Session, path: str, *, force: bool) -> None:
     """Export the whole graph to PATH. The result is not encrypted.
 
-    The suffix of PATH chooses the format: .tar (Markdown notes with attachments, pins
-    and origins), .jsonl (no attachments) or .graphml (only nodes and edges). If PATH is
-    a folder or ends in /, it gets what the .tar file has. No format has the trash, the
-    history or circles; the command counts what it leaves out.
+    The extension of PATH selects the format: .tar (Markdown notes with attachments,
+    pins and origins), .jsonl (no attachments) or .graphml (only nodes and edges). If
+    PATH is a folder or ends in /, it gets the same files as the .tar archive. No format
+    includes the trash, the history or circles; the command reports what it omits.
     """
     target = Path(path)
     client = session.client()
@@ -277,7 +277,7 @@ def _left_out(answer: ApiAnswer) -> dict[str, int]:
 def _print_left_out(counts: Mapping[str, int]) -> None:
     if counts:
         parts = (many(n, _LEFT_OUT.get(kind, kind)) for kind, n in counts.items())
-        click.echo(f"Not in it: {', '.join(parts)}.", err=True)
+        click.echo(f"Omitted: {', '.join(parts)}.", err=True)
     if "attachments" in counts:
         hint("To keep the attachments, export to a .tar file or a folder.")
 

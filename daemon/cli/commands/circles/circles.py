@@ -44,7 +44,7 @@ _MEMBER_COLUMNS: Final = (
     Column("alias", wide=True),
     Column("id", spare=True),
     Column("role", spare=True),
-    Column("let in by", wide=True, spare=True),
+    Column("invited by", wide=True, spare=True),
     Column("thoughts", right=True),
     Column("state", wide=True),
 )
@@ -52,37 +52,37 @@ _JOIN_SECONDS: Final = 120.0
 _MAX_TICKET: Final = 8192
 
 
-@click.group("circle", short_help="Found, join, show and leave circles.")
+@click.group("circle", short_help="Create, join, show and leave circles.")
 def circle() -> None:
-    """Found, join, show and leave circles: groups that share chosen thoughts.
+    """Create, join, show and leave circles: private groups that share short texts.
 
-    A circle sees only the thoughts that you publish to it, one by one. The rest of
-    your graph stays private.
+    A circle sees only what you publish to it. The rest of your graph stays private.
     """
 
 
-@circle.command("found")
+@circle.command("found", short_help="Create a circle.")
 @click.argument("name")
 @click.option(
     "--preset",
     type=click.Choice(["strict", "broad", "multilingual"]),
     default="strict",
     show_default=True,
-    help="How close in meaning thoughts must be to resonate; 'multilingual' is for"
-    " people who write in several languages. Cannot be changed later.",
+    help="Similarity thresholds and model. Use 'multilingual' if members write in"
+    " several languages. Cannot be changed later.",
 )
 @click.option("--as", "alias", metavar="ALIAS", help="Your name in this circle.")
 @click.option(
     "--open-at",
     metavar="RELAY",
-    help="Let this relay read everything in the circle, and show it to all who know the"
-    " circle's id. Cannot be changed later. With - it is read from standard input.",
+    help="Create an open circle: this relay can read everything in it, and shows it"
+    " to anyone who knows the circle's id. Cannot be changed later. Use - to"
+    " read the address from standard input.",
 )
 @click.option(
     "--on-map",
     is_flag=True,
-    help="Show its consensus to everybody, on the collective map of that relay. Its"
-    " address then needs a map code behind the #. Cannot be changed later.",
+    help="Publish the circle's consensus on that relay's collective map. The address"
+    " must end in # and a map code. Cannot be changed later.",
 )
 @pass_session
 def found(
@@ -94,9 +94,10 @@ def found(
     open_at: str | None,
     on_map: bool,
 ) -> None:
-    """Found the circle NAME. You are its only member until you invite others.
+    """Create the circle NAME, with you as its founder.
 
-    No relay can read the circle unless you choose one by --open-at.
+    You are its only member until you invite others. No relay can read the circle unless
+    you choose one with --open-at.
     """
     if open_at == "-":
         open_at = sys.stdin.readline(_MAX_TICKET).strip()
@@ -111,7 +112,7 @@ def found(
     hint("To invite people: fractality circle invite")
 
 
-@circle.command("invite")
+@circle.command("invite", short_help="Create an invitation ticket.")
 @click.argument("which", metavar="[CIRCLE]", required=False)
 @click.option(
     "--uses",
@@ -125,13 +126,13 @@ def found(
     type=Duration(),
     default="7d",
     show_default=True,
-    help="How long the ticket works, such as 30m, 12h or 7d.",
+    help="How long the ticket is valid, such as 30m, 12h or 7d.",
 )
 @pass_session
 def invite(session: Session, *, which: str | None, uses: int, valid: int) -> None:
-    """Make a ticket that lets others join CIRCLE.
+    """Create a ticket that lets others join CIRCLE.
 
-    You can leave out CIRCLE if you are in only one.
+    CIRCLE is optional if you are in only one.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
@@ -150,21 +151,21 @@ def invite(session: Session, *, which: str | None, uses: int, valid: int) -> Non
     click.echo(safe_line(answer["ticket"]))
     # Others run this, in homes of their own.
     click.secho(
-        "To join: fractality circle join -    (then paste the ticket: so it stays out"
-        " of the shell history)",
+        "To join: fractality circle join -    (then paste the ticket, which keeps it"
+        " out of the shell history)",
         err=True,
         dim=True,
     )
 
 
-@circle.command("join")
+@circle.command("join", short_help="Join a circle with a ticket.")
 @click.argument("ticket")
 @click.option("--as", "alias", metavar="ALIAS", help="Your name in this circle.")
 @click.option(
-    "--accept-open", is_flag=True, help="Accept that a relay reads the circle."
+    "--accept-open", is_flag=True, help="Accept that a relay can read the circle."
 )
 @click.option(
-    "--accept-map", is_flag=True, help="Accept that its consensus is on a public map."
+    "--accept-map", is_flag=True, help="Accept that the circle's consensus is public."
 )
 @pass_session
 def join(
@@ -175,10 +176,10 @@ def join(
     accept_open: bool,
     accept_map: bool,
 ) -> None:
-    """Join a circle with the TICKET that a member gave you.
+    """Join a circle with a TICKET from one of its members.
 
-    With - as TICKET, the ticket is read from standard input. If the device that made
-    the ticket is off, your request can wait at a relay.
+    With - as TICKET, the ticket is read from standard input. If the inviting device is
+    offline, your request can be queued at a relay.
     """
     if ticket == "-":
         ticket = sys.stdin.readline(_MAX_TICKET)
@@ -197,11 +198,11 @@ def join(
     name = safe_line(answer["name"])
     if "members" not in answer:
         click.echo(
-            f"The device that made this ticket does not answer. Your request to join"
-            f" {name} waits at a relay until it is on; then you are in the circle. You"
-            " need not do anything."
+            f"The inviting device is not responding. Your request to join {name} is"
+            " queued at a relay, and completes automatically when that device is"
+            " online."
         )
-        hint("To see it: fractality circle list")
+        hint("To check its status: fractality circle list")
         return
     click.echo(f"Joined {name}. You are {_me(answer)} in it.")
     _tell_reader(answer)
@@ -222,7 +223,7 @@ def _tell_reader(document: Document) -> None:
 @circle.command("list")
 @pass_session
 def list_circles(session: Session) -> None:
-    """List your circles, also those that you left or were removed from."""
+    """List your circles, including former ones."""
     answer = session.client().get("/v1/circles")
     if session.as_json:
         print_json(answer)
@@ -231,7 +232,9 @@ def list_circles(session: Session) -> None:
         click.echo(_waiting(each))
     if not items(answer):
         if not answer.get("waiting"):
-            text = "You are not in a circle. To found one: fractality circle found NAME"
+            text = (
+                "You are not in a circle. To create one: fractality circle found NAME"
+            )
             click.echo(pasteable(text))
         return
     print_table(CIRCLE_COLUMNS, [circle_row(each) for each in items(answer)])
@@ -240,8 +243,11 @@ def list_circles(session: Session) -> None:
 def _waiting(document: Document) -> str:
     name = safe_line(document["name"])
     if document["refusal"] is None:
-        return f"Your request to join {name} waits until the inviter's device is on."
-    return f"You were not let into {name}: {safe_line(document['refusal'])}"
+        return (
+            f"Your request to join {name} is queued until the inviting device is"
+            " online."
+        )
+    return f"Your request to join {name} was refused: {safe_line(document['refusal'])}"
 
 
 def circle_row(document: Document) -> tuple[str, ...]:
@@ -268,10 +274,10 @@ def circle_state(document: Document) -> str:
     if document["counts"]["members"] == 1 and not document["links"]:
         return "no other members"
     if is_by_relay(document):
-        return "in step by a relay"
+        return "in sync through a relay"
     if not document["links"]:
-        return "not linked"
-    return "in step" if document["in_step"] else "syncing"
+        return "not connected"
+    return "in sync" if document["in_step"] else "syncing"
 
 
 def is_by_relay(document: Document) -> bool:
@@ -292,7 +298,7 @@ def show(session: Session, which: str | None) -> None:
     click.secho(safe_line(answer["name"]), bold=True)
     print_circle(answer)
     aliases = {each["id"]: each["alias"] for each in answer["members"]}
-    apart = "by a relay" if is_by_relay(answer) else "not linked"
+    apart = "through a relay" if is_by_relay(answer) else "not connected"
     click.echo()
     print_table(
         _MEMBER_COLUMNS,
@@ -322,8 +328,10 @@ def print_circle(document: Document) -> None:
 
 
 def _holdings(counts: Document) -> str:
-    thoughts = many(counts["contributions"], "thought")
-    return f"{thoughts} of {many(counts['members'], 'member')}, {counts['mine']} yours"
+    thoughts = many(counts["contributions"], "contribution")
+    return (
+        f"{thoughts} from {many(counts['members'], 'member')}, {counts['mine']} yours"
+    )
 
 
 def _mode(document: Document) -> str:
@@ -335,8 +343,8 @@ def _mode(document: Document) -> str:
 
 def _reader_state(reader: Document) -> str:
     if reader["cause"]:
-        return f"waits: {safe_line(reader['cause'])}"
-    return "has everything" if reader["has_everything"] else "receives records"
+        return f"waiting: {safe_line(reader['cause'])}"
+    return "up to date" if reader["has_everything"] else "receiving records"
 
 
 def _member_row(
@@ -358,21 +366,21 @@ def _member_row(
     )
 
 
-@circle.command("anchor")
+@circle.command("anchor", short_help="Store a signed hash of the consensus at a relay.")
 @click.argument("which", metavar="[CIRCLE]", required=False)
 @click.option(
     "--at",
     "relay",
     metavar="RELAY",
-    help="Address and access code of a relay with --open-circles; - reads it from"
-    " standard input. Needed only if no relay reads the circle.",
+    help="Address and access code of a relay that runs with --open-circles; - reads"
+    " them from standard input. Not needed for an open circle.",
 )
 @pass_session
 def anchor(session: Session, *, which: str | None, relay: str | None) -> None:
-    """Let a relay keep the hash of the present consensus, signed by you, with the time.
+    """Store a signed, timestamped hash of the current consensus at a relay.
 
-    So everybody who knows the circle's id can check later what the result was. The
-    relay learns the id, your pseudonym, and the number of thoughts, but no text.
+    Anyone who knows the circle's id can later use this anchor to verify the result. The
+    relay learns the id, your pseudonym and the number of contributions, but no text.
     """
     if relay == "-":
         relay = sys.stdin.readline(_MAX_TICKET).strip()
@@ -386,23 +394,23 @@ def anchor(session: Session, *, which: str | None, relay: str | None) -> None:
     aliases = {each["id"]: each["alias"] for each in chosen["members"]}
     for each in answer["differing"]:
         name = safe_line(aliases.get(each, each))
-        click.echo(f"{name} computed another result from the same records.")
+        click.echo(f"{name} computed a different result from the same records.")
 
 
-@circle.command("leave")
+@circle.command("leave", short_help="Leave a circle permanently.")
 @click.argument("which", metavar="[CIRCLE]", required=False)
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def leave(session: Session, *, which: str | None, yes: bool) -> None:
-    """Leave CIRCLE for good. You cannot come back under this pseudonym.
+    """Leave CIRCLE permanently.
 
-    The thoughts that you published no longer count in it. Members may keep copies of
-    what they have read.
+    You cannot return under this pseudonym, and your contributions no longer count.
+    Members may keep copies of what they have read.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
     name = safe_line(chosen["name"])
-    if not yes and not confirm(f"Leave {name} for good?"):
+    if not yes and not confirm(f"Leave {name} permanently?"):
         click.echo(f"Nothing was changed. You are still in {name}.", err=True)
         click.get_current_context().exit(Exit.FAILED)
     answer = client.call("DELETE", circle_path(chosen))
@@ -412,18 +420,18 @@ def leave(session: Session, *, which: str | None, yes: bool) -> None:
     click.echo(f"You left {name}. Members may keep copies of what they have read.")
 
 
-@circle.command("remove")
+@circle.command("remove", short_help="Remove a member permanently.")
 @click.argument("member")
 @CIRCLE_OPTION
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def remove(session: Session, *, member: str, circle: str | None, yes: bool) -> None:
-    """Remove MEMBER (an alias or an id) from a circle for good."""
+    """Permanently remove MEMBER (an alias or an id) from a circle."""
     client = session.client()
     chosen = chosen_circle(client, circle)
     person = chosen_member(chosen, member)
     name = safe_line(person["alias"])
-    if not yes and not confirm(f"Remove {name} for good?"):
+    if not yes and not confirm(f"Remove {name} permanently?"):
         click.echo(f"Nothing was changed. {name} is still a member.", err=True)
         click.get_current_context().exit(Exit.FAILED)
     path = circle_path(chosen, f"members/{person['id']}")
@@ -432,20 +440,20 @@ def remove(session: Session, *, member: str, circle: str | None, yes: bool) -> N
         print_json(answer)
         return
     click.echo(
-        f"Removed {name}. New thoughts are encrypted with a new key, which {name} does"
-        f" not get. What {name} could read before stays readable."
+        f"Removed {name}. New contributions are encrypted with a new key, which {name}"
+        f" does not get. What {name} could read before stays readable."
     )
 
 
-@circle.command("vouch")
+@circle.command("vouch", short_help="Vouch for a member.")
 @click.argument("member")
 @CIRCLE_OPTION
 @pass_session
 def vouch(session: Session, *, member: str, circle: str | None) -> None:
-    """Vouch for MEMBER, so that this person counts as if you had invited them.
+    """Vouch for MEMBER, who then counts as if you had invited them.
 
-    In a consensus node, at most two people count of all those that one person brought
-    into the circle. Somebody you vouch for is no longer in that person's group.
+    To limit Sybil attacks, at most two people per invitation branch count towards a
+    consensus node. Vouching moves MEMBER out of their inviter's branch.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)

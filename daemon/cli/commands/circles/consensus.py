@@ -40,12 +40,12 @@ CONSENSUS_COLUMNS: Final = (
 )
 _ID: Final = re.compile(r"[0-9a-fA-F]{8,64}")
 _WHAT_IT_IS: Final = (
-    "Resonance says how close in meaning these thoughts are. What people think of them"
-    " is shown by affirm and dissent."
+    "Resonance measures similarity of meaning. Affirm and dissent show what people"
+    " think."
 )
 
 
-@click.command(short_help="Publish a thought to a circle.")
+@click.command(short_help="Publish a node's text to a circle.")
 @click.argument("key", type=NODE_KEY)
 @CIRCLE_OPTION
 @click.option(
@@ -78,7 +78,7 @@ def publish(
         print_json(answer)
         return
     click.echo(f"Published {safe_line(key)} to {safe_line(chosen['name'])}.")
-    hint(f"To take it back: fractality withdraw {shell_word(key)}")
+    hint(f"To withdraw it: fractality withdraw {shell_word(key)}")
     if not yes:
         ask_about_label(client, chosen, answer)
 
@@ -109,12 +109,15 @@ def _print_preview(circle: Document, preview: Document, *, with_bytes: bool) -> 
         click.echo("This text is already published there.\n", err=True)
 
 
-@click.command(short_help="Withdraw a published thought.")
+@click.command(short_help="Withdraw a contribution from a circle.")
 @click.argument("key", type=WHOLE_KEY)
 @CIRCLE_OPTION
 @pass_session
 def withdraw(session: Session, *, key: str, circle: str | None) -> None:
-    """Withdraw the text of the node KEY from a circle, also if the node is deleted."""
+    """Withdraw the text of the node KEY from a circle.
+
+    This also works after the node has been deleted.
+    """
     client = session.client()
     chosen = chosen_circle(client, circle)
     path = circle_path(chosen, f"contributions/{quote(key, safe='')}")
@@ -126,7 +129,7 @@ def withdraw(session: Session, *, key: str, circle: str | None) -> None:
     hint(paragraph(answer["notice"]))
 
 
-@click.command(short_help="Show which thoughts of a circle resonate.")
+@click.command(short_help="Show a circle's clusters of similar contributions.")
 @click.argument("key", required=False)
 @CIRCLE_OPTION
 @click.option(
@@ -136,7 +139,9 @@ def withdraw(session: Session, *, key: str, circle: str | None) -> None:
     "--tree", "part", flag_value="tree", help="Show your own nodes around KEY."
 )
 @click.option(
-    "--search", metavar="WORDS", help="List only consensus nodes with all these words."
+    "--search",
+    metavar="WORDS",
+    help="List only consensus nodes that contain all these words.",
 )
 @pass_session
 def consensus(
@@ -149,8 +154,8 @@ def consensus(
 ) -> None:
     """List the consensus nodes of a circle, or show the one with this KEY.
 
-    A consensus node is a group of thoughts by at least three people that resonate:
-    they are close in meaning. The first characters of a KEY are enough.
+    A consensus node is a cluster of similar contributions from at least three people. A
+    unique prefix of KEY is enough.
     """
     if part is not None and key is None:
         message = (
@@ -179,8 +184,7 @@ def consensus(
 def _print_list(answer: Any) -> None:
     if not items(answer):
         click.echo(
-            "Nothing resonates yet. It takes thoughts of three people that are close in"
-            " meaning."
+            "No consensus nodes yet. One needs similar contributions from three people."
         )
         return
     print_table(CONSENSUS_COLUMNS, [_row(each) for each in items(answer)])
@@ -208,7 +212,7 @@ def _print_one(node: Document) -> None:
     fields = [
         ("key", safe_line(node["key"])),
         ("resonance", f"{node['resonance_score']:.2f}, {safe_line(node['status'])}"),
-        ("holds", f"{many(node['member_count'], 'thought')} of {people}"),
+        ("holds", f"{many(node['member_count'], 'contribution')} from {people}"),
         ("votes", said),
     ]
     if node["keywords"]:
@@ -229,7 +233,8 @@ def _print_facet(facet: Document) -> None:
     label = facet["label"]
     click.secho(f"\n  {safe_line(label['text'])}", bold=True)
     click.echo(
-        f"  {safe_line(label['id'])[:SHORT_KEY]}  a point of {facet['people']} people;"
+        f"  {safe_line(label['id'])[:SHORT_KEY]}  a facet with {facet['people']}"
+        " people;"
         f" {votes_in_words(label['votes'])}{'; divided' if label['divided'] else ''}"
     )
 
@@ -260,7 +265,7 @@ def _print_tree(answer: Document) -> None:
     click.secho(label_of(answer), bold=True)
     if not answer["items"]:
         click.echo(
-            "None of your nodes is linked with it. To link one: fractality integrate"
+            "None of your nodes is linked to it. To link one: fractality integrate"
         )
     for each in answer["items"]:
         indent = "  " * (each["depth"] + 1)
@@ -269,7 +274,7 @@ def _print_tree(answer: Document) -> None:
         click.echo(f"{named}  {number(each['resonance'])}")
 
 
-@click.command(short_help="Affirm a consensus node or a text, dissent, or pass.")
+@click.command(short_help="Vote on a consensus node or a contribution.")
 @click.argument("key")
 @click.argument("choice", type=click.Choice(["affirm", "dissent", "pass", "withdraw"]))
 @CIRCLE_OPTION
@@ -277,8 +282,8 @@ def _print_tree(answer: Document) -> None:
 def vote(session: Session, *, key: str, choice: str, circle: str | None) -> None:
     """Affirm KEY, dissent from it, pass, or withdraw your vote.
 
-    KEY is that of a consensus node, or an id that 'fractality circle contributions'
-    lists. All members of the circle can see your vote.
+    KEY is the key of a consensus node, or an id from 'fractality circle contributions'.
+    All members of the circle can see your vote.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)
@@ -305,7 +310,7 @@ def vote(session: Session, *, key: str, choice: str, circle: str | None) -> None
     click.echo(f"{answer['affirm']} affirm, {answer['dissent']} dissent.")
 
 
-@click.command(short_help="Keep a consensus node in your graph.")
+@click.command(short_help="Copy a consensus node into your graph.")
 @click.argument("consensus_key", metavar="CONSENSUS_KEY")
 @click.argument("node", type=NODE_KEY, required=False)
 @CIRCLE_OPTION
@@ -313,10 +318,10 @@ def vote(session: Session, *, key: str, choice: str, circle: str | None) -> None
 def integrate(
     session: Session, *, consensus_key: str, node: str | None, circle: str | None
 ) -> None:
-    """Keep a consensus node in your graph, linked with your node NODE.
+    """Copy a consensus node into your graph, and link it to your node NODE.
 
-    The copy is updated when the consensus node changes. Without NODE, it is linked
-    with those of your nodes that belong to it.
+    The copy is updated when the consensus node changes. Without NODE, it is linked to
+    your own nodes in that cluster.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)
@@ -327,4 +332,4 @@ def integrate(
         return
     kept = safe_line(answer["node"]["key"])
     linked = safe_line(", ".join(answer["linked"])) or "no node yet"
-    click.echo(f"Kept as {kept}, linked with {linked}.")
+    click.echo(f"Kept as {kept}, linked to {linked}.")

@@ -39,13 +39,15 @@ _AT_ONCE: Final = 1_000
 
 @click.command("contributions")
 @_WHICH
-@click.option("--search", metavar="WORDS", help="List only texts with all these words.")
-@click.option("--agreed", is_flag=True, help="List those with most agreement first.")
+@click.option(
+    "--search", metavar="WORDS", help="List only texts that contain all these words."
+)
+@click.option("--agreed", is_flag=True, help="Sort by agreement, highest first.")
 @pass_session
 def contributions(
     session: Session, *, which: str | None, search: str | None, agreed: bool
 ) -> None:
-    """List all that members have told a circle, with the votes on each text."""
+    """List a circle's contributions and their votes."""
     client = session.client()
     path = circle_path(chosen_circle(client, which), "contributions")
     order = "agreement" if agreed else "newest"
@@ -58,7 +60,11 @@ def contributions(
     if session.as_json:
         print_json({"items": [*found.values()]})
     elif not found:
-        click.echo("No text has these words." if search else "Nothing was told yet.")
+        click.echo(
+            "No contribution contains these words."
+            if search
+            else "No contributions yet."
+        )
     else:
         print_table(_COLUMNS, [*map(_row, found.values())])
         hint("To vote on one: fractality vote ID affirm (or dissent, or pass)")
@@ -81,14 +87,14 @@ def _row(told: Document) -> tuple[str, ...]:
     type=WholeNumber(1, 500),
     default=20,
     show_default=True,
-    help="After how many texts the round ends.",
+    help="Maximum number of contributions to vote on.",
 )
 @pass_session
 def quick_round(session: Session, *, which: str | None, limit: int) -> None:
-    """Vote on one text after another, first on those where a vote tells most.
+    """Vote on contributions one by one.
 
-    All members of the circle can see your votes. With --json, the texts are only
-    listed.
+    Those on which a vote is most informative come first. All members of the circle can
+    see your votes. With --json, the contributions are only listed.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
@@ -103,7 +109,7 @@ def quick_round(session: Session, *, which: str | None, limit: int) -> None:
         if not _ask(client, chosen, each["id"], each["text"], "stop"):
             break
         done += 1
-    click.echo(f"\n{many(done, 'vote')} given, {answer['left'] - done} left.")
+    click.echo(f"\n{many(done, 'vote')} cast, {answer['left'] - done} left.")
     hint("To read the result: fractality circle report")
 
 
@@ -111,7 +117,10 @@ def quick_round(session: Session, *, which: str | None, limit: int) -> None:
 @_WHICH
 @pass_session
 def report(session: Session, *, which: str | None) -> None:
-    """Print what a circle thinks, in Markdown: common ground, what divides, topics."""
+    """Print a circle's report as Markdown.
+
+    The report lists common ground, divisive contributions and topics.
+    """
     client = session.client()
     chosen = chosen_circle(client, which)
     answer = client.get(circle_path(chosen, "report"))
@@ -125,9 +134,10 @@ def report(session: Session, *, which: str | None) -> None:
 @_WHICH
 @pass_session
 def records(session: Session, *, which: str | None) -> None:
-    """Print the texts, votes and members of a circle, for 'fractality verify'.
+    """Export a circle's records for 'fractality verify'.
 
-    Whoever gets this can read all that was told, and every vote.
+    The output lists the members, and reveals every contribution and vote to whoever
+    gets it.
     """
     client = session.client()
     answer = client.get(circle_path(chosen_circle(client, which), "records"))
@@ -147,9 +157,10 @@ def ask_about_label(client: Client, circle: Document, published: Document) -> No
     node = None if key is None else client.get(circle_path(circle, f"consensus/{key}"))
     if node is not None and "label_id" in node and node["vote"] is None:
         click.echo(
-            "\nIt is close to what others say. Do you agree with this?", err=True
+            "\nOthers have published something similar. Do you agree with this?",
+            err=True,
         )
-        _ask(client, circle, node["label_id"], node["label"], "say nothing")
+        _ask(client, circle, node["label_id"], node["label"], "skip")
 
 
 def vote_on_text(

@@ -8,7 +8,7 @@ import click
 from daemon.cli.output import print_json
 
 
-@click.command(short_help="Compute a consensus from a file, to check it.")
+@click.command(short_help="Recompute a circle's consensus from exported records.")
 @click.argument("file", type=click.File("rb"))
 @click.option(
     "--preset",
@@ -21,14 +21,13 @@ from daemon.cli.output import print_json
 def verify(file: BinaryIO, preset: str, *, report: bool = False) -> None:
     """Compute the consensus of the contributions in FILE and print it as JSON.
 
-    FILE has one JSON object on each line. {"record": HEX} is a contribution. {"member":
-    HEX, "inviter": HEX or null, "vouched": true or false} says how an author became a
-    member; an author without such a line counts as a founder. If two people get the
-    same result_hash, their results are identical. With - as FILE, the lines are read
-    from standard input.
+    Two results are identical if they have the same result_hash. With - as FILE, the
+    input is read from standard input.
 
-    {"vote": HEX} is a vote, which matters for the report only. 'fractality circle
-    records' prints such a file.
+    FILE has one JSON object per line, as printed by 'fractality circle records'.
+    {"record": HEX} is a contribution. {"vote": HEX} is a vote, which affects only the
+    report. {"member": HEX, "inviter": HEX or null, "vouched": true or false} describes
+    a membership; an author without such a line counts as a founder.
     """
     # numpy is slow to load, and other commands should not wait for it.
     from consensus import verify as verification

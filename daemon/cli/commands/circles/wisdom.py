@@ -29,24 +29,30 @@ _COLUMNS: Final = (
 )
 
 
-@click.command(short_help="Ask what a collective map holds near a thought.")
+@click.command(short_help="Search a collective map for ideas similar to a node.")
 @click.argument("key", type=NODE_KEY)
 @click.option(
     "--at",
     "relay",
     metavar="RELAY",
-    help="The relay with the map.  [default: that of your first circle on a map]",
+    help="Relay that hosts the map.  [default: that of your first circle on a map]",
 )
 @click.option(
     "--model",
     type=click.Choice(["english", "multilingual"]),
-    help="Compare by this model.  [default: that of your circle there, or english]",
+    help="Embedding model.  [default: that of your circle on the map, or english]",
 )
-@click.option("--limit", type=WholeNumber(1, 50), default=10, show_default=True)
 @click.option(
-    "--keep", metavar="ID", help="Keep the result with this id in your graph."
+    "--limit",
+    type=WholeNumber(1, 50),
+    default=10,
+    show_default=True,
+    help="Maximum number of results.",
 )
-@click.option("--yes", is_flag=True, help="Do not ask first.")
+@click.option(
+    "--keep", metavar="ID", help="Copy the result with this id into your graph."
+)
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def wisdom(
     session: Session,
@@ -58,10 +64,11 @@ def wisdom(
     yes: bool,
     **choice: str | None,
 ) -> None:
-    """Show what several circles hold near your thought KEY.
+    """Search a collective map for ideas similar to the node KEY.
 
-    The thought and its vector stay on this device: it fetches whole cells of the map,
-    and compares by itself. You are told first what the choice of cells reveals.
+    The node and its embedding stay on this device, which downloads whole cells of the
+    map and searches them locally. The command first explains what the choice of cells
+    reveals.
     """
     known = session.client()
     client = Client(known.home, known.port, known.token, _SECONDS)
@@ -78,7 +85,7 @@ def wisdom(
     if session.as_json:
         print_json(answer)
     elif keep is not None:
-        click.echo(f"Kept as {answer['key']}, linked with {safe_line(key)}.")
+        click.echo(f"Kept as {answer['key']}, linked to {safe_line(key)}.")
     else:
         _print(answer)
 
@@ -95,13 +102,15 @@ def _named(answer: Document, beginning: str) -> Document:
         each for each in items(answer) if each["id"].startswith(beginning)
     ]
     if len(found) != 1:
-        raise click.BadParameter("is not the id of one result", param_hint="--keep")
+        raise click.BadParameter(
+            "does not match exactly one result", param_hint="--keep"
+        )
     return found[0]
 
 
 def _print(answer: Document) -> None:
     if not items(answer):
-        click.echo("The map holds nothing near this thought.")
+        click.echo("The map has nothing similar to this node.")
         return
     figures = ("circles", "people", "affirm", "dissent")
     rows = [

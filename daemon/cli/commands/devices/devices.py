@@ -36,20 +36,20 @@ _PEER_COLUMNS: Final = (
 )
 _LINKS: Final = {
     "webrtc": ("direct", "direct (WebRTC)"),
-    "tcp": ("direct, TCP", "direct (TCP); WebRTC did not get through"),
-    "relay": ("by relay", "live through the relay, which cannot read it"),
+    "tcp": ("direct, TCP", "direct (TCP); WebRTC failed"),
+    "relay": ("relayed", "relayed; the relay cannot read it"),
 }
 """The kinds of links to a device, for a table and for `why`."""
 _SHORT_ID: Final = 8
 _ONLY: Final = "This is your only device. To add another one: fractality pair"
 
 
-@click.command(short_help="List your devices and whether they are in step.")
+@click.command(short_help="List your devices and their sync status.")
 @pass_session
 def devices(session: Session) -> None:
-    """List all your devices, also removed ones, and whether each is in step.
+    """List all your devices, including removed ones, and their sync status.
 
-    In step means: the other device has stored all changes and shows the same graph.
+    A device is in sync when it has stored all changes and shows the same graph.
     """
     answer = session.client().get("/v1/devices")
     if session.as_json:
@@ -101,17 +101,17 @@ def device_state(device: Document) -> str:
         return safe_line(device["cause"])
     if device["safe"] and device["digest_equal"] and not device["pending_in"]:
         through = device.get("through")
-        return f"in step, through {safe_line(through)}" if through else "in step"
-    return "syncing" if device["online"] else "not linked"
+        return f"in sync, through {safe_line(through)}" if through else "in sync"
+    return "syncing" if device["online"] else "not connected"
 
 
-@click.command(short_help="Explain why devices or circles are not in step.")
+@click.command(short_help="Explain why devices or circles are not in sync.")
 @click.argument("device", required=False)
 @pass_session
 def why(session: Session, device: str | None) -> None:
-    """Explain for each device and circle whether it is in step, and what to do if not.
+    """Explain whether each device, folder and circle is in sync, and how to fix it.
 
-    With DEVICE, a name or an id, explain only that device.
+    With DEVICE (a name or an id), explain only that device.
     """
     client = session.client()
     listed = items(client.get("/v1/devices"))
@@ -170,11 +170,13 @@ def _relay_fields(device: Document) -> list[tuple[str, str]]:
     """Return what a relay or folder tells of a device, or what a relay lacks."""
     fields = []
     if through := device.get("through"):
-        fields.append(("in step", f"yes, confirmed through {safe_line(through)}"))
+        fields.append(("in sync", f"yes, confirmed through {safe_line(through)}"))
     if names := device.get("unknown_to"):
         fields.append(("not known to", ", ".join(map(safe_line, names))))
     if device.get("keeps_confirmations") is False:
-        fields.append(("version", "too old to tell which changes devices have got"))
+        fields.append(
+            ("version", "too old to report which changes devices have received")
+        )
     return fields
 
 
@@ -217,20 +219,20 @@ def _is_named(device: Document, text: str) -> bool:
     return bool(device["name"] == text or is_prefix)
 
 
-@click.command(short_help="Remove a lost or sold device for good.")
+@click.command(short_help="Permanently remove a lost or sold device.")
 @click.argument("device")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def revoke(session: Session, *, device: str, yes: bool) -> None:
-    """Remove DEVICE (a name or an id) from your devices for good.
+    """Permanently remove DEVICE (a name or an id) from your devices.
 
-    It gets no new changes and no new keys. The data that it already has stays on it.
+    It receives no new changes or keys. The data that it already has stays on it.
     """
     client = session.client()
     chosen = chosen_device(items(client.get("/v1/devices")), device)
     name = safe_line(chosen["name"])
     if not yes:
-        question = f"Remove {name} ({chosen['id'][:_SHORT_ID]}) for good?"
+        question = f"Remove {name} ({chosen['id'][:_SHORT_ID]}) permanently?"
         if not confirm(question):
             click.echo(f"Nothing was changed. {name} is still your device.", err=True)
             click.get_current_context().exit(Exit.FAILED)
@@ -240,7 +242,7 @@ def revoke(session: Session, *, device: str, yes: bool) -> None:
         return
     click.echo(
         f"Removed {name}. New changes are encrypted with a new key that it does not"
-        " get. Your other devices learn of the removal as soon as they are linked."
+        " get. Your other devices learn of the removal as soon as they connect."
     )
 
 
@@ -261,14 +263,14 @@ def chosen_device(known: list[Any], text: str, unknown: str = _UNKNOWN) -> Docum
             for each in found
         )
         message = (
-            f"{text!r} fits {many(len(found), 'device')}. Use the id of one: {ids}."
+            f"{text!r} matches {many(len(found), 'device')}. Use an id instead: {ids}."
         )
         raise ConflictError(message)
     chosen: Document = found[0]
     return chosen
 
 
-@click.command(short_help="List links to your devices, or add an address.")
+@click.command(short_help="List connections to your devices, or add an address.")
 @click.option(
     "--add", metavar="HOST:PORT", help="Look for your other devices at this address."
 )
@@ -286,10 +288,11 @@ def chosen_device(known: list[Any], text: str, unknown: str = _UNKNOWN) -> Docum
 def peers(
     session: Session, *, add: str | None, outer: str | None, map_port: str | None
 ) -> None:
-    """List the links to your other devices, or add an address to look for them.
+    """List connections to your other devices, or add an address to try.
 
     With --outer or --map-port, your devices and the members of your circles can reach
-    this device from other networks. Both hold only in the network where you set them.
+    this device from other networks. Both settings apply only in the network where you
+    set them.
     """
     client = session.client()
     wish: dict[str, object] = {}
@@ -334,14 +337,12 @@ def _change_outer(session: Session, wish: Document) -> None:
 
 def _print_outer(state: Document) -> None:
     if state["announced"]:
-        way = (
-            f"mapped by {state['protocol']}" if state["protocol"] else "as you named it"
-        )
+        way = f"mapped by {state['protocol']}" if state["protocol"] else "set manually"
         click.echo(safe_line(f"Outer address: {state['announced']}, {way}."))
     elif not state["cause"]:
         click.echo("This device has no outer address.")
     if state["cause"] and state["announced"]:
-        told = f"No port is mapped: {state['cause']}. So it must be forwarded by hand."
+        told = f"No port is mapped: {state['cause']}. Forward it manually."
         click.echo(safe_line(told))
     elif state["cause"]:
         told = f"No outer address: {state['cause']}. {state['fix']}"
@@ -361,21 +362,21 @@ def _peer_row(peer: Document) -> tuple[str, ...]:
 
 
 @click.command(short_help="Sync with all devices now; pause or resume syncing.")
-@click.option("--pause", "change", flag_value="pause", help="Stop syncing for now.")
-@click.option(
-    "--resume", "change", flag_value="resume", help="Sync again after a pause."
-)
+@click.option("--pause", "change", flag_value="pause", help="Pause syncing.")
+@click.option("--resume", "change", flag_value="resume", help="Resume syncing.")
 @click.option(
     "--check",
     is_flag=True,
-    help="Exit with 1 if a relay or folder lacks changes, or notes were not read.",
+    help="Exit with status 1 if a relay or shared folder is missing changes, or a"
+    " notes folder could not be read.",
 )
 @pass_session
 def sync(session: Session, *, change: str | None, check: bool) -> None:
-    """Connect to all your devices now, and say what happens with each.
+    """Sync with all your devices now, and report the status of each.
 
-    It returns when your notes folders are read and your relays and folders have
-    everything, so that you can pull out a stick. If that cannot be done, it says why.
+    The command returns once your notes folders have been read and your relays and
+    shared folders have all changes, so that you can unplug a USB drive. If that fails,
+    it says why.
     """
     client = session.client()
     document = {"wait": True} if change is None else {"paused": change == "pause"}
@@ -389,7 +390,7 @@ def sync(session: Session, *, change: str | None, check: bool) -> None:
     if session.as_json:
         print_json(answer)
     elif answer["paused"]:
-        click.echo(pasteable("Syncing is paused. To go on: fractality sync --resume"))
+        click.echo(pasteable("Syncing is paused. To resume: fractality sync --resume"))
     else:
         _print_plans(answer["devices"], places)
     for each in () if session.as_json else notes:

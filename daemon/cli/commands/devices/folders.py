@@ -27,7 +27,7 @@ def add_folder(session: Session, folder: Path) -> None:
         return
     click.echo(
         f"This device now syncs through {safe_line(answer['path'])}. Add the folder on"
-        " your other devices, too. Keep it for Fractality alone."
+        " your other devices, too. Do not use it for anything else."
     )
     if answer["cause"]:
         click.echo(f"But {safe_line(answer['cause'])}.")
@@ -50,7 +50,9 @@ def remove_folder(session: Session, folder: Path) -> None:
 def folder_row(folder: Document) -> tuple[str, ...]:
     """Return the cells of `FOLDER_COLUMNS`."""
     last = folder["last_read"]
-    state = "has all changes" if folder["complete"] else "lacks changes of this device"
+    state = (
+        "has all changes" if folder["complete"] else "missing changes from this device"
+    )
     return (
         safe_line(folder["path"]),
         ago(last, datetime.now(UTC)) if last else "-",

@@ -27,19 +27,19 @@ _RESTART_SECONDS: Final = 30.0
 _JOIN_SECONDS: Final = 180.0
 _OPEN: Final = {"open", "joining"}
 _AGAIN: Final = (
-    "What was written here and is missing there is added as soon as both are in step."
-    "\nIf 'fractality devices' still lists the former device, and no copy of it runs,"
-    "\nremove it: fractality revoke"
+    "Changes that exist only here are added as soon as both devices are in sync.\nIf"
+    " 'fractality devices' still lists the former device, and no copy of it"
+    " runs,\nremove it: fractality revoke"
 )
 
 
-@click.command(short_help="Add another device: show a code for it.")
+@click.command(short_help="Show a pairing code to add another device.")
 @pass_session
 def pair(session: Session) -> None:
-    """Show a code that adds another device to yours, and wait for that device.
+    """Show a pairing code for a new device, and wait for that device to join.
 
-    The code works for one device, for ten minutes and five tries, two from each
-    address. Ctrl-C cancels it.
+    The code is valid for one device and for ten minutes. It allows five attempts, at
+    most two from each address. Ctrl-C cancels it.
     """
     client = session.client()
     opened = client.call("POST", "/v1/pairing")
@@ -63,7 +63,7 @@ def pair(session: Session) -> None:
         click.get_current_context().exit(Exit.FAILED)
 
 
-@click.command(short_help="Add this device to yours, with a code.")
+@click.command(short_help="Join your other devices with a pairing code.")
 @click.argument("code", required=False)
 @click.option(
     "--at",
@@ -72,9 +72,12 @@ def pair(session: Session) -> None:
     help="Address of the inviting device, or of your relay. Needed if the device is not"
     " found automatically.",
 )
-@click.option("--name", help="Name of this device.  [default: the machine's name]")
+@click.option("--name", help="Name of this device.  [default: the host name]")
 @click.option(
-    "--again", "is_again", is_flag=True, help="Join anew, and keep what is here."
+    "--again",
+    "is_again",
+    is_flag=True,
+    help="Rejoin as a new device, keeping local changes.",
 )
 @key_options
 @pass_session
@@ -87,16 +90,16 @@ def join(
     is_again: bool,
     key_source: "KeySource | None",
 ) -> None:
-    """Add this device to yours, with the CODE that 'fractality pair' shows there.
+    """Join your other devices, using the CODE that 'fractality pair' shows on one.
 
     Without CODE, the command asks for it.
 
-    This works only while the home of this device is new: it must hold no thoughts yet.
-    If joining fails, nothing is changed.
+    This device's home must be new: it cannot contain any nodes yet. If joining fails,
+    nothing is changed.
 
-    With --again, a device of yours joins anew: one that was removed, or copied, or that
-    shows something else than the others. It becomes another device, gets the graph of
-    the inviting one, and adds what was written on it and is missing there.
+    With --again, an existing device rejoins: use this if it was removed or copied, or
+    if its graph differs from the others. It gets a new device id and the inviting
+    device's graph, then adds its own changes that are missing there.
     """
     if code is None:
         code = click.prompt("Code", err=True)
@@ -118,13 +121,13 @@ def join(
         print_json(joined)
         return
     _print_welcome(joined["person"]["name"], joined["device"]["name"])
-    click.echo("\nThe daemon is running with it.")
+    click.echo("\nThe daemon is now running as the new device.")
     if is_again:
         click.echo(_AGAIN)
     else:
         click.echo(
-            "The 24 words that this device showed before are no longer valid. Use those"
-            " of\nthe first device."
+            "The recovery phrase that this device showed before is no longer valid."
+            " Use the\nphrase of the first device."
         )
 
 
@@ -163,14 +166,14 @@ def _print_invitation(opened: Document) -> None:
     click.echo("Enter this code on the other device within ten minutes:\n")
     click.secho(f"    {code}\n", bold=True)
     print_qr_code(opened["link"])
-    click.echo(f"Run there: fractality join {code}")
+    click.echo(f"On the other device, run: fractality join {code}")
     if opened["endpoint"]:
         address = safe_line(opened["endpoint"])
         click.echo(
             f"If it does not find this device: fractality join {code} --at {address}"
         )
     if others := ", ".join(map(safe_line, opened.get("endpoints", ())[1:])):
-        click.echo(f"In its other networks, this device is at: {others}")
+        click.echo(f"Other addresses of this device: {others}")
     if afar := safe_line(opened.get("relay") or opened.get("outer") or ""):
         click.echo(f"From another network: fractality join {code} --at {afar}")
     click.echo()

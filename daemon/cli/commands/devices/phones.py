@@ -20,19 +20,21 @@ _INVITATION: Final = "/v1/phones/invitation"
 _LOOK_SECONDS: Final = 0.2
 
 
-@click.group(short_help="Use your thoughts on a phone.")
+@click.group(short_help="Use your graph on a phone.")
 def phone() -> None:
-    """Use your thoughts on a phone, as a companion of this device.
+    """Use your graph on a phone, as a client of this device.
 
-    'fractality sessions' lists the phones, and ends one.
+    'fractality sessions' lists phones, and can sign one out.
     """
 
 
-@phone.command(short_help="Show a code for a phone, and confirm it.")
-@click.option("--app", metavar="URL", help="Where the app is. It is remembered.")
+@phone.command(short_help="Pair a phone.")
+@click.option(
+    "--app", metavar="URL", help="Address of the phone app. It is saved for next time."
+)
 @pass_session
 def add(session: Session, *, app: str | None) -> None:
-    """Show a code for one phone in this network, and ask you to confirm that phone."""
+    """Show a pairing code for a phone in this network, then confirm that phone."""
     client = session.client()
     try:
         opened = client.call("POST", _INVITATION, {"app": app})
@@ -49,22 +51,24 @@ def add(session: Session, *, app: str | None) -> None:
         click.get_current_context().exit(Exit.FAILED)
 
 
-@phone.command(short_help="Write the app into a folder, for a web host.")
+@phone.command(short_help="Write the phone app to a folder, for a web host.")
 @click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
 @pass_session
 def files(session: Session, *, folder: Path) -> None:
-    """Write the files of the app into FOLDER, for any static host with HTTPS."""
+    """Write the phone app's files to FOLDER, for any static HTTPS host."""
     from daemon.phones.app_files import write_app
 
     write_app(folder)
     if session.as_json:
         print_json({"folder": str(folder.absolute())})
         return
-    click.echo(f"The app is in {safe_line(str(folder))}. It has none of your data.")
+    click.echo(
+        f"The app is in {safe_line(str(folder))}. It contains none of your data."
+    )
     hint(
-        "Put it on an HTTPS host with a name of its own. Trust that host: by changed"
-        " files it could read and change your thoughts.\n"
-        "Then run: fractality phone add --app https://HOST/"
+        "Serve it over HTTPS under its own host name. Use a host that you trust:"
+        " modified files could read and change your graph.\nThen run: fractality"
+        " phone add --app https://HOST/"
     )
 
 
@@ -86,7 +90,7 @@ def _confirm(client: Client) -> bool:
         time.sleep(_LOOK_SECONDS)
     if found["state"] != "asking":
         return bool(found["state"] == "paired")  # in the page
-    question = f"{found['name']} asks. Does your phone show {found['check']}?"
+    question = f"{found['name']} wants to pair. Does your phone show {found['check']}?"
     if is_confirmed := confirm(safe_line(question)):
         client.call("POST", "/v1/phones", {"check": found["check"]})
     return is_confirmed

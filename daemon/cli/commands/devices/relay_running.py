@@ -30,11 +30,10 @@ _MAX_WORKERS: Final = 32
 _HOST_AND_PORT: Final = re.compile(r"(?:[\w.-]+|\[[\da-fA-F:]+\]):(\d{1,5})", re.ASCII)
 _LOG_FORMAT: Final = "%(levelname)s %(name)s %(message)s"
 _NEEDS_LINUX: Final = (
-    "A relay needs Linux: run it there, and add it here by 'fractality relay add'."
+    "A relay needs Linux. Run it there, and add it here with 'fractality relay add'."
 )
 _NO_STANDBY: Final = (
-    "The relay's own database has no standby: --read-dsn needs --dsn. Nothing was"
-    " changed."
+    "The embedded database has no standby: --read-dsn needs --dsn. Nothing was changed."
 )
 _NO_HTTPS: Final = (
     "Phones install the app only over HTTPS: --phone-app needs --behind-proxy."
@@ -58,7 +57,7 @@ def default_folder() -> Path:
 def _checked_address(_: object, __: object, given: str | None) -> str | None:
     found = _HOST_AND_PORT.fullmatch(given or "")
     if given is not None and not (found and 0 < int(found[1]) < 2**16):
-        raise click.BadParameter("Write it like 10.0.0.5:7375.")
+        raise click.BadParameter("Expected HOST:PORT, such as 10.0.0.5:7375.")
     return given
 
 
@@ -71,100 +70,107 @@ def _checked_address(_: object, __: object, given: str | None) -> str | None:
     "--folder",
     type=click.Path(path_type=Path, file_okay=False),
     default=default_folder,
-    help="For the keys, the access code and the embedded database.  [default:"
+    help="Folder for the keys, the access code and the embedded database.  [default:"
     " ~/.local/state/fractality-relay, for root /var/lib/fractality-relay]",
 )
 @click.option(
     "--programs",
     type=click.Path(path_type=Path, file_okay=False),
-    help="Folder with PostgreSQL's programs for the embedded database.  [default: the"
-    " newest on this machine with pgvector]",
+    help="Folder with the PostgreSQL binaries for the embedded database.  [default:"
+    " the newest on this machine with pgvector]",
 )
 @click.option(
     "--dsn",
-    help="Use this PostgreSQL database. Better set FRACTALITY_RELAY_DSN: others on this"
-    " machine can read the options of a command.",
+    help="Use this PostgreSQL database. Prefer FRACTALITY_RELAY_DSN: other users of"
+    " this machine can read command-line options.",
 )
 @click.option(
     "--read-dsn",
-    help="Let this standby (read replica) of the database answer questions about maps,"
-    " and give checkpoints. Better set FRACTALITY_RELAY_READ_DSN.",
+    help="Use this standby (read replica) for map queries and checkpoints. Prefer"
+    " FRACTALITY_RELAY_READ_DSN.",
 )
 @click.option(
     "--max-lag",
     default=5.0,
     show_default=True,
     type=click.FloatRange(min=2),
-    help="Seconds that the standby may be behind; otherwise the database is asked.",
+    help="Maximum replication lag in seconds; above it, queries use the primary.",
 )
 @click.option(
     "--host",
-    help=f"Listen here.  [default: {_EVERYWHERE}, or {_THIS_MACHINE} behind a proxy]",
+    help=f"Address to listen on.  [default: {_EVERYWHERE}, or {_THIS_MACHINE} behind a"
+    " proxy]",
 )
-@click.option("--port", default=RELAY_PORT, show_default=True, help="0 takes any.")
+@click.option(
+    "--port",
+    default=RELAY_PORT,
+    show_default=True,
+    help="TCP port to listen on; 0 selects any free port.",
+)
 @click.option(
     "--quota",
     default=1024,
     show_default=True,
     type=WholeNumber(min=1),
-    help="MiB that each space may store.",
+    help="Storage quota per space, in MiB.",
 )
 @click.option(
     "--attachments",
     default=1024,
     show_default=True,
     type=WholeNumber(min=0),
-    help="MiB that the attachments of each space may take besides; 0 takes none.",
+    help="Additional quota for attachments per space, in MiB; 0 refuses them.",
 )
 @click.option(
     "--pass-links",
     default=100,
     show_default=True,
     type=WholeNumber(min=0),
-    help="Most relayed connections for each space or circle; 0 turns relaying off.",
+    help="Maximum number of relayed connections per space or circle; 0 disables"
+    " relaying.",
 )
 @click.option(
     "--pass-rate",
     default=2048,
     show_default=True,
     type=WholeNumber(min=64),
-    help="KiB each second that these links may carry together.",
+    help="Combined bandwidth limit of those connections, in KiB/s.",
 )
 @click.option(
     "--stun-port",
     type=WholeNumber(min=0, max=65535),
-    help="UDP port at which devices learn their outer address; 0 for none.  [default:"
-    " the number of --port]",
+    help="UDP port for STUN; 0 disables it.  [default: same as --port]",
 )
 @click.option(
     "--behind-proxy",
     is_flag=True,
-    help="A reverse proxy passes visitors on.",
+    help="Run behind a reverse proxy.",
 )
 @click.option(
     "--phone-app",
     is_flag=True,
-    help="Serve the app for phones at /app/. Who installs it from there trusts this"
-    " relay with all that the phone can read. Needs --behind-proxy.",
+    help="Serve the phone app at /app/. Anyone who installs it from there trusts this"
+    " relay with everything the phone can read. Requires --behind-proxy.",
 )
 @click.option(
     "--open-circles",
     is_flag=True,
-    help="Let members bring circles that this relay may read, and serve their maps.",
+    help="Host open circles, which this relay can read, and serve their maps.",
 )
 @click.option(
     "--workers",
     default=1,
     show_default=True,
     type=WholeNumber(min=0, max=_MAX_WORKERS),
-    help="Processes that compute the maps of open circles; 'relay work' adds more.",
+    help="Number of processes that compute the maps of open circles; 'relay work'"
+    " adds more.",
 )
 @click.option(
     "--inner-address",
     metavar="HOST:PORT",
     callback=_checked_address,
-    help="Where other processes on the same database reach this one.  [default: --host"
-    " or the address that the database sees, and --port]",
+    help="Address at which other relay processes on the same database reach this one."
+    "  [default: --host or the address that the database sees, and --port]",
 )
 def run(
     *,
@@ -181,11 +187,11 @@ def run(
     phone_app: bool,
     **as_given: Any,
 ) -> None:
-    """Run a relay: an always-on place for sealed changes, which it cannot read.
+    """Run a relay: a server that stores encrypted changes, which it cannot read.
 
-    Devices that are never on at the same time exchange changes through it. Without
-    --dsn it runs a PostgreSQL server of its own. Each option can be a variable, too,
-    such as FRACTALITY_RELAY_PORT.
+    Devices that are never online together exchange changes through it. Without --dsn it
+    runs an embedded PostgreSQL server. Options can also be set with environment
+    variables, such as FRACTALITY_RELAY_PORT.
     """
     if read_dsn is not None and dsn is None:
         raise click.UsageError(_NO_STANDBY)
@@ -220,20 +226,20 @@ def run(
 @click.option(
     "--dsn",
     required=True,
-    help="The database of the relay. Better set FRACTALITY_RELAY_DSN: others on this"
-    " machine can read the options of a command.",
+    help="The relay's database. Prefer FRACTALITY_RELAY_DSN: other users of this"
+    " machine can read command-line options.",
 )
 @click.option(
     "--workers",
     default=1,
     show_default=True,
     type=WholeNumber(min=1, max=_MAX_WORKERS),
-    help="Processes; each uses one core.",
+    help="Number of processes; each uses one core.",
 )
 def work(dsn: str, workers: int) -> None:
-    """Compute the maps of open circles for a relay, beside its own workers.
+    """Run additional workers that compute the maps of a relay's open circles.
 
-    It needs only the database, and no keys. It may be stopped at any moment.
+    They need only the database, and no keys. It is safe to stop them at any time.
     """
     with needing_packages():
         from relay.server.running import run_workers
@@ -266,19 +272,19 @@ def _welcome(host: str, relay: "RunningRelay", *, is_behind_proxy: bool) -> None
     shown = "HOST" if host in {_EVERYWHERE, "::"} else host
     address = "https://HOST" if is_behind_proxy else f"{shown}:{relay.port}"
     click.echo(
-        f"The relay answers at port {relay.port}. Add it on any device:\n"
+        f"The relay is listening at port {relay.port}. Add it on any device:\n"
         f"  fractality relay add {address}#{relay.code}"
     )
     if relay.stun_port:
         click.echo(
-            f"For direct links, a firewall must allow UDP port {relay.stun_port}."
+            f"For direct connections, a firewall must allow UDP port {relay.stun_port}."
         )
     notify(os.environ, READY)
 
 
 @click.command(
     name="map-code",
-    short_help="Show a code with which somebody brings circles to the map.",
+    short_help="Show a code for founding circles on the collective map.",
     context_settings={"auto_envvar_prefix": "FRACTALITY_RELAY"},
 )
 @click.argument("name")
@@ -286,17 +292,20 @@ def _welcome(host: str, relay: "RunningRelay", *, is_behind_proxy: bool) -> None
     "--folder",
     type=click.Path(path_type=Path, file_okay=False),
     default=default_folder,
-    help="The folder of the relay, as for 'relay run'.",
+    help="The relay's folder, as for 'relay run'.",
 )
 def show_map_code(name: str, folder: Path) -> None:
-    """Show the map code for NAME: a person or group that may found circles on the map.
+    """Show the map code for NAME, a person or group that may found circles on the map.
 
-    Give each only one code. Of all circles with the same code at most two count for a
-    collective node, and a node needs three. The code of a name is always the same.
+    Map codes limit Sybil attacks, so give each holder only one. A collective node needs
+    three circles, and at most two with the same code count. A given NAME always has the
+    same code.
     """
     with needing_packages():
         from relay.collective.collective_map import map_code
         from relay.server.relay_home import KEYS_FILE, RelayHome
     if not (folder / KEYS_FILE).exists():
-        raise StoreError(f"No relay has run in {folder}. Name its folder by --folder.")
+        raise StoreError(
+            f"No relay has run in {folder}. Specify its folder with --folder."
+        )
     click.echo(map_code(RelayHome(folder).keys(), name))

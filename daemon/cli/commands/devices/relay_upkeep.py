@@ -13,20 +13,26 @@ if TYPE_CHECKING:
 
 Command = TypeVar("Command", bound=Callable[..., Any])
 _VARIABLES: Final = {"auto_envvar_prefix": "FRACTALITY_RELAY"}
-_DSN_HELP: Final = "As for 'relay run'. Better set FRACTALITY_RELAY_DSN."
+_DSN_HELP: Final = (
+    "PostgreSQL database, as for 'relay run'. Prefer FRACTALITY_RELAY_DSN."
+)
 
 
 def _place_options(command: Command) -> Command:
     """Add the options that say where a relay keeps everything."""
     folder = click.Path(path_type=Path, file_okay=False)
     for option in (
-        click.option("--programs", type=folder, help="As for 'relay run'."),
+        click.option(
+            "--programs",
+            type=folder,
+            help="Folder with the PostgreSQL binaries, as for 'relay run'.",
+        ),
         click.option("--dsn", help=_DSN_HELP),
         click.option(
             "--folder",
             type=folder,
             default=default_folder,
-            help="The folder of the relay, as for 'relay run'.",
+            help="The relay's folder, as for 'relay run'.",
         ),
     ):
         command = option(command)
@@ -43,17 +49,19 @@ def _place_options(command: Command) -> Command:
 def back_up_relay(
     *, target: Path, folder: Path, dsn: str | None, programs: Path | None
 ) -> None:
-    """Write all that a relay has into the new folder TARGET, which only you can read.
+    """Back up a relay to the new folder TARGET, which only you can read.
 
-    It gets the keys, the access code, the archive, and all tables as they were at one
-    moment. The relay may run meanwhile.
+    The backup contains the keys, the access code, the archive and a consistent snapshot
+    of all tables. The relay can keep running.
     """
     with needing_packages():
         import asyncio
 
         from relay.server.upkeep_jobs import RelayPlace, back_up
     contents = asyncio.run(back_up(RelayPlace(folder, dsn, programs), target))
-    click.echo(f"Backed up {_sizes(contents)} to {target}. It has the secret keys.")
+    click.echo(
+        f"Backed up {_sizes(contents)} to {target}. It contains the secret keys."
+    )
 
 
 @click.command(
@@ -67,15 +75,15 @@ def back_up_relay(
     "--replace",
     is_flag=True,
     allow_from_autoenv=False,
-    help="Delete what the relay has now. Without it, only an empty relay is filled.",
+    help="Delete the relay's current data. Without this, the relay must be empty.",
 )
 def restore_relay(
     *, backup: Path, folder: Path, dsn: str | None, programs: Path | None, replace: bool
 ) -> None:
-    """Put the folder BACKUP in the place of a relay that is stopped, or of a new one.
+    """Restore the folder BACKUP to a stopped or new relay.
 
-    Each table is read again and compared with the backup; if one differs, nothing is
-    changed. A backup of any engine fits any other one.
+    Each table is read back and compared with the backup; if one differs, nothing is
+    changed. Backups are portable between database engines.
     """
     with needing_packages():
         import asyncio
@@ -88,19 +96,19 @@ def restore_relay(
 
 @click.command(
     name="distribute",
-    short_help="Distribute a relay's tables over the machines of Citus.",
+    short_help="Distribute a relay's tables across Citus workers.",
     context_settings=_VARIABLES,
 )
 @click.option("--dsn", required=True, help=_DSN_HELP)
 @click.option(
     "--open-circles",
     is_flag=True,
-    help="Make the tables of open circles, too, if they are missing.",
+    help="Also create the tables for open circles, if they are missing.",
 )
 def distribute_relay(*, dsn: str, open_circles: bool) -> None:
-    """Distribute the tables of a relay that is stopped over the workers of Citus.
+    """Distribute the tables of a stopped relay across Citus workers.
 
-    Their rows move with them. Run it again after an upgrade, for new tables.
+    Existing rows are moved. Run it again after an upgrade, to distribute new tables.
     """
     with needing_packages():
         import asyncio

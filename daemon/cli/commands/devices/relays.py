@@ -40,13 +40,13 @@ _SHORT_ID: Final = 8
 _MAX_ADDRESS: Final = 1024
 
 
-@click.group("relay", short_help="Sync with devices that are not on at the same time.")
+@click.group("relay", short_help="Sync through a relay or shared folder; run a relay.")
 def relay() -> None:
-    """Sync with devices that are not on at the same time, or not on one network.
+    """Sync devices that are not online at the same time, or not in the same network.
 
-    A relay does: a program on a machine that is always on. Without one, a folder does,
-    if something carries it between your machines: a USB stick, a NAS, Nextcloud,
-    Dropbox or Syncthing. Everything is encrypted; neither can read it.
+    Use a relay, which is an always-on server, or a shared folder, which is a synced or
+    removable folder: a USB drive, a NAS, Nextcloud, Dropbox or Syncthing. Both store
+    only encrypted data, which they cannot read.
     """
 
 
@@ -58,18 +58,18 @@ relay.add_command(distribute_relay)
 relay.add_command(work)
 
 
-@relay.command("add", short_help="Sync through a relay or a folder.")
+@relay.command("add", short_help="Add a relay or a shared folder.")
 @click.argument("place", metavar="ADDRESS|FOLDER")
 @pass_session
 def add(session: Session, *, place: str) -> None:
-    """Let the relay at ADDRESS keep your graph, or sync through FOLDER.
+    """Sync through the relay at ADDRESS, or through the shared folder FOLDER.
 
-    ADDRESS is HOST:PORT or https://HOST/PATH; all your devices use the relay then. If
-    it needs an access code, write it behind a #. With - as ADDRESS, it is read from
-    standard input, so that the code stays out of the shell history. A relay that
-    another of your devices has added needs no code.
+    ADDRESS is HOST:PORT or https://HOST/PATH; all your devices then use the relay. If
+    it requires an access code, append # and the code. With - as ADDRESS, the address is
+    read from standard input, which keeps the code out of the shell history. A relay
+    that another of your devices has added needs no code.
 
-    Add a FOLDER on each of your devices; on each machine it may have another path.
+    Add a shared folder on each of your devices. Its path can differ between machines.
     """
     folder = as_folder(place)
     if folder is not None:
@@ -82,21 +82,22 @@ def add(session: Session, *, place: str) -> None:
         return
     click.echo(f"Added the relay {safe_line(answer['name'])}.")
     hint(
-        "It receives everything encrypted now. 'fractality relay list' shows when all"
-        " is stored there."
+        "Your graph is being uploaded in encrypted form. 'fractality relay list'"
+        " shows the progress."
     )
     if names := answer.get("unknown_to"):
         click.echo(
-            f"Not linked now, and so not told yet: {safe_line(', '.join(names))}. A"
-            " device learns of the relay at its next link. If it is away, run there:\n"
-            f"  fractality relay add {platform.quote(safe_line(answer['name']))}"
+            f"Not connected, so not informed yet: {safe_line(', '.join(names))}. A"
+            " device learns of the relay at its next connection. If it is in another"
+            " network, run there:\n  fractality relay add"
+            f" {platform.quote(safe_line(answer['name']))}"
         )
 
 
-@relay.command("list", short_help="List your relays and folders.")
+@relay.command("list", short_help="List your relays and shared folders.")
 @pass_session
 def list_relays(session: Session) -> None:
-    """List your relays and folders, and whether everything is stored there."""
+    """List your relays and shared folders, and whether they have all changes."""
     client = session.client()
     relays, folders = (
         items(client.get(f"/v1/{kind}")) for kind in ("relays", "folders")
@@ -109,19 +110,22 @@ def list_relays(session: Session) -> None:
     if folders:
         print_table(FOLDER_COLUMNS, [folder_row(each) for each in folders])
     if not relays and not folders:
-        text = "There is none. To add one: fractality relay add ADDRESS|FOLDER"
+        text = (
+            "No relays or shared folders. To add one: fractality relay add"
+            " ADDRESS|FOLDER"
+        )
         click.echo(pasteable(text))
 
 
-@relay.command("remove", short_help="Sync through a relay or a folder no longer.")
+@relay.command("remove", short_help="Remove a relay or a shared folder.")
 @click.argument("which", metavar="RELAY|FOLDER")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def remove(session: Session, *, which: str, yes: bool) -> None:
-    """Remove RELAY (an address or an id) for good, or sync through FOLDER no longer.
+    """Permanently remove RELAY (an address or an id), or stop syncing through FOLDER.
 
-    A removed relay gets no more changes. The files in a folder stay. Your devices keep
-    everything.
+    A removed relay receives no more changes. The files in a shared folder are not
+    deleted. Your devices keep all data.
     """
     folder = as_folder(which)
     if folder is not None:

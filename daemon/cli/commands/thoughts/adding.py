@@ -26,13 +26,20 @@ _LINK: Final = "link"
 """Type of the edges to nodes that an option names, as to those in a text."""
 
 
-@click.command(short_help="Add a thought.")
+@click.command(short_help="Add a node.")
 @click.argument("words", metavar="TEXT", nargs=-1)
-@click.option("--file", type=click.File("rb"), help="Take the text from this file.")
-@click.option("--key", help="Key of the new node.  [default: made from the text]")
-@click.option("--parent", type=NODE_KEY, help="Link the new node below this node.")
-@click.option("--link", "links", multiple=True, help="Link it to this node, too.")
-@click.option("--tag", "tags", multiple=True, help="Give it this tag, too.")
+@click.option("--file", type=click.File("rb"), help="Read the text from this file.")
+@click.option("--key", help="Key of the new node.  [default: derived from the text]")
+@click.option(
+    "--parent", type=NODE_KEY, help="Add the new node as a child of this node."
+)
+@click.option(
+    "--link",
+    "links",
+    multiple=True,
+    help="Link the new node to this node. Can be repeated.",
+)
+@click.option("--tag", "tags", multiple=True, help="Add this tag. Can be repeated.")
 @click.option("--type", "node_type", help="Type of the node.  [default: thought]")
 @click.option("--network", help="Network of the node.  [default: default]")
 @pass_session
@@ -50,8 +57,8 @@ def add(
 ) -> None:
     """Add TEXT as a new node. To change an existing node, use 'fractality edit'.
 
-    TEXT needs no quotes; - reads it from standard input. Of a text of several lines,
-    the first becomes the label. #tag and [[node]] in the text tag and link the node.
+    TEXT needs no quotes; - reads it from standard input. If it has several lines, the
+    first becomes the label. #tag and [[node]] in the text create tags and links.
     """
     label, body = _texts(words, file)
     client = session.client()
@@ -80,7 +87,7 @@ def add(
 def _texts(words: tuple[str, ...], file: IO[bytes] | None) -> tuple[str, str]:
     """Return the label and the body of a new node; the body is empty if not needed."""
     if (file is None) == (not words):
-        message = "Give a text, - for standard input, or --file."
+        message = "Specify a text, - for standard input, or --file."
         raise click.UsageError(message)
     if file is None and words == ("-",):
         file = click.open_file("-", "rb")
@@ -122,7 +129,7 @@ def _edges(
         for target in targets
     )
     for name in unknown:
-        hint(f"No node, or several, are called {safe_line(name)}: no link was made.")
+        hint(f"{safe_line(name)} matches no node, or several: no link was created.")
     return commands
 
 

@@ -26,16 +26,14 @@ TAGGED: Final = "tagged"
 """Type of the edges to tags, the same as an import of notes makes."""
 
 
-@click.command(short_help="Put nodes below another one.")
+@click.command(short_help="Move nodes to another parent.")
 @several_keys
-@click.option(
-    "--parent", type=NODE_KEY, required=True, help="Put them below this node."
-)
+@click.option("--parent", type=NODE_KEY, required=True, help="The new parent.")
 @pass_session
 def move(session: Session, *, keys: tuple[str, ...], parent: str) -> None:
-    """Put each node KEY below another parent. All that is below it goes along.
+    """Move each node KEY, with its descendants, to another parent.
 
-    Other links stay. With - as KEY, the keys are read from standard input.
+    Other edges are kept. With - as KEY, the keys are read from standard input.
     """
     client = session.client()
     check_present(client, [parent, *keys])
@@ -70,29 +68,30 @@ def _from_parents(client: Client, key: str) -> list[Document]:
     return items(client.get(_EDGES, {"to": key, "type": _BELOW, "limit": _PAGE}))
 
 
-@click.command(short_help="Give a node another key.")
+@click.command(short_help="Change a node's key.")
 @click.argument("key", type=NODE_KEY)
 @click.argument("new_key")
 @pass_session
 def rename(session: Session, *, key: str, new_key: str) -> None:
-    """Give the node KEY the key NEW_KEY. Its links, long text and energy go along.
+    """Change the key of the node KEY to NEW_KEY.
 
-    To change the text that you see, use 'fractality edit KEY --label'.
+    The node keeps its edges, body and energy. To change its title, use 'fractality edit
+    KEY --label'.
     """
     client = session.client()
     carry_out(client, [{"op": "rename_node", "key": key, "to": new_key}])
     _tell(session, new_key, f"Renamed {safe_line(key)} to {safe_line(new_key)}.")
 
 
-@click.command(short_help="Make one node out of duplicates.")
+@click.command(short_help="Merge duplicate nodes.")
 @several_keys
-@click.option("--into", type=NODE_KEY, required=True, help="The node that stays.")
+@click.option("--into", type=NODE_KEY, required=True, help="The node to keep.")
 @pass_session
 def merge(session: Session, *, keys: tuple[str, ...], into: str) -> None:
-    """Add all that each node KEY holds to another node, and move KEY to the trash.
+    """Merge each node KEY into another node, and move KEY to the trash.
 
-    The other node gets the links, and the long text below its own. Where both have a
-    value, its own stays.
+    The target node gets the edges, and each body is appended to its own. Where both
+    nodes have a value, the target's is kept.
     """
     client = session.client()
     check_present(client, keys)
@@ -100,18 +99,18 @@ def merge(session: Session, *, keys: tuple[str, ...], into: str) -> None:
     _tell(session, into, f"Merged {_named(keys)} into {safe_line(into)}.")
 
 
-@click.command(short_help="Tag nodes, or list what has a tag.")
+@click.command(short_help="Tag nodes, or list the nodes with a tag.")
 @click.argument("name", metavar="TAG")
 @partial(several_keys, are_required=False)
-@click.option("--remove", is_flag=True, help="Take the tag off instead.")
+@click.option("--remove", is_flag=True, help="Remove the tag instead.")
 @pass_session
 def tag(session: Session, *, name: str, keys: tuple[str, ...], remove: bool) -> None:
-    """Give each node KEY the tag TAG. Without KEY, list the nodes that have it."""
+    """Add TAG to each node KEY. Without KEY, list the nodes that have the tag."""
     from daemon.interchange.markdown.links import normal_tags
 
     plain = next(normal_tags([name]), None)
     if plain is None:
-        raise InvalidError("tag", "must have a sign that is no digit")
+        raise InvalidError("tag", "must contain a character that is not a digit")
     client, node = session.client(), f"tag:{plain}"
     if not keys:
         _list_tagged(session, client, node)

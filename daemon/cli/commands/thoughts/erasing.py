@@ -13,17 +13,17 @@ from daemon.cli.text import many, safe_line
 from daemon.client import Document
 
 _WAITS = {
-    "edit": "somebody edited it meanwhile, so it is back: erase it again?",
-    "answer": "waits for your answer",
+    "edit": "it was edited in the meantime, so it was restored: erase it again?",
+    "answer": "waiting for your confirmation",
 }
 
 
-@click.command(short_help="Erase a node, its history or the trash for good.")
+@click.command(short_help="Permanently erase a node, its history or the trash.")
 @click.argument("keys", metavar="[KEY]...", nargs=-1, type=NODE_KEY)
 @click.option("--versions", is_flag=True, help="Erase only the earlier versions.")
-@click.option("--trash", is_flag=True, help="Erase all that is in the trash.")
+@click.option("--trash", is_flag=True, help="Erase everything in the trash.")
 @click.option("--only", is_flag=True, help="Keep attachments and other versions.")
-@click.option("--yes", is_flag=True, help="Do not ask.")
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def erase(
     session: Session,
@@ -34,19 +34,19 @@ def erase(
     only: bool,
     yes: bool,
 ) -> None:
-    """Erase nodes with their history, on all devices. This cannot be undone here.
+    """Erase nodes and their history on all devices. This cannot be undone here.
 
-    With --versions a node stays as it is now, and loses its history. Other devices
-    hide the content at once, and scrub it after 7 days.
+    With --versions, a node keeps its current state and loses its history. Other devices
+    hide the content immediately, and scrub it after 7 days.
     """
     if not keys and (versions or not trash):
-        raise click.UsageError("Name a node, or give --trash.")
+        raise click.UsageError("Specify a node or --trash.")
     client = session.client()
     asked = {"keys": keys, "versions": versions, "trash": trash, "related": not only}
     if not yes:
         plan = client.call("POST", "/v1/erasures", {**asked, "dry_run": True})
         click.echo(_plan(plan, versions=versions), err=True)
-        if plan["count"] and not confirm("Erase this for good?"):
+        if plan["count"] and not confirm("Erase this permanently?"):
             click.echo("Nothing was erased.", err=True)
             click.get_current_context().exit(Exit.FAILED)
     answer = state = client.call("POST", "/v1/erasures", asked)
@@ -64,7 +64,7 @@ def erase(
 
 
 def _plan(plan: Document, *, versions: bool) -> str:
-    lines = [f"This concerns {many(plan['count'], 'node')}:"]
+    lines = [f"This affects {many(plan['count'], 'node')}:"]
     for node in plan["items"]:
         named = "earlier versions" if versions else "with its history"
         reason = named if node["reason"] == "named" else node["reason"]
@@ -83,15 +83,16 @@ def _print_remains(answer: Document) -> None:
         click.echo(f"  {safe_line(remnant['text'])}")
 
 
-@click.command(short_help="Show or answer erasures by other devices.")
+@click.command(short_help="Review erasures made by other devices.")
 @click.argument("keys", metavar="[KEY]...", nargs=-1)
-@click.option("--keep", "answer", flag_value="keep", help="Bring the content back.")
-@click.option("--now", "answer", flag_value="now", help="Scrub it here at once.")
+@click.option("--keep", "answer", flag_value="keep", help="Restore the content.")
+@click.option("--now", "answer", flag_value="now", help="Scrub it on this device now.")
 @pass_session
 def erasures(session: Session, *, keys: tuple[str, ...], answer: str | None) -> None:
-    """List what other devices erased and this one still has, and what else remains.
+    """List content that other devices erased and this one has not scrubbed yet.
 
-    --keep and --now concern the given keys, or all.
+    Also lists where erased content remains. --keep and --now apply to the given keys,
+    or to all.
     """
     client = session.client()
     if answer is not None:
@@ -109,7 +110,7 @@ def erasures(session: Session, *, keys: tuple[str, ...], answer: str | None) -> 
     if state["count"] > len(state["pending"]):
         click.echo(f"… and {state['count'] - len(state['pending']):,} more")
     if state["count"]:
-        hint("To bring it back: fractality erasures --keep [KEY] (or --now)")
+        hint("To restore it: fractality erasures --keep [KEY] (or --now)")
     else:
         click.echo("No erasure is pending here.")
     _print_remains(state)

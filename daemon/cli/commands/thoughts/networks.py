@@ -18,7 +18,7 @@ from daemon.cli.text import number, safe_line
     "--half-life",
     type=WholeNumber(1, MAX_HALF_LIFE),
     metavar="HOURS",
-    help="Hours until half of a pulse's energy is gone. Applies to new pulses.",
+    help="Half-life of a pulse's energy, in hours. Applies to new pulses.",
 )
 @pass_session
 def networks(session: Session, *, name: str | None, half_life: int | None) -> None:
@@ -29,8 +29,8 @@ def networks(session: Session, *, name: str | None, half_life: int | None) -> No
     """
     if (name is None) != (half_life is None):
         message = (
-            "To set a half-life, give both: NAME --half-life HOURS."
-            " To list all networks, give neither."
+            "To set a half-life, specify both: NAME --half-life HOURS. To list all"
+            " networks, specify neither."
         )
         raise click.UsageError(message)
     client = session.client()

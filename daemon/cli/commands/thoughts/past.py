@@ -10,31 +10,35 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.text import many, safe_line, shell_word
 from daemon.client import Client, Document, ProblemError, node_path
 
-_EFFECTS = {"remove": "removes", "restore": "restores", "change": "changes back"}
+_EFFECTS = {"remove": "removes", "restore": "restores", "change": "reverts"}
 
 
-@click.command(short_help="Show or bring back what a node was.")
+@click.command(short_help="Show or restore earlier versions of a node.")
 @click.argument("key", type=NODE_KEY)
 @click.option(
-    "--show", "shown", metavar="N", type=int, help="Show the node before change N."
+    "--show",
+    "shown",
+    metavar="N",
+    type=int,
+    help="Show the node as it was before change N.",
 )
 @click.option(
     "--restore",
     "restored",
     metavar="N",
     type=int,
-    help="Make the node again what it was before change N.",
+    help="Restore the node to its state before change N.",
 )
 @pass_session
 def history(
     session: Session, *, key: str, shown: int | None, restored: int | None
 ) -> None:
-    """List the changes of the node KEY, the latest first: number, time, who, what."""
+    """List the changes to the node KEY, newest first: number, time, device, fields."""
     client = session.client()
     if restored is not None:
         path = node_path(key, f"history/{restored}/restore")
         answer = client.call("POST", path)
-        line = f"{safe_line(key)} is again what it was before change {restored}."
+        line = f"Restored {safe_line(key)} to its state before change {restored}."
     elif shown is not None:
         answer = client.get(node_path(key, f"history/{shown}"))
         line = _version(answer)
@@ -63,7 +67,7 @@ def _changes(client: Client, items: list[Document]) -> list[str]:
     lines: list[str] = []
     for item in items:
         who = safe_line(names.get(item["device"], "another device"))
-        lost = "  (replaced what you wrote here at the same time)"
+        lost = "  (overwrote your concurrent edit)"
         when = item["time"][:16].replace("T", " ")
         what = ", ".join(item["changed"])
         lines.append(
@@ -90,7 +94,7 @@ def _version(version: Document) -> str:
     return "\n".join(lines)
 
 
-@click.command(short_help="Answer a mass deletion by another device.")
+@click.command(short_help="Confirm or reject another device's mass deletion.")
 @click.argument("device", required=False)
 @click.option("--keep", "answer", flag_value="keep", help="Restore the nodes.")
 @click.option("--delete", "answer", flag_value="delete", help="Delete them here, too.")
@@ -98,7 +102,7 @@ def _version(version: Document) -> str:
 def deletions(session: Session, *, device: str | None, answer: str | None) -> None:
     """List devices that deleted more than a quarter of the graph within a minute.
 
-    Nothing of that happens here before you say what is right: give the DEVICE, and
+    Such a deletion is not applied on this device until you decide: specify DEVICE, and
     --keep or --delete.
     """
     client = session.client()
@@ -108,7 +112,7 @@ def deletions(session: Session, *, device: str | None, answer: str | None) -> No
         return
     named = [item for item in items if device in (item["name"], item["device"])]
     if len(named) != 1:
-        raise click.UsageError("No such device has deleted so much.")
+        raise click.UsageError("That device has no pending mass deletion.")
     path = f"/v1/deletions/{named[0]['device']}"
     client.call("POST", path, {"keep": answer == "keep"})
     if not session.as_json:
@@ -126,16 +130,16 @@ def _list_deletions(session: Session, items: list[Document]) -> None:
         command = f"fractality deletions {shell_word(name)}"
         hint(f"To keep them: {command} --keep (or --delete)")
     if not items:
-        click.echo("Nothing waits for an answer.")
+        click.echo("No mass deletion is pending.")
 
 
 @click.command(short_help="Undo the last step.")
-@click.option("--yes", is_flag=True, help="Do not ask.")
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def undo(session: Session, *, yes: bool) -> None:
-    """Undo the last step on this device: an edit, an import, a deletion of many.
+    """Undo the last step on this device, such as an edit, an import or a deletion.
 
-    It first says what it will do. What was written since then stays.
+    The command first shows what it will do. Later changes are kept.
     """
     client = session.client()
     try:
@@ -165,7 +169,7 @@ def _confirm_undo() -> None:
 def _plan(plan: Document) -> str:
     when = plan["time"][:16].replace("T", " ")
     count = many(plan["nodes"], "node")
-    lines = [f"The last step is from {when}. Undoing it concerns {count}:"]
+    lines = [f"The last step is from {when}. Undoing it affects {count}:"]
     lines += (
         f"  {_EFFECTS[node['effect']]} {safe_line(node['key'])}"
         f"  {safe_line(node['label'])}"
@@ -174,5 +178,5 @@ def _plan(plan: Document) -> str:
     if plan["nodes"] > len(plan["first"]):
         lines.append(f"  … and {plan['nodes'] - len(plan['first']):,} more")
     if plan["edges"]:
-        lines.append(f"  removes {many(plan['edges'], 'edge')} that the step made")
+        lines.append(f"  removes {many(plan['edges'], 'edge')} that the step created")
     return "\n".join(lines)

@@ -44,9 +44,9 @@ _Direction: TypeAlias = Literal["out", "in", "both"]
 @several_keys
 @pass_session
 def show(session: Session, keys: tuple[str, ...]) -> None:
-    """Show each node KEY: its metadata, neighbours and long text.
+    """Show each node KEY: its metadata, neighbours and body.
 
-    With - as KEY, the keys are read from standard input, one on each line.
+    With - as KEY, the keys are read from standard input, one per line.
     """
     client = session.client()
     for place, key in enumerate(keys):
@@ -119,10 +119,24 @@ def _print_body(text: str) -> None:
 @click.option("--network", help="Only nodes of this network.")
 @click.option("--prefix", help="Only nodes whose keys begin with this text.")
 @click.option("--trash", is_flag=True, help="Only nodes in the trash.")
-@click.option("--recent", is_flag=True, help="The latest change first, not by key.")
-@click.option("--limit", type=WholeNumber(1, _PAGE), default=50, show_default=True)
-@click.option("--all", "everything", is_flag=True, help="List all nodes, no limit.")
-@click.option("--keys", "only_keys", is_flag=True, help="Print only keys, for a pipe.")
+@click.option(
+    "--recent",
+    is_flag=True,
+    help="Sort by last change, newest first, instead of by key.",
+)
+@click.option(
+    "--limit",
+    type=WholeNumber(1, _PAGE),
+    default=50,
+    show_default=True,
+    help="Maximum number of results.",
+)
+@click.option(
+    "--all", "everything", is_flag=True, help="List all nodes, without a limit."
+)
+@click.option(
+    "--keys", "only_keys", is_flag=True, help="Print only keys, one per line."
+)
 @pass_session
 def list_nodes(
     session: Session,
@@ -176,8 +190,8 @@ def _unless_awaited(client: Client, nothing: str = "No nodes found.") -> str:
     if space["nodes"] or not is_awaited:
         return nothing
     return (
-        "No nodes here yet: those of your other devices are still to come. To see how"
-        " these stand: fractality devices"
+        "No nodes here yet: they have not synced from your other devices. To see the"
+        " sync status: fractality devices"
     )
 
 
@@ -209,19 +223,29 @@ def _print_pages(pages: Iterator[Document]) -> None:
 
 @click.command(short_help="Search nodes by words and by meaning.")
 @click.argument("query", nargs=-1, required=True)
-@click.option("--limit", type=WholeNumber(1, _PAGE), default=20, show_default=True)
+@click.option(
+    "--limit",
+    type=WholeNumber(1, _PAGE),
+    default=20,
+    show_default=True,
+    help="Maximum number of results.",
+)
 @click.option("--type", "node_type", help="Only nodes of this type.")
 @click.option("--network", help="Only nodes of this network.")
-@click.option("--tag", help="Only nodes with this tag, or with one below it.")
+@click.option("--tag", help="Only nodes with this tag, or with a tag nested under it.")
 @click.option("--folder", help="Only notes from this folder, such as work/2026.")
-@click.option("--since", help="Only what was last changed since then: 2026-03-01.")
-@click.option("--until", help="Only what was last changed before then.")
+@click.option(
+    "--since", help="Only nodes last changed since this date, such as 2026-03-01."
+)
+@click.option("--until", help="Only nodes last changed before this date.")
 @click.option(
     "--mode",
     type=click.Choice(["hybrid", "text", "vector"]),
     help="Search by words (text), by meaning (vector) or both.  [default: hybrid]",
 )
-@click.option("--keys", "only_keys", is_flag=True, help="Print only keys, for a pipe.")
+@click.option(
+    "--keys", "only_keys", is_flag=True, help="Print only keys, one per line."
+)
 @pass_session
 def search(
     session: Session,
@@ -235,7 +259,7 @@ def search(
     only_keys: bool,
     **filters: str | None,
 ) -> None:
-    """List the nodes that match QUERY best."""
+    """List the nodes that best match QUERY."""
     asked: dict[str, str | int | None] = {
         "q": " ".join(query),
         "limit": limit,
@@ -258,7 +282,7 @@ def search(
     else:
         hint(_unless_awaited(client, "Nothing found."))
     if cause := answer.get("cause"):
-        hint(f"This searched by words only. {safe_line(cause)}")
+        hint(f"Only full-text search was used. {safe_line(cause)}")
 
 
 def _print_hits(client: Client, hits: list[Document], *, is_worded: bool) -> None:
@@ -322,9 +346,15 @@ def _plain(escaped: str) -> str:
     type=Number(0, 1),
     default=0.5,
     show_default=True,
-    help="Lowest resonance to list: 0 is unrelated, 1 is the same meaning.",
+    help="Minimum resonance (cosine similarity): 0 is unrelated, 1 is identical.",
 )
-@click.option("--limit", type=WholeNumber(1, _PAGE), default=20, show_default=True)
+@click.option(
+    "--limit",
+    type=WholeNumber(1, _PAGE),
+    default=20,
+    show_default=True,
+    help="Maximum number of results.",
+)
 @pass_session
 def resonant(session: Session, *, key: str, threshold: float, limit: int) -> None:
     """List the nodes that are close in meaning to the node KEY, the closest first."""
@@ -346,15 +376,27 @@ def resonant(session: Session, *, key: str, threshold: float, limit: int) -> Non
     print_nodes(client, columns, map(node_of, found), rows)
 
 
-@click.command(short_help="Show what is below a node.")
+@click.command(short_help="Show a node's descendants as a tree.")
 @click.argument("key", type=NODE_KEY)
-@click.option("--type", "edge_type", default="child", show_default=True)
-@click.option("--depth", type=WholeNumber(1, 20), default=3, show_default=True)
+@click.option(
+    "--type",
+    "edge_type",
+    default="child",
+    show_default=True,
+    help="Type of the edges to follow.",
+)
+@click.option(
+    "--depth",
+    type=WholeNumber(1, 20),
+    default=3,
+    show_default=True,
+    help="Maximum number of levels.",
+)
 @pass_session
 def tree(session: Session, *, key: str, edge_type: str, depth: int) -> None:
-    """Show the nodes below KEY as a tree, along edges of one type.
+    """Show the descendants of KEY as a tree, following edges of one type.
 
-    A node that is in several places is shown with what is below it only once.
+    A node with several parents is expanded only once.
     """
     client = session.client()
     shown: set[str] = set()
@@ -380,14 +422,14 @@ def tree(session: Session, *, key: str, edge_type: str, depth: int) -> None:
         print_json(found)
 
 
-@click.command(short_help="List the nodes around a node.")
+@click.command(short_help="List a node's neighbours.")
 @click.argument("key", type=NODE_KEY)
 @click.option(
     "--depth",
     type=WholeNumber(1),
     default=1,
     show_default=True,
-    help="Largest number of steps from KEY.",
+    help="Maximum number of steps from KEY.",
 )
 @click.option(
     "--direction",
@@ -396,7 +438,7 @@ def tree(session: Session, *, key: str, edge_type: str, depth: int) -> None:
     show_default=True,
     help="Follow edges from KEY, to KEY, or both.",
 )
-@click.option("--type", "edge_type", help="Only along edges of this type.")
+@click.option("--type", "edge_type", help="Follow only edges of this type.")
 @click.option("--network", help="Only nodes of this network.")
 @click.option(
     "--order",
@@ -405,7 +447,13 @@ def tree(session: Session, *, key: str, edge_type: str, depth: int) -> None:
     show_default=True,
     help="Sort by the number of steps, or by energy.",
 )
-@click.option("--limit", type=WholeNumber(1, _PAGE), default=50, show_default=True)
+@click.option(
+    "--limit",
+    type=WholeNumber(1, _PAGE),
+    default=50,
+    show_default=True,
+    help="Maximum number of results.",
+)
 @pass_session
 def neighbours(
     session: Session,
@@ -418,7 +466,7 @@ def neighbours(
     order: str,
     limit: int,
 ) -> None:
-    """List the nodes that are linked with KEY, directly or over several steps."""
+    """List the nodes that are linked to KEY, directly or in several steps."""
     query = {
         "depth": depth,
         "direction": direction,
@@ -457,7 +505,7 @@ def path(
 ) -> None:
     """Find the cheapest path from node A to node B.
 
-    A step to a node with much energy costs less.
+    A step costs less if it leads to a node with more energy.
     """
     query = {"from": start, "to": goal, "max_cost": max_cost, "network": network}
     answer = session.client().get("/v1/path", query)

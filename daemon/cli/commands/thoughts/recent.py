@@ -25,16 +25,22 @@ _MOST: Final = 1000
 @click.command(short_help="List what was written or changed today.")
 @pass_session
 def today(session: Session) -> None:
-    """List the nodes that were written or changed since midnight, the latest first."""
+    """List the nodes that were created or changed since midnight, newest first."""
     midnight = datetime.combine(datetime.now().astimezone(), time()).astimezone(UTC)
     _print_recent(session, {"since": midnight.isoformat(), "limit": _MOST})
 
 
 @click.command(short_help="List the latest changes.")
-@click.option("--limit", type=WholeNumber(1, _MOST), default=20, show_default=True)
+@click.option(
+    "--limit",
+    type=WholeNumber(1, _MOST),
+    default=20,
+    show_default=True,
+    help="Maximum number of results.",
+)
 @pass_session
 def log(session: Session, limit: int) -> None:
-    """List the nodes that changed last, and the device that changed them."""
+    """List the most recently changed nodes, and the device that changed each."""
     _print_recent(session, {"limit": limit})
 
 

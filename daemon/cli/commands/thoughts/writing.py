@@ -41,7 +41,7 @@ def _assignment(
 
 @click.command(short_help="Change nodes.")
 @partial(several_keys, are_piped=False)
-@click.option("--label", help="New text of the node.")
+@click.option("--label", help="New label of the node.")
 @click.option("--type", "node_type", help="New type of the node.")
 @click.option("--network", help="New network of the node.")
 @click.option(
@@ -62,7 +62,7 @@ def _assignment(
 @click.option(
     "--body-file",
     type=click.File("rb"),
-    help="Replace the long text by the content of this file, or - for standard input.",
+    help="Replace the body with the content of this file; - reads standard input.",
 )
 @pass_session
 def edit(
@@ -75,7 +75,7 @@ def edit(
     body_file: IO[bytes] | None,
     **named: str | None,
 ) -> None:
-    """Change each node KEY. Everything that no option names stays as it is.
+    """Change each node KEY. Fields that no option names are left unchanged.
 
     Without options, the nodes open in your editor ($EDITOR), one after the other.
     """
@@ -153,7 +153,7 @@ def _edit_by_hand(client: Client, key: str) -> bool:
 def remove(session: Session, keys: tuple[str, ...]) -> None:
     """Move each node KEY to the trash. You can restore it for 30 days.
 
-    With - as KEY, the keys are read from standard input, one on each line.
+    With - as KEY, the keys are read from standard input, one per line.
     """
     client = session.client()
     check_present(client, keys)
@@ -171,7 +171,7 @@ def remove(session: Session, keys: tuple[str, ...]) -> None:
 @partial(several_keys, are_whole=True)
 @pass_session
 def restore_node(session: Session, keys: tuple[str, ...]) -> None:
-    """Restore each node KEY from the trash, with its long text and its edges."""
+    """Restore each node KEY from the trash, with its body and its edges."""
     client = session.client()
     carry_out(client, [{"op": "restore_node", "key": key} for key in keys])
     for key in keys:
@@ -188,7 +188,7 @@ def restore_node(session: Session, keys: tuple[str, ...]) -> None:
 @click.option(
     "--weight",
     type=Number(),
-    help="Strength of the edge.  [default: 1]",
+    help="Weight of the edge.  [default: 1]",
 )
 @pass_session
 def link(
@@ -199,10 +199,10 @@ def link(
     edge_type: str | None,
     weight: float | None,
 ) -> None:
-    """Make an edge from node A to node B.
+    """Create an edge from node A to node B.
 
-    If there is already an edge of this type, its weight is replaced, and its metadata
-    stay.
+    If an edge of this type already exists, its weight is replaced and its metadata is
+    kept.
     """
     given = {"from": source, "to": target, "type": edge_type, "weight": weight}
     content = {name: value for name, value in given.items() if value is not None}
@@ -265,7 +265,10 @@ def _is_amount(ctx: click.Context, text: str) -> bool:
     session: Session = ctx.find_root().obj
     client = session.client()
     if key_of_number(client, text) is not None:
-        hint(f"{text} is a row of the last list. For an amount: --energy {text}")
+        hint(
+            f"{text} is a row number in the last list. To give an amount: --energy"
+            f" {text}"
+        )
         return False
     return text not in keys_beginning(client, text)
 
@@ -277,14 +280,14 @@ def _is_amount(ctx: click.Context, text: str) -> bool:
     type=Number(min=0),
     default=1.0,
     show_default=True,
-    help="How much to add, in ATP.",
+    help="Amount to add, in ATP.",
 )
 @pass_session
 def pulse(session: Session, keys: tuple[str, ...], energy: float) -> None:
     """Add energy to each node KEY.
 
-    Energy marks what matters to you now. It fades with time. With - as KEY, the keys
-    are read from standard input.
+    Energy is an activity score that decays over time. With - as KEY, the keys are read
+    from standard input.
     """
     client = session.client()
     check_present(client, keys)

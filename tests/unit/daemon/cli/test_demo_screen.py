@@ -38,7 +38,7 @@ def play(shown: DemoScreen) -> None:
 
 
 def assert_told(text: str) -> None:
-    for each in ("They go on", "Ada's laptop", "Ben's laptop (cut off)", "01234567"):
+    for each in ("They go on", "Ada's laptop", "Ben's laptop (offline)", "01234567"):
         assert each in text
     assert "fedcba98" in text
     assert "Tear it down" in text

@@ -90,7 +90,7 @@ def test_a_compressed_file_is_read(
     assert (given.file_format, b"".join(given.chunks)) == ("jsonl", content)
 
     file.write_bytes(compress(content)[:-20])
-    with pytest.raises(RefusedError, match="damaged or not complete"):
+    with pytest.raises(RefusedError, match="damaged or incomplete"):
         list(open_importable(file).chunks)
 
 
@@ -98,7 +98,7 @@ def test_a_damaged_archive_is_named(tmp_path: Path) -> None:
     """It is not called an unknown format."""
     (tmp_path / "vault.zip").write_bytes(b"PK")
 
-    with pytest.raises(RefusedError, match="damaged or not complete"):
+    with pytest.raises(RefusedError, match="damaged or incomplete"):
         open_importable(tmp_path / "vault.zip")
 
 

@@ -234,7 +234,7 @@ def test_an_argument_that_is_no_text_is_told(
     )
 
     assert told.returncode == 2
-    assert told.stderr.startswith(b"Error: An argument is not text in UTF-8.")
+    assert told.stderr.startswith(b"Error: An argument is not valid UTF-8.")
 
 
 def test_options_for_scripts(daemon: FakeDaemon, command_line: CommandLine) -> None:

@@ -90,7 +90,7 @@ def test_a_token_that_others_could_read_is_replaced(
     assert after != before
     assert platform.is_private(tmp_path / "token")
     assert api_token(tmp_path) == after
-    assert "a new token was made" in caplog.text
+    assert "A new token was created" in caplog.text
     assert not {before, after} & set(caplog.text.split())
 
 

@@ -173,7 +173,7 @@ def test_a_store_without_a_device_is_damaged(tmp_path: Path) -> None:
     """It is never taken for a device of nobody."""
     with (
         Database(tmp_path, bytes(32)) as database,
-        pytest.raises(DamagedError, match="not completely made"),
+        pytest.raises(DamagedError, match="creation was interrupted"),
     ):
         load_secrets(database.writer)
 

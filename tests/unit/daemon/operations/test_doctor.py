@@ -102,7 +102,7 @@ def test_what_a_former_device_left_is_examined(home: Path) -> None:
     """A damaged store is named until all of it is here; then it is not needed."""
     former = home / "former" / format_id(bytes(16))
     shutil.copytree(home, former)
-    assert "once it is in step" in found(home)["former device"].detail
+    assert "once it is in sync" in found(home)["former device"].detail
 
     (former / "store.db").write_bytes(bytes(4096))
     assert amiss(home) == ["former device"]
@@ -140,7 +140,7 @@ def test_a_home_in_use_is_examined_too(home: Path) -> None:
         findings = found(home)
         replica.apply([PutNode("d", "Dates")], NOW_MS)
     assert [title for title, each in findings.items() if not each.ok] == ["daemon"]
-    assert "no daemon answers" in findings["daemon"].detail
+    assert "no daemon responds" in findings["daemon"].detail
 
 
 def test_a_daemon_is_asked_whether_it_serves(home: Path) -> None:
@@ -151,7 +151,7 @@ def test_a_daemon_is_asked_whether_it_serves(home: Path) -> None:
         daemon.answers["GET", "/healthz"] = problem(503, "The store is closed.")
         assert amiss(home) == ["daemon"]
         daemon.answers["GET", "/healthz"] = ok({"status": "ok"})
-        assert found(home)["daemon"].detail.startswith("runs and answers at port")
+        assert found(home)["daemon"].detail.startswith("running on port")
         assert amiss(home) == []
 
 

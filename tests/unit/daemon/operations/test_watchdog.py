@@ -49,7 +49,7 @@ def test_a_loop_that_stands_still_ends_the_process() -> None:
     ended = run("while True: pass")
 
     assert ended.returncode == STUCK
-    assert "was blocked" in ended.stderr
+    assert "is blocked" in ended.stderr
     assert "in serve" in ended.stderr
 
 

@@ -99,7 +99,7 @@ def test_a_service_is_installed_shown_and_removed(manager) -> None:
     )
     other = replace(manager, home=manager.home.with_name("Jürgen's"))
     for deed in (service.install, service.remove, service.status):
-        with pytest.raises(ConflictError, match="another home's"):
+        with pytest.raises(ConflictError, match="belongs to another home"):
             deed(other)
 
     service.remove(manager)
@@ -128,7 +128,7 @@ def test_a_service_that_does_not_start_is_not_installed(manager) -> None:
 
 def test_a_home_without_a_device_gets_no_service(manager) -> None:
     """Its words would end in the log."""
-    with pytest.raises(ServiceError, match=r"Make one: fractality --home .* init"):
+    with pytest.raises(ServiceError, match=r"Create one: fractality --home .* init"):
         service.install(replace(manager, home=manager.home.with_name("empty")))
 
     assert manager.read() is None

@@ -103,7 +103,7 @@ def test_a_failed_renewal_leaves_the_service_as_it_was(
     moved = replace(machine, program=machine.program.rename(home / "moved"))
     systemctl.refuse("restart", "No.")
 
-    with pytest.raises(ServiceError, match="It is as it was"):
+    with pytest.raises(ServiceError, match="The previous service was restored"):
         service.install(moved)
 
     assert machine.unit.read_text() == before
@@ -169,7 +169,7 @@ def test_outside_of_a_session_nothing_is_written(
     """Where the person's systemd cannot be reached, the cause and a way are told."""
     systemctl.refuse("show", "Failed to connect to bus: No medium found")
 
-    with pytest.raises(ServiceError, match=r"No medium found\. Log in as yourself"):
+    with pytest.raises(ServiceError, match=r"No medium found\. Log in directly"):
         service.install(machine)
 
     assert not machine.unit.parent.exists()

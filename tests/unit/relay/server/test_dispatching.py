@@ -102,7 +102,9 @@ async def test_a_holder_out_of_reach_is_told(
         wrong = relay.addresses[1].url.split("/")[2]
         await run_sql(dsn, f"UPDATE relay.process SET address = '{wrong}'")
         assert await failure_of(relay.member(1, HIGHER)) is RelayFailure.BUSY
-    assert f"the process at {wrong} did not take a visitor" in caplog.text
+    assert (
+        f"the process at {wrong} did not accept a forwarded connection" in caplog.text
+    )
 
 
 async def test_only_a_process_of_the_relay_brings_visitors(

@@ -147,13 +147,13 @@ async def test_a_refusal_changes_nothing(place: RelayPlace, tmp_path: Path) -> N
     stranger.folder.mkdir()
     stranger.keys()
 
-    with pytest.raises(StoreError, match="is there already"):
+    with pytest.raises(StoreError, match="already exists"):
         await back_up(place, backup)
     with pytest.raises(StoreError, match="No relay has run"):
         await back_up(RelayPlace(tmp_path), tmp_path / "none")
     with pytest.raises(StoreError, match="no database of its own"):
         await back_up(RelayPlace(place.folder), tmp_path / "none")
-    with pytest.raises(StoreError, match="is no backup of a relay"):
+    with pytest.raises(StoreError, match="is not a relay backup"):
         await restore(place, place.folder, may_replace=True)
     with pytest.raises(StoreError, match=r"not empty.*--replace"):
         await restore(place, backup, may_replace=False)
@@ -179,7 +179,7 @@ async def check_damage(place: RelayPlace, backup: Path) -> None:
     contents = json.loads((backup / CONTENTS_FILE).read_text())
     contents["files"][name] = sha256((backup / name).read_bytes()).hexdigest()
     (backup / CONTENTS_FILE).write_text(json.dumps(contents))
-    with pytest.raises(DamagedError, match="consensus_node did not come back"):
+    with pytest.raises(DamagedError, match="consensus_node differs after the restore"):
         await restore(place, backup, may_replace=True)
 
     contents["versions"]["relay"] += 1

@@ -63,7 +63,7 @@ def test_init_without_an_answer_fails_after_showing_all(
 
     assert result.exit_code == 1
     assert "These are your 24 words." in result.stdout
-    assert "The device is made, and these are its words." in result.stderr
+    assert "The device was created. Write down its recovery phrase" in result.stderr
     assert "the question was not answered" in result.stderr
 
 
@@ -219,16 +219,14 @@ def test_doctor_tells_what_to_do(command_line: CommandLine) -> None:
     told = {each["title"]: each for each in command_line.json("doctor")}
 
     assert result.exit_code == 1
-    assert f"✗ home: others on this machine can enter {command_line.home}\n" in (
-        result.stdout
-    )
+    assert f"✗ home: other users can access {command_line.home}\n" in (result.stdout)
     close = "icacls" if platform.NAME == "windows" else "chmod 700"
-    assert f"    Close it: {close} {command_line.home}" in result.stdout
-    assert "✓ files: all are their owner's alone\n" in result.stdout
+    assert f"    Restrict access: {close} {command_line.home}" in result.stdout
+    assert "✓ files: all are accessible only to their owner\n" in result.stdout
     assert told["files"] == {
         "ok": True,
         "title": "files",
-        "detail": "all are their owner's alone",
+        "detail": "all are accessible only to their owner",
         "fix": None,
     }
 
@@ -258,7 +256,7 @@ def test_service_is_the_users_unless_told_otherwise(
 
     assert removed.stdout.startswith(f"Removed {unit}.\n")
     assert systemctl.asked[0].startswith("--user ")
-    assert (refused.exit_code, "the machine's service" in refused.stderr) == (2, True)
+    assert (refused.exit_code, "the system service" in refused.stderr) == (2, True)
 
 
 def test_the_machines_service_has_its_home_unless_one_is_named(
@@ -269,4 +267,4 @@ def test_the_machines_service_has_its_home_unless_one_is_named(
 
     result = CommandLine(tmp_path / "fractality").run("service", "status", "--system")
 
-    assert "the machine's service" not in result.stderr
+    assert "the system service" not in result.stderr

@@ -45,7 +45,7 @@ def test_a_running_daemon_changes_over(
     told = command_line.run("model", "multilingual").stdout
     shown = command_line.run("model").stdout
 
-    assert "embeds all texts by the model multilingual now" in told
+    assert "now embedding all texts with the model multilingual" in told
     assert "Still to embed: 1,200 texts." in shown
     assert "searches use the model english" in shown
 

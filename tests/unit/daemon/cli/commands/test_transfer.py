@@ -101,7 +101,7 @@ def test_a_known_folder_is_sent_as_a_tar_of_its_files(
             film,
         }
     assert request.query["place"] == str(vault)
-    assert "Skipped 2 files: hidden, no plain files," in result.stdout
+    assert "Skipped 2 files: hidden or special files," in result.stdout
 
 
 def test_a_new_folder_is_read_here_and_its_digest_comes_last(
@@ -229,7 +229,9 @@ def test_an_emptied_folder_is_a_question(
     result = command_line.run("import", str(tmp_path))
 
     assert result.exit_code == 1
-    assert "8 of 9 items are gone from 'notes'. They stay here." in result.stderr
+    assert (
+        "8 of 9 items are missing from 'notes'. They were kept here." in result.stderr
+    )
     assert "--force-deletions" in result.stderr
 
     daemon.answers["POST", "/v1/import"] = ndjson(done())
@@ -250,7 +252,7 @@ def test_an_import_that_breaks_off_is_told(
     result = command_line.run("import", str(file))
 
     assert result.exit_code == 1
-    assert "stopped after 7 items. These are safe." in result.stderr
+    assert "stopped after 7 items, which are saved." in result.stderr
 
 
 def test_a_fault_that_stops_an_import_is_told(
@@ -457,7 +459,7 @@ def test_an_export_names_the_files_that_it_lacks(
 
     assert result.exit_code == 1
     assert result.stdout == f"Exported 1 note and 1 other file to {folder}.\n"
-    assert result.stderr.endswith("all of them:\n  film.mp4\n")
+    assert result.stderr.endswith("a complete copy:\n  film.mp4\n")
 
 
 def test_an_archive_cannot_write_outside_its_folder(

@@ -65,7 +65,7 @@ def test_anchoring(circle: FakeDaemon, command_line: CommandLine) -> None:
     shown = command_line.run("circle", "anchor", "--at", "-", input="relay:1#code\n")
 
     assert "ab" * 32 in shown.stdout
-    assert f"{member['alias']} computed another result" in shown.stdout
+    assert f"{member['alias']} computed a different result" in shown.stdout
     assert sent(circle) == ("POST", f"{PATH}/anchors", {"relay": "relay:1#code"})
 
 
@@ -79,7 +79,7 @@ def test_an_open_circle_shows_its_relay(
     shown = command_line.run("circle", "show").stdout
 
     assert "the relay at relay:1 reads it" in shown
-    assert "waits: it is busy" in shown
+    assert "waiting: it is busy" in shown
 
 
 @pytest.mark.parametrize("length", ["0h", "7", "d", "1 d", "-1d", "9999999d"])
@@ -136,11 +136,11 @@ def test_lists(circle: FakeDaemon, command_line: CommandLine) -> None:
     assert head.split()[:4] == ["NAME", "ID", "ME", "MEMBERS"]
     assert row.split()[2:8] == ["5eed5eed", "member-a1a1", "2", "5", "3", "1"]
     assert row.startswith("Mill town ")
-    assert row.endswith(" in step")
+    assert row.endswith(" in sync")
 
     shown = command_line.run("circle", "show", "Mill town").stdout
     assert "strict, no relay can read it" in shown
-    assert "5 thoughts of 2 members, 3 yours" in shown
+    assert "5 contributions from 2 members, 3 yours" in shown
     assert "member-a1a1 (you)" in shown
     assert "member-a1a1, vouched for" in shown
     assert command_line.json("circle", "show", "5eed") == CIRCLE
@@ -152,8 +152,8 @@ def test_lists(circle: FakeDaemon, command_line: CommandLine) -> None:
         ({"state": "left"}, "you left"),
         ({"state": "removed"}, "you were removed"),
         ({"cause": "no route"}, "no route"),
-        ({"links": 0, "in_step": False}, "not linked"),
-        ({"links": 0}, "in step by a relay"),
+        ({"links": 0, "in_step": False}, "not connected"),
+        ({"links": 0}, "in sync through a relay"),
         ({"in_step": False}, "syncing"),
     ],
 )
@@ -278,7 +278,10 @@ def test_consensus(circle: FakeDaemon, command_line: CommandLine) -> None:
     detail = ok(NODE | {"members": [text | {"epoch": 2900}]})
     circle.answers["GET", f"{PATH}/consensus/c0ffee"] = detail
     shown = command_line.run("consensus", "c0ffee").stdout
-    for told in ("4 thoughts of 3 contributors", "2 affirm, 1 dissent (you: affirm)"):
+    for told in (
+        "4 contributions from 3 contributors",
+        "2 affirm, 1 dissent (you: affirm)",
+    ):
         assert told in shown
     assert "So it is  bob" in shown
 
@@ -341,7 +344,7 @@ def test_integrating(circle: FakeDaemon, command_line: CommandLine) -> None:
 
     shown = command_line.run("integrate", "c0ffee", "mill")
 
-    assert shown.stdout == "Kept as consensus-c0ffee, linked with mill.\n"
+    assert shown.stdout == "Kept as consensus-c0ffee, linked to mill.\n"
     assert sent(circle)[2] == {"node": "mill"}
 
 

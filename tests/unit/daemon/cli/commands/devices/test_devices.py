@@ -63,7 +63,7 @@ def test_devices_are_a_table(others: FakeDaemon, command_line: CommandLine) -> N
 
     assert [line.split()[0] for line in shown] == ["NAME", "laptop", "phone", "tablet"]
     assert "(this one)" in shown[1]
-    assert shown[2].endswith("2024-05-01    in step")
+    assert shown[2].endswith("2024-05-01    in sync")
     assert shown[3].endswith("no route: 3 addresses tried")
     assert command_line.json("devices")["items"] == [LAPTOP, PHONE, TABLET]
 
@@ -95,7 +95,10 @@ def test_why_tells_cause_and_remedy(
 
 @pytest.mark.parametrize(
     ("link", "short", "long"),
-    [("tcp", "direct, TCP", "direct (TCP)"), ("relay", "by relay", "live through the")],
+    [
+        ("tcp", "direct, TCP", "direct (TCP)"),
+        ("relay", "relayed", "relayed; the relay"),
+    ],
 )
 def test_a_link_is_named_in_words(others, command_line, link, short, long):
     """The table has a word or two, and `why` says more."""
@@ -187,7 +190,7 @@ def test_revoke_of_a_name_twice_is_refused(
     result = command_line.run("revoke", "--yes", "phone")
 
     assert result.exit_code == 4
-    assert "'phone' fits 2 devices" in result.stderr
+    assert "'phone' matches 2 devices" in result.stderr
     assert f"{TABLET['id'][:8]} (removed)" in result.stderr
 
 

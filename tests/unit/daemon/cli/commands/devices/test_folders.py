@@ -100,7 +100,7 @@ def test_a_folder_that_is_missing_is_not_made_in_silence(
 
     result = command_line.run("folder", "add", str(tmp_path / "notse"))
 
-    assert "There is no folder " in result.stderr
+    assert "does not exist. Creating it." in result.stderr
 
 
 def test_list_shows_state_and_trouble(

@@ -104,7 +104,7 @@ def test_join_goes_through_the_daemon_of_the_home(
 
     assert result.exit_code == 0
     assert "belongs to Ada; tablet invited it" in result.stdout
-    assert "24 words" in result.stdout
+    assert "recovery phrase" in result.stdout
     asked = next(each for each in daemon.requests if each.method == "POST")
     assert asked.document == {
         "code": "7 orbit ladder",

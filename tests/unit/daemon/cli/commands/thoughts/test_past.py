@@ -36,7 +36,7 @@ def test_no_undoes_nothing(daemon: FakeDaemon, command_line: CommandLine) -> Non
     result = command_line.run("undo", input="n\n")
 
     assert result.exit_code == 1
-    assert "changes back mill  Mill\n  removes 1 edge" in result.stdout
+    assert "reverts mill  Mill\n  removes 1 edge" in result.stdout
     assert result.stderr.endswith("Nothing was changed.\n")
     assert [request.method for request in daemon.requests] == ["GET"]
 
@@ -48,7 +48,7 @@ def test_programs_are_asked_too(daemon: FakeDaemon, command_line: CommandLine) -
     result = command_line.run("--json", "undo", input="n\n")
 
     assert (result.exit_code, result.stdout) == (1, "")
-    assert "changes back mill" in result.stderr
+    assert "reverts mill" in result.stderr
     assert [request.method for request in daemon.requests] == ["GET"]
 
 

@@ -186,7 +186,7 @@ def test_nodes_that_are_still_to_come_are_told(
     daemon.answers["GET", "/v1/status"] = ok({"spaces": [space]})
 
     for command in (("list",), ("search", "bees")):
-        assert "still to come" in command_line.run(*command).stderr
+        assert "have not synced" in command_line.run(*command).stderr
 
     other["digest_equal"] = True
     daemon.answers["GET", "/v1/status"] = ok({"spaces": [space]})

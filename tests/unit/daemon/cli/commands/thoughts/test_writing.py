@@ -56,7 +56,7 @@ def test_add_reads_tags_and_links(
     }
     (batch,) = (each for each in daemon.requests if each.path == "/v1/batch")
     assert batch.query == {"links": "existing"}
-    assert "called nowhere: no link was made" in result.stderr
+    assert "nowhere matches no node, or several" in result.stderr
 
 
 def test_add_takes_a_long_text(
@@ -287,7 +287,7 @@ def test_what_was_written_outlives_an_error(
 
         assert result.exit_code == status
         (file,) = tmp_path.glob("*/node.md")
-        assert f"What you wrote is in {file}" in result.stderr
+        assert f"Your edits are saved in {file}" in result.stderr
         assert "Wasps" in file.read_text()
         shutil.rmtree(file.parent)
 
@@ -311,7 +311,7 @@ def test_what_was_written_outlives_the_editor(
 
     assert failed.exit_code == 1
     (file,) = tmp_path.glob("*/node.md")
-    assert f"What you wrote is in {file}" in failed.stderr
+    assert f"Your edits are saved in {file}" in failed.stderr
     assert "Wasps" in file.read_text()
     assert {request.method for request in daemon.requests} == {"GET"}
 
