@@ -216,6 +216,10 @@ compare: install $(ENGLISH) $(COMPARED) releases ## Compare performance with an 
 figures: install $(ENGLISH) $(DEVELOPING) $(COMPARED) postgresql chromium releases ## Regenerate the performance figures in the docs; ARGS="--million".
 	$(PYTHON_HERE) -m bench.figures $(ARGS)
 
+.PHONY: commands
+commands: $(RUNNING) ## Regenerate docs/commands.md from the help texts.
+	$(PYTHON_HERE) -m daemon.cli.reference docs/commands.md
+
 .PHONY: lock
 lock: ## Update constraints.txt to the newest compatible versions.
 	scripts/lock
