@@ -171,8 +171,7 @@ class Commands(click.Group):
         """Write where to begin. It comes last, since the top scrolls off the screen."""
         with formatter.section("Getting started"):
             formatter.write_dl(_FIRST_STEPS)
-        formatter.write_paragraph()
-        formatter.write_text(_MANUAL)
+        super().format_epilog(ctx, formatter)
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse the global options; `--json` may also stand after the command."""
@@ -211,6 +210,7 @@ class Commands(click.Group):
 
 @click.group(
     cls=Commands,
+    epilog=_MANUAL,
     context_settings={"help_option_names": ["-h", "--help"], "max_content_width": 88},
 )
 @click.option(

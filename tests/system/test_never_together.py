@@ -59,7 +59,7 @@ def test_a_relay_alone_tells_the_state():
             pair(laptop, phone.home)
             line, command = CommandLine(laptop.home), f"relay add {relay.name}"
             added = line.run("relay", "add", relay.invitation).stdout
-            assert "not told yet: phone" in added
+            assert "not informed yet: phone" in added
             assert command in added
             assert laptop.stop() == 0
             laptop.start(*ALONE)
