@@ -5,7 +5,7 @@ roster, envelopes and circles. So no migration can upgrade it; `crdt.replica.upg
 makes a new store of it. Rules of this file:
 
 1. Nothing is written.
-2. Only tables that 501b8976 left alone are read. It migrated such a store, and then
+2. Only tables that 0.1.0b left alone are read. It migrated such a store, and then
    could not open it.
 """
 
