@@ -29,6 +29,7 @@ PERMISSIVE = {
     "Zlib",
 }
 SPELLINGS = {
+    "Apache 2.0 License": "Apache-2.0",
     "Apache Software License": "Apache-2.0",
     "BSD License": "BSD",
     "ISC License (ISCL)": "ISC",
@@ -40,6 +41,7 @@ SPELLINGS = {
 """Metadata from before PEP 639 has no SPDX expression."""
 READ_FROM_THE_PACKAGE = {
     "apsw-sqlite3mc": "Zlib AND MIT",  # its metadata says "OSI Approved"
+    "colorama": "BSD-3-Clause",
     "pywin32": "PSF-2.0 AND LGPL-2.1",
     "pywin32-ctypes": "BSD-3-Clause",
 }
