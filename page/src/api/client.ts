@@ -1,6 +1,7 @@
 // Asks the daemon. The types of all routes come from its OpenAPI document.
 
 import { signal } from "@preact/signals";
+import { abilities } from "./abilities.ts";
 import { loadMessages, problemText } from "../texts/messages.ts";
 import { phone } from "./companion.ts";
 import type { Routes } from "./schema.ts";
@@ -49,7 +50,7 @@ export const isReachable = signal(true);
 
 /** Notes whether an answer came. A phone has answers without a link, too. */
 export function noteAnswer(hasCome: boolean): void {
-  if (phone === null) {
+  if (!abilities.canWorkOffline) {
     isReachable.value = hasCome;
   }
 }

@@ -1,5 +1,6 @@
 // The ways into a circle: by a ticket, or by founding one.
 
+import { abilities } from "../api/abilities.ts";
 import { phone } from "../api/companion.ts";
 import { FromScript, Headline } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
@@ -13,8 +14,8 @@ export function Enter({ isFirst }: { isFirst: boolean }) {
     <>
       <Headline>{isFirst ? enter.first : enter.another}</Headline>
       <p class="circle-what">{texts.circles.what}</p>
-      {phone ? (
-        <p class="soft">{phone.words.onComputer}</p>
+      {!abilities.canAdminister ? (
+        <p class="soft">{phone?.words.onComputer}</p>
       ) : (
         <div class="circle-enter">
           <Join />

@@ -1,8 +1,8 @@
 // Who is in a circle, and how people come in and go.
 
 import { useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import type { CircleDocument, MemberDocument } from "../api/schema.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
@@ -28,7 +28,7 @@ export function People({ circle }: { circle: CircleDocument }) {
           <Member key={member.id} circle={circle} member={member} onStep={setStep} />
         ))}
       </ul>
-      {isActive && !phone && (
+      {isActive && abilities.canAdminister && (
         <div>
           <Invite circle={circle} />
           <section>
@@ -61,7 +61,7 @@ interface MemberProps {
 function Member({ circle, member, onStep }: MemberProps) {
   const { alias, is_me, role, state, vouched, online, contributions } = member;
   const isThere = state === "member";
-  const mayDecide = !phone && circle.is_admin && isThere && !is_me && role !== "founder";
+  const mayDecide = abilities.canAdminister && circle.is_admin && isThere && !is_me && role !== "founder";
   return (
     <li class={isThere ? "circle-member" : "circle-member circle-member-gone"}>
       <span class={online || is_me ? "circle-presence circle-presence-on" : "circle-presence"} aria-hidden="true" />

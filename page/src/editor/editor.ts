@@ -6,8 +6,8 @@
 import { EditorState } from "@codemirror/state";
 import { EditorView, drawSelection, dropCursor, placeholder, tooltips } from "@codemirror/view";
 import { yCollab } from "y-codemirror.next";
+import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import { texts } from "../texts/texts.ts";
 import { completions } from "../thought/complete.ts";
 import { cursors } from "./cursors.ts";
@@ -37,8 +37,8 @@ const sheet = sheetOf(styles);
 /** Shows a text in `host` as soon as it is complete, until it is left; throws a `Problem`. */
 export async function openEditor(host: HTMLElement, opening: Opening): Promise<OpenEditor | null> {
   const { signal } = opening;
-  const [live, devices] = phone
-    ? [await openKeptText(opening, phone), null]
+  const [live, devices] = abilities.outbox
+    ? [await openKeptText(opening, abilities.outbox), null]
     : await Promise.all([openText(opening), ask("GET /v1/devices", { signal })]);
   if (live === null || signal.aborted) {
     return null;

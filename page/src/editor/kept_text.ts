@@ -6,7 +6,7 @@ import { simpleDiffString } from "lib0/diff";
 import { Awareness } from "y-protocols/awareness";
 import { Doc } from "yjs";
 import { ask } from "../api/client.ts";
-import type { Companion } from "../api/companion.ts";
+import type { Outbox } from "../api/abilities.ts";
 import { afterEvents } from "../api/events.ts";
 import { changesNodes } from "../api/use_answer.ts";
 import { keepRefused, release } from "../shell/saving.tsx";
@@ -15,7 +15,7 @@ import type { LiveText, Opening } from "./live_text.ts";
 const FROM_DAEMON = "daemon";
 
 /** Opens a text as the phone or its daemon has it; throws a `Problem`. */
-export async function openKeptText({ key, title, signal }: Opening, phone: Companion): Promise<LiveText> {
+export async function openKeptText({ key, title, signal }: Opening, outbox: Outbox): Promise<LiveText> {
   const fetchText = () => ask("GET /v1/nodes/{key}/body", { path: { key }, signal });
   /** What the outbox builds on: the last text that came, or that was put into it. */
   let read = await fetchText();
@@ -28,7 +28,7 @@ export async function openKeptText({ key, title, signal }: Opening, phone: Compa
 
   const store = async () => {
     for (let now = text.toString(); now !== read; now = text.toString()) {
-      await phone.change({ key, label: title() }, { read, text: now });
+      await outbox.change({ key, label: title() }, { read, text: now });
       read = now;
     }
     release(text);

@@ -1,7 +1,7 @@
 // What the land follows: the thoughts, the moment that somebody looks at, the window.
 
+import { abilities } from "../api/abilities.ts";
 import { isReachable, ask, send } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import { afterEvents } from "../api/events.ts";
 import { changesNodes } from "../api/use_answer.ts";
 import { moment } from "../time/moment.ts";
@@ -31,7 +31,7 @@ export function followThoughts(scene: { load: (bytes: ArrayBuffer) => Promise<un
   const tryToLoad = () => void load().catch(() => undefined); // the land stays; `NoticeLine` tells why
   const changes = changesNodes();
   const stopEvents = afterEvents((event) => changes(event) || PLACES.test(event.type), tryToLoad);
-  const stopReaching = isReachable.subscribe((canReach) => (canReach || phone) && tryToLoad());
+  const stopReaching = isReachable.subscribe((canReach) => (canReach || abilities.canWorkOffline) && tryToLoad());
   const timer = setInterval(tryToLoad, FADE_MS);
   return () => {
     stopEvents();

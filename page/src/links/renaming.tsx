@@ -2,8 +2,8 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import { ask, isReachable } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
@@ -21,8 +21,8 @@ interface Named {
 export function useRenaming(): [rename: (node: Named, label: string) => Promise<void>, question: VNode | null] {
   const [asked, setAsked] = useState<{ node: Named; label: string; count: number } | null>(null);
   const rename = async (node: Named, label: string) => {
-    if (phone && !isReachable.value) {
-      return phone.change(node, { label });
+    if (abilities.outbox && !isReachable.value) {
+      return abilities.outbox.change(node, { label });
     }
     const body = { label, dry_run: true };
     const planned = await ask("POST /v1/nodes/{key}/relabel", { path: { key: node.key }, body });

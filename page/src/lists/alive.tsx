@@ -1,7 +1,7 @@
 // All lists as a screen of their own: alive now, today, by time, and the trash.
 
 import { useEffect, useRef, useState } from "preact/hooks";
-import { phone } from "../api/companion.ts";
+import { abilities } from "../api/abilities.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
@@ -43,7 +43,7 @@ export function Alive({ names: [name] }: ScreenProps) {
       {kind !== "now" && all.current && (
         <Choice nodes={all.current} filter={filter} onChoose={(next) => setChosen({ kind, filter: next })} />
       )}
-      {kind === "trash" && !phone && !isEmpty && (
+      {kind === "trash" && abilities.canAdminister && !isEmpty && (
         <p>
           <Button onClick={() => (erasing.value = { what: "trash", keys: [] })}>{erasingWords.buttons.trash}</Button>
         </p>

@@ -1,8 +1,8 @@
 // What can be done with the marked thoughts.
 
 import { useId, useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { erasing } from "../erasing/erasing.ts";
@@ -53,7 +53,7 @@ export function Marked({ nodes, isTrash, onDone }: MarkedProps) {
           <Button onClick={each("delete_node", several.deleted(keys.length))}>{several.delete}</Button>
         </>
       )}
-      {isTrash && !phone && (
+      {isTrash && abilities.canAdminister && (
         <Button onClick={() => (erasing.value = { what: "thoughts", keys, afterwards: onDone })}>{erasingWords.buttons.thoughts}</Button>
       )}
       <Button onClick={onDone}>{several.unmark}</Button>

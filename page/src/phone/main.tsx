@@ -1,6 +1,7 @@
 // Starts the page as the app of a phone: a companion of one daemon (docs/phone.md).
 
 import { render } from "preact";
+import { setAbilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
 import { becomePhone } from "../api/companion.ts";
 import { followEvents } from "../api/events.ts";
@@ -23,10 +24,22 @@ import { words } from "./texts.ts";
 
 const opened = location.hash; // it can have a code, and the page forgets it
 
+setAbilities({
+  canAdminister: false,
+  canWorkOffline: true,
+  canStoreDrafts: true,
+  canStreamFiles: false,
+  hasCommandLine: false,
+  hasKeyboard: false,
+  hasQuickCapture: true,
+  outbox: {
+    change: ({ key, label }, to) => add([{ kind: "text" in to ? "text" : "label", key, label, ...to }]),
+    isOnlyHere: (key) => waiting.value.some((each) => (key ?? each.key) === each.key),
+    onlyHereText: words.onlyHere,
+  },
+});
 becomePhone({
   fetch: carry,
-  change: ({ key, label }, to) => add([{ kind: "text" in to ? "text" : "label", key, label, ...to }]),
-  isOnlyHere: (key) => waiting.value.some((each) => (key ?? each.key) === each.key),
   tellKept,
   words,
   Pairing: () => <Later load={async () => (await import("./pairing.tsx")).pairingFor(opened)} />,

@@ -3,20 +3,20 @@
 // Only in memory: what a browser stores is not encrypted. So the tab asks before it closes.
 // A phone cannot ask, and stores notes in any case.
 
-import { phone } from "../api/companion.ts";
+import { abilities } from "../api/abilities.ts";
 
 const NAME = "fractality-draft";
 
 let draft = "";
 
 export function keptDraft(): string {
-  return phone ? (localStorage.getItem(NAME) ?? "") : draft;
+  return abilities.canStoreDrafts ? (localStorage.getItem(NAME) ?? "") : draft;
 }
 
 /** Keeps a text; an empty one ends this. */
 export function keepDraft(text: string): void {
   draft = text.trim() === "" ? "" : text;
-  if (phone) {
+  if (abilities.canStoreDrafts) {
     localStorage.setItem(NAME, draft);
   } else if (draft === "") {
     removeEventListener("beforeunload", askFirst);

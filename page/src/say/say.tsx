@@ -1,6 +1,7 @@
 // One field that says a new thought and finds what was said before.
 
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import { ask, isReachable } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import type { NamedList, NodeDocument } from "../api/schema.ts";
@@ -43,10 +44,10 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const { hits, near, named } = useMeant(isAll ? "" : text, circle?.id ?? null);
   const meant = hits.filter((hit) => !shown.items.some(({ node }) => node.key === hit.node.key)).slice(0, MOST_MEANT);
   const isEmpty = words === "";
-  const isAway = !isReachable.value && !phone;
+  const isAway = !isReachable.value && !abilities.canWorkOffline;
 
   const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(isAll ? [] : [NEW]), ...meant.map(idOfHit)];
-  const first = phone && !isAll && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
+  const first = abilities.hasQuickCapture && !isAll && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
   const chosen = isEmpty ? undefined : (choices.find((id) => id === picked) ?? first);
   const pick = (id: string | undefined) => {
     setPicked(id ?? null);
@@ -63,7 +64,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   };
   /** Returns the new thought, or null if the person must first see that this name is taken. */
   const keep = async (hasSeenTwin: boolean) => {
-    if (!hasSeenTwin && !phone && hasTwin(await latest())) {
+    if (!hasSeenTwin && !abilities.hasQuickCapture && hasTwin(await latest())) {
       setPicked(NEW);
       return null;
     }
@@ -74,7 +75,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const isTwin = shown.words === words && hasTwin(shown);
   const keepAndOpen = async (hasSeenTwin: boolean) => {
     const node = await keep(hasSeenTwin);
-    return node && (phone ? goOn(node.key) : leave("thought", node.key, "!"));
+    return node && (abilities.hasQuickCapture ? goOn(node.key) : leave("thought", node.key, "!"));
   };
   /** Who catches a thought on a phone is done, or has the next one. */
   const goOn = (key: string) => {
@@ -107,7 +108,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     }
     if (event.key === "Enter") {
       event.preventDefault();
-      wantsNew.current = !isAll && (event.ctrlKey || event.metaKey || (phone !== null && chosen === NEW));
+      wantsNew.current = !isAll && (event.ctrlKey || event.metaKey || (abilities.hasQuickCapture && chosen === NEW));
       void (isEmpty || enter());
     } else if (step && chosen && (!text.includes("\n") || field.current?.selectionStart === text.length)) {
       const next = choices[choices.indexOf(chosen) + step];
@@ -124,7 +125,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     void (ahead.endsWith("\n") && !isEmpty && enter());
   }, []);
   useLayoutEffect(() => {
-    if (isAway || phone || keptDraft() !== "") {
+    if (isAway || abilities.canStoreDrafts || keptDraft() !== "") {
       keepDraft(text);
     }
   }, [text, isAway]);
@@ -178,7 +179,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
             </Choice>
             {phone && <phone.Photo text={words} onKept={goOn} />}
             {circle && (
-              <Button kind="others" disabled={isEmpty || (phone !== null && !isReachable.value)} onClick={async () => setTold(await keep(isTwin))}>
+              <Button kind="others" disabled={isEmpty || (abilities.canWorkOffline && !isReachable.value)} onClick={async () => setTold(await keep(isTwin))}>
                 {texts.say.tell(circle.name)}
               </Button>
             )}
@@ -208,8 +209,8 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
           </ul>
         </section>
       )}
-      {!isAll && !phone && <p class="say-keys faint">{finding.keys}</p>}
-      {!phone && <ModelOffer />}
+      {!isAll && abilities.hasKeyboard && <p class="say-keys faint">{finding.keys}</p>}
+      {abilities.canAdminister && <ModelOffer />}
       <FromScript>{`fractality add "…"\nfractality search "…"`}</FromScript>
       {told && circle && <Tell node={told} circle={circle} onClose={() => go("thought", told.key)} />}
     </section>
@@ -218,7 +219,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
 
 /** Returns what Enter does if nothing was picked: it opens the best hit that is written. On a phone it keeps what is new. */
 function firstChoice(found: Worded, isAll: boolean): string | undefined {
-  const opens = !phone || hasTwin(found);
+  const opens = !abilities.hasQuickCapture || hasTwin(found);
   const first = found.items.find((hit) => isAll || (opens && !isUnwritten(hit)));
   return first ? idOfHit(first) : isAll ? undefined : NEW;
 }

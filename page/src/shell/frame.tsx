@@ -2,6 +2,7 @@
 
 import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import { Problem } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
@@ -46,7 +47,7 @@ function SignedIn() {
   const [name, ...names] = place.value;
   const screen = screenOf(name);
   const isWhole = screen?.where === "whole";
-  const hasLand = useRef(!phone);
+  const hasLand = useRef(!abilities.hasQuickCapture);
   hasLand.current ||= name !== "say"; // a phone that only catches a thought paints no land
   useLayoutEffect(followKeys, []); // somebody may press `/` at once
   useEffect(followDrops, []);
@@ -71,9 +72,9 @@ function SignedIn() {
         {screen && <Opened key={name} screen={screen} names={names} />}
         <div class="cards" hidden={screen !== undefined}>
           <OtherVersions />
-          {screen === undefined && !phone && <ErasureCard />}
-          {screen === undefined && !phone && <FolderCards />}
-          {screen === undefined && !phone && <ModelCard />}
+          {screen === undefined && abilities.canAdminister && <ErasureCard />}
+          {screen === undefined && abilities.canAdminister && <FolderCards />}
+          {screen === undefined && abilities.canAdminister && <ModelCard />}
         </div>
       </main>
       {dialog.value === "palette" && <Later load={async () => (await import("../palette/palette.tsx")).Palette} />}

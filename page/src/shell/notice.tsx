@@ -2,8 +2,8 @@
 
 import { signal } from "@preact/signals";
 import { useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import { isReachable, Problem } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import { texts } from "../texts/texts.ts";
 
 const SHOWN_MS = 8000;
@@ -40,7 +40,7 @@ export async function attempt(run: () => unknown): Promise<void> {
     if (!(error instanceof Problem)) {
       throw error;
     }
-    if (error.status !== 0 || phone) {
+    if (error.status !== 0 || abilities.canWorkOffline) {
       notice.value = { text: error.message, isRefusal: true };
       fade();
     }
@@ -68,7 +68,7 @@ export function useAttempt(run: () => unknown): [isBusy: boolean, begin: () => P
 
 /** The newest notice; or that the daemon is away, as long as it is. */
 export function NoticeLine() {
-  const isAway = !isReachable.value && !phone; // a phone has a line of its own
+  const isAway = !isReachable.value && !abilities.canWorkOffline; // a phone has a line of its own
   const shown: Notice | null = isAway ? { text: texts.common.unreachable } : notice.value;
   // The outer element is always there, because screen readers only tell of changes within.
   return (

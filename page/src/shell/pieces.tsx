@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { texts } from "../texts/texts.ts";
 import { Ember } from "./ember.tsx";
@@ -96,7 +96,7 @@ export function ErrorLine({ problem, onRetry }: { problem: Problem | null; onRet
 
 /** Shows, at the foot of a screen, the commands that do the same. */
 export function FromScript({ children }: { children: string }) {
-  return phone ? null : (
+  return !abilities.hasCommandLine ? null : (
     <details class="from-script">
       <summary>{texts.common.script}</summary>
       <pre>{children}</pre>

@@ -2,8 +2,8 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useId } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import { laterTexts, texts } from "../texts/texts.ts";
 import { addressTo } from "./route.ts";
 import { Title } from "./title.tsx";
@@ -32,7 +32,7 @@ interface SheetProps {
 /** Takes the focus when it opens; Escape and the cross lead back to the land. */
 export function Sheet({ kind, title, subject = title, version = 0, onRename, canGrow, foot, children }: SheetProps) {
   const id = useId();
-  const trouble = hasUnsaved.value ? words.unsaved : isReachable.value || phone ? "" : words.away;
+  const trouble = hasUnsaved.value ? words.unsaved : isReachable.value || abilities.canWorkOffline ? "" : words.away;
   return (
     <section class={canGrow && isWhole.value ? "sheet is-whole" : "sheet"} aria-labelledby={id}>
       {canGrow && <Grow />}

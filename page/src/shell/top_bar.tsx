@@ -1,7 +1,7 @@
 // The top bar: the name, the one field, the circle, and on how many devices all is safe.
 
+import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import type { Status } from "../api/schema.ts";
 import { texts } from "../texts/texts.ts";
@@ -13,7 +13,7 @@ import { hasUnsaved } from "./unsaved.ts";
 export function TopBar() {
   const { value: status } = useAnswer("GET /v1/status", {}, ({ type }) => /^(?:sync|peer|circle|consensus)\./.test(type));
   const circle = status?.circles.find(({ state }) => state === "active");
-  const unsure = phone?.isOnlyHere() ? phone.words.onlyHere : isReachable.value ? null : texts.shell.noAnswer;
+  const unsure = abilities.outbox?.isOnlyHere() ? abilities.outbox.onlyHereText : isReachable.value ? null : texts.shell.noAnswer;
   const doubt = hasUnsaved.value ? texts.shell.notSaved : unsure;
   return (
     <header class="top-bar">

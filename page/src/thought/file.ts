@@ -1,6 +1,7 @@
 // The files of thoughts: how they are added, and how a browser gets them.
 
 import { signal } from "@preact/signals";
+import { abilities } from "../api/abilities.ts";
 import { Problem, ask, send } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
@@ -68,7 +69,7 @@ export async function attach({ key, label }: Pick<NodeDocument, "key" | "label">
 
 /** Returns an address of a file that works for an hour, also in elements that send no token. */
 export async function addressOfFile(file: FileOfNode): Promise<string> {
-  if (phone) {
+  if (!abilities.canStreamFiles) {
     return pictureOf(file, new AbortController().signal); // no address leads through its link
   }
   const path = `/v1/files/${file.hash}`;

@@ -1,8 +1,8 @@
 // One thought: its light, its text and what is around it, on a sheet over the land.
 
 import { useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import { type Problem, ask } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { CircleDocument, DeviceDocument, NodeDocument } from "../api/schema.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
@@ -48,7 +48,7 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
       version={node.version}
       onRename={(label) => rename(node, label)}
       canGrow
-      foot={phone?.isOnlyHere(key) ? phone.words.onlyHere : safetyOf(node, devices)}
+      foot={abilities.outbox?.isOnlyHere(key) ? abilities.outbox.onlyHereText : safetyOf(node, devices)}
     >
       <Life node={node} />
       <Backlinks key={`backlinks of ${key}`} of={key} />
@@ -104,11 +104,11 @@ function Ways({ node, devices, circles }: WaysProps) {
           {texts.thought.tell(circle.name)}
         </Button>
       ))}
-      {!phone && <Button onClick={() => setOpen("map")}>{words.ask}</Button>}
+      {abilities.canAdminister && <Button onClick={() => setOpen("map")}>{words.ask}</Button>}
       <Button onClick={() => setOpen("past")}>{texts.past.title}</Button>
       <Button onClick={remove}>{texts.several.delete}</Button>
-      {!phone && <Button onClick={erase}>{erasingWords.buttons.thoughts}</Button>}
-      {!phone && <Button onClick={eraseVersions}>{erasingWords.buttons.versions}</Button>}
+      {abilities.canAdminister && <Button onClick={erase}>{erasingWords.buttons.thoughts}</Button>}
+      {abilities.canAdminister && <Button onClick={eraseVersions}>{erasingWords.buttons.versions}</Button>}
       {open === "past" && <Past node={node} devices={devices} onClose={close} />}
       {open === "map" && <AskingMap of={node.key} circles={circles} onClose={close} />}
       {open !== null && typeof open !== "string" && <Tell node={node} circle={open} onClose={close} />}

@@ -1,0 +1,48 @@
+// What the web app can do where it runs. Shared screens ask this, and not whether it is a phone.
+
+import type { NodeDocument } from "./schema.ts";
+
+/** Stores changes on this device. The daemon gets them as soon as it is reachable. */
+export interface Outbox {
+  change(
+    node: Pick<NodeDocument, "key" | "label">,
+    to: { read: string; text: string } | { label: string },
+  ): Promise<void>;
+  /** Whether the daemon lacks something that was written here; with a key, of this thought. */
+  isOnlyHere(key?: string): boolean;
+  /** What to show while `isOnlyHere` holds. */
+  onlyHereText: string;
+}
+
+export interface Abilities {
+  /** It may erase, query a map, and manage circles, folders and the model. */
+  canAdminister: boolean;
+  /** Requests are answered from a cache or queued while the daemon is unreachable. */
+  canWorkOffline: boolean;
+  /** A draft may be written to the browser's storage, which is not encrypted. */
+  canStoreDrafts: boolean;
+  /** Elements such as `<video>` can load a file from the daemon by its URL. */
+  canStreamFiles: boolean;
+  hasCommandLine: boolean;
+  hasKeyboard: boolean;
+  /** Enter saves a new thought at once and stays in the field, without waiting for search hits. */
+  hasQuickCapture: boolean;
+  /** Edits go through it. Without one, texts are edited live over a WebSocket. */
+  outbox: Outbox | null;
+}
+
+/** Those of a browser on the daemon's computer, unless `setAbilities` was called at the start. */
+export let abilities: Readonly<Abilities> = {
+  canAdminister: true,
+  canWorkOffline: false,
+  canStoreDrafts: false,
+  canStreamFiles: true,
+  hasCommandLine: true,
+  hasKeyboard: true,
+  hasQuickCapture: false,
+  outbox: null,
+};
+
+export function setAbilities(given: Abilities): void {
+  abilities = given;
+}
