@@ -1,6 +1,7 @@
 // Writes `src/api/schema.ts`: the types of the API's routes.
 //
 // It reads the OpenAPI document from the standard input.
+// openapi-typescript 7.13 cannot replace this: it needs the compiler API of TypeScript 5.
 
 import { readFileSync, writeFileSync } from "node:fs";
 

@@ -1,5 +1,7 @@
 // Takes the events of the daemon out of a stream of bytes (server-sent events).
 
+import { createParser, type EventSourceMessage } from "eventsource-parser";
+
 /** An event. `lost` says that some are missing, so everything must be asked anew. */
 export interface DaemonEvent {
   type: string;
@@ -20,33 +22,16 @@ export interface DaemonEvent {
 export async function* eventsOf(stream: ReadableStream<Uint8Array>): AsyncGenerator<DaemonEvent> {
   const reader = stream.getReader();
   const decoder = new TextDecoder();
-  let text = "";
+  const complete: EventSourceMessage[] = [];
+  const parser = createParser({ onEvent: (message) => complete.push(message) });
   for (;;) {
     const { done, value } = await reader.read();
     if (done) {
       return;
     }
-    const blocks = (text + decoder.decode(value, { stream: true })).split("\n\n");
-    text = blocks.pop() ?? "";
-    for (const block of blocks) {
-      const event = read(block);
-      if (event !== null) {
-        yield event;
-      }
+    parser.feed(decoder.decode(value, { stream: true }));
+    for (const { event = "message", data } of complete.splice(0)) {
+      yield { ...JSON.parse(data), type: event };
     }
   }
-}
-
-function read(block: string): DaemonEvent | null {
-  const fields = new Map(
-    block.split("\n").map((line) => {
-      const [name = "", ...rest] = line.split(": ");
-      return [name, rest.join(": ")];
-    }),
-  );
-  const data = fields.get("data");
-  if (data === undefined) {
-    return null; // a comment that keeps the connection open
-  }
-  return { ...JSON.parse(data), type: fields.get("event") ?? "message" };
 }
