@@ -24,6 +24,9 @@ const COMMON = {
   logLevel: "warning",
 };
 
+/** The source files of workers. They are bundled separately, so the page's metafile lacks them. */
+const workerInputs = new Set();
+
 /**
  * Makes `import url from "worker:./NAME.ts"` the address of a script for a worker.
  * @type {esbuild.Plugin}
@@ -44,6 +47,7 @@ const workers = {
         write: false,
         metafile: true,
       });
+      Object.keys(built.metafile.inputs).forEach((each) => workerInputs.add(each));
       return {
         contents: built.outputFiles[0]?.contents ?? "",
         loader: "file",
@@ -183,7 +187,7 @@ function linesFor(files, line, word) {
  */
 async function licences(metafile) {
   const packages = new Set(
-    Object.keys(metafile.inputs).flatMap(
+    [...Object.keys(metafile.inputs), ...workerInputs].flatMap(
       (path) => /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? [],
     ),
   );
