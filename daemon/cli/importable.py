@@ -1,22 +1,17 @@
 """Tells what a file or folder to import is, by its name, and reads it as a stream."""
 
-import bz2
 import contextlib
-import gzip
-import lzma
 import zipfile
-import zlib
-from collections.abc import Callable, Iterator, Mapping
-from io import BufferedIOBase
+from collections.abc import Iterator
 from pathlib import Path
-from typing import Final, TypeAlias
+from typing import Final
 
 import click
 import msgspec
 
-from crdt.errors import RefusedError
 from daemon.cli.text import safe_line
 from daemon.interchange.code_pages import checked
+from daemon.interchange.compression import COMPRESSIONS, damaged, decompressed
 from daemon.packing.folder import NOTE, OTHER_NOTES, Notes, OpenedFile, find_notes
 from daemon.packing.zipped_notes import zipped_notes
 
@@ -38,12 +33,6 @@ _HELP: Final = (
     " (.jsonl, .json, .graphml), a table (.csv, .tsv), or a mind map"
     " (.opml, .mm, .canvas)"
 )
-_Opener: TypeAlias = Callable[[Path], BufferedIOBase]
-_OPENERS: Final[Mapping[str, _Opener]] = {
-    ".gz": gzip.GzipFile,
-    ".bz2": bz2.BZ2File,
-    ".xz": lzma.LZMAFile,
-}
 
 
 class Importable(msgspec.Struct):
@@ -71,39 +60,27 @@ def open_importable(path: Path, encoding: str = "") -> Importable:
         try:
             return _of_notes(zipped_notes(path, encoding and checked(encoding)))
         except zipfile.BadZipFile:
-            raise _damaged(path) from None
+            raise damaged(safe_line(path)) from None
     inner, outer = (".tar", ".gz") if suffix == ".tgz" else (suffix, "")
-    if suffix in _OPENERS:
+    if suffix in COMPRESSIONS:
         inner, outer = Path(path.stem).suffix.lower(), suffix
     if inner not in _FORMATS:
         text = f"{safe_line(path)} has an unknown format. Use {_HELP}."
         raise click.BadParameter(text)
-    size = None if outer else path.stat().st_size
-    return Importable(_FORMATS[inner], _chunks(path, _OPENERS.get(outer, _plain)), size)
+    if outer:
+        chunks = decompressed(_chunks(path), outer, safe_line(path))
+        return Importable(_FORMATS[inner], chunks, None)
+    return Importable(_FORMATS[inner], _chunks(path), path.stat().st_size)
 
 
 def _of_notes(notes: Notes) -> Importable:
     return Importable("markdown", notes.stream(), notes.archive_bytes, notes)
 
 
-def _plain(path: Path) -> BufferedIOBase:
-    return path.open("rb")
-
-
-def _chunks(path: Path, opener: _Opener) -> Iterator[bytes]:
-    try:
-        with opener(path) as file:
-            while chunk := file.read(_CHUNK_BYTES):
-                yield chunk
-    except (EOFError, gzip.BadGzipFile, lzma.LZMAError, zlib.error) as error:
-        raise _damaged(path) from error
-
-
-def _damaged(path: Path) -> RefusedError:
-    return RefusedError(
-        f"{safe_line(path)} is damaged or incomplete. What was already imported is"
-        " kept."
-    )
+def _chunks(path: Path) -> Iterator[bytes]:
+    with path.open("rb") as file:
+        while chunk := file.read(_CHUNK_BYTES):
+            yield chunk
 
 
 class _SingleNote(Notes):

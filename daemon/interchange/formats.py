@@ -1,11 +1,13 @@
 """The table of export and import formats, by their names in the API."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from functools import partial
 from typing import Final
 
 import msgspec
 
 from daemon.interchange import graphml, graphml_reader, jsonl
+from daemon.interchange.compression import decompressed
 from daemon.interchange.foreign import json_file, outlines, table
 from daemon.interchange.foreign.rows import with_remark
 from daemon.interchange.foreign.whole_file import ReadOptions
@@ -34,6 +36,14 @@ class FormatReader(msgspec.Struct, frozen=True):
     read_again: Callable[[Iterable[bytes], KnownNotes, KeepFile], Iterator[Imported]]
     """Reads only what is not known, if the format can tell; also pictures and other
     files, if the format has them."""
+
+    def gzipped(self, name: str) -> "FormatReader":
+        """Return the reader for the same format, compressed by gzip."""
+        unpack = partial(decompressed, suffix=".gz", name=name)
+        return FormatReader(
+            lambda chunks: self.read(unpack(chunks)),
+            lambda chunks, known, keep: self.read_again(unpack(chunks), known, keep),
+        )
 
 
 class Format(FormatReader, frozen=True, kw_only=True):

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from daemon.interchange.tar import ArchivedFile, StreamedFile
 
 _BLOCK: Final = tarfile.BLOCKSIZE
-_CHUNK_BYTES: Final = 1024 * 1024
+CHUNK_BYTES: Final = 1024 * 1024
 NOTE: Final = ".md"
 OTHER_NOTES: Final = (".markdown", ".mdown", ".mkd", ".txt")
 """Suffixes of files that are notes only if they are imported alone."""
@@ -99,7 +99,7 @@ class Notes(msgspec.Struct):
         digest = FilesDigest()
         for file in self.files:
             with contextlib.suppress(OSError), self.open(file) as opened:
-                step = min(_CHUNK_BYTES, opened.size + 1)
+                step = min(CHUNK_BYTES, opened.size + 1)
                 for _ in digest.add(file, iter(partial(opened.stream.read, step), b"")):
                     pass
         return digest.text()
@@ -126,6 +126,12 @@ class Notes(msgspec.Struct):
             state = os.fstat(stream.fileno())
             yield OpenedFile(stream, state.st_size, int(state.st_mtime))
 
+    def check_rest(self, file: Path) -> None:
+        """Raise `OSError` if a large file is known to be unreadable after its start.
+
+        A tar stream cannot take a file back once it has begun.
+        """
+
     def stream(self) -> Iterator[bytes]:
         """Yield a tar archive (POSIX 1003.1-2001) of the files, one after another.
 
@@ -139,14 +145,18 @@ class Notes(msgspec.Struct):
         from daemon.interchange.records import RecordFailure
         from daemon.interchange.tar import ArchivedFile, StreamedFile
 
+        for path in [*self.unreadable]:
+            yield RecordFailure(path, self.unreadable[path])
         for file in self.files:
             path = file.as_posix()
             with contextlib.ExitStack() as stack:
                 try:
                     opened = stack.enter_context(self.open(file))
                     # For more, Python would take that much memory each time.
-                    asked = min(_CHUNK_BYTES, opened.size + _BLOCK)
+                    asked = min(CHUNK_BYTES, opened.size + _BLOCK)
                     first = opened.stream.read(asked)
+                    if len(first) == asked:
+                        self.check_rest(file)
                 except OSError as error:
                     self.unreadable[path] = error.strerror or "it is unreadable"
                     # The daemon must know of it, or it would take it for deleted.
@@ -167,7 +177,7 @@ def _chunks(file: Path, opened: OpenedFile, first: bytes, size: int) -> Iterator
     while left:
         chunk = b""
         with contextlib.suppress(OSError):
-            chunk = opened.stream.read(min(left, _CHUNK_BYTES))
+            chunk = opened.stream.read(min(left, CHUNK_BYTES))
         if not chunk:
             message = (
                 f"{file} could not be read to its end. What was imported"
@@ -308,7 +318,7 @@ def unpack(stream: Readable, folder: Path) -> Unpacked:
                 target = folder / entry.name
                 target.parent.mkdir(parents=True, exist_ok=True)
                 with target.open("wb") as file:
-                    shutil.copyfileobj(content, file, _CHUNK_BYTES)
+                    shutil.copyfileobj(content, file, CHUNK_BYTES)
                 if entry.name == MISSING_FILE:
                     outcome.missing = read_missing(target.read_bytes())
                 elif target.suffix == NOTE:

@@ -6,7 +6,6 @@ import io
 import os
 import weakref
 import zipfile
-import zlib
 from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
 from typing import IO, Final, TypeAlias, cast
@@ -22,11 +21,21 @@ from daemon.interchange.ignore_rules import (
     IgnoreRules,
     decoded,
 )
-from daemon.packing.folder import NOTE, Notes, OpenedFile, is_ignored, is_sent
+from daemon.interchange.zip_members import DAMAGED, check_members, open_member, open_zip
+from daemon.packing.folder import (
+    CHUNK_BYTES,
+    NOTE,
+    Notes,
+    OpenedFile,
+    is_ignored,
+    is_sent,
+)
 from fractality_client.messages import Message
 
-_MAX_ZIPPED_BYTES: Final = 512 * 1024 * 1024
-"""Most bytes of one file in an archive; a few bytes can stand for very many."""
+_MAX_INNER_BYTES: Final = 512 * 1024 * 1024
+"""ZIP files inside a ZIP file are held in memory."""
+_ALWAYS_INNER_BYTES: Final = 16 * 1024 * 1024
+_MAX_INNER_RATIO: Final = 10
 _MACINTOSH: Final = "__MACOSX"
 """A folder that macOS adds to archives; it has no notes."""
 _UTF8_NAME: Final = 0x800
@@ -44,51 +53,39 @@ class _ZippedNotes(Notes, weakref=True):
     def open(self, file: Path) -> Iterator[OpenedFile]:
         """Open a file; it or its `stream` raise `OSError` if it cannot be read."""
         archive, member = self.members[file]
-        if member.file_size > _MAX_ZIPPED_BYTES:
-            raise OSError(0, Message("zip.file_too_large", "it is too large"))
         year, month, day, *time = member.date_time
-        changed = calendar.timegm((year, month or 1, day or 1, *time))
-        with contextlib.ExitStack() as stack:
-            with _zip_errors():
-                stream = _ZippedFile(stack.enter_context(archive.open(member)))
+        changed = calendar.timegm((year, min(month, 12) or 1, day or 1, *time))
+        with open_member(archive, member) as stream:
             yield OpenedFile(cast("IO[bytes]", stream), member.file_size, changed)
 
-
-class _ZippedFile(msgspec.Struct):
-    """A file in a ZIP file, which raises `OSError` if it is damaged."""
-
-    stream: IO[bytes]
-
-    def read(self, count: int, /) -> bytes:
-        """Return up to `count` bytes, fewer only at the end."""
-        with _zip_errors():
-            return self.stream.read(count)
-
-
-@contextlib.contextmanager
-def _zip_errors() -> Iterator[None]:
-    try:
-        yield
-    except (RuntimeError, zipfile.BadZipFile, zlib.error, EOFError) as error:
-        detail = Message("zip.file_damaged", "it is damaged, or has a password")
-        raise OSError(0, detail) from error
+    def check_rest(self, file: Path) -> None:
+        """Raise `OSError` if a large file is damaged; this decompresses it."""
+        with self.open(file) as opened:
+            while opened.stream.read(CHUNK_BYTES):
+                pass
 
 
 def zipped_notes(path: Path, encoding: str, content: IO[bytes] | None = None) -> Notes:
     """Return the notes in a ZIP file; a folder that holds all of them is left out.
 
     `encoding` is that of names which are not UTF-8. With `content`, `path` is only its
-    name. Raises `zipfile.BadZipFile`.
+    name. Raises `zipfile.BadZipFile`, or `RefusedError` if it holds too much.
     """
     notes = _ZippedNotes(path)
     # It stays open: to open it for each file would take quadratic time.
-    archive = zipfile.ZipFile(path if content is None else content)
-    weakref.finalize(notes, archive.close)
+    if content is None:
+        content = path.open("rb")
+        weakref.finalize(notes, content.close)
+    archive = open_zip(content)
+    size = content.seek(0, os.SEEK_END)
+    check_members(archive.infolist(), size)
     files = _files(archive, encoding, notes.remarks)
     if files and all(file.suffix.lower() == ".zip" for file in files):
-        files = _inner_files(path, [*files.values()], encoding, notes.remarks)
+        files = _inner_files(notes, [*files.values()], encoding, size)
+        check_members([member for _, member in files.values()], size)
     rules = _rules(files.get(Path(IGNORE_FILE)))
-    for file, member in sorted(files.items()):
+    for file in sorted(files, key=_order):
+        member = files[file]
         if is_ignored(file, rules):
             notes.ignored += 1
         elif is_sent(file):
@@ -99,32 +96,44 @@ def zipped_notes(path: Path, encoding: str, content: IO[bytes] | None = None) ->
     return notes
 
 
+def _order(file: Path) -> tuple[bool, bool, str]:
+    """Sort as in a folder: the files that explain the notes, the notes, the others."""
+    path = file.as_posix()
+    return not path.startswith("."), not path.lower().endswith(NOTE), path
+
+
 def _rules(member: _Member | None) -> IgnoreRules:
     if member is None:
         return IgnoreRules()
     try:
-        with _zip_errors(), member[0].open(member[1]) as file:
+        with open_member(*member) as file:
             return IgnoreRules(decoded(file.read(MAX_IGNORE_BYTES + 1)))
     except OSError as error:
         raise IgnoreFileError(str(error.strerror)) from error
 
 
 def _inner_files(
-    path: Path, parts: list[_Member], encoding: str, remarks: list[str]
+    notes: Notes, parts: list[_Member], encoding: str, packed: int
 ) -> dict[Path, _Member]:
     """Return the files of all parts: Notion packs its export twice."""
     advice = Message(
         "zip.nested",
         "{path} holds ZIP files. Unpack them, and import the folder.",
-        path=path,
+        path=notes.folder,
     )
-    if sum(member.file_size for _, member in parts) > _MAX_ZIPPED_BYTES:
+    limit = min(_MAX_INNER_BYTES, max(_ALWAYS_INNER_BYTES, _MAX_INNER_RATIO * packed))
+    if sum(member.file_size for _, member in parts) > limit:
         raise RefusedError(advice)
     files: dict[Path, _Member] = {}
     for archive, member in parts:
-        with _zip_errors():
-            inner = zipfile.ZipFile(io.BytesIO(archive.read(member)))
-        found = _files(inner, encoding, remarks)
+        try:
+            with open_member(archive, member) as part:
+                inner = open_zip(io.BytesIO(part.read(member.file_size)))
+        except (OSError, zipfile.BadZipFile):
+            # It is listed as unreadable, so nothing that it held counts as deleted.
+            notes.unreadable[member.filename] = DAMAGED
+            continue
+        found = _files(inner, encoding, notes.remarks)
         if not files.keys().isdisjoint(found):
             raise RefusedError(advice)
         files |= found
@@ -134,7 +143,9 @@ def _inner_files(
 def _files(
     archive: zipfile.ZipFile, encoding: str, remarks: list[str]
 ) -> dict[Path, _Member]:
-    members = [each for each in archive.infolist() if not each.is_dir()]
+    members = [
+        each for each in archive.infolist() if each.filename and not each.is_dir()
+    ]
     odd = {each: name for each in members if (name := _odd_name(each))}
     if odd and not encoding:
         encoding = _named_in_notes(archive, [*odd.values()])
@@ -183,7 +194,7 @@ def _named_in_notes(archive: zipfile.ZipFile, names: list[bytes]) -> str:
     notes = [each for each in archive.infolist() if each.filename.endswith(NOTE)]
     texts = bytearray()
     for note in notes[:_SAMPLES]:
-        with contextlib.suppress(OSError), _zip_errors(), archive.open(note) as file:
+        with contextlib.suppress(OSError), open_member(archive, note) as file:
             texts += file.read(_SAMPLE_BYTES)
 
     def found(encoding: str) -> int:

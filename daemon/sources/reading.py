@@ -80,6 +80,8 @@ _GROUP: Final = 1_000
 """So many items are written together; the first ones tell which source it is."""
 _FIRST_GROUP: Final = 100
 """The same in an empty graph, which has no source. So the owner begins early."""
+_GROUP_CHARACTERS: Final = 16_000_000
+"""A group ends earlier if its texts are so long."""
 _MOST_HELD: Final = 64_000_000
 """Characters of new items that wait, in case they are old ones with other names."""
 
@@ -220,11 +222,13 @@ class SourceReading:
         group: list[ReadItem] = []
         refusals: list[ItemRefusal] = []
         fault: RefusedError | None = None
+        characters = 0
         try:
             for part in found:
                 match part:
                     case ReadItem():
                         group.append(part)
+                        characters += len(part.text)
                     case RecordFailure(place=place, detail=detail):
                         self._unread.add(place)
                         refusals.append(ItemRefusal(place, PassedOverError(detail)))
@@ -235,9 +239,10 @@ class SourceReading:
                         self._links.hold(part)
                 if isinstance(part, PutEdge) and len(self._first_edges) < SAMPLE:
                     self._first_edges.append((part.source, part.target))
-                if len(group) + len(refusals) >= self._group:
+                is_full = len(group) + len(refusals) >= self._group
+                if is_full or characters > _GROUP_CHARACTERS:
                     yield Meanwhile(partial(self._take, items=group, refusals=refusals))
-                    group, refusals = [], []
+                    group, refusals, characters = [], [], 0
                     self._group = min(2 * self._group, _GROUP)
         except RefusedError as error:
             fault = error

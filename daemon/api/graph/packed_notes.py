@@ -15,9 +15,10 @@ from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.interchange.chunks import gathered
 from daemon.interchange.ignore_rules import IgnoreRules, decoded
-from daemon.packing.folder import is_ignored, is_sent
+from daemon.packing.folder import Notes, is_ignored, is_sent
 from fractality_client.messages import Message
 
+GZIP: Final = "application/gzip"
 ZIP: Final = "application/zip"
 _MAX_ZIP_BYTES: Final = 256 * 1024 * 1024
 """It is held in memory: its table is at its end, and a disk would keep it in clear."""
@@ -57,15 +58,15 @@ async def post_paths(_: Call, body: PathsToChoose) -> web.Response:
     return json_response(FolderPaths(await asyncio.to_thread(choose)))
 
 
-async def unzipped(
-    request: web.Request, query: shapes.ImportQuery, remarks: list[str]
-) -> AsyncIterator[bytes]:
-    """Read the ZIP file of a request; return its notes as a tar archive.
+async def read_zip(request: web.Request, query: shapes.ImportQuery) -> Notes:
+    """Return the notes in the ZIP file of a request.
 
     Raises `InvalidError` or `RefusedError`.
     """
+    from daemon.interchange.code_pages import checked
     from daemon.packing.zipped_notes import zipped_notes  # slow to load
 
+    encoding = query.encoding and checked(query.encoding)
     if (request.content_length or 0) > _MAX_ZIP_BYTES:
         raise RefusedError(_TOO_LARGE)
     content = io.BytesIO()
@@ -75,16 +76,15 @@ async def unzipped(
         content.write(chunk)
     try:
         name = Path(query.file or "The file")
-        notes = await asyncio.to_thread(zipped_notes, name, query.encoding, content)
-    except (zipfile.BadZipFile, OSError, ValueError, NotImplementedError):
+        return await asyncio.to_thread(zipped_notes, name, encoding, content)
+    except zipfile.BadZipFile:
         raise InvalidError(
             "archive", Message("import.not_zip", "it is not a ZIP file, or is damaged")
         ) from None
-    remarks += notes.all_remarks()
 
-    async def chunks() -> AsyncIterator[bytes]:
-        stream = gathered(notes.stream(), _CHUNK_BYTES)
-        while (chunk := await asyncio.to_thread(next, stream, None)) is not None:
-            yield chunk
 
-    return chunks()
+async def tar_chunks(notes: Notes) -> AsyncIterator[bytes]:
+    """Yield notes as a tar archive, which a thread packs."""
+    stream = gathered(notes.stream(), _CHUNK_BYTES)
+    while (chunk := await asyncio.to_thread(next, stream, None)) is not None:
+        yield chunk

@@ -12,7 +12,7 @@ from aiohttp import web
 from crdt.errors import FractalityError, NotFoundError, StoreError
 from crdt.store.database import DATABASE_NAME
 from daemon.api.graph.batch import NDJSON, REQUEST_BYTES, Answer, Done, encode_line
-from daemon.api.graph.packed_notes import ZIP, unzipped
+from daemon.api.graph.packed_notes import GZIP, ZIP, read_zip, tar_chunks
 from daemon.api.problems import Problem, problem_of
 from daemon.api.routing import Call, route
 from daemon.api.shapes import FormatQuery, ImportQuery
@@ -24,6 +24,7 @@ from daemon.interchange.records import KeepFile, KnownNotes
 from daemon.sources.importing import (
     ImportProgress,
     ImportStep,
+    PassedOverError,
     Vanished,
     take_in_steps,
 )
@@ -95,14 +96,16 @@ def _load_format(name: str) -> "Format":
     return FORMATS[name]
 
 
-def _load_reader(query: ImportQuery, remarks: list[str]) -> "FormatReader":
+def _load_reader(call: Call, query: ImportQuery, remarks: list[str]) -> "FormatReader":
     """Return what reads the file of a request; call this in a thread, too."""
     from daemon.interchange.code_pages import checked
     from daemon.interchange.foreign.whole_file import ReadOptions
     from daemon.interchange.formats import reader_of
 
     encoding = query.encoding and checked(query.encoding)
-    return reader_of(query.format, ReadOptions(encoding, remarks))
+    reader = reader_of(query.format, ReadOptions(encoding, remarks))
+    is_gzipped = call.request.content_type == GZIP
+    return reader.gzipped(query.file or "gzip") if is_gzipped else reader
 
 
 @route(
@@ -112,7 +115,7 @@ async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
     """Import a file; answer a line for each failure and step, and a last line."""
     service = call.service
     report = _Report(Answer(call.request))
-    file_format = await asyncio.to_thread(_load_reader, query, report.remarks)
+    file_format = await asyncio.to_thread(_load_reader, call, query, report.remarks)
     reading = await asyncio.to_thread(_reading, call, query)
     if reading is not None and await service.owner.run(reading.is_known):
         await report.answer.start()
@@ -120,7 +123,7 @@ async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
         return await report.finished(reading)
     if is_read := reading is not None and _is_read(call, query):
         await service.owner.run(reading.check_new)
-    chunks = await _chunks(call, query, report.remarks)
+    chunks = await _chunks(call, query, report)
     await report.answer.start()
     files = AttachmentsInThreads(service.files)
     keep = describe_unkept if query.dry_run else files.add
@@ -186,10 +189,13 @@ def _plain_steps(
 
 
 async def _chunks(
-    call: Call, query: ImportQuery, remarks: list[str]
+    call: Call, query: ImportQuery, report: "_Report"
 ) -> AsyncIterator[bytes]:
     if query.format == "markdown" and call.request.content_type == ZIP:
-        return await unzipped(call.request, query, remarks)
+        notes = await read_zip(call.request, query)
+        report.remarks += notes.all_remarks()
+        report.unreadable = notes.unreadable
+        return tar_chunks(notes)
     return call.request.content.iter_any()
 
 
@@ -214,6 +220,8 @@ class _Report(msgspec.Struct):
     changed: int = 0
     failed: int = 0
     remarks: list[str] = []
+    unreadable: dict[str, str] = {}
+    """Why files of a ZIP file cannot be read, by their paths."""
 
     async def add(self, progress: ImportProgress) -> None:
         """Answer the lines for one step."""
@@ -221,7 +229,8 @@ class _Report(msgspec.Struct):
         self.changed += progress.changed
         self.failed += len(progress.refusals)
         for refusal in progress.refusals:
-            problem = problem_of(refusal.error)
+            reason = self.unreadable.get(refusal.item)
+            problem = problem_of(PassedOverError(reason) if reason else refusal.error)
             await self.answer.add(encode_line(ItemProblem(refusal.item, problem)))
         for each in progress.effects:
             await self.answer.add(encode_line(EffectLine(each.item, each.effect)))

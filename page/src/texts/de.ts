@@ -1296,6 +1296,8 @@ export const messages: MessageTable = {
   "ignore_file.unreadable": "{name} ist nicht lesbar: {reason}",
   "ignore_file.unreadable.fix": "Berichtige oder entferne diese Datei; der Rest kommt von selbst.",
   "ignore_file.unsupported_class": "{pattern} geht in eckigen Klammern nicht",
+  "import.archive_damaged": "{name} ist beschädigt oder unvollständig. Was schon importiert wurde, bleibt erhalten.",
+  "import.archive_too_large": "Das Archiv ergibt entpackt mehr als {limit} MiB und mehr als das {ratio}-Fache seiner Größe. Wenn du ihm vertraust, entpacke es und importiere das Ergebnis.",
   "import.attachments_missing": "Anhänge, deren Inhalt fehlt: {count}. Der Import hatte nur ihre Namen. Ein Export in eine .tar-Datei oder einen Ordner hat den Inhalt.",
   "import.cell_too_long": "eine Zelle ist zu lang",
   "import.changed_file_ignored": "die Datei wurde geändert, aber ihr Gedanke hat eine Notiz und behält die alte",
@@ -1826,4 +1828,6 @@ export const messages: MessageTable = {
   "zip.file_damaged": "die Datei ist beschädigt oder hat ein Passwort",
   "zip.file_too_large": "die Datei ist zu groß",
   "zip.nested": "{path} enthält ZIP-Dateien. Entpacke sie, und importiere den Ordner.",
+  "zip.too_many_files": "Die ZIP-Datei enthält mehr als {limit:,} Dateien. Entpacke sie, und importiere den Ordner.",
+  "zip.unknown_method": "die Kompression der Datei wird nicht unterstützt; entpacke das Archiv",
 };
