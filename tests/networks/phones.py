@@ -148,7 +148,7 @@ class Phone:
         answer = api.request("POST", "/v1/phones", {"check": self.check()})
         assert answer.status == 204, answer
         self.page.evaluate("navigator.serviceWorker.ready.then(() => undefined)")
-        self.wait_until_it_says("Linked directly.")
+        self.wait_until_it_says("Connected directly.")
 
     def check(self) -> str:
         """Return the digits that the phone shows while it waits to be confirmed."""

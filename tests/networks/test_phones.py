@@ -125,7 +125,7 @@ def test_a_phone_is_scanned_confirmed_and_ended_in_the_page(home: PhoneHome) -> 
 
         listed = page.get_by_role("listitem", name="Phone: Chrome on Android")
         listed.get_by_role("button", name="Sign out").click()
-        expect(phone.page.get_by_text("This phone was ended")).to_be_visible()
+        expect(phone.page.get_by_text("This phone was signed out")).to_be_visible()
     phone.wait_stored("notes", lambda notes: notes == [])
     phone.wait_stored("answers", lambda answers: answers == [])
     assert phone.stored("pairing") == []
@@ -175,7 +175,7 @@ def test_a_code_is_typed_and_confirmed_on_the_command_line(home: PhoneHome) -> N
 
     assert f"Chrome on Android wants to pair. Does your phone show {check}?" in said
     assert adding.returncode == 0
-    phone.wait_until_it_says("Linked directly.")
+    phone.wait_until_it_says("Connected directly.")
     assert desk.command("sessions").count("Chrome on Android (phone)") == 1
 
 
@@ -418,7 +418,7 @@ def test_away_it_uses_the_mapped_port(home: PhoneHome, protocol) -> None:
     phone.capture("From the train")
 
     wait_until(lambda: home.labels() == ["From the train"], 60)
-    phone.wait_until_it_says("Linked directly.")
+    phone.wait_until_it_says("Connected directly.")
     assert home.desk.stop() == 0
     assert home.lab.home.mapped("udp") == {}
 
@@ -434,7 +434,7 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
     phone.wait_stored("pairing", lambda known: known[0]["relays"])
     phone.go_to(home.lab.away)
     home.write("bread", "Bread", LIST)
-    phone.wait_until_it_says("Linked through your relay.")
+    phone.wait_until_it_says("Connected through your relay.")
     expect(phone.read("yeast")).to_contain_text("The oven is hot")
 
     desk.stop()
@@ -462,7 +462,7 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
     (listed,) = desk.api.get("/v1/sessions")["items"]
     desk.command("sessions", "end", listed["id"])
     phone.go_to(home.lab.home)
-    expect(phone.page.get_by_role("main")).to_contain_text("This phone was ended")
+    expect(phone.page.get_by_role("main")).to_contain_text("This phone was signed out")
     expect(phone.page.get_by_role("main")).to_contain_text(
         "1 thought is only on this phone"
     )

@@ -112,11 +112,11 @@ def test_it_pairs_catches_offline_and_links_through_the_relay(lab: Lab) -> None:
         firefox.wait_for("Flour")
         phone.go_to(lab.home)
         firefox.go("devices")
-        firefox.wait_for("Linked directly.")
+        firefox.wait_for("Connected directly.")
         wait_until(lambda: home.labels() == ["Bread", "In the air"], 60)
 
         phone.go_to(lab.away)
-        firefox.wait_for("Linked through your relay.")
+        firefox.wait_for("Connected through your relay.")
         firefox.go("say")
         firefox.use(".say textarea", "On the train")
         firefox.use("#say-new")

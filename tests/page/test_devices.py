@@ -292,7 +292,7 @@ def test_a_device_that_is_off_is_in_step_by_the_relay(
         wait_until(lambda: phone.api.get("/v1/relays")["items"])
         with on_devices(browser, laptop.api) as page:
             card = page.get_by_role("listitem", name="phone")
-            expect(card).to_contain_text("Linked directly")
+            expect(card).to_contain_text("Connected directly")
         assert phone.stop() == 0
         fill(laptop.api)
         with on_devices(browser, laptop.api) as page:
@@ -306,7 +306,7 @@ def test_a_device_that_is_off_is_in_step_by_the_relay(
 
         with on_devices(browser, start(laptop).api) as page:
             card = page.get_by_role("listitem", name="phone")
-            expect(card).to_contain_text("In step, through 127.0.0.1")
+            expect(card).to_contain_text("In sync, through 127.0.0.1")
             expect(page.get_by_role("banner")).to_contain_text("Safe on 2 devices")
             keep_picture(page, "devices-in-step-by-relay-light")
         with on_devices(browser, laptop.api, NARROW, "dark", "de-DE") as page:

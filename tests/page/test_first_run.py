@@ -114,9 +114,9 @@ def test_a_backup_comes_back_by_clicks(browser: Browser, tmp_path: Path) -> None
             {"name": "backup", "mimeType": "application/x", "buffer": backup}
         )
         button = page.get_by_role("button", name="Bring it back")
-        page.get_by_label("Your 24 words").fill(typed.replace("24. ", "24. x "))
+        page.get_by_label("Your recovery phrase").fill(typed.replace("24. ", "24. x "))
         expect(button).to_be_disabled()
-        page.get_by_label("Your 24 words").fill(typed)
+        page.get_by_label("Your recovery phrase").fill(typed)
         keep_picture(page, "first-run-backup-light")
         button.click()
 

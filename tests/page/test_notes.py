@@ -118,7 +118,7 @@ def test_a_notes_folder_asks_on_the_page(
         part.get_by_role("checkbox").uncheck()
         part.get_by_role("textbox").fill(f'"{folder}"')
         page.keyboard.press("Enter")
-        expect(part).to_contain_text("In step: 2 notes.")
+        expect(part).to_contain_text("In sync: 2 notes.")
         part.get_by_role("button", name="Pause").click()
         expect(part).to_contain_text("Paused on this device.")
         for file in folder.glob("*.md"):
@@ -131,7 +131,7 @@ def test_a_notes_folder_asks_on_the_page(
         page.get_by_role("link", name="The notes folder “boats” needs you.").click()
         part.get_by_role("button", name="Bring them back").click()
 
-        expect(part).to_contain_text("In step: 2 notes.")
+        expect(part).to_contain_text("In sync: 2 notes.")
         assert (folder / "Sail.md").read_bytes() == b"Linen."
 
 
@@ -161,7 +161,7 @@ def test_the_page_asks_where_notes_belong(
         expect(report(page, "honey")).to_contain_text("2 new.")
         part.get_by_role("button", name="It belongs to “bees”").click()
 
-        expect(part).to_contain_text("In step: 3 notes.")
+        expect(part).to_contain_text("In sync: 3 notes.")
         assert (folders[2] / "bees.md").read_bytes() == b"bees"
 
 

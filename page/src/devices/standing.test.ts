@@ -70,9 +70,9 @@ test("what comes by itself is no trouble", () => {
 
 test("the way to a device is told in plain words", () => {
   const told = (more: Partial<DeviceDocument>, texts = en) => wayOf(device("Phone", more), texts);
-  assert.equal(told({ link: "tcp" }), "Linked directly, by TCP");
+  assert.equal(told({ link: "tcp" }), "Connected directly, by TCP");
   assert.equal(told({ link: "relay" }, de), "Über das Relay verbunden, das nicht mitlesen kann");
   assert.equal(told({ link: "relay", role: "relay" }), null);
-  assert.equal(told({ link: null, through: "relay.example:7375" }), "In step, through relay.example:7375");
+  assert.equal(told({ link: null, through: "relay.example:7375" }), "In sync, through relay.example:7375");
   assert.equal(told({ link: null }), null);
 });
