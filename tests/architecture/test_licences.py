@@ -52,10 +52,12 @@ PERMISSIVE_NATIVE_LIBRARIES = {
     ],
 )
 def test_only_known_licences_count_as_permissive(expression, expected):
+    """A missing or unknown licence needs a decision."""
     assert is_permissive(expression) is expected
 
 
 def test_python_packages_are_permissive_or_listed():
+    """Indirect dependencies count, on every system."""
     licences = {name: licence_of(name) for name in dependencies(*EXTRAS)}
 
     assert not_permissive(licences) == listed("Python packages")
@@ -84,6 +86,7 @@ def test_native_libraries_in_wheels_are_permissive_or_listed():
 
 
 def test_packages_of_the_web_app_are_permissive_or_listed():
+    """The lock file covers all that can be bundled."""
     lock = json.loads((REPOSITORY / "page" / "package-lock.json").read_text())
     licences = {
         path.rpartition("node_modules/")[2]: package.get("license", "unknown")

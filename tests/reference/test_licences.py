@@ -4,6 +4,7 @@ from tests.support.runs.licences import dependencies, licence_of, listed, not_pe
 
 
 def test_packages_of_the_extra_are_permissive_or_listed():
+    """Indirect dependencies count, on every system."""
     added = dependencies("meaning") - dependencies()
     licences = {name: licence_of(name) for name in added}
 
