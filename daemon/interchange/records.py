@@ -123,6 +123,12 @@ class NotePlace(msgspec.Struct, frozen=True):
     """Of its bytes."""
 
 
+class WithoutId(msgspec.Struct, frozen=True):
+    """The next node has no id in its file: its key follows from its text."""
+
+    text_digest: str
+
+
 class KnownNote(msgspec.Struct, frozen=True):
     """A note as links see it."""
 
@@ -179,6 +185,7 @@ Imported: TypeAlias = (
     | WrittenNode
     | NodeExtras
     | NotePlace
+    | WithoutId
     | RecordFailure
 )
 """An import yields a node before the first edge that needs it, and the body of a node

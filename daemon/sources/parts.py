@@ -17,6 +17,7 @@ from daemon.interchange.records import (
     NodeExtras,
     NotePlace,
     RecordFailure,
+    WithoutId,
     WrittenNode,
 )
 
@@ -33,17 +34,22 @@ class ReadItem(msgspec.Struct, frozen=True):
     is_only_named: bool = False
     """Whether the file has nothing but edges that begin or end there."""
     extras: NodeExtras | None = None
+    text_digest: str = ""
+    """Of the text that its key follows from, if it has no id."""
+    known_as: str = ""
+    """The name that `daemon.sources.unnamed_items` found for it."""
 
     @property
     def name(self) -> str:
         """The name of the item in its source."""
-        return self.node.key if self.place is None else self.place.path
+        in_file = self.node.key if self.place is None else self.place.path
+        return self.known_as or in_file
 
     @property
     def wanted_key(self) -> str:
         """The key that its node gets in the graph, if it is free."""
         is_file = self.node.type == FILE_TYPE and self.place is not None
-        return self.name if is_file else self.node.key
+        return self.name if is_file or self.known_as else self.node.key
 
     @property
     def is_note(self) -> bool:
@@ -101,6 +107,7 @@ def parts(imported: Iterable[Imported]) -> Iterator[Part]:
     place: NotePlace | None = None
     written: WrittenNode | None = None
     extras: NodeExtras | None = None
+    digest = ""
     for each in imported:
         if item is not None:
             is_text = isinstance(each, PutBody) and each.key == item.node.key
@@ -117,9 +124,18 @@ def parts(imported: Iterable[Imported]) -> Iterator[Part]:
                 written = each
             case NodeExtras():
                 extras = each
+            case WithoutId():
+                digest = each.text_digest
             case PutNode() | ImportNode():
-                item = ReadItem(each, place=place, written=written, extras=extras)
+                item = ReadItem(
+                    each,
+                    place=place,
+                    written=written,
+                    extras=extras,
+                    text_digest=digest,
+                )
                 place = written = extras = None
+                digest = ""
             case IfAbsent(node=node, is_item=True):
                 yield ReadItem(node, place=place, is_only_named=True)
                 place = None

@@ -27,6 +27,7 @@ from daemon.interchange.records import (
     NodeExtras,
     NotePlace,
     RecordFailure,
+    WithoutId,
     WrittenNode,
 )
 from daemon.sources.exported_nodes import ExportedNodes
@@ -40,6 +41,7 @@ from daemon.sources.importing import (
 from daemon.sources.linking.linker import Linker, linker_of
 from daemon.sources.parts import ReadItem, parts
 
+_ABOUT_NEXT_NODE: Final = (NodeExtras, NotePlace, WithoutId, WrittenNode)
 _GROUP: Final = 2_000
 _SOURCE: Final = "import"
 """Texts of files without a name are compared with the last ones of such."""
@@ -63,7 +65,7 @@ class PlainImport:
             try:
                 for item in imported:
                     group.append(item)
-                    is_open = isinstance(item, NodeExtras | WrittenNode | NotePlace)
+                    is_open = isinstance(item, _ABOUT_NEXT_NODE)
                     if len(group) >= _GROUP and not is_open:
                         yield partial(self._apply, group=group)
                         group = []
@@ -131,7 +133,7 @@ class PlainImport:
             case GoneEdge(edge=edge):
                 start, end = NodeKey(key(edge.source)), NodeKey(key(edge.target))
                 yield DeleteEdge(edge_id(start, edge.type, end))
-            case NotePlace() | WrittenNode() | NodeExtras():
+            case NotePlace() | WrittenNode() | NodeExtras() | WithoutId():
                 pass
 
 

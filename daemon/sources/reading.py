@@ -24,6 +24,7 @@ from crdt.graph.commands import (
     SourceCommand,
     TakeItem,
 )
+from crdt.graph.records import DEFAULT_EDGE_TYPE
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
 from crdt.read_model.past.node_past import UNDO_REQUEST
@@ -71,6 +72,7 @@ from daemon.sources.source_keys import (
 )
 from daemon.sources.source_links import SourceLinks
 from daemon.sources.tables import SAMPLE, ReadTable, is_other_table, other_table
+from daemon.sources.unnamed_items import recognised
 from daemon.sources.vanishing import IN_IMPORTS
 from fractality_client.messages import Message
 
@@ -84,6 +86,8 @@ _GROUP_CHARACTERS: Final = 16_000_000
 """A group ends earlier if its texts are so long."""
 _MOST_HELD: Final = 64_000_000
 """Characters of new items that wait, in case they are old ones with other names."""
+_MOST_UNREAD: Final = 100_000
+"""With so many faults, no item counts as gone."""
 
 
 class ReadingOptions(msgspec.Struct, frozen=True):
@@ -115,6 +119,7 @@ class SourceReading:
     """The source with the nodes for these edges, or the edges for these nodes."""
     _linker: Linker | None = None
     _has_more_to_link = False
+    _is_known_source = False
 
     def __init__(
         self,
@@ -148,6 +153,9 @@ class SourceReading:
         self._taken_keys: set[str] = set()
         """The keys in the file of all items that were not skipped."""
         self._new: list[ReadItem] = []
+        self._unnamed: list[ReadItem] = []
+        """Items without an id, which wait until their parents are known."""
+        self._parents: dict[str, str] = {}
         self._room = _MOST_HELD
         self._group = _GROUP
         self._exported: set[str] = set()
@@ -229,16 +237,19 @@ class SourceReading:
                     case ReadItem():
                         group.append(part)
                         characters += len(part.text)
+                        if part.text_digest:
+                            self._parents[part.node.key] = ""
                     case RecordFailure(place=place, detail=detail):
-                        self._unread.add(place)
+                        if len(self._unread) < _MOST_UNREAD:
+                            self._unread.add(place)
                         refusals.append(ItemRefusal(place, PassedOverError(detail)))
                     case WholeDigest(digest=digest):
                         self._options = replace(self._options, digest=digest)
                         self.known.ignored = part.ignored
                     case _:
                         self._links.hold(part)
-                if isinstance(part, PutEdge) and len(self._first_edges) < SAMPLE:
-                    self._first_edges.append((part.source, part.target))
+                if isinstance(part, PutEdge):
+                    self._note_edge(part)
                 is_full = len(group) + len(refusals) >= self._group
                 if is_full or characters > _GROUP_CHARACTERS:
                     yield Meanwhile(partial(self._take, items=group, refusals=refusals))
@@ -247,12 +258,19 @@ class SourceReading:
         except RefusedError as error:
             fault = error
         yield partial(self._take, items=group, refusals=refusals)
+        yield self._take_unnamed
         yield self._take_new
         for links in self._links.groups(self._taken_keys):
             yield Meanwhile(partial(self._take_links, links=links))
         yield self._end_links
         if fault is not None:
             raise fault
+
+    def _note_edge(self, edge: PutEdge) -> None:
+        if len(self._first_edges) < SAMPLE:
+            self._first_edges.append((edge.source, edge.target))
+        if edge.type == DEFAULT_EDGE_TYPE and edge.target in self._parents:
+            self._parents[edge.target] = self._parents[edge.target] or edge.source
 
     def _look_up(self, replica: Replica) -> ImportProgress:
         """Find out which notes need not be read again, and which files are known."""
@@ -301,17 +319,35 @@ class SourceReading:
     ) -> ImportProgress:
         if not hasattr(self, "_keys"):
             self._begin(replica, items)
-        if items and not self.items and not self._new:
+        if items and not (self.items or self._new or self._unnamed):
             self._find_other_table(replica, items)
             if self._options.has_only_notes:
                 sample = Sample(replica, self.source, items)
                 self._keys.has_older_nodes = sample.has_older_nodes()
+        if self._is_known_source:
+            self._unnamed += (each for each in items if each.text_digest)
+            items = [each for each in items if not each.text_digest]
+        return self._take_or_hold(replica, items, refusals)
+
+    def _take_unnamed(self, replica: Replica) -> ImportProgress:
+        items, self._unnamed = self._unnamed, []
+        found = recognised(replica, self._keys, items, self._parents)
+        return self._take_or_hold(replica, found)
+
+    def _take_or_hold(
+        self,
+        replica: Replica,
+        items: Sequence[ReadItem],
+        refusals: Sequence[ItemRefusal] = (),
+    ) -> ImportProgress:
+        """Take known items; hold new ones, which may be renamed."""
         now: list[ReadItem] = []
         for item in items:
             if item.is_only_named and self._is_there(item):
                 continue
             size = len(item.text) + len(item.node.label)
-            if item.name not in self._given and self._given and size <= self._room:
+            is_new = not item.known_as and item.name not in self._given
+            if is_new and self._given and size <= self._room:
                 self._new.append(item)
                 self._room -= size
             else:
@@ -359,7 +395,8 @@ class SourceReading:
             identity = identify(replica, name, items, is_short=options.has_short_items)
         self.source = identity.name
         self._keys = SourceKeys(replica, identity)
-        self._given = replica.read_store(partial(given_names, source=self.source))
+        self._given = self._keys.given
+        self._is_known_source = bool(self._keys.by_item)
 
     def _taken(
         self,
@@ -485,7 +522,7 @@ class SourceReading:
         if not self._options.is_trial:
             self.unlinked = sum(not _is_linked(replica, key) for key in self._files)
         names = self._given.keys() | self._seen
-        is_whole = self._unread <= names
+        is_whole = self._unread <= names and len(self._unread) < _MOST_UNREAD
         if IN_IMPORTS.is_accident(len(gone), known) and not self._options.may_delete:
             self.vanished = Vanished(len(gone), known)
         drops = [

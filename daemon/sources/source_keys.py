@@ -3,7 +3,7 @@
 Only the thread that owns the replica uses it.
 """
 
-from functools import partial
+from functools import cached_property, partial
 
 import msgspec
 
@@ -15,6 +15,7 @@ from crdt.read_model.origins import item_keys
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
+from crdt.store.sources.given_items import given_names
 from daemon.interchange.markdown.attachments import FILE_TYPE, told_by
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, key_of
 from daemon.sources.naming import free_key
@@ -42,6 +43,11 @@ class SourceKeys:
         self._made: set[NodeKey] = set()
         self.in_other_table: dict[str, NodeKey] = {}
         """See `daemon.sources.tables`."""
+
+    @cached_property
+    def given(self) -> dict[str, int]:
+        """The items that this device read last, and the numbers of their nodes."""
+        return self._replica.read_store(partial(given_names, source=self.source))
 
     def of_item(self, item: ReadItem) -> NodeKey:
         """Return the key of an item's node; a new one gets a free key."""

@@ -23,7 +23,7 @@ from daemon.interchange.graphml_parser import Element, Values
 from daemon.interchange.graphml_reader import LINK, NUMBERED
 from daemon.interchange.jsonl import dated
 from daemon.interchange.labels import label_of
-from daemon.interchange.records import Imported, RecordFailure
+from daemon.interchange.records import Imported, RecordFailure, WithoutId
 from fractality_client.messages import Message
 
 IDS: Final = ("id", "key", "uid", "nodeid")
@@ -47,13 +47,20 @@ class FileGraph:
         self.edges = HeldEdges(are_distinct=True)
         self._keys: set[str] = set()
         self._made: Counter[str] = Counter()
+        self._without_id = "", ""
+        """The last key that follows from a text, and the digest of that text."""
 
     def made_key(self, text: str) -> str:
-        """Return a key for what has no id. It does not change if others are added."""
-        digest = hashlib.sha256(text.encode()).hexdigest()
+        """Return a key for what has no id. Equal texts are numbered."""
+        digest = _digest(text)
         self._made[digest] += 1
-        numbered = f"{digest} {self._made[digest]}".encode()
-        return f"topic-{hashlib.sha256(numbered).hexdigest()[:16]}"
+        key = numbered_key(digest, self._made[digest])
+        self._without_id = key, digest
+        return key
+
+    def has(self, key: str) -> bool:
+        """Whether a node had this key."""
+        return key in self._keys
 
     def node(self, node: PutNode, text: str, place: str) -> Iterator[Imported]:
         """Yield the commands for a node, unless another one had its key."""
@@ -66,6 +73,9 @@ class FileGraph:
             )
             return
         self._keys.add(node.key)
+        key, digest = self._without_id
+        if node.key and key == node.key:
+            yield WithoutId(digest)
         yield from self.edges.with_node(dated(node), text, place)
 
     def node_of(self, values: Values) -> tuple[PutNode, str] | None:
@@ -77,9 +87,10 @@ class FileGraph:
         if not (key or label or text):
             return None
         # Edges name such a node by its label.
-        if not key:
-            is_free = label and label not in self._keys
-            key = label if label and is_free else self.made_key(label or text)
+        if not key and label and label not in self._keys:
+            key = label
+            self._without_id = key, _digest(label)
+        key = key or self.made_key(label or text)
         label = label or label_of(text) or key
         kind = taken_node_type(element) or DEFAULT_NODE_TYPE
         node = PutNode(key=key, label=label, type=kind, metadata=values)
@@ -107,6 +118,16 @@ class FileGraph:
         """Hold the edge from a node to one below it; `order` counts from 1."""
         edge = PutEdge(source=parent, target=key, metadata={"order": order})
         return self.edges.take(edge, key)
+
+
+def numbered_key(text_digest: str, number: int) -> str:
+    """Return the key of the first, second and so on of several equal texts."""
+    numbered = f"{text_digest} {number}".encode()
+    return f"topic-{hashlib.sha256(numbered).hexdigest()[:16]}"
+
+
+def _digest(text: str) -> str:
+    return hashlib.sha256(text.encode()).hexdigest()
 
 
 def with_remark(found: Iterator[Imported], remarks: list[str]) -> Iterator[Imported]:
