@@ -5,6 +5,7 @@ source.
 """
 
 import re
+import unicodedata
 from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Annotated, Any, Final
@@ -18,6 +19,14 @@ from fractality_client.messages import Message
 from transport.addresses import parse_address
 from transport.links.ice_servers import IceServers
 
+_LOOKALIKES: Final = {
+    "Zs": "Replace it with an ordinary space",
+    "Cf": "It is invisible; retype the line",
+    "Pi": 'Replace it with a straight quote (")',
+    "Pf": 'Replace it with a straight quote (")',
+    "Ps": 'Replace it with a straight quote (")',
+}
+"""The remedies, by Unicode category."""
 _PREFIX: Final = "FRACTALITY_"
 _NOT_SETTINGS: Final = (
     "FRACTALITY_HOME",
@@ -175,10 +184,31 @@ def _from_file(path: Path, faults: list[str], *, must_exist: bool) -> dict[str, 
     import tomllib  # a home without this file starts sooner
 
     try:
-        return tomllib.loads(path.read_text(encoding="utf-8-sig"))
-    except (OSError, UnicodeDecodeError, tomllib.TOMLDecodeError) as error:
+        text = path.read_text(encoding="utf-8-sig")
+        return tomllib.loads(text)
+    except (OSError, UnicodeDecodeError) as error:
         faults.append(f"{path}: {error}")
-        return {}
+    except tomllib.TOMLDecodeError as error:
+        faults.append(f"{path}: {error}{_lookalike(text, str(error))}")
+    return {}
+
+
+def _lookalike(text: str, error: str) -> str:
+    """Name the character at a syntax error if it only looks like ASCII.
+
+    Text that is copied from a web page or a word processor has such characters.
+    """
+    place = re.search(r"line (\d+), column (\d+)", error)
+    if place is None:
+        return ""
+    line = text.split("\n")[int(place[1]) - 1]
+    found = line[int(place[2]) - 1 :][:1]
+    kind = unicodedata.category(found) if not found.isascii() else ""
+    remedy = _LOOKALIKES.get(kind)
+    if remedy is None:
+        return ""
+    name = unicodedata.name(found).lower()
+    return f": there is a {name} (U+{ord(found):04X}). {remedy}"
 
 
 def _from_environment(environment: Mapping[str, str]) -> dict[str, str]:

@@ -158,3 +158,21 @@ def test_a_byte_order_mark_changes_nothing(tmp_path: Path) -> None:
     assert load_config(tmp_path, {}, {}).port == 7
     (tmp_path / "config.toml").write_text("\ufeffport = 8\r\n")
     assert load_config(tmp_path, {}, {}).port == 8
+
+
+@pytest.mark.parametrize(
+    ("line", "name"),
+    [
+        ("port\xa0= 1", "no-break space"),
+        ("port =\u202f1", "narrow no-break space"),
+        ("port = 1\xa0", "no-break space"),
+        ("\u200bport = 1", "zero width space"),
+        ("model = \u201cenglish\u201d", "left double quotation mark"),
+    ],
+)
+def test_a_character_that_looks_like_ascii_is_named(tmp_path, line, name):
+    """Nobody can see it in an editor."""
+    (tmp_path / "config.toml").write_bytes(f"# a\xa0b\r\n{line}\r\n".encode())
+
+    with pytest.raises(ConfigError, match=f"line 2.* a {name}"):
+        load_config(tmp_path, {}, {})
