@@ -37,6 +37,7 @@ from daemon.interchange.chunks import as_utf8, numbered_lines
 from daemon.interchange.edges import HeldEdges
 from daemon.interchange.fitting import EdgeCommand, NodeCommand, node_commands
 from daemon.interchange.held import HeldRecords
+from daemon.interchange.json_size import has_too_many_values
 from daemon.interchange.labels import label_of
 from daemon.interchange.records import (
     ExportedGraph,
@@ -50,6 +51,10 @@ from fractality_client.messages import Message, message_of
 VERSION: Final = 1
 MAX_LINE_BYTES: Final = 32 * 1024 * 1024
 """Room for a body of 4 MiB in which every byte is escaped and takes six."""
+TOO_MANY_VALUES: Final = Message(
+    "import.too_many_values",
+    "it has too many small values, which would take too much memory",
+)
 _CHUNK_BYTES: Final = 64 * 1024
 _MOST_FAULTS: Final = 20
 """If so many lines at the beginning of a file cannot be read, it is no such file."""
@@ -287,6 +292,8 @@ def decoded(line: bytes | None) -> dict[str, Any]:
             "it is truncated: JSON Lines has one whole object on each line",
         )
         raise InvalidError(_LINE, detail)
+    if has_too_many_values(line):
+        raise InvalidError(_LINE, TOO_MANY_VALUES)
     try:
         fields = msgspec.json.decode(line)
     except UnicodeError:
@@ -311,6 +318,8 @@ def leniently_decoded(line: bytes, fault: str) -> Any:
 
     Raises `InvalidError` with `fault` if it reads nothing, either.
     """
+    if has_too_many_values(line):
+        raise InvalidError(_LINE, decoder_message(fault))
     try:
         return _whole(json.loads(line, strict=False))
     except (ValueError, RecursionError):
@@ -456,8 +465,9 @@ def _text_command(fields: dict[str, Any]) -> tuple[NodeCommand, str]:
         raise InvalidError("text", Message("value.not_a_string", "must be a string"))
     ordered = msgspec.json.encode(fields, order="deterministic")
     key = f"line-{hashlib.sha256(ordered).hexdigest()[:16]}"
-    label = label_of(text) or key
     metadata = {name: value for name, value in fields.items() if name != "text"}
+    title = fields.get("title")
+    label = (isinstance(title, str) and label_of(title)) or label_of(text) or key
     node = PutNode(key=key, label=label, metadata=metadata)
     return dated(node), "" if label == text else text
 

@@ -6,7 +6,7 @@ Only the thread that owns the replica uses it. `naming` decides by the counts.
 import hashlib
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from functools import cached_property, partial
 from typing import Final
 
@@ -23,7 +23,15 @@ from crdt.store.bodies import body_hash
 from daemon.interchange.graphml_reader import NUMBERED
 from daemon.interchange.markdown.attachments import told_by
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, is_note, key_of
-from daemon.sources.naming import Likeness, chosen_source, is_named_after
+from daemon.sources.importing import UnclearSourceError
+from daemon.sources.naming import (
+    Likeness,
+    Verdict,
+    chosen_source,
+    is_copy_of,
+    is_named_after,
+    verdict,
+)
 from daemon.sources.parts import ReadItem
 from daemon.sources.source_keys import (
     SourceIdentity,
@@ -44,18 +52,34 @@ def identify(
 ) -> SourceIdentity:
     """Find out which source an import called `name` is, by its first items.
 
-    A table or a map `is_short`: only sources of its name are compared with it. Raises
-    `UnclearSourceError`.
+    A table or a map `is_short`: it often shares items with others, so only one of its
+    name is taken for the same without asking. Raises `UnclearSourceError`.
     """
     own = [e for e in items if not e.is_exported and not (is_short and e.is_only_named)]
     sample, names = Sample(replica, name, own), replica.read_store(source_names)
     known = {
         each: sample.likeness(each)
         for each in names
-        if own and (not is_short or is_named_after(each, name))
+        if own and (not is_short or is_copy_of(each, name))
     }
     has_older_nodes = not is_short and sample.has_older_nodes()
-    return SourceIdentity(chosen_source(name, known, names), has_older_nodes)
+    source = chosen_source(name, known, names)
+    if is_short and source not in names:
+        # Tables of edges between the same nodes may say different things.
+        others = (
+            names - known.keys() if own else [e for e in names if is_copy_of(e, name)]
+        )
+        if similar := _mostly_equal(Sample(replica, name, own or items), others):
+            raise UnclearSourceError(similar, source)
+    return SourceIdentity(source, has_older_nodes)
+
+
+def _mostly_equal(sample: "Sample", sources: Iterable[str]) -> list[str]:
+    return sorted(
+        each
+        for each in sources
+        if verdict(sample.likeness(each), is_namesake=False) is Verdict.SAME
+    )
 
 
 class Sample:

@@ -20,6 +20,10 @@ from daemon.sources.importing import UnclearSourceError
 MANY: Final = 500
 """So many items say enough of a larger source: they are not equal by chance."""
 _MAX_NAME_BYTES: Final = 64
+_COPY_MARK: Final = re.compile(
+    r"(?: ?\(\d{1,3}\)| copy(?: \d{1,2})?| - Copy(?: \(\d{1,2}\))?)(?=\.[a-z])"
+)
+"""As in `a (1).opml`, `a(1).opml` and `a copy.opml`."""
 _STRANGE: Final = re.compile(r"[/\\]+")
 
 
@@ -56,6 +60,11 @@ def is_named_after(source: str, name: str) -> bool:
     return source == name or (stem == name and number.isdecimal() and len(number) < 4)
 
 
+def is_copy_of(source: str, name: str) -> bool:
+    """Whether two names are equal but for what browsers add to a second download."""
+    return is_named_after(_COPY_MARK.sub("", source), _COPY_MARK.sub("", name))
+
+
 def free_name(name: str, taken: Container[str]) -> str:
     """Return the name for a new source."""
     names = chain((name,), (f"{name}-{number}" for number in count(2)))
@@ -89,7 +98,7 @@ def chosen_source(
     `taken` has the names of all sources. Raises `UnclearSourceError`.
     """
     verdicts = {
-        each: verdict(likeness, is_namesake=is_named_after(each, name))
+        each: verdict(likeness, is_namesake=is_copy_of(each, name))
         for each, likeness in known.items()
     }
     ranks = {each: (known[each].equal, each == name) for each in known}

@@ -1,6 +1,7 @@
 """Reads a file that is one JSON value: an array, or an object with nodes and edges.
 
-An object that could be a line of JSON Lines means the same here.
+An object that could be a line of JSON Lines means the same here, except that the id of
+a text is its key: edges refer to it.
 """
 
 import re
@@ -14,12 +15,16 @@ from crdt.errors import InvalidError, decoder_message
 from daemon.interchange import jsonl
 from daemon.interchange.chunks import as_utf8, gathered
 from daemon.interchange.foreign import canvas
-from daemon.interchange.foreign.rows import FileGraph, taken_ends
+from daemon.interchange.foreign.roam import RoamLinks
+from daemon.interchange.foreign.rows import IDS, FileGraph, taken_ends
 from daemon.interchange.foreign.whole_file import MAX_FILE_BYTES, ReadOptions, whole
+from daemon.interchange.graphml_names import found_name
+from daemon.interchange.json_size import has_too_many_values
 from daemon.interchange.records import Imported, RecordFailure
 from fractality_client.messages import Message
 
 _ARRAY: Final = re.compile(rb"(?:\xef\xbb\xbf)?\s*\[\s*[{\]]")
+_LIST: Final = re.compile(rb"\s*\[")
 _SECOND_LINE: Final = re.compile(rb"\s*\{[^\n]*\}[ \t\r]*\n\s*\{")
 _START_BYTES: Final = 256
 _Parts = list[msgspec.Raw] | dict[str, msgspec.Raw]
@@ -37,14 +42,14 @@ def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
         return
     parts = _parts(content)
     if isinstance(parts, list):
-        yield from _objects({"item": parts})
+        yield from _objects({"item": parts}, reading)
         return
     lists = {n: _list(each) for n, each in parts.items() if _is_list(each)}
     graph = {name: lists[name] for name in _GRAPH if name in lists}
     if not graph and len(lists) == 1 and "children" not in lists:
         graph = {n: each for n, each in lists.items() if _ARRAY.match(parts[n])}
     if not graph:
-        yield from _objects({"item": [msgspec.Raw(content)]} if parts else {})
+        yield from _objects({"item": [msgspec.Raw(content)]} if parts else {}, reading)
         return
     if others := [name for name in parts if name not in graph]:
         shown = ", ".join(name[:40] for name in others[:10])
@@ -58,7 +63,7 @@ def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
     if canvas.is_canvas(graph.get("nodes", ())):
         yield from canvas.commands(graph.get("nodes", ()), graph.get("edges", ()))
     else:
-        yield from _objects(graph)
+        yield from _objects(graph, reading)
 
 
 def read_lines(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
@@ -75,12 +80,14 @@ def read_lines(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Import
         except InvalidError:
             pass  # only its first line is an array, and is named as a fault
         else:
-            yield from _objects({"item": [*map(msgspec.Raw, array)]})
+            yield from _objects({"item": [*map(msgspec.Raw, array)]}, reading)
             return
     yield from jsonl.read(chain(held, parts))
 
 
 def _parts(content: bytes) -> _Parts:
+    if has_too_many_values(content, depth=1 if _LIST.match(content) else 2):
+        raise InvalidError("file", jsonl.TOO_MANY_VALUES)
     try:
         parts: _Parts = msgspec.json.decode(content, type=_Parts)
     except msgspec.ValidationError:
@@ -111,8 +118,10 @@ def _list(value: msgspec.Raw) -> list[msgspec.Raw]:
     return msgspec.json.decode(value, type=list[msgspec.Raw])
 
 
-def _objects(lists: dict[str, list[msgspec.Raw]]) -> Iterator[Imported]:
-    rows = FileGraph()
+def _objects(
+    lists: dict[str, list[msgspec.Raw]], reading: ReadOptions
+) -> Iterator[Imported]:
+    rows, roam = FileGraph(), RoamLinks()
     lines = jsonl.LineReader(rows.edges)
     for name, values in lists.items():
         for number, value in enumerate(values, 1):
@@ -124,12 +133,15 @@ def _objects(lists: dict[str, list[msgspec.Raw]]) -> Iterator[Imported]:
             except InvalidError as error:
                 yield RecordFailure(place, error.detail)
                 continue
-            if _is_line(fields, is_in_graph=name in _GRAPH):
+            if _is_line(fields, is_in_graph=name in _GRAPH) and not _has_own_id(
+                rows, fields
+            ):
                 yield from lines.commands(text, place)
             elif name != "nodes" and (ends := taken_ends(fields)):
                 yield from rows.edge(*ends, fields, place)
             else:
-                yield from _tree(rows, fields, place)
+                yield from _tree(rows, roam, fields, place)
+    yield from roam.add_edges(rows, reading.remarks)
     yield from rows.edges.drain()
     yield from lines.exported_edges.drain()
 
@@ -141,18 +153,29 @@ def _is_line(fields: dict[str, Any], *, is_in_graph: bool) -> bool:
     return any(name in fields for name in names) or {"from", "to"} <= fields.keys()
 
 
+def _has_own_id(rows: FileGraph, fields: dict[str, Any]) -> bool:
+    """Whether an object is a text with an id that no earlier one has."""
+    name = found_name(fields, IDS)
+    is_text = "text" in fields and fields.keys().isdisjoint(
+        ("key", "from", "fractality")
+    )
+    return is_text and name is not None and not rows.has(str(fields[name]))
+
+
 def _has_children(fields: dict[str, Any]) -> bool:
     children = fields.get("children")
     return isinstance(children, list) and all(isinstance(e, dict) for e in children)
 
 
-def _tree(rows: FileGraph, top: dict[str, Any], place: str) -> Iterator[Imported]:
+def _tree(
+    rows: FileGraph, roam: RoamLinks, top: dict[str, Any], place: str
+) -> Iterator[Imported]:
     """Yield an object as a node, and its `children` below it."""
     waiting = [(top, "", 0)]
     while waiting:
         fields, parent, order = waiting.pop()
         children = fields.pop("children") if _has_children(fields) else []
-        found = rows.node_of(fields)
+        found = rows.node_of({**fields})
         if found is None:
             detail = Message(
                 "import.object_without_id",
@@ -168,6 +191,7 @@ def _tree(rows: FileGraph, top: dict[str, Any], place: str) -> Iterator[Imported
             )
         else:
             yield from rows.node(*found, place)
+            roam.add(found[0].key, fields)
             if parent:
                 yield from rows.child(parent, found[0].key, order)
             parent = found[0].key

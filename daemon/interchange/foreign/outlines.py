@@ -1,6 +1,9 @@
 """Reads outlines (OPML) and mind maps (FreeMind, Freeplane): trees of topics in XML.
 
-Rule: a topic is a node, with an edge `child` to each topic below it.
+Rules of this file:
+1. A topic is a node, with an edge `child` to each topic below it.
+2. Freeplane's clone of a branch is the same node, below a second parent. A clone of
+   one topic has its own children, so it is a copy.
 """
 
 import html
@@ -15,28 +18,27 @@ import msgspec
 from crdt.errors import InvalidError
 from crdt.graph.commands import PutNode
 from crdt.ids import MAX_LABEL_BYTES
+from daemon.interchange.foreign.inline_html import plain_text
 from daemon.interchange.foreign.rows import NO_TEXT, FileGraph
 from daemon.interchange.foreign.whole_file import ReadOptions, whole
+from daemon.interchange.foreign.xml_references import repaired_chunks
 from daemon.interchange.labels import label_of
 from daemon.interchange.records import Imported, RecordFailure
 from daemon.interchange.xml_parser import XmlParser
 from fractality_client.messages import Message
 
 MAX_DEPTH: Final = 1_000
-_CHUNK_BYTES: Final = 256 * 1024
 _TOPICS: Final = {"opml": "outline", "map": "node"}
 """The element of a topic, by that of the document."""
-_REFERENCE: Final = re.compile(
-    rb"<!\[CDATA\[.*?(?:\]\]>|\Z)|(?:&#(?:[xX][0-9a-fA-F]{1,6}|\d{1,7});)++"
-    rb"|&(?!(?:amp|lt|gt|quot|apos);)(?:\w{1,32};)?",
-    re.DOTALL,
-)
-_CODE: Final = re.compile(rb"#([xX]?)(\w+);")
 _LINES: Final = frozenset(
     ("p", "br", "div", "li", "tr", "pre", "h1", "h2", "h3", "h4", "h5", "h6")
 )
 _STYLES: Final = ("map_styles", "head")
 _MAP_FIELDS: Final = {"LINK": "url", "CREATED": "created", "MODIFIED": "modified"}
+_CLONED: Final = re.compile(rb"""\sCONTENT_ID=["']([\w-]+)""")
+_BRACKETS: Final = ("SummaryNode", "FirstGroupNode")
+"""Freeplane draws the bracket of a summary with these invisible topics."""
+_SPACES: Final = re.compile(r"\s{2,}|[^\S ]")
 
 
 class _Topic(msgspec.Struct):
@@ -49,6 +51,13 @@ class _Topic(msgspec.Struct):
     notes: list[str] = []
     children: list[str] = []
     arrows: list[dict[str, str]] = []
+    tags: list[str] = []
+    written: str = ""
+    """Its text with markup. Keys follow from that, as they did in earlier releases."""
+    original: str = ""
+    """The id of the topic that it is a clone of."""
+    is_in_cloned_branch: bool = False
+    is_bracket: bool = False
 
 
 def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
@@ -56,12 +65,12 @@ def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
 
     Raises `InvalidError` after that; its field names the faulty line.
     """
-    content = _REFERENCE.sub(_allowed, whole(chunks, reading).lstrip())
-    parser = _Parser()
+    content = whole(chunks, reading).lstrip()
+    parser = _Parser({each[1].decode() for each in _CLONED.finditer(content)})
     fault: InvalidError | None = None
     try:
-        for start in range(0, len(content), _CHUNK_BYTES):
-            parser.parse(content[start : start + _CHUNK_BYTES])
+        for chunk in repaired_chunks(content):
+            parser.parse(chunk)
             yield from parser.ready()
         parser.close()
     except InvalidError as error:
@@ -71,29 +80,18 @@ def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
         raise fault
 
 
-def _allowed(match: re.Match[bytes]) -> bytes:
-    """Return what XML allows for `&nbsp;`, a lone `&`, or the halves of a character.
-
-    These programs write all of them.
-    """
-    if match[0].startswith(b"<"):
-        return match[0]
-    codes = [int(e, 16 if x else 10) for x, e in _CODE.findall(match[0])]
-    text = "".join(chr(min(code, 0x10FFFD)) for code in codes)
-    text = text.encode("utf-16", "surrogatepass").decode("utf-16", "replace")
-    return b"".join(
-        b"&#%d;" % ord(each)
-        for each in text or html.unescape(match[0].decode())
-        if (each >= " " or each in "\t\n\r") and each not in "\ufffe\uffff"
-    )
-
-
 class _Parser(XmlParser):
     """Makes commands of the topics of one document."""
 
-    def __init__(self) -> None:
+    def __init__(self, cloned: set[str]) -> None:
+        """`cloned` has the ids of the topics whose content is needed again."""
         super().__init__("utf-8", MAX_DEPTH, namespace_separator=None)
         self._rows = FileGraph()
+        self._cloned = cloned
+        self._originals: dict[str, _Topic] = {}
+        self._same_as: dict[str, str] = {}
+        """The topic that stands for one without a node."""
+        self._arrows: list[tuple[str, dict[str, str], str]] = []
         self._topic_tag = ""
         self._open: list[_Topic] = []
         self._ready: list[Imported] = []
@@ -113,6 +111,16 @@ class _Parser(XmlParser):
         while self._open:
             self._end_topic()
         yield from self.ready()
+        for key, arrow, place in self._arrows:
+            names = ("MIDDLE_LABEL", "SOURCE_LABEL", "TARGET_LABEL")
+            label = " ".join(arrow[name] for name in names if arrow.get(name))
+            start, end = (
+                self._same_as.get(each, each)
+                for each in (key, arrow.get("DESTINATION", ""))
+            )
+            yield from self._rows.edge(
+                start, end, {"label": label} if label else {}, place
+            )
         yield from self._rows.edges.drain()
 
     def _start(self, name: str, attributes: dict[str, str]) -> None:
@@ -137,7 +145,7 @@ class _Parser(XmlParser):
                     self._list(name_here, attributes[field])
         elif name == self._topic_tag:
             make = _outline if name == "outline" else _map_node
-            self._open.append(make(attributes, self._place()))
+            self._start_topic(make(attributes, self._place()))
             if "ENCRYPTED_CONTENT" in attributes:
                 detail = Message(
                     "import.topic_encrypted",
@@ -146,6 +154,13 @@ class _Parser(XmlParser):
                 self._ready.append(RecordFailure(self._place(), detail))
         elif self._open:
             self._add_part(name, attributes)
+
+    def _start_topic(self, topic: _Topic) -> None:
+        if topic.original and self._open and self._open[-1].is_in_cloned_branch:
+            topic.is_in_cloned_branch = True
+        if topic.id in self._cloned:
+            self._originals[topic.id] = topic
+        self._open.append(topic)
 
     def _add_part(self, name: str, attributes: dict[str, str]) -> None:
         topic = self._open[-1]
@@ -163,6 +178,8 @@ class _Parser(XmlParser):
                 self._list("icons", attributes.get("BUILTIN", ""))
             case "hook" if "URI" in attributes:
                 self._list("pictures", attributes["URI"])
+            case "hook" if attributes.get("NAME") in _BRACKETS:
+                topic.is_bracket = True
             case "arrowlink":
                 topic.arrows.append(attributes)
             case _:
@@ -176,7 +193,7 @@ class _Parser(XmlParser):
 
     def _characters(self, text: str) -> None:
         if self._rich_depth and not self._skipped_depth:
-            self._rich.append(text.replace("\n", " ") if self._is_html else text)
+            self._rich.append(_SPACES.sub(" ", text) if self._is_html else text)
 
     def _end(self, name: str) -> None:
         if self._skipped_depth:
@@ -185,7 +202,7 @@ class _Parser(XmlParser):
         elif self._depth < self._rich_depth:
             text = "".join(self._rich).strip()
             if self._is_html:
-                lines = (" ".join(line.split()) for line in text.split("\n"))
+                lines = (_SPACES.sub(" ", line).strip() for line in text.split("\n"))
                 text = "\n".join(filter(None, lines))
             if self._rich_kind == "NODE":
                 self._open[-1].text = text
@@ -198,32 +215,50 @@ class _Parser(XmlParser):
             self._end_topic()
 
     def _end_topic(self) -> None:
-        topic, rows = self._open.pop(), self._rows
-        key = topic.id or rows.made_key(topic.text)
+        topic = self._open.pop()
+        if (original := self._originals.get(topic.original)) is not None:
+            topic.text, topic.notes = original.text, original.notes
+            topic.metadata, topic.tags = {**original.metadata}, original.tags
+            topic.is_bracket |= original.is_bracket
+        original_key = self._same_as.get(topic.original, topic.original)
+        is_empty = not (topic.text.strip() or topic.notes)
+        if topic.is_in_cloned_branch and self._rows.has(original_key):
+            key = self._same_as[topic.id] = original_key
+            keys = [key]
+        elif topic.is_bracket and is_empty and self._open and self._open[-1].id:
+            key = self._same_as[topic.id] = self._open[-1].id
+            keys = topic.children
+        else:
+            key = topic.id or self._rows.made_key(topic.written or topic.text)
+            keys = [key]
+            self._ready += self._commands(topic, key)
+        if self._open:
+            self._open[-1].children += keys
+        self._arrows += ((key, arrow, topic.place) for arrow in topic.arrows)
+
+    def _commands(self, topic: _Topic, key: str) -> Iterator[Imported]:
         label, text = label_of(topic.text), topic.text.strip()
         is_shown = "\n" not in text and len(text.encode()) <= MAX_LABEL_BYTES
         body = "\n\n".join(topic.notes if is_shown else [text, *topic.notes])
         node = PutNode(key=key, label=label or NO_TEXT, metadata=topic.metadata)
-        self._ready += rows.node(node, body, topic.place)
-        if self._open:
-            self._open[-1].children.append(key)
+        yield from self._rows.node(node, body, topic.place)
+        yield from self._rows.tags(key, topic.tags)
         for order, child in enumerate(topic.children, 1):
-            self._ready += rows.child(key, child, order)
-        for arrow in topic.arrows:
-            names = ("MIDDLE_LABEL", "SOURCE_LABEL", "TARGET_LABEL")
-            said = " ".join(arrow[name] for name in names if arrow.get(name))
-            values = {"label": said} if said else {}
-            self._ready += rows.edge(
-                key, arrow.get("DESTINATION", ""), values, topic.place
-            )
+            yield from self._rows.child(key, child, order)
 
 
 def _outline(attributes: dict[str, str], place: str) -> _Topic:
-    text = attributes.pop("text", "") or attributes.pop("title", "")
-    note = attributes.pop("_note", "")
+    written = attributes.pop("text", "") or attributes.pop("title", "")
+    text, note = plain_text(written), plain_text(attributes.pop("_note", ""))
     with suppress(KeyError, ValueError, OverflowError):
         attributes["created"] = parsedate_to_datetime(attributes["created"]).isoformat()
-    return _Topic(place, "", text, {**attributes}, [note] if note else [])
+    found = {
+        "links": text.links + note.links,
+        "pictures": text.pictures + note.pictures,
+    }
+    metadata = {name: each for name, each in found.items() if each} | attributes
+    notes = [note.text] if note.text else []
+    return _Topic(place, "", text.text, metadata, notes, written=written)
 
 
 def _map_node(attributes: dict[str, str], place: str) -> _Topic:
@@ -233,6 +268,10 @@ def _map_node(attributes: dict[str, str], place: str) -> _Topic:
         text = html.unescape(re.sub(r"<[^<>]*>", "", lines))
     metadata = {o: attributes[n] for n, o in _MAP_FIELDS.items() if n in attributes}
     topic = _Topic(place, attributes.get("ID", ""), text, metadata)
+    topic.original = attributes.get("TREE_ID") or attributes.get("CONTENT_ID", "")
+    topic.is_in_cloned_branch = "TREE_ID" in attributes
+    # Tags are on separate lines, and `::` follows a category.
+    topic.tags = attributes.get("TAGS", "").replace("::", "/").splitlines()
     if metadata.get("url", "").startswith("#"):
         topic.arrows.append({"DESTINATION": metadata.pop("url")[1:]})
     return topic

@@ -5,11 +5,12 @@ Label, type and weight are found by the same names as in GraphML. All else is me
 
 import hashlib
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import Final
 
 from crdt.graph.commands import PutEdge, PutNode
 from crdt.graph.records import DEFAULT_NODE_TYPE
+from crdt.ids import MAX_KEY_BYTES
 from daemon.interchange.edges import HeldEdges
 from daemon.interchange.graphml_names import (
     found_name,
@@ -23,7 +24,10 @@ from daemon.interchange.graphml_parser import Element, Values
 from daemon.interchange.graphml_reader import LINK, NUMBERED
 from daemon.interchange.jsonl import dated
 from daemon.interchange.labels import label_of
-from daemon.interchange.records import Imported, RecordFailure, WithoutId
+from daemon.interchange.markdown.edges import tag_path
+from daemon.interchange.markdown.links import normal_tags
+from daemon.interchange.markdown.notes import TAGGED
+from daemon.interchange.records import IfAbsent, Imported, RecordFailure, WithoutId
 from fractality_client.messages import Message
 
 IDS: Final = ("id", "key", "uid", "nodeid")
@@ -46,6 +50,7 @@ class FileGraph:
     def __init__(self) -> None:
         self.edges = HeldEdges(are_distinct=True)
         self._keys: set[str] = set()
+        self._tags: set[str] = set()
         self._made: Counter[str] = Counter()
         self._without_id = "", ""
         """The last key that follows from a text, and the digest of that text."""
@@ -95,6 +100,21 @@ class FileGraph:
         kind = taken_node_type(element) or DEFAULT_NODE_TYPE
         node = PutNode(key=key, label=label, type=kind, metadata=values)
         return node, "" if text == label else text
+
+    def tags(self, key: str, names: Iterable[str]) -> Iterator[Imported]:
+        """Yield the edges from a node to its tags, each after a tag that is new."""
+        words = ("-".join(each[:MAX_KEY_BYTES].split()) for each in names)
+        for tag in dict.fromkeys(normal_tags(words)):
+            below = key
+            for node in tag_path(tag):
+                is_new = node.key not in self._tags
+                if is_new:
+                    self._tags.add(node.key)
+                    yield IfAbsent(node)
+                yield PutEdge(source=below, target=node.key, type=TAGGED)
+                if not is_new:
+                    break
+                below = node.key
 
     def edge(
         self, source: str, target: str, values: Values, place: str

@@ -10,7 +10,7 @@ import csv
 import io
 from collections.abc import Iterable, Iterator
 from itertools import islice
-from typing import Any, Final
+from typing import Any, Final, Self
 
 import msgspec
 
@@ -32,6 +32,8 @@ from fractality_client.messages import Message
 
 MAX_COLUMNS: Final = 1_000
 MAX_CELL_CHARACTERS: Final = 8 * 1024 * 1024
+_MAX_CELLS: Final = 100_000
+"""Of one row. Spreadsheets may add thousands of empty ones."""
 _TOP_ROWS: Final = 50
 _TOP_BYTES: Final = 256 * 1024
 _NO_SIGN: Final = "\x1f"
@@ -46,6 +48,11 @@ _NO_HEADER: Final = Message(
     "it has no header that is known. A table of nodes needs a column Id, Label, Name"
     " or Text; one of edges needs Source and Target. A matrix cannot be read",
 )
+_TOO_MANY_CELLS: Final = Message(
+    "import.row_too_wide",
+    "it has more than {limit:,} cells, and was left out",
+    limit=_MAX_CELLS,
+)
 
 csv.field_size_limit(MAX_CELL_CHARACTERS)
 
@@ -58,6 +65,47 @@ class _Header(msgspec.Struct, frozen=True):
     cells: list[str]
     has_edges: bool
     has_title: bool
+
+
+class _TooManyCellsError(Exception):
+    """A row would take many times its size in memory."""
+
+
+class _Lines:
+    """Gives lines to `csv.reader`, which has no limit for the cells of a row."""
+
+    def __init__(self, content: bytes, sign: str) -> None:
+        self._lines = io.TextIOWrapper(io.BytesIO(content), "utf-8", "replace")
+        self._sign = sign
+        self.number = 0
+        self._row_start = 1
+        self._cells = 0
+
+    def start_row(self) -> int:
+        """Return the number of the line at which the next row starts."""
+        self._row_start, self._cells = self.number + 1, 0
+        return self._row_start
+
+    def __iter__(self) -> Self:
+        return self
+
+    def __next__(self) -> str:
+        line = next(self._lines)
+        self.number += 1
+        is_continued = self.number > self._row_start  # which happens only in quotes
+        if is_continued or len(line) > _MAX_CELLS:
+            self._cells += _unquoted_count(line, self._sign, is_quoted=is_continued)
+            if self._cells > _MAX_CELLS:
+                raise _TooManyCellsError
+        return line
+
+
+def _unquoted_count(line: str, sign: str, *, is_quoted: bool) -> int:
+    count = start = 0
+    while (end := line.find('"', start)) >= 0:
+        count += 0 if is_quoted else line.count(sign, start, end)
+        start, is_quoted = end + 1, not is_quoted
+    return count + (0 if is_quoted else line.count(sign, start))
 
 
 def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
@@ -142,14 +190,16 @@ def _row(
 
 def _rows(content: bytes, sign: str) -> Iterator[tuple[int, list[str] | str]]:
     """Yield each row that is not empty with its first line: cells, or its fault."""
-    lines = io.TextIOWrapper(io.BytesIO(content), "utf-8", "replace", newline=None)
+    lines = _Lines(content, sign)
     reader = csv.reader(lines, delimiter=sign, skipinitialspace=True, strict=True)
     while True:
-        line = reader.line_num + 1
+        line = lines.start_row()
         try:
             cells = [cell.strip() for cell in next(reader)]
         except StopIteration:
             return
+        except _TooManyCellsError:
+            yield line, _TOO_MANY_CELLS
         except csv.Error as error:
             is_long = "limit" in str(error)
             cause = (
@@ -165,7 +215,7 @@ def _rows(content: bytes, sign: str) -> Iterator[tuple[int, list[str] | str]]:
                     "import.lines_skipped",
                     "{reason}; all up to line {line} was left out",
                     reason=cause,
-                    line=reader.line_num,
+                    line=lines.number,
                 ),
             )
         else:

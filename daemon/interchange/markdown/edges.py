@@ -85,18 +85,16 @@ class EdgeFinder:
 
         `boat/sail` is part of `boat`, so it is tagged with it.
         """
-        key = tag_key(tag)
         below: NodeKey | None = None
-        while tag:
-            node = PutNode(key=tag_key(tag), label=label_of(f"#{tag}"), type=TAG_TYPE)
+        for node in tag_path(tag):
             is_new = node.key not in self._made
             above = yield from self._make(node)
             if below is not None:
                 yield PutEdge(source=below, target=above, type=TAGGED)
             if not is_new:
                 break
-            below, tag = above, tag.rpartition("/")[0].rstrip("/")
-        return key
+            below = above
+        return tag_key(tag)
 
     def _make(self, node: PutNode) -> Generator[IfAbsent, None, NodeKey]:
         """Yield `node` if it is new, and return its key."""
@@ -109,6 +107,13 @@ class EdgeFinder:
 def tag_key(tag: str) -> NodeKey:
     """Return the key of the node of a tag."""
     return key_of(f"tag:{tag}")
+
+
+def tag_path(tag: str) -> Iterator[PutNode]:
+    """Yield the node of a tag, then those of the tags that it is part of."""
+    while tag:
+        yield PutNode(key=tag_key(tag), label=label_of(f"#{tag}"), type=TAG_TYPE)
+        tag = tag.rpartition("/")[0].rstrip("/")
 
 
 def _placeholder(name: str) -> PutNode:

@@ -137,7 +137,7 @@ def test_a_long_text_keeps_its_whole_in_the_body() -> None:
         (b"{", "truncated"),
         (b'{"key": [1]}', "Expected `str`"),
         (b'{"key": "\xff"}', "UTF-8"),
-        (b'{"key": "a", "metadata": ' + b"[" * 500_000, "nested too deeply"),
+        (b'{"key": "a", "metadata": ' + b"[" * 150_000, "nested too deeply"),
         (b'{"text": 1}', "must be a string"),
         (b'{"key": ""}', "its key is empty"),
         (b'{"from": "fine", "to": ""}', "only one end"),

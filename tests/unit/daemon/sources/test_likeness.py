@@ -210,3 +210,38 @@ def test_ids_that_are_names_tell_the_other_table() -> None:
         table(it, "/people.csv", "ada1,Ada ben2,Ben")
 
         assert table(it, "/knows.csv", "ada1,ben2") == "people.csv"
+
+
+@pytest.mark.parametrize(
+    ("name", "hives", "wanted"),
+    [
+        ("bees (1).opml", "abcdefg", "bees.opml"),
+        ("bees(12).opml", "abcdefg", "bees.opml"),
+        ("bees copy.opml", "abcdefg", "bees.opml"),
+        ("bees-2031-01-05.opml", "abcdefg", ASKS),
+        ("bees (1).opml", "axyz", "bees (1).opml"),
+        ("wasps.opml", "abxyz", "wasps.opml"),
+    ],
+)
+def test_a_file_under_another_name_is_recognised_or_it_asks(name, hives, wanted):
+    """Another file stays apart, whatever its name."""
+
+    def read(name, hives):
+        topics = "".join(f'<outline text="Hive {each}"/>' for each in hives)
+        content = f"<opml><body>{topics}</body></opml>".encode()
+        return it.file("opml", content, f"/{name}", has_short_items=True).source
+
+    with readings() as it:
+        read("bees.opml", "abcdef")
+
+        assert answer(lambda: read(name, hives)) == wanted
+
+
+def test_a_second_download_of_an_edge_table_asks():
+    """Its nodes would be doubled."""
+    content = b"Source,Target\nAda,Ben\nBen,Cem\n"
+    with readings() as it:
+        it.file("csv", content, "/knows.csv", has_short_items=True)
+
+        with pytest.raises(UnclearSourceError):
+            it.file("csv", content, "/knows (1).csv", has_short_items=True)

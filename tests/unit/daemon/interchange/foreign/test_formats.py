@@ -1,7 +1,11 @@
 """Tables, mind maps and JSON of other programs give the result of a clean file."""
 
 import json
+import tracemalloc
+from collections import deque
+from contextlib import suppress
 from itertools import repeat
+from xml.sax.saxutils import quoteattr
 
 import pytest
 from hypothesis import given
@@ -239,3 +243,138 @@ def test_a_file_without_end_is_refused(name):
     """No more than the limit is read."""
     with pytest.raises(InvalidError, match="64 MiB"):
         next(reader_of(name, ReadOptions()).read(repeat(b" " * 2**20)))
+
+
+@pytest.mark.parametrize(
+    ("written", "label"),
+    [
+        ("Order <b>seed</b> &amp; onions", "Order seed & onions"),
+        ('<a href="https://x.org/?a&amp;b>">Mill</a>,<br/>weir', "Mill, weir"),
+        ('<span class="colored c-red">List<String></span>', "List<String>"),
+        ("a &lt;b&gt; c", "a <b> c"),
+        ("use <b> for bold, if a < b", "use <b> for bold, if a < b"),
+        ("?a=1&copy=2", "?a=1&copy=2"),
+    ],
+)
+def test_html_in_an_outline_becomes_readable(written, label):
+    """What only looks like HTML stays."""
+    text = quoteattr(written)
+    read = Read(
+        "opml", f"<opml><body><outline text={text} _note={text}/></body></opml>"
+    )
+    (node,) = read.nodes.values()
+
+    assert node.label == label
+    assert read.bodies[0].split()[-1] == label.split()[-1]
+    assert set(node.metadata.get("links", ())) == (
+        {"https://x.org/?a&b>"} if "href" in written else set()
+    )
+
+
+def test_clones_summaries_and_tags_of_freeplane():
+    """No topic is left without its text."""
+    read = Read(
+        "freemind",
+        """<map><node ID="w" TEXT="Week">
+        <node ID="m" TEXT="Monday"><arrowlink DESTINATION="c2"/>
+          <node ID="h" TEXT="Hens" TAGS="Farm::small animals&#xa;daily">
+          <node ID="e" TEXT="Eggs"/></node></node>
+        <node ID="f" TEXT="Friday">
+          <node ID="c1" TREE_ID="h"><node ID="c2" CONTENT_ID="e"/></node></node>
+        <node ID="c3" CONTENT_ID="m"><node ID="r" TEXT="Rest"/></node>
+        <node ID="s" TEXT=""><hook NAME="SummaryNode"/><node ID="b" TEXT="Busy"/></node>
+        </node></map>""",
+    )
+
+    assert {(e.source, e.target) for e in read.edges if e.type == "child"} == {
+        *(("w", each) for each in ("m", "f", "c3", "b")),
+        *(("m", "h"), ("f", "h"), ("h", "e"), ("c3", "r")),
+    }
+    assert read.label("c3") == "Monday"
+    assert {each for each in read.links if each[1] != "child"} == {
+        ("Monday", "link", "Eggs"),
+        ("Hens", "tagged", "tag:daily"),
+        ("Hens", "tagged", "tag:farm/small-animals"),
+        ("tag:farm/small-animals", "tagged", "tag:farm"),
+    }
+
+
+def test_json_keeps_id_title_and_text():
+    """A repeated id costs no text. In JSON Lines, keys stay as they were."""
+    objects = [
+        {"id": "a", "title": "Loom", "text": "Strung"},
+        {"id": 2, "title": "Flax", "text": "Sown"},
+        {"id": "a", "title": "Wool", "text": "Spun"},
+    ]
+    read = Read("json", json.dumps([*objects, {"source": "a", "target": 2}]))
+    lines = Read("jsonl", "\n".join(map(json.dumps, objects)))
+
+    assert read.links == {("Loom", "link", "Flax")}
+    assert read.labels == lines.labels == ["Flax", "Loom", "Wool"]
+    assert read.bodies == lines.bodies == ["Strung", "Sown", "Spun"]
+    assert [each.metadata["id"] for each in lines.nodes.values()] == ["a", 2, "a"]
+
+
+@pytest.mark.parametrize(
+    ("text", "targets"),
+    [
+        ("[[Rye]], #Oats and [so]([[Rye]])", {"Rye", "Oats"}),
+        ("#[[Dark [[Rye]]]]", {"Dark [[Rye]]", "Rye"}),
+        ("Oats:: two cups, as in ((b2))", {"Oats", "Soak"}),
+        ("`[[Rye]]` ```\n#Oats``` https://x.org/#Oats", set()),
+        ("[[Barley]]", set()),
+    ],
+)
+def test_links_of_roam_become_edges(text, targets):
+    """Those that lead out of the file are counted."""
+    pages = [
+        {"title": "Bread", "children": [{"string": text, "uid": "b1"}]},
+        {"title": "Rye", "children": [{"string": "Soak", "uid": "b2"}]},
+        {"title": "Oats", "uid": "p3"},
+        {"title": "Dark [[Rye]]"},
+    ]
+    read = Read("json", json.dumps(pages))
+
+    assert {read.label(e.target) for e in read.edges if e.source == "b1"} == targets
+    assert ("Dark [[Rye]]", "link", "Rye") in read.links
+    assert ("no edge: 1" in read.remarks) == ("Barley" in text)
+
+
+@pytest.mark.parametrize(
+    ("name", "start", "repeated", "end"),
+    [
+        ("opml", b"<opml>", b"&", b"</opml>"),
+        ("freemind", b"<map>", b"&#x4e2d;", b"</map>"),
+        ("csv", b"Id,Label\na,b\n", b",", b""),
+        ("csv", b"Id,Label\na,b\n", b"ab,", b""),
+        ("jsonl", b'{"key":"a","b":[', b"[],", b"[]]}"),
+        ("json", b"[", b"[],", b"[]]"),
+        ("json", b'{"nodes":[', b"1,", b"1]}"),
+        ("json", b'[{"id":"a","b":[', b"{},", b"NaN]}]"),
+    ],
+)
+def test_a_small_file_cannot_take_much_memory(name, start, repeated, end, monkeypatch):
+    """At most ten times its size."""
+    monkeypatch.setattr("daemon.interchange.json_size.FREE_VALUES", 0)
+    size = 100_000 if name.startswith("json") else 1_000_000
+    content = start + repeated * (size // len(repeated)) + end
+    reader = reader_of(name, ReadOptions())
+    tracemalloc.start()
+    try:
+        with suppress(InvalidError):
+            deque(reader.read([content]), maxlen=0)
+        peak = tracemalloc.get_traced_memory()[1]
+    finally:
+        tracemalloc.stop()
+
+    assert peak < 10 * len(content)
+
+
+def test_separators_in_a_text_are_no_cells_or_values():
+    """The limits count only what takes memory. A row past them costs only itself."""
+    commas = "," * 300_000
+    table = Read("csv", f'Id,Text\na,"{commas}\n{commas}"\nb{commas}\nc,d\n')
+    array = Read("json", json.dumps([{"id": "a", "text": f'"{commas}'}]))
+
+    assert ([*table.nodes], table.failures) == (["a", "c"], ["line 4"])
+    assert array.bodies == [f'"{commas}']
