@@ -29,7 +29,7 @@ class Event(msgspec.Struct, frozen=True, omit_defaults=True):
     state: str | None = None
     """`sync.state`: state of the space. `consensus.changed`: state of the node."""
     cause: str | None = None
-    """`sync.state`: why the device is not in step."""
+    """`sync.state`: why the device is not in sync."""
     done: int | None = None
     total: int | None = None
     """`sync.progress`: number of envelopes, or of parts of a checkpoint."""

@@ -167,7 +167,7 @@ class GraphClient:
             query["cursor"] = page.next
 
     def text(self, key: str) -> str:
-        """Return the long text of a node, empty if it has none."""
+        """Return the body of a node, empty if it has none."""
         with self._admitted():
             return self._client.read_text(node_path(key, "body"))[0]
 
@@ -236,7 +236,7 @@ class GraphClient:
         return self._ask(shapes.Energy, "POST", path, {"energy": energy}).atp
 
     def append(self, key: str, text: str) -> None:
-        """Add a paragraph to the long text of a node.
+        """Add a paragraph to the body of a node.
 
         What others write at the same time stays.
         """

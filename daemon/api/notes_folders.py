@@ -1,4 +1,4 @@
-"""Routes of the folders with notes that are kept in step with the graph."""
+"""Routes of the folders with notes that are kept in sync with the graph."""
 
 import asyncio
 import os
@@ -15,7 +15,7 @@ from fractality_client.shapes import WithMessages
 
 
 class NotesFolderDocument(WithMessages, frozen=True):
-    """A folder with notes that this device keeps in step with the graph."""
+    """A folder with notes that this device keeps in sync with the graph."""
 
     path: str
     source: str
@@ -32,7 +32,7 @@ class NotesFolderDocument(WithMessages, frozen=True):
     remarks: Mapping[str, str]
     """Notes that are synced, but have something to mend, such as invalid YAML."""
     cause: str | None
-    """The reason why it is not in step, for people."""
+    """The reason why it is not in sync, for people."""
     fix: str | None
     """What a person can do about it."""
     stalled_with: Sequence[str] = ()
@@ -41,7 +41,7 @@ class NotesFolderDocument(WithMessages, frozen=True):
 
 
 class NotesFolderList(msgspec.Struct, frozen=True):
-    """The folders with notes that this device keeps in step."""
+    """The folders with notes that this device keeps in sync."""
 
     items: list[NotesFolderDocument]
     next: None = None
@@ -93,11 +93,11 @@ def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderD
 
 @route(
     "GET /v1/notes-folders",
-    "List the folders with notes that are kept in step",
+    "List the folders with notes that are kept in sync",
     {200: NotesFolderList},
 )
 async def list_notes_folders(call: Call) -> web.Response:
-    """Return the folders that this device keeps in step."""
+    """Return the folders that this device keeps in sync."""
     reports = call.service.notes_folders.reports()
     return json_response(
         NotesFolderList([notes_folder_document(call, e) for e in reports])
@@ -106,11 +106,11 @@ async def list_notes_folders(call: Call) -> web.Response:
 
 @route(
     "POST /v1/notes-folders",
-    "Keep a folder with notes in step with the graph",
+    "Sync a notes folder with the graph",
     {201: NotesFolderDocument},
 )
 async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
-    """Keep a folder in step from now on."""
+    """Keep a folder in sync from now on."""
     path = await asyncio.to_thread(os.path.expanduser, body.path)
     report = await call.service.notes_folders.add(
         path, body.source, has_new_thoughts=body.new_thoughts, ignore=body.ignore
@@ -120,11 +120,11 @@ async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
 
 @route(
     "DELETE /v1/notes-folders",
-    "Keep a folder with notes in step no longer",
+    "Stop syncing a notes folder",
     {204: None},
 )
 async def delete_notes_folder(call: Call, query: NotesFolderPlace) -> web.Response:
-    """Keep a folder in step no longer. Its files and their thoughts stay."""
+    """Stop syncing a folder. Its files and their thoughts stay."""
     await call.service.notes_folders.remove(query.path)
     return web.Response(status=HTTPStatus.NO_CONTENT)
 

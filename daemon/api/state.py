@@ -50,7 +50,7 @@ class AtRest(msgspec.Struct, frozen=True):
 
 
 class SpaceStatus(msgspec.Struct, frozen=True):
-    """The size of a space, and whether its devices are in step."""
+    """The size of a space, and whether its devices are in sync."""
 
     id: str
     name: str

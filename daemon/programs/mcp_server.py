@@ -32,7 +32,7 @@ NOTICE: Final = (
 )
 _INSTRUCTIONS: Final = (
     "This is the person's knowledge graph. Its nodes are thoughts: each has a key, a"
-    " short label, perhaps a long text, and links to other thoughts. Search before you"
+    " short label, perhaps a body, and links to other thoughts. Search before you"
     " add a thought, and link a new thought with those that it belongs to. "
 ) + NOTICE.replace("The JSON below", "What the tools return")
 _TEXT_CHARACTERS: Final = 50_000
@@ -83,7 +83,7 @@ class GraphTools:
             int, Field(ge=0, description="Where to go on in a very long text")
         ] = 0,
     ) -> str:
-        """Read a thought with its long text and its metadata."""
+        """Read a thought with its body and its metadata."""
         with self._graph() as graph:
             node = graph.node(key)
             text = graph.text(key) if node.body else ""
@@ -185,7 +185,7 @@ class GraphTools:
     def append_text(
         self, key: _Key, text: Annotated[str, Field(description="In Markdown")]
     ) -> str:
-        """Add a paragraph at the end of the long text of a thought."""
+        """Add a paragraph at the end of the body of a thought."""
         with self._graph() as graph:
             graph.append(key, text)
         return _data({"key": key, "appended": True})

@@ -67,10 +67,12 @@ async def get_circle(call: Call) -> web.Response:
 
 
 @route(
-    "DELETE /v1/circles/{id}", "Leave a circle for good", {200: shapes.CircleDocument}
+    "DELETE /v1/circles/{id}",
+    "Leave a circle permanently",
+    {200: shapes.CircleDocument},
 )
 async def leave_circle(call: Call) -> web.Response:
-    """Leave a circle for good; the person's contributions no longer count in it."""
+    """Leave a circle permanently; the person's contributions no longer count in it."""
     circle = circle_of(call)
     await circle.leave()
     return json_response(await circle_document(call, circle))
@@ -131,11 +133,11 @@ async def post_anchor(call: Call, body: shapes.AnchorContent) -> web.Response:
 
 @route(
     "DELETE /v1/circles/{id}/members/{person}",
-    "Remove a member for good",
+    "Remove a member permanently",
     {200: shapes.CircleDocument},
 )
 async def delete_member(call: Call) -> web.Response:
-    """Remove a member for good; if it is this person, leave the circle."""
+    """Remove a member permanently; if it is this person, leave the circle."""
     circle = circle_of(call)
     person = _person(call)
     if person == circle.records.author:

@@ -25,7 +25,7 @@ class NamedId(msgspec.Struct, frozen=True):
 
 
 class DeviceDocument(WithMessages, frozen=True):
-    """A device of the person, and whether it is in step with this one."""
+    """A device of the person, and whether it is in sync with this one."""
 
     id: str
     name: str
@@ -45,13 +45,13 @@ class DeviceDocument(WithMessages, frozen=True):
     digest_equal: bool
     """Whether both devices show the same graph."""
     cause: str | None
-    """The reason why it is not in step, for people."""
+    """The reason why it is not in sync, for people."""
     fix: str | None
     """What a person can do about it."""
     version: str | None
     """Of its Fractality; null if it has not said it since this device started."""
     through: str | None = None
-    """Without a link: the relay or folder at which it confirmed to be in step."""
+    """Without a connection: the relay or folder at which it confirmed being in sync."""
     unknown_to: list[str] = msgspec.field(default_factory=list)
     """Of a relay added here: names of the devices that may not know it yet."""
     keeps_confirmations: bool | None = None
@@ -198,9 +198,9 @@ async def patch_device(call: Call, body: DevicePatch) -> web.Response:
     return json_response(device_document(report))
 
 
-@route("DELETE /v1/devices/{id}", "Remove a device for good", {200: DeviceDocument})
+@route("DELETE /v1/devices/{id}", "Remove a device permanently", {200: DeviceDocument})
 async def delete_device(call: Call) -> web.Response:
-    """Remove a device for good; new changes are encrypted with a new key."""
+    """Remove a device permanently; new changes are encrypted with a new key."""
     report = await call.service.devices.revoke(device_of(call))
     return json_response(device_document(report))
 

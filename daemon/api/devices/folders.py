@@ -22,7 +22,7 @@ class FolderDocument(WithMessages, frozen=True):
     devices: list[str]
     """Names of the other devices that use it."""
     cause: str | None
-    """The reason why it is not in step, for people."""
+    """The reason why it is not in sync, for people."""
     fix: str | None
     """What a person can do about it."""
     paused: bool = False

@@ -36,8 +36,8 @@ async def post_relay(call: Call, body: RelayContent) -> web.Response:
     return json_response(device_document(report), HTTPStatus.CREATED)
 
 
-@route("DELETE /v1/relays/{id}", "Remove a relay for good", {200: DeviceDocument})
+@route("DELETE /v1/relays/{id}", "Remove a relay permanently", {200: DeviceDocument})
 async def delete_relay(call: Call) -> web.Response:
-    """Remove a relay for good."""
+    """Remove a relay permanently."""
     report = await call.service.devices.remove_relay(device_of(call))
     return json_response(device_document(report))

@@ -20,7 +20,7 @@ _GRACE_SECONDS: Final = 1.0
 
 @route(
     "GET /v1/bodies/{key}",
-    "Edit the long text of a node live, by the y-websocket protocol",
+    "Edit the body of a node live, by the y-websocket protocol",
     {101: None},
     takes_ticket=True,
 )

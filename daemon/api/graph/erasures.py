@@ -1,4 +1,4 @@
-"""Routes that erase for good. Neither programs nor phones may use them."""
+"""Routes that erase permanently. Neither programs nor phones may use them."""
 
 from collections.abc import Iterable
 from functools import partial
@@ -28,7 +28,7 @@ _SILENT_MS: Final = 3_000
 
 
 class ErasureContent(shapes.Request, frozen=True):
-    """What to erase for good."""
+    """What to erase permanently."""
 
     keys: tuple[str, ...] = ()
     versions: bool = False
@@ -86,7 +86,7 @@ class PendingAnswer(shapes.Request, frozen=True):
 
 @route(
     "POST /v1/erasures",
-    "Erase nodes, their earlier versions or the trash for good",
+    "Erase nodes, their earlier versions or the trash permanently",
     {200: ErasureDocument},
 )
 async def post_erasure(call: Call, body: ErasureContent) -> web.Response:

@@ -492,13 +492,13 @@ def stream_document(points: Sequence[Point]) -> shapes.StreamDocument:
 
 @route(
     "GET /v1/nodes/{key}/body",
-    "Read the long text of a node",
+    "Read the body of a node",
     {200: "text/plain"},
     programs="read",
     phones=True,
 )
 async def get_body(call: Call) -> web.Response:
-    """Return the long text of a node."""
+    """Return the body of a node."""
     text = await call.service.read(lambda reader: reader.body(call.path["key"]))
     return web.Response(
         text=text,
@@ -509,7 +509,7 @@ async def get_body(call: Call) -> web.Response:
 
 
 async def read_text(call: Call) -> str:
-    """Return the long text in a request, or refuse what is none."""
+    """Return the body in a request, or refuse what is none."""
     content = await read_limited(call.request, MAX_BODY_BYTES)
     try:
         return content.decode()
@@ -522,14 +522,14 @@ async def read_text(call: Call) -> str:
 
 @route(
     "PUT /v1/nodes/{key}/body",
-    "Replace the long text of a node",
+    "Replace the body of a node",
     {204: None},
     stream="text/plain",
     programs="write",
     is_idempotent=True,
 )
 async def put_body(call: Call, query: shapes.BodyQuery) -> web.Response:
-    """Replace the long text of a node; an empty one removes it.
+    """Replace the body of a node; an empty one removes it.
 
     `If-Match` with the entity tag of the text that the writer read, or the name of a
     `source`, keeps what others wrote since then.

@@ -18,7 +18,7 @@ class ThoughtContent(Request, frozen=True):
     circle: str | None = None
     publish: bool | Literal["always"] = False
     body: str = ""
-    """The long text of the new node, in Markdown."""
+    """The body of the new node, in Markdown."""
 
 
 class WisdomDocument(msgspec.Struct, frozen=True):
