@@ -1,4 +1,7 @@
-"""Repairs what outliners write but XML forbids: `&nbsp;`, a bare `&`, surrogates."""
+"""Repairs what outliners write but XML forbids.
+
+These are `&nbsp;`, a bare `&`, surrogate pairs and control characters.
+"""
 
 import html
 import re
@@ -14,7 +17,8 @@ _HIGH_SURROGATE: Final = (
 _REFERENCE: Final = re.compile(
     rb"<!\[CDATA\[.*?(?:\]\]>|\Z)"
     rb"|(?:" + _HIGH_SURROGATE + rb")?&#(?:[xX][0-9a-fA-F]{1,6}|\d{1,7});"
-    rb"|&{1,256}(?=&)|&(?!(?:amp|lt|gt|quot|apos);)(?:\w{1,32};)?",
+    rb"|&{1,256}(?=&)|&(?!(?:amp|lt|gt|quot|apos);)(?:\w{1,32};)?"
+    rb"|[\x00-\x08\x0b\x0c\x0e-\x1f]{1,256}",
     re.DOTALL,
 )
 _CODE: Final = re.compile(rb"#([xX]?)(\w+);")
@@ -35,7 +39,7 @@ def repaired_chunks(content: bytes) -> Iterator[bytes]:
 def _parts(content: bytes) -> Iterator[bytes | memoryview]:
     view, done = memoryview(content), 0
     for match in _REFERENCE.finditer(content):
-        if content.startswith(b"&", match.start()):
+        if not content.startswith(b"<", match.start()):
             yield view[done : match.start()]
             yield _repaired(match[0])
             done = match.end()

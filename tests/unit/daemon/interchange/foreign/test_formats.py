@@ -253,6 +253,7 @@ def test_a_file_without_end_is_refused(name):
         ('<span class="colored c-red">List<String></span>', "List<String>"),
         ("a &lt;b&gt; c", "a <b> c"),
         ("use <b> for bold, if a < b", "use <b> for bold, if a < b"),
+        ("a\x0b\x00 b", "a b"),
         ("?a=1&copy=2", "?a=1&copy=2"),
     ],
 )
