@@ -180,6 +180,8 @@ def test_thoughts_are_refused_with_reasons(api: Api) -> None:
 
 def test_regions_have_every_node_once(api: Api) -> None:
     """Each embedded node is in one region, which is called by its central ones."""
+    # Other tests have added nodes, and each new vector may change the regions.
+    wait_until(lambda: api.get("/v1/status")["embeddings"]["queued"] == 0)
     regions = api.get("/v1/regions")["items"]
 
     found = [key for region in regions for key in region["nodes"]]

@@ -82,7 +82,7 @@ def test_a_sentence_is_near_its_translations() -> None:
 
 @pytest.mark.parametrize(
     ("damage", "cause"),
-    [("absent", "lacks"), ("weights", "cannot be loaded"), ("pooling", "average")],
+    [("absent", "lacks"), ("weights", "cannot be loaded"), ("pooling", "mean pooling")],
 )
 async def test_a_broken_folder_is_told(damage: str, cause: str, tmp_path: Path) -> None:
     """What is wrong with a folder is said in words, and nothing crashes."""
