@@ -15,9 +15,13 @@ from typing import Final
 from crdt.errors import InvalidError, RefusedError
 from crdt.ids import has_control_characters
 from fractality_client.messages import Message
+from fractality_client.platform import cloud_files
 
 IGNORE_FILE: Final = ".fractalityignore"
 MAX_IGNORE_BYTES: Final = 256 * 1024
+_NOT_DOWNLOADED: Final = Message(
+    "note.not_downloaded", "it is only in the cloud; let that program download it"
+)
 _TRAILING: Final = re.compile(r"((?:\\.|[^\\])*?) *")
 _BRACKETS: Final = re.compile(r"\\.|\[([!^]?)(\]?(?:\[:\w+:\]|\\.|[^\]\\])*)\]")
 _IN_BRACKETS: Final = re.compile(r"\[:(\w+):\]|\\(.)")
@@ -209,6 +213,9 @@ def ignore_bytes(folder: Path) -> bytes:
     """Return what is in the ignore file of a folder, or raise `IgnoreFileError`."""
     path = folder / IGNORE_FILE
     if not os.path.lexists(path):
+        placeholders = cloud_files.placeholder_names(IGNORE_FILE)
+        if any(os.path.lexists(folder / each) for each in placeholders):
+            raise IgnoreFileError(_NOT_DOWNLOADED)  # else ignored files would be synced
         return b""
     try:
         if not stat.S_ISREG(path.stat().st_mode):
@@ -217,6 +224,8 @@ def ignore_bytes(folder: Path) -> bytes:
         with path.open("rb") as file:
             return file.read(MAX_IGNORE_BYTES + 1)
     except OSError as error:
+        if cloud_files.means_dataless(error, path):
+            raise IgnoreFileError(_NOT_DOWNLOADED) from error
         raise IgnoreFileError(
             error.strerror
             or Message("ignore_file.io_error", "its disk reports an error")

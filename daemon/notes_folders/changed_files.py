@@ -15,6 +15,7 @@ from daemon.notes_folders.note_paths import is_kept_note
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import FileNow
 from daemon.notes_folders.settled_files import SettlingFiles
+from daemon.notes_folders.unreadable_files import still_listed
 from fractality_client.messages import message_of
 
 SETTLED_MS: Final = 60
@@ -59,10 +60,7 @@ class ChangedFiles(SettlingFiles):
         """
         now_ms = self._awake_ms()
         files = self._read(self._ready(known, now_ms), known)
-        if files and self._finds_new_files(files, now_ms):
-            self.add_again(files)
-            return {}
-        return files
+        return self._search_gone(files, now_ms) if files else files
 
     def _ready(self, known: Container[str], now_ms: int) -> list[str]:
         ready: list[str] = []
@@ -124,30 +122,39 @@ class ChangedFiles(SettlingFiles):
         self.add([path])
         return None
 
-    def _finds_new_files(
-        self, files: Mapping[str, FileNow | None], now_ms: int
-    ) -> bool:
-        """Look at all files before a note counts as deleted; return if some are new.
+    def _search_gone(
+        self, files: dict[str, FileNow | None], now_ms: int
+    ) -> dict[str, FileNow | None]:
+        """Look at all files before a note counts as deleted; return those to plan for.
 
-        It may just have been renamed once more, and the system has not told yet.
+        It may just have been renamed once more, and the system has not told yet. Or it
+        may be a file that cannot be read.
         """
         inodes = {file.mark.inode for file in files.values() if file is not None}
-        gone = (self._agreed_mark(path) for path in files if files[path] is None)
+        marks = ((at, self._agreed_mark(at)) for at in files if files[at] is None)
+        gone = {at: mark for at, mark in marks if mark and mark.inode not in inodes}
         search, self._search = self._search or _Search(now_ms), None
-        is_missing = any(mark and mark.inode not in inodes for mark in gone)
-        if not is_missing or now_ms - search.since_ms >= _MOVED_MS:
-            return False
+        if not gone:
+            return files
+        skipped: dict[str, str] = {}
         found = {
             path: mark
-            for path, mark in self._disk.scan(is_kept_note).items()
-            if path not in files and self._agreed_mark(path) is None
+            for path, mark in self._disk.scan(is_kept_note, skipped).items()
+            if path not in files and not self._is_known(path)
         }
         # What was found before and is still not read cannot be read.
         new = [path for path in found if found[path] != search.found.get(path)]
-        if new:
+        if new and now_ms - search.since_ms < _MOVED_MS:
             self._search = _Search(search.since_ms, found)
             self.add(new)
-        return bool(new)
+            self.add_again(files)
+            return {}
+        listed = still_listed(self._disk, gone, found, skipped, self._is_known)
+        self.left_out |= listed
+        return {path: file for path, file in files.items() if path not in listed}
+
+    def _is_known(self, path: str) -> bool:
+        return self._agreed_mark(path) is not None
 
     def _is_hidden(self, path: str) -> bool:
         """Whether a file that cannot be seen may still be there; then it is named."""

@@ -8,7 +8,8 @@ Rules of this file:
    compared once more: another program may have saved it in between.
 3. Nothing is read or written through a symbolic link, or by a name that the system
    misreads, as Windows does with a backslash, `a:b` and `NUL`.
-4. What is wrong with one file or subfolder is no fault of the folder.
+4. What is wrong with one file or subfolder is no fault of the folder. One that the
+   system lists is never reported as gone.
 5. A temporary file is at no moment open to more people than the note will be.
 """
 
@@ -39,22 +40,24 @@ from daemon.notes_folders.disk.errors import (
     LINKED,
     REFUSED,
     REFUSED_NAMES,
-    UNREADABLE,
+    UNOPENABLE,
     BlockedFileError,
     NameRefusedError,
     NameTakenError,
     NoteChangedError,
     changes,
     folder_faults,
+    read_failure,
 )
 from daemon.notes_folders.disk.ignore_file import IgnoreFile
 from daemon.notes_folders.disk.modes import PERMISSIONS, first_mode
-from daemon.notes_folders.disk.walk import files_below
+from daemon.notes_folders.disk.walk import files_below, has_vanished
 from daemon.notes_folders.note_paths import folded, item_at, second_version
 from daemon.sources import foreign_files
 from daemon.store_and_forward.careful_renames import exchange, rename_if_free
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 from fractality_client import platform
+from fractality_client.messages import message_of
 
 MAX_NOTES: Final = 200_000
 _CHUNK_BYTES: Final = 1024 * 1024
@@ -71,7 +74,11 @@ class NotesDisk:
     ) -> None:
         """Touch nothing yet; `advance` is told whenever work goes on."""
         self._advance = advance
-        self._root = Path(folder.path)
+        self._name = Path(folder.path).name
+        self._root = Path(platform.long_path(folder.path))
+        self._start = os.path.join(self._root, "")
+        self._moved: dict[str, str] = {}
+        """For files that seem gone, the unreadable file or folder that may be each."""
         self._mount = folder.mount
         self._prefix = f".fractality-{folder.mark}-"
         self.ignore: Final = IgnoreFile(self._root)
@@ -79,7 +86,7 @@ class NotesDisk:
     @property
     def name(self) -> str:
         """The name of the folder."""
-        return self._root.name
+        return self._name
 
     def check(self) -> int:
         """Return the inode of the folder itself, if it is there."""
@@ -126,7 +133,7 @@ class NotesDisk:
     def mode(self, path: str, mark: FileMark | None = None) -> int | None:
         """Return the mode of a file; None if there is none, or not the marked one."""
         try:
-            found = os.lstat(f"{self._root}/{path}")
+            found = os.lstat(self._at(path))
         except OSError:
             return None
         is_same_file = stat.S_ISREG(found.st_mode) and (
@@ -164,13 +171,15 @@ class NotesDisk:
                 elif is_wanted(path):
                     if len(found) == MAX_NOTES:
                         raise FolderFaultError(FolderFault.CROWDED)
+                    if not platform.allows_path(path):
+                        passed[path] = UNOPENABLE
+                        continue
                     try:
                         # On Windows, `entry.stat` lacks the inode.
                         found[path] = _mark(entry.path, os.lstat(entry))
-                    except FileNotFoundError:
-                        continue
-                    except OSError:
-                        passed[path] = UNREADABLE
+                    except OSError as error:
+                        if not has_vanished(error, Path(entry)):
+                            passed[path] = read_failure(error, entry.path)
                 elif foreign_files.is_conflict_copy(path):
                     passed[path] = foreign_files.CONFLICT_COPY
         return found
@@ -180,13 +189,13 @@ class NotesDisk:
         if not platform.allows_path(path) or self._meets_link(path):
             return None
         try:
-            found = os.lstat(f"{self._root}/{path}")
+            found = os.lstat(self._at(path))
         except OSError as error:
             if FAULTS.get(error.errno or 0) is FolderFault.ABSENT:
                 raise FolderFaultError(FolderFault.ABSENT) from error
             return None
         is_file = stat.S_ISREG(found.st_mode)
-        return _mark(f"{self._root}/{path}", found) if is_file else None
+        return _mark(self._at(path), found) if is_file else None
 
     def check_reachable(self, path: str, *, is_new: bool = False) -> None:
         """Raise `BlockedFileError` if a file that cannot be seen may still be there.
@@ -195,7 +204,7 @@ class NotesDisk:
         """
         if not platform.allows_path(path):
             return
-        whole = f"{self._root}/{path}"
+        whole = self._at(path)
         if not is_new and (self._meets_link(path) or os.path.islink(whole)):
             raise BlockedFileError(LINKED)
         try:
@@ -203,9 +212,37 @@ class NotesDisk:
         except (FileNotFoundError, NotADirectoryError):
             if any(map(self.has, foreign_files.placeholders_of(path))):
                 raise BlockedFileError(foreign_files.PLACEHOLDER) from None
+            if not is_new and path in self._moved:
+                if (reason := self.why_unreadable(self._moved[path])) is not None:
+                    raise BlockedFileError(reason) from None
+                del self._moved[path]
         except OSError as error:
             if error.errno not in REFUSED_NAMES:
-                raise BlockedFileError(UNREADABLE) from error
+                raise BlockedFileError(read_failure(error, whole)) from error
+
+    def note_moved(self, path: str, to: str) -> None:
+        """Let `check_reachable` fail for a path as long as `to` cannot be read."""
+        self._moved[path] = to
+
+    def why_unreadable(self, path: str) -> str | None:
+        """Return why a listed file, or a folder with its final `/`, cannot be read."""
+        if not platform.allows_path(path):
+            return UNOPENABLE if self.is_listed(path) else None
+        whole = self._root / path
+        try:
+            if path.endswith("/"):
+                os.listdir(whole)
+            else:
+                with self._open(path) as file:
+                    file.read(1)
+        except BlockedFileError as error:
+            return message_of(error)
+        except OSError as error:
+            if not has_vanished(error, whole):
+                return read_failure(error, whole)
+            if any(map(self.has, foreign_files.placeholders_of(path))):
+                return foreign_files.PLACEHOLDER
+        return None
 
     def spelt(self, path: str) -> str:
         """Return a path in the Unicode form that its folders and its file have here."""
@@ -243,7 +280,7 @@ class NotesDisk:
         before = self.mark(path)
         if before is None:
             return None
-        with self._faults():
+        with self._read_faults(path):
             try:
                 with self._open(path) as file:
                     # For more, Python would take that much memory each time.
@@ -269,7 +306,7 @@ class NotesDisk:
 
         Raises `NoteChangedError` at the end if it has another one now.
         """
-        with self._faults():
+        with self._read_faults(path), changes():
             if self.mark(path) == mark:
                 with self._open(path) as file:
                     while chunk := file.read(_CHUNK_BYTES):
@@ -322,7 +359,7 @@ class NotesDisk:
         if found is None:
             message = "A note is gone since it was written. The folder is read again."
             raise NoteChangedError(message)
-        here, there = f"{self._root}/{temporary}", f"{self._root}/{path}"
+        here, there = self._at(temporary), self._at(path)
         with self._faults(), changes():
             if before is None:
                 _rename_to_new(here, there)
@@ -349,7 +386,7 @@ class NotesDisk:
         if aside in (b"", planned.digest, replaced):
             is_removal = not aside and not planned.digest
             return not self.has(path) if is_removal else aside != planned.digest
-        here, there = f"{self._root}/{planned.temporary}", f"{self._root}/{path}"
+        here, there = self._at(planned.temporary), self._at(path)
         with self._faults():
             if planned.digest:
                 if self._digest(path) == planned.digest and exchange(here, there):
@@ -359,7 +396,7 @@ class NotesDisk:
                     rename_if_free(here, there)
                     return False
             with suppress(FileExistsError):  # then it has the same bytes
-                rename_if_free(here, f"{self._root}/{second_version(path, aside)}")
+                rename_if_free(here, self._at(second_version(path, aside)))
         return True
 
     def discard(self, temporary: str) -> None:
@@ -369,7 +406,7 @@ class NotesDisk:
 
     def has(self, path: str) -> bool:
         """Whether there is anything at a path."""
-        return platform.allows_path(path) and os.path.lexists(f"{self._root}/{path}")
+        return platform.allows_path(path) and os.path.lexists(self._at(path))
 
     def is_listed(self, path: str) -> bool:
         """Whether a file has this very name, and not only one in another case."""
@@ -387,7 +424,7 @@ class NotesDisk:
         """Give a file another name that is free."""
         self._check_same(path, expected)
         self._check_way(to)
-        before, after = f"{self._root}/{path}", f"{self._root}/{to}"
+        before, after = self._at(path), self._at(to)
         with self._faults():
             self._make_folder(PurePosixPath(to).parent)
             with changes():
@@ -412,7 +449,7 @@ class NotesDisk:
             os.rename(self._root / path, self._root / leaving)
             if before is None or not before.is_renamed(self.mark(leaving)):
                 with suppress(FileExistsError):  # it was saved once more meanwhile
-                    rename_if_free(f"{self._root}/{leaving}", f"{self._root}/{path}")
+                    rename_if_free(self._at(leaving), self._at(path))
                 raise NoteChangedError(CHANGED)
             self.discard(leaving)
             self._tidy(path)
@@ -424,13 +461,16 @@ class NotesDisk:
                 if entry.name.startswith(self._prefix):
                     self.discard(path)
 
+    def _at(self, path: str) -> str:
+        """Return a path in the folder as the system needs it; quicker than `Path`."""
+        return self._start + path.replace("/", os.sep)
+
     def _open(self, path: str) -> BinaryIO:
         flags = os.O_RDONLY | platform.NO_FOLLOW
         try:
-            return open(platform.open_file(f"{self._root}/{path}", flags), "rb")
+            return open(platform.open_file(self._at(path), flags), "rb")
         except PermissionError as error:
-            reason = HELD if platform.means_held(error) else UNREADABLE
-            raise BlockedFileError(reason) from error
+            raise BlockedFileError(read_failure(error, self._at(path))) from error
 
     def _make_folder(self, folder: PurePosixPath) -> None:
         try:
@@ -451,6 +491,17 @@ class NotesDisk:
                 if reason and platform.may_change(self._root):
                     raise BlockedFileError(reason) from error
                 raise
+
+    @contextmanager
+    def _read_faults(self, path: str) -> Iterator[None]:
+        """Raise an error for one file, whatever failed, unless its disk is gone."""
+        self._advance()
+        try:
+            yield
+        except OSError as error:
+            if FAULTS.get(error.errno or 0) is FolderFault.ABSENT:
+                raise FolderFaultError(FolderFault.ABSENT) from error
+            raise BlockedFileError(read_failure(error, self._at(path))) from error
 
     def _digest(self, path: str) -> bytes:
         """Return the digest of a file, an empty one if there is none."""
@@ -522,7 +573,7 @@ class NotesDisk:
         """Whether a folder on the way to a file is a symbolic link."""
         end = path.rfind("/")
         while end > 0:
-            if os.path.islink(f"{self._root}/{path[:end]}"):
+            if os.path.islink(self._at(path[:end])):
                 return True
             end = path.rfind("/", 0, end)
         return False

@@ -8,7 +8,7 @@ import msgspec
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.home.paused_parts import paused_part
 from daemon.interchange.ignore_rules import IgnoreFileError
-from daemon.store_and_forward.disk import FolderFault
+from daemon.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
 from daemon.store_and_forward.scan_report import ScanReport
 from fractality_client.messages import Message, message_of
 
@@ -41,6 +41,10 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
             "Allow this user to write there; syncing then continues. If systemd starts"
             " the daemon, run 'fractality service install' again.",
         ),
+    ),
+    FolderFault.NOT_DOWNLOADED: (
+        Message("folder.only_in_cloud", "the folder is only in the cloud"),
+        KEEP_DOWNLOADED,
     ),
     FolderFault.CROWDED: (
         Message("notes_folder.crowded", "there are too many notes in the folder"),

@@ -120,6 +120,15 @@ async def _ask_folder(
             reason=message_of(error),
         )
         raise NothingFoundError(message) from None
+    if sealed.not_downloaded:  # the others alone may give an outdated roster
+        message = Message(
+            "recovery.not_downloaded",
+            "Files in that folder are only in the cloud, such as {name}. Nothing was"
+            " changed here. Tell the program that syncs the folder to keep all its"
+            " files on this device, then try again.",
+            name=sealed.not_downloaded[0],
+        )
+        raise NothingFoundError(message)
     statements = tuple(chain.from_iterable(found.values()))
     return FoundStatements(statements, folders=(folder,))
 

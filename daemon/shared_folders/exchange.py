@@ -155,6 +155,8 @@ class FolderStanding(msgspec.Struct, frozen=True):
     brings them."""
     scrubbed: ErasedFiles | None = None
     """Files of which the folder has none any more, whichever device wrote them."""
+    not_downloaded: tuple[str, ...] = ()
+    """Files that this device needs, and that are only in the cloud."""
 
 
 class _Memory(msgspec.Struct):
@@ -235,11 +237,14 @@ class FolderExchange:
             frozenset(view.manifests) - {self._device},
             self._given(view),
             self._scrubbed(view),
+            tuple(self._folder.not_downloaded),
         )
 
     def _scrubbed(self, view: FolderView) -> ErasedFiles | None:
         erased = self._memory.erased
         if erased is None or (self._folder.own and self._memory.deleted != erased):
+            return None
+        if self._folder.not_downloaded:  # a manifest among them may list erased files
             return None
         listed = (erased.to_replace(each) for each in view.manifests.values())
         return erased if all(each is None for each in listed) else None
@@ -269,6 +274,7 @@ class FolderExchange:
         memory.tried -= await self._folder.look()
         if now_ms - memory.tried_ms >= RETRY_MS:
             memory.tried.clear()
+            self._folder.forget_failures()
             memory.tried_ms = now_ms
         await self._manifests.look(self._port.state().members, self._wall_ms())
         missing = {each.name for each in self._view().missing()}
@@ -292,11 +298,20 @@ class FolderExchange:
                 self._memory.heard[device] = manifest.number
                 self._port.heard(device, confirmation_of(manifest))
 
+    def _found(self) -> frozenset[tuple[bytes, int]]:
+        """Return name and size of each file; a placeholder counts as its whole file."""
+        placeholders = self._folder.placeholders
+        if not placeholders:
+            return self._folder.sizes
+        listed = (file for each in self._manifests.all for file in each.files)
+        whole = {(each.name, each.size) for each in listed if each.name in placeholders}
+        return self._folder.sizes | whole
+
     def _view(self) -> FolderView:
         now_ms, missing_ms = self._awake_ms(), self._memory.missing_ms
         return view_of(
             self._manifests.all,
-            self._folder.sizes,
+            self._found(),
             self._device,
             self._port.state().members,
             [each for each in missing_ms if now_ms - missing_ms[each] >= LATE_MS],
@@ -329,7 +344,7 @@ class FolderExchange:
         """Read a file with statements, if one may bring something."""
         roster, memory = self._port.state().roster, self._memory
         manifests = self._manifests.all
-        found = next_statements(manifests, self._folder.sizes, roster, memory.tried)
+        found = next_statements(manifests, self._found(), roster, memory.tried)
         if found is None:
             return False
         writer, file = found

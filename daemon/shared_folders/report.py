@@ -9,7 +9,7 @@ from crdt.store.settings import SharedFolder
 from crdt.vectors import VersionVector
 from daemon.home.paused_parts import paused_part
 from daemon.shared_folders.exchange import FolderStanding
-from daemon.store_and_forward.disk import FolderFault
+from daemon.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
 from fractality_client.messages import Message
 
 _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
@@ -53,6 +53,10 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
             "shared_folder.crowded.fix",
             "Use a dedicated folder: add one with 'fractality relay add'.",
         ),
+    ),
+    FolderFault.NOT_DOWNLOADED: (
+        Message("folder.only_in_cloud", "the folder is only in the cloud"),
+        KEEP_DOWNLOADED,
     ),
     FolderFault.FAILING: (
         Message(
@@ -110,7 +114,8 @@ def explain_access(
     )
     if folder.access == "none":
         return Message("folder.paused_since_restore", "paused since the restore"), fix
-    if folder.access == "read" and standing.fault in {None, FolderFault.READ_ONLY}:
+    is_read = standing.fault in {None, FolderFault.READ_ONLY}
+    if folder.access == "read" and is_read and not standing.not_downloaded:
         return Message(
             "shared_folder.read_only_since_recovery",
             "read-only since the recovery: changes of this device are not there",
@@ -133,7 +138,8 @@ def explain_folder(
         return Message("shared_folder.silent", "the folder does not answer"), Message(
             "shared_folder.silent.fix", "Check the disk or network it is on."
         )
-    if standing.fault is not None:
+    is_unread = standing.fault is FolderFault.READ_ONLY and standing.not_downloaded
+    if standing.fault is not None and not is_unread:
         return _FAULTS[standing.fault]
     if standing.is_copied:
         return (
@@ -157,6 +163,13 @@ def explain_folder(
                 "Update all devices to the same version of Fractality.",
             ),
         )
+    if standing.not_downloaded:
+        cause = Message(
+            "shared_folder.not_downloaded",
+            "files that this device needs are only in the cloud, such as {name}",
+            name=standing.not_downloaded[0],
+        )
+        return cause, KEEP_DOWNLOADED
     if standing.late:
         cause = Message(
             "shared_folder.late",

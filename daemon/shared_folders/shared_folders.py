@@ -78,6 +78,8 @@ class _Used(msgspec.Struct, eq=False):
     folder: SharedFolder
     thread: FolderThread
     exchange: FolderExchange
+    inner: SealedFolder
+    """The folder of the attachments."""
     standing: FolderStanding = msgspec.field(default_factory=FolderStanding)
     last_ms: int | None = None
     steps: _Steps = msgspec.field(
@@ -223,6 +225,12 @@ class SharedFolders(RunningPart):
         keys = folder_keys(identity.person_secret, identity.signing_seed)
         files = files_of(folder)
         thread = FolderThread(clocks.awake_ms)
+        inner = SealedFolder(
+            files_of(folder, FILES_FOLDER),
+            FolderThread(clocks.awake_ms),
+            keys,
+            clocks.randomness,
+        )
         used = _Used(
             folder,
             thread,
@@ -240,14 +248,9 @@ class SharedFolders(RunningPart):
                 wall_ms=clocks.wall_ms,
                 awake_ms=clocks.awake_ms,
             ),
+            inner,
         )
-        inner, own_thread = (
-            files_of(folder, FILES_FOLDER),
-            FolderThread(clocks.awake_ms),
-        )
-        step = self._inner_step(
-            SealedFolder(inner, own_thread, keys, clocks.randomness)
-        )
+        step = self._inner_step(inner)
         if folder.access != "none":
             loops = (
                 self._keep(used.steps, partial(self._step, used)),
@@ -298,7 +301,9 @@ class SharedFolders(RunningPart):
             self._mesh.view.record(device).folder = reached.get(device)
 
     def _report(self, used: _Used) -> FolderReport:
-        standing, here = used.standing, self._mesh.view.this_device
+        needed = (*used.standing.not_downloaded, *used.inner.not_downloaded)
+        standing = msgspec.structs.replace(used.standing, not_downloaded=needed)
+        here = self._mesh.view.this_device
         present = here.vector, self._mesh.view.holding.roster.fingerprint
         cause, fix = explain_access(used.folder, standing) or explain_folder(
             standing,

@@ -7,11 +7,15 @@ import re
 from typing import Final
 
 from crdt.ids import has_control_characters
+from fractality_client.messages import Message
+from fractality_client.platform import cloud_files
 
 CONFLICT_COPY: Final = (
     "another program put this second version there; compare the two, then delete it"
 )
-PLACEHOLDER: Final = "it is only in the cloud; let that program download it"
+PLACEHOLDER: Final = Message(
+    "note.not_downloaded", "it is only in the cloud; let that program download it"
+)
 ODD_NAME: Final = "its name is not UTF-8 text; rename it"
 
 _COPY_WORDS: Final = (
@@ -49,8 +53,6 @@ _UNFINISHED: Final = (
     *("~", ".tmp", ".part", ".partial", ".crdownload", ".download", ".crswap"),
     *("___jb_tmp___", "___jb_old___", "___jb_bak___"),
 )
-_ICLOUD: Final = ".icloud"
-_SUFFIXES: Final = (".nextcloud", ".owncloud")
 
 
 def is_foreign(path: str) -> bool:
@@ -59,7 +61,7 @@ def is_foreign(path: str) -> bool:
     return (
         name.lower().endswith(_UNFINISHED)
         or name.startswith("~$")
-        or name.endswith(_SUFFIXES)
+        or name.endswith(cloud_files.PLACEHOLDER_SUFFIXES)
         or ("logseq/" in path and _BACKUP.search(path) is not None)
         or is_conflict_copy(name)
     )
@@ -75,19 +77,14 @@ def is_conflict_copy(path: str) -> bool:
 def stands_for(path: str) -> str | None:
     """Return the file for which a cloud put this placeholder there, None if none."""
     folder, slash, name = path.rpartition("/")
-    if name.startswith(".") and name.endswith(_ICLOUD):
-        name = name[1 : -len(_ICLOUD)]
-    elif name.endswith(_SUFFIXES):
-        name = name.rpartition(".")[0]
-    else:
-        return None
+    name = cloud_files.original_name(name) or ""
     return f"{folder}{slash}{name}" if name and not name.startswith(".") else None
 
 
 def placeholders_of(path: str) -> list[str]:
     """Return where clouds put their placeholders for a file."""
     folder, slash, name = path.rpartition("/")
-    return [f"{folder}{slash}.{name}{_ICLOUD}", *(path + each for each in _SUFFIXES)]
+    return [folder + slash + each for each in cloud_files.placeholder_names(name)]
 
 
 def shown_name(path: str) -> str:

@@ -22,9 +22,15 @@ from crdt.errors import FractalityError, InvalidError
 from crdt.store.settings import SharedFolder
 from fractality_client import platform
 from fractality_client.messages import Message
+from fractality_client.platform.cloud_files import means_dataless
 
 Found = TypeVar("Found")
 MAX_ENTRIES: Final = 100_000
+KEEP_DOWNLOADED: Final = Message(
+    "folder.not_downloaded.fix",
+    "Tell the program that syncs the folder to keep all its files on this"
+    " device; syncing then continues.",
+)
 
 
 class FolderFault(Enum):
@@ -35,6 +41,7 @@ class FolderFault(Enum):
     READ_ONLY = Message("folder.not_writable", "this device may not write there")
     UNREADABLE = Message("folder.not_readable", "this device may not read there")
     CROWDED = Message("folder.crowded", "there are too many other files in it")
+    NOT_DOWNLOADED = Message("folder.not_downloaded", "it is only in the cloud")
     FAILING = Message("folder.failing", "its disk or network reports errors")
 
 
@@ -62,7 +69,7 @@ class FolderFiles:
 
         With `inner`, use the folder of this name in it, which is made if need be.
         """
-        self._path = path / inner
+        self._path = Path(platform.long_path(path), inner)
         self._mount = mount
         self._is_inner = bool(inner)
         self._may_write = may_write
@@ -87,12 +94,14 @@ class FolderFiles:
 
     def read(self, name: str, max_bytes: int) -> bytes:
         """Return the first bytes of a file, none if it is gone."""
-        with (
-            _faults(FolderFault.UNREADABLE),
-            suppress(FileNotFoundError),
-            (self._path / name).open("rb") as file,
-        ):
-            return file.read(max_bytes)
+        with _faults(FolderFault.UNREADABLE), suppress(FileNotFoundError):
+            try:
+                with (self._path / name).open("rb") as file:
+                    return file.read(max_bytes)
+            except OSError as error:
+                if means_dataless(error, self._path / name):
+                    raise FolderFaultError(FolderFault.NOT_DOWNLOADED) from error
+                raise
         return b""
 
     def write(self, name: str, content: bytes) -> None:
@@ -145,6 +154,7 @@ def _faults(denied: FolderFault) -> Iterator[None]:
             errno.ENOTDIR: FolderFault.ABSENT,
             errno.ENODEV: FolderFault.ABSENT,
             errno.ENOTCONN: FolderFault.ABSENT,
+            errno.EDEADLK: FolderFault.NOT_DOWNLOADED,
             errno.ENOSPC: FolderFault.FULL,
             errno.EDQUOT: FolderFault.FULL,
             errno.EFBIG: FolderFault.FULL,

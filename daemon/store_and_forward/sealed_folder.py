@@ -1,17 +1,21 @@
 """The files of this person's devices in one folder, opened and sealed.
 
-Rule: whatever a carrier did to the name of a file, its beginning still names it. Of
-several copies the first whole one counts.
+Rules of this file:
+
+1. Whatever a carrier did to the name of a file, its beginning still names it. Of
+   several copies the first whole one counts.
+2. A file that is only in the cloud is there, but cannot be opened.
 """
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
-from typing import Protocol, TypeVar
+from typing import Final, Protocol, TypeVar
 
 import msgspec
 
 from crdt.errors import PeerError
 from crdt.keys.crypto import Randomness
-from daemon.store_and_forward.disk import FolderFaultError
+from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from fractality_client.platform.cloud_files import original_name
 from transport.folder_sync.manifest import StoredFile
 from transport.folder_sync.sealed_file import (
     MAX_FILE_BYTES,
@@ -27,6 +31,7 @@ from transport.folder_sync.sealed_file import (
 )
 
 Found = TypeVar("Found")
+_NOT_DOWNLOADED: Final = "A file of the folder is only in the cloud."
 
 
 class Files(Protocol):
@@ -65,6 +70,10 @@ class _AbsentError(PeerError):
     """A file is not there any more, or nothing of it yet."""
 
 
+class _NotDownloadedError(PeerError):
+    """A file is only in the cloud."""
+
+
 class SealedFolder:
     """Finds, opens, writes and deletes the files of one folder."""
 
@@ -80,6 +89,22 @@ class SealedFolder:
         self._entries: dict[str, FolderEntry] = {}
         self._spare_ms: dict[str, int] = {}
         """Since when each own file is listed by no manifest."""
+        self._not_downloaded: set[str] = set()
+
+    @property
+    def not_downloaded(self) -> list[str]:
+        """Others' files that could not be opened as they are only in the cloud."""
+        return sorted(self._not_downloaded & self._entries.keys())
+
+    def forget_failures(self) -> None:
+        """Empty `not_downloaded`; the files that are still needed are tried again."""
+        self._not_downloaded.clear()
+
+    @property
+    def placeholders(self) -> frozenset[bytes]:
+        """The names of the files that have a placeholder, which hides their size."""
+        entries = self._entries.items()
+        return frozenset(e.name.name for text, e in entries if original_name(text))
 
     @property
     def sizes(self) -> frozenset[tuple[bytes, int]]:
@@ -121,18 +146,31 @@ class SealedFolder:
         )
         for _, text in copies:
             try:
-                return await self._in_thread(self._reading(text, name, kind))
+                records = await self._in_thread(self._reading(text, name, kind))
             except _AbsentError:
                 del self._entries[text]  # so that `look` finds it if it comes again
             except PeerError as error:
                 failure = error
+                is_own = self._entries[text].name.is_own
+                if isinstance(error, _NotDownloadedError) and not is_own:
+                    self._not_downloaded.add(text)
+            else:
+                self._not_downloaded.difference_update(each for _, each in copies)
+                return records
         raise failure
 
     def _reading(
         self, text: str, name: bytes, kind: FileKind
     ) -> Callable[[], tuple[bytes, ...]]:
         def read() -> tuple[bytes, ...]:
-            sealed = self._files.read(text, MAX_FILE_BYTES)
+            if original_name(text) is not None:
+                raise _NotDownloadedError(_NOT_DOWNLOADED)
+            try:
+                sealed = self._files.read(text, MAX_FILE_BYTES)
+            except FolderFaultError as error:
+                if error.fault is FolderFault.NOT_DOWNLOADED:
+                    raise _NotDownloadedError(_NOT_DOWNLOADED) from error
+                raise
             if not sealed:
                 raise _AbsentError("A file of the folder is gone, or empty.")
             return open_file(self.keys, name, kind, sealed)

@@ -102,6 +102,14 @@ def allows_path(path: str) -> bool:
     return True
 
 
+def long_path(path: str | Path) -> str:
+    """Return a path in the form to which the system lets the longest one be added.
+
+    What is added must have the system's own separators. It is not for people to read.
+    """
+    return str(path)
+
+
 def touched_ns(file: str, found: os.stat_result) -> int:
     """Return when anything was done to a file last; `found` is its `lstat`."""
     return found.st_ctime_ns

@@ -184,6 +184,14 @@ def allows_path(path: str) -> bool:
     return _NO_NAME.search(path) is None
 
 
+def long_path(path: str | Path) -> str:
+    # Without the prefix, a path of 260 characters is "not found" (MAX_PATH).
+    whole = os.path.abspath(path)
+    if whole.startswith(("\\\\?\\", "\\\\.\\")):
+        return whole
+    return rf"\\?\UNC{whole[1:]}" if whole.startswith("\\\\") else rf"\\?\{whole}"
+
+
 def touched_ns(file: str, found: os.stat_result) -> int:
     times = (ctypes.c_int64 * 5)()  # FILE_BASIC_INFO; `st_ctime` is when it was made
     handle = _kernel.CreateFileW(file, _LOOK, _SHARE_ALL, None, _OPEN_EXISTING, 0, None)

@@ -36,6 +36,7 @@ from daemon.notes_folders.attachments.file_bytes import FileBytes
 from daemon.notes_folders.disk import ignore_file
 from daemon.notes_folders.disk.errors import (
     HELD,
+    UNOPENABLE,
     BlockedFileError,
     NameRefusedError,
     NameTakenError,
@@ -52,6 +53,7 @@ from daemon.notes_folders.note_paths import (
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.permissions import Permissions
 from daemon.notes_folders.settled_files import SettlingFiles
+from daemon.notes_folders.unreadable_files import still_listed
 from daemon.sources.vanishing import GoneNotes, Question
 from fractality_client.messages import Message, message_of
 
@@ -103,11 +105,13 @@ class AttachmentMirror:
         self._permissions = Permissions(disk, graph.modes)
         self._named: dict[str, str] = {}
         """Files that are only on one side, with the reasons."""
+        self._skipped: dict[str, str] = {}
+        """Files that the last scan listed and could not open."""
 
     @property
     def left_out(self) -> dict[str, str]:
         """Files that are not in step, with the reasons."""
-        return self._permissions.failed | self._named
+        return self._skipped | self._permissions.failed | self._named
 
     @property
     def gone(self) -> GoneNotes | None:
@@ -144,7 +148,9 @@ class AttachmentMirror:
     def _look_at_all(self) -> None:
         self._must_look = False
         marks = {each.path: each.mark for each in self._agreed.files.values()}
-        found = self._disk.scan(is_kept_attachment)
+        skipped: dict[str, str] = {}
+        found = self._disk.scan(is_kept_attachment, skipped)
+        self._skipped = {at: why for at, why in skipped.items() if why == UNOPENABLE}
         self.files_changed(
             path
             for path, mark in (marks | found).items()
@@ -531,7 +537,8 @@ class AttachmentMirror:
         """Return the removals that nothing speaks against.
 
         A file stays if it has another name by now, if its thought is only no attachment
-        any more, or if whoever deleted the thought did not know this file.
+        any more, or if whoever deleted the thought did not know this file. A thought
+        stays if its file may be one that cannot be read.
         """
         removals = [
             (what, each)
@@ -540,10 +547,15 @@ class AttachmentMirror:
         ]
         nodes = [each.node for what, each in removals if what is Todo.REMOVE_FILE]
         deleted = self._graph.deleted(nodes)
+        listed = self._still_listed(
+            {e.path: e.mark for what, e in removals if what is Todo.REMOVE_NODE}
+        )
         certain: list[tuple[Todo, AgreedFile]] = []
         for what, each in removals:
             had = deleted.get(each.node, ())
-            if what is not Todo.REMOVE_FILE:
+            if each.path in listed:
+                self._named[each.path] = listed[each.path]
+            elif what is not Todo.REMOVE_FILE:
                 certain.append((what, each))
             elif each.node not in deleted:
                 self._named[each.path] = _NO_FILE
@@ -553,6 +565,14 @@ class AttachmentMirror:
             else:
                 certain.append((what, each))
         return certain
+
+    def _still_listed(self, gone: dict[str, FileMark]) -> dict[str, str]:
+        if not gone:
+            return {}
+        skipped: dict[str, str] = {}
+        found = self._disk.scan(is_kept_attachment, skipped)
+        is_known = self._agreed.paths.__contains__
+        return still_listed(self._disk, gone, found, skipped, is_known)
 
     def _remove_all(self) -> None:
         nodes: dict[NodeKey, str] = {}

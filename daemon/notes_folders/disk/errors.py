@@ -3,11 +3,15 @@
 import errno
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 from typing import Final
 
 from crdt.errors import FractalityError
+from daemon.sources.foreign_files import PLACEHOLDER
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
+from fractality_client import platform
 from fractality_client.messages import Message
+from fractality_client.platform.cloud_files import means_dataless
 
 HELD: Final = Message("note.locked", "another program has locked it")
 HELD_MS: Final = 1_000
@@ -16,6 +20,10 @@ CHANGED: Final = "A note was changed since it was read. It is read again."
 REFUSED_NAMES: Final = (errno.EINVAL, errno.EILSEQ, errno.ENAMETOOLONG)
 REFUSED: Final = "The disk does not allow the name of a note."
 UNREADABLE: Final = Message("note.unreadable", "this device may not read it")
+UNOPENABLE: Final = Message(
+    "note.unopenable",
+    "the system lists it, but cannot open it by this path; rename it or its folder",
+)
 LINKED: Final = Message(
     "note.symbolic_link", "a symbolic link is in its place, or in that of its folder"
 )
@@ -25,12 +33,14 @@ BLOCKS: Final = {
     errno.EROFS: Message("folder.not_writable", "this device may not write there"),
     errno.EFBIG: Message("note.too_large_for_disk", "it is too large for the disk"),
     errno.EIO: Message("note.io_error", "the disk reports an error for it"),
+    errno.EDEADLK: PLACEHOLDER,
     errno.EBUSY: HELD,
     errno.ETXTBSY: HELD,
 }
 FAULTS: Final = {
     errno.ENODEV: FolderFault.ABSENT,
     errno.ENOTCONN: FolderFault.ABSENT,
+    errno.EDEADLK: FolderFault.NOT_DOWNLOADED,
     errno.ENOSPC: FolderFault.FULL,
     errno.EDQUOT: FolderFault.FULL,
     errno.EROFS: FolderFault.READ_ONLY,
@@ -53,6 +63,19 @@ class NameRefusedError(FractalityError):
 
 class NameTakenError(NameRefusedError):
     """A folder has the name of a file, or a file that of its folder."""
+
+
+def read_failure(error: OSError, path: str | Path) -> str:
+    """Return why a file or folder that the system lists could not be read."""
+    if means_dataless(error, path):
+        return PLACEHOLDER
+    if platform.means_held(error):
+        return HELD
+    if isinstance(error, PermissionError):
+        return UNREADABLE
+    if error.errno in {errno.ENOENT, errno.ENAMETOOLONG}:
+        return UNOPENABLE
+    return BLOCKS.get(error.errno or 0, BLOCKS[errno.EIO])
 
 
 @contextmanager

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from crdt.ids import has_control_characters
 from daemon.interchange.ignore_rules import IgnoreRules
-from daemon.notes_folders.disk.errors import UNREADABLE
+from daemon.notes_folders.disk.errors import read_failure
 from daemon.sources import foreign_files
 
 
@@ -27,8 +27,8 @@ def files_below(
         except OSError as error:
             if not folder:
                 raise
-            if not isinstance(error, FileNotFoundError) and folder != "lost+found/":
-                passed[folder] = UNREADABLE
+            if folder != "lost+found/" and not has_vanished(error, root / folder):
+                passed[folder] = read_failure(error, root / folder)
             continue
         for entry in entries:
             path, is_hidden = f"{folder}{entry.name}", entry.name.startswith(".")
@@ -46,3 +46,16 @@ def files_below(
                 yield path, entry
             elif not is_hidden and is_folder:
                 waiting.append(f"{path}/")
+
+
+def has_vanished(error: OSError, path: Path) -> bool:
+    """Whether an error came because a file or folder was removed since it was listed.
+
+    Windows also says "not found" of a path that is too long for it.
+    """
+    if not isinstance(error, FileNotFoundError | NotADirectoryError):
+        return False
+    try:
+        return path.name not in os.listdir(path.parent) or os.path.lexists(path)
+    except OSError:
+        return True
