@@ -318,8 +318,6 @@ def leniently_decoded(line: bytes, fault: str) -> Any:
 
     Raises `InvalidError` with `fault` if it reads nothing, either.
     """
-    if has_too_many_values(line):
-        raise InvalidError(_LINE, decoder_message(fault))
     try:
         return _whole(json.loads(line, strict=False))
     except (ValueError, RecursionError):

@@ -6,6 +6,7 @@ a text is its key: edges refer to it.
 
 import re
 from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from itertools import chain
 from typing import Any, Final
 
@@ -26,6 +27,11 @@ from fractality_client.messages import Message
 _ARRAY: Final = re.compile(rb"(?:\xef\xbb\xbf)?\s*\[\s*[{\]]")
 _LIST: Final = re.compile(rb"\s*\[")
 _SECOND_LINE: Final = re.compile(rb"\s*\{[^\n]*\}[ \t\r]*\n\s*\{")
+_STRICT: Final = re.compile(
+    rb'(?:[^"NI-]++|-(?!I)|"(?:[^"\\\x00-\x1f]++|\\(?!u[dD]).)*+")*+'
+)
+_LENIENT: Final = re.compile(rb'NaN|-?Infinity|"(?:[^"\\]++|\\.)*+"', re.DOTALL)
+"""A constant, or a string with a control character or a surrogate."""
 _START_BYTES: Final = 256
 _Parts = list[msgspec.Raw] | dict[str, msgspec.Raw]
 """Parts are decoded one by one: all at once would stop other threads for seconds."""
@@ -85,7 +91,7 @@ def read_lines(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Import
     yield from jsonl.read(chain(held, parts))
 
 
-def _parts(content: bytes) -> _Parts:
+def _parts(content: bytes, *, is_repaired: bool = False) -> _Parts:
     if has_too_many_values(content, depth=1 if _LIST.match(content) else 2):
         raise InvalidError("file", jsonl.TOO_MANY_VALUES)
     try:
@@ -100,14 +106,27 @@ def _parts(content: bytes) -> _Parts:
             "file", Message("import.nested_too_deeply", "it is nested too deeply")
         ) from None
     except msgspec.DecodeError as error:
-        try:
-            lenient = jsonl.leniently_decoded(content, str(error))
-        except InvalidError:
-            byte = re.search(r"byte (\d+)", str(error))
-            line = content.count(b"\n", 0, int(byte[1]) if byte else None) + 1
-            raise InvalidError(f"line {line}", decoder_message(error)) from None
-        return _parts(msgspec.json.encode(lenient))
+        if not is_repaired:
+            with suppress(InvalidError):
+                return _parts(_repaired(content), is_repaired=True)
+        byte = re.search(r"byte (\d+)", str(error))
+        line = content.count(b"\n", 0, int(byte[1]) if byte else None) + 1
+        raise InvalidError(f"line {line}", decoder_message(error)) from None
     return parts
+
+
+def _repaired(content: bytes) -> bytes:
+    """Return strict JSON for what only Python reads, without decoding all of it."""
+    repaired, done = bytearray(), 0
+    while True:
+        strict = _STRICT.match(content, done)
+        end = strict.end() if strict else done
+        repaired += content[done:end]
+        odd = _LENIENT.match(content, end)
+        if odd is None:
+            return bytes(repaired + content[end:])
+        repaired += msgspec.json.encode(jsonl.leniently_decoded(odd[0], ""))
+        done = odd.end()
 
 
 def _is_list(value: msgspec.Raw) -> bool:

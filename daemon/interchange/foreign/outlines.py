@@ -7,6 +7,7 @@ Rules of this file:
 """
 
 import html
+import io
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -38,6 +39,7 @@ _MAP_FIELDS: Final = {"LINK": "url", "CREATED": "created", "MODIFIED": "modified
 _CLONED: Final = re.compile(rb"""\sCONTENT_ID=["']([\w-]+)""")
 _BRACKETS: Final = ("SummaryNode", "FirstGroupNode")
 """Freeplane draws the bracket of a summary with these invisible topics."""
+_LINE: Final = re.compile(r".+")
 _SPACES: Final = re.compile(r"\s{2,}|[^\S ]")
 
 
@@ -96,7 +98,7 @@ class _Parser(XmlParser):
         self._open: list[_Topic] = []
         self._ready: list[Imported] = []
         self._skipped_depth = 0
-        self._rich: list[str] = []
+        self._rich = io.StringIO()
         self._rich_kind = ""
         self._rich_depth = 0
         self._is_html = False
@@ -139,7 +141,7 @@ class _Parser(XmlParser):
             self._skipped_depth = self._depth
         elif self._rich_depth:
             self._is_html |= name == "html"
-            self._rich.append("\n" if name in _LINES else " " * (name in ("td", "th")))
+            self._rich.write("\n" if name in _LINES else " " * (name in ("td", "th")))
             for field, name_here in (("href", "links"), ("src", "pictures")):
                 if field in attributes:
                     self._list(name_here, attributes[field])
@@ -193,24 +195,23 @@ class _Parser(XmlParser):
 
     def _characters(self, text: str) -> None:
         if self._rich_depth and not self._skipped_depth:
-            self._rich.append(_SPACES.sub(" ", text) if self._is_html else text)
+            self._rich.write(_SPACES.sub(" ", text) if self._is_html else text)
 
     def _end(self, name: str) -> None:
         if self._skipped_depth:
             if self._depth < self._skipped_depth:
                 self._skipped_depth = 0
         elif self._depth < self._rich_depth:
-            text = "".join(self._rich).strip()
+            text = self._rich.getvalue().strip()
             if self._is_html:
-                lines = (_SPACES.sub(" ", line).strip() for line in text.split("\n"))
-                text = "\n".join(filter(None, lines))
+                text = _without_layout(text)
             if self._rich_kind == "NODE":
                 self._open[-1].text = text
             elif text:
                 self._open[-1].notes.append(text)
-            self._rich, self._rich_depth = [], 0
+            self._rich, self._rich_depth = io.StringIO(), 0
         elif self._rich_depth:
-            self._rich.append("\n" * (name in _LINES))
+            self._rich.write("\n" * (name in _LINES))
         elif name == self._topic_tag:
             self._end_topic()
 
@@ -245,6 +246,15 @@ class _Parser(XmlParser):
         yield from self._rows.tags(key, topic.tags)
         for order, child in enumerate(topic.children, 1):
             yield from self._rows.child(key, child, order)
+
+
+def _without_layout(text: str) -> str:
+    """Return the text of HTML without empty lines and repeated spaces."""
+    result = io.StringIO()
+    for line in _LINE.finditer(text):
+        if words := _SPACES.sub(" ", line[0]).strip():
+            result.write(f"{words}\n")
+    return result.getvalue().rstrip()
 
 
 def _outline(attributes: dict[str, str], place: str) -> _Topic:

@@ -53,7 +53,7 @@ class RoamLinks:
         for key, whole in self._texts:
             text = _CODE.sub(" ", whole)
             found = {each: self._pages.get(each) for each in _bracketed(text)}
-            for uid in _BLOCK.findall(text):
+            for uid in (each[1] for each in _BLOCK.finditer(text)):
                 found[f"(({uid}))"] = uid if rows.has(uid) else None
             missing += sum(each is None for each in found.values())
             named = (self._pages.get(each) for each in _unbracketed(text))
@@ -82,6 +82,6 @@ def _bracketed(text: str) -> Iterator[str]:
 
 
 def _unbracketed(text: str) -> Iterator[str]:
-    yield from _TAG.findall(text)
+    yield from (each[1] for each in _TAG.finditer(text))
     if attribute := _ATTRIBUTE.match(text):
         yield attribute[1].strip()

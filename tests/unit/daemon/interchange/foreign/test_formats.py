@@ -379,3 +379,16 @@ def test_separators_in_a_text_are_no_cells_or_values():
 
     assert ([*table.nodes], table.failures) == (["a", "c"], ["line 4"])
     assert array.bodies == [f'"{commas}']
+
+
+def test_json_that_only_python_reads(monkeypatch):
+    """It is not refused for the number of its values, although they are dense."""
+    monkeypatch.setattr("daemon.interchange.json_size.FREE_VALUES", 10)
+    odd = '{"id":%d,"label":"NaN \\ud83d \\"I\\"\t",'
+    odd += '"a":NaN,"b":-Infinity,"c":-1,"d":[1,2]}'
+    read = Read("json", f"[{','.join(odd % each for each in range(9))}]")
+
+    assert read.labels == ['NaN \ufffd "I"\t'] * 9
+    assert read.nodes["8"].metadata == {"a": "nan", "b": "-inf", "c": -1, "d": [1, 2]}
+    with pytest.raises(InvalidError, match="line 2"):
+        Read("json", '[{"id":"a"},\n{"id":Nothing}]')
