@@ -17,7 +17,7 @@ import struct
 from collections.abc import Iterator, Mapping
 from contextlib import closing, contextmanager, suppress
 from functools import cache
-from pathlib import Path
+from pathlib import Path, PurePath
 from types import TracebackType
 from typing import Final, Self, TypeAlias
 
@@ -316,7 +316,7 @@ def connect(
         else apsw.SQLITE_OPEN_READWRITE | apsw.SQLITE_OPEN_CREATE
     )
     # A URI, because SQLite accepts the URI in `write_copy` only on such connections.
-    connection = Connection(path.absolute().as_uri(), access | apsw.SQLITE_OPEN_URI)
+    connection = Connection(file_uri(path.absolute()), access | apsw.SQLITE_OPEN_URI)
     connection.pragma("cipher", "aegis")
     connection.pragma("key", f"raw:{key.hex()}")
     connection.pragma("cache_size", -cache_kib)
@@ -330,6 +330,12 @@ def connect(
     return connection
 
 
+def file_uri(path: PurePath) -> str:
+    """Return the URI of an absolute path for SQLite, which allows no host in it."""
+    uri = path.as_uri()
+    return uri if uri.startswith("file:///") else uri.replace("file://", "file:////", 1)
+
+
 def write_copy(connection: Connection, target: Path, key: bytes) -> None:
     """Write a copy of an open store into a new file, encrypted under another key.
 
@@ -337,7 +343,7 @@ def write_copy(connection: Connection, target: Path, key: bytes) -> None:
     """
     # SQLite takes the key of a copy only as a part of its URI. The one error that would
     # repeat the URI is replaced, so that the key does not get into a message or log.
-    address = f"{target.absolute().as_uri()}?cipher=aegis&key=raw:{key.hex()}"
+    address = f"{file_uri(target.absolute())}?cipher=aegis&key=raw:{key.hex()}"
     with store_errors(target.parent):
         try:
             connection.execute("VACUUM INTO ?", (address,))
