@@ -233,6 +233,8 @@ def cli(ctx: click.Context, *, home: Path | None, as_json: bool) -> None:
         home=(home or default_home()).absolute(),
         as_json=as_json,
     )
+    if warning := platform.home_warning(ctx.obj.home, os.environ):
+        click.echo(click.style("Warning: ", fg="yellow") + safe_line(warning), err=True)
     ctx.call_on_close(lambda: give_back(ctx.obj.home))
 
 

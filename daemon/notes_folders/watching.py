@@ -2,13 +2,15 @@
 
 Rule: whenever a report may be missing, the watches are set anew, and then all files are
 looked at. The library does not say so itself: it ends at a name that is not UTF-8, and
-it is silent when the system's queue overflows or a disk is unmounted.
+it is silent when the system's queue overflows or a disk is unmounted. When it polls, it
+compares times in whole seconds, so it misses a second change within one.
 """
 
 import logging
 import os
 import threading
 import time
+from collections import deque
 from collections.abc import Callable, Collection, Iterator
 from contextlib import suppress
 from pathlib import Path
@@ -42,6 +44,11 @@ _PAUSE_SECONDS: Final = 0.3
 _STALL_SECONDS: Final = 2.0
 _MANY: Final = 1_000
 """After standing still so long, or so many changes, the queue may have overflowed."""
+_MANY_IN_TREE: Final = 50
+"""Windows has room for some hundred events, and macOS, too, drops some under load."""
+_REPEAT_SECONDS: Final = 2.1
+"""When files are polled, a change is told again after this time."""
+_POLLING_VARIABLE: Final = "WATCHFILES_FORCE_POLLING"
 UNWATCHED_SECONDS: Final = 5.0
 """If the system refuses to watch, all files are looked at so often,"""
 _UNWATCHED_LOOKS: Final = 6
@@ -55,10 +62,11 @@ class Watcher:
         self, root: Path, tell: Callable[[Collection[str] | None], None]
     ) -> None:
         """Begin at once. `tell` gets the paths that changed; None: look at all."""
-        self._root = str(root)
+        self._folder, self._root = root, str(root)
         self._tell = tell
         self._begun, self._ended = threading.Event(), threading.Event()
-        self._is_late = False
+        self._is_late = self._is_polling = False
+        self._repeats = deque[tuple[float, Collection[str] | None]]()
         self._rules = IgnoreRules()
         self._rules_stamp: bytes | str = b""
         self._folders: dict[str, tuple[int, int]] = {}
@@ -85,14 +93,22 @@ class Watcher:
                 return True
             if self._is_late or self._begun.is_set():
                 self._tell(None)
+            self._repeat_later(None)
             self.is_watching, self.is_refused = True, False
             self._asked = time.monotonic()
             self._begun.set()
+        while self._repeats and self._repeats[0][0] <= time.monotonic():
+            self._tell(self._repeats.popleft()[1])
         return self._ended.is_set() or self._may_have_missed()
 
     def end(self) -> None:
         """Stop soon."""
         self._ended.set()
+
+    def _repeat_later(self, files: Collection[str] | None) -> None:
+        """Tell of files again when the second in which they changed is over."""
+        if self._is_polling:
+            self._repeats.append((time.monotonic() + _REPEAT_SECONDS, files))
 
     def _may_have_missed(self) -> bool:
         before, self._asked = self._asked, time.monotonic()
@@ -109,6 +125,9 @@ class Watcher:
         with platform.mount_watch() as self._have_mounts_changed:
             while not self._ended.is_set():
                 began = time.monotonic()
+                self._root = platform.watched_path(self._folder)
+                self._is_polling = _is_polled(self._folder)
+                self._repeats.clear()
                 self._rules_stamp = ignore_stamp(Path(self._root))
                 with suppress(IgnoreFileError):  # the mirrors say so
                     self._rules = read_rules(Path(self._root))
@@ -141,12 +160,14 @@ class Watcher:
                 raise_interrupt=False,
                 recursive=platform.WATCHES_TREES,
                 ignore_permission_denied=False,
+                force_polling=self._is_polling,  # else it polls all disks of WSL
             ):
                 files = self._files(changes)
                 if files is None:
                     break
                 if files:
                     self._tell(files)
+                    self._repeat_later(files)
         except Exception as error:  # noqa: BLE001  # it begins anew, or files are looked at
             if not self.is_watching and self._folders == dict(
                 _folders(self._root, self._rules)
@@ -162,7 +183,7 @@ class Watcher:
 
     def _files(self, changes: Collection[tuple[Change, str]]) -> list[str] | None:
         """Return the files that changed, None if a whole folder may have."""
-        if len(changes) >= _MANY:
+        if len(changes) >= (_MANY_IN_TREE if platform.WATCHES_TREES else _MANY):
             return None
         files = set[str]()
         for change, text in changes:
@@ -170,6 +191,8 @@ class Watcher:
                 if platform.WATCHES_TREES and change is Change.modified:
                     continue  # a file in it, which is told, too
                 return None
+            if not text.startswith(os.path.join(self._root, "")):
+                return None  # the system spells the folder in another way
             path = _inner(text, self._root)
             path = stands_for(path) or path
             if path == IGNORE_FILE:
@@ -181,6 +204,14 @@ class Watcher:
             if not self._rules.ignores(path):
                 files.add(path)
         return sorted(files)
+
+
+def _is_polled(folder: Path) -> bool:
+    """Whether a folder must be polled, or the library's own variable asks for that."""
+    wish = os.environ.get(_POLLING_VARIABLE, "").lower()
+    if wish:
+        return wish not in {"false", "disable", "disabled"}
+    return platform.needs_polling(folder)
 
 
 def _inner(path: str, root: str) -> str:

@@ -93,6 +93,9 @@ def _examine(
         yield Finding(ok=False, title="home", detail=f"{home} does not exist", fix=fix)
         return
     yield from _rights(home)
+    if warning := platform.home_warning(home, environment):
+        detail = "the home is not safe there"
+        yield Finding(ok=False, title="location", detail=detail, fix=warning)
     settings = check("settings", lambda: _settings(home, environment), "Correct them.")
     yield settings
     yield check(

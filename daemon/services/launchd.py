@@ -32,6 +32,15 @@ from daemon.services.supervisor import (
 from fractality_client import platform
 
 LABEL: Final = "local.fractality"
+_ADVICE: Final = (
+    "It runs while you are logged in.\n"
+    "macOS 15 and later may keep a service from the local network without asking. If"
+    " 'fractality peers' no longer finds your devices at home, allow Python in System"
+    " Settings > Privacy & Security > Local Network. If that does not help, use a"
+    " relay, or remove the service and keep 'fractality run' open in Terminal.\n"
+    "If a folder in iCloud or another cloud reports files that are only in the cloud,"
+    " choose Keep Downloaded for it in the Finder."
+)
 _APPLICATION: Final = {
     "CFBundleExecutable": "open-page",
     "CFBundleIdentifier": f"{LABEL}.page",
@@ -50,7 +59,7 @@ class Launchd(msgspec.Struct, frozen=True):
     """The person's, which has Library and Applications."""
     program: Path
     launchctl: Path = Path("/bin/launchctl")
-    advice: str = "It runs while you are logged in."
+    advice: str = _ADVICE
 
     @classmethod
     def of(cls, home: Path, environment: Mapping[str, str]) -> Self:
@@ -85,6 +94,7 @@ class Launchd(msgspec.Struct, frozen=True):
             "RunAtLoad": True,
             "KeepAlive": {"Crashed": True},  # the supervisor decides about the daemon
             "ExitTimeOut": 20,
+            "MaterializeDatalessFiles": True,  # else files in iCloud cannot be read
             "ProcessType": "Interactive",  # others are throttled, but a person waits
             "StandardErrorPath": self.log,
             "Umask": 0o077,

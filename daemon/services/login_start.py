@@ -5,9 +5,11 @@ credential store. Specification: Microsoft, "Run and RunOnce Registry Keys".
 """
 
 import os
+import struct
 import subprocess
 import sys
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from pathlib import Path
 from typing import Final, Protocol, Self
 
@@ -20,6 +22,7 @@ from daemon.services.supervisor import (
     stop_supervisor,
     supervisor_state,
 )
+from fractality_client.platform.windows_home import is_store_python
 
 _NAME: Final = "Fractality"
 _RUN: Final = r"Software\Microsoft\Windows\CurrentVersion\Run"
@@ -28,6 +31,15 @@ _APPROVED: Final = (
 )
 """Here Windows' settings turn an entry off, by an odd first byte."""
 _MAX_CHARACTERS: Final = 260
+_CONSOLE: Final = (
+    "This pythonw.exe opens a console window at each login, and closing it ends the"
+    " daemon. Update uv to 0.12.4 or newer, and install Fractality again."
+)
+_NO_MENU_ENTRY: Final = (
+    "With the Python from the Microsoft Store, the Start menu may not show the entry."
+    " Use 'fractality open'."
+)
+_CONSOLE_SUBSYSTEM: Final = 3
 
 
 class WindowsShell(Protocol):
@@ -48,7 +60,6 @@ class LoginStart(msgspec.Struct, frozen=True):
     menu_folder: Path
     shell: WindowsShell
     place: str = rf"HKEY_CURRENT_USER\{_RUN}\{_NAME}"
-    advice: str = "It runs while you are logged in."
 
     @classmethod
     def of(cls, home: Path, environment: Mapping[str, str]) -> Self:
@@ -63,6 +74,15 @@ class LoginStart(msgspec.Struct, frozen=True):
     @property
     def log(self) -> str:
         return str(self.home / LOG_NAME)
+
+    @property
+    def advice(self) -> str:
+        lines = ["It runs while you are logged in."]
+        if _opens_console(self.python):
+            lines.append(_CONSOLE)
+        if is_store_python():
+            lines.append(_NO_MENU_ENTRY)
+        return "\n".join(lines)
 
     def check(self, *, is_change: bool) -> None:
         pass
@@ -119,3 +139,13 @@ class LoginStart(msgspec.Struct, frozen=True):
     def _arguments(self, *words: str) -> str:
         program = ["-P", "-m", "fractality", "--home", str(self.home)]
         return subprocess.list2cmdline([*program, *words])
+
+
+def _opens_console(program: Path) -> bool:
+    """Whether a program is marked for the console. See Microsoft, "PE Format"."""
+    with suppress(OSError, struct.error):
+        content = program.read_bytes()
+        (start,) = struct.unpack_from("<I", content, 0x3C)
+        signature, subsystem = struct.unpack_from("<4s88xH", content, start)
+        return bool(signature == b"PE\0\0" and subsystem == _CONSOLE_SUBSYSTEM)
+    return False

@@ -2,6 +2,7 @@
 
 import errno
 import os
+import re
 import sys
 import time
 from collections.abc import Callable, Iterator, Mapping
@@ -21,6 +22,7 @@ NAME: Final[str] = "linux"
 WATCHES_TREES: Final[bool] = False
 """Whether one watch covers all subfolders. On Windows, a watch of a subfolder would
 keep people from renaming the folders around it."""
+_MOUNTS: Final = Path("/proc/self/mounts")
 _HERE: Final = -100
 """`AT_FDCWD`: paths begin in the working directory."""
 _PR_SET_DUMPABLE: Final = 4
@@ -70,9 +72,28 @@ def mount_watch() -> Iterator[Callable[[], bool]]:
     changes = select.poll()
     with ExitStack() as stack:
         with suppress(OSError):
-            mounts = stack.enter_context(open("/proc/self/mounts", "rb"))
+            mounts = stack.enter_context(_MOUNTS.open("rb"))
             changes.register(mounts, select.POLLPRI)
         yield lambda: bool(changes.poll(0))
+
+
+def watched_path(folder: Path) -> str:
+    """Return the path by which to watch a folder; those of its events begin with it."""
+    return str(folder)
+
+
+def needs_polling(folder: Path) -> bool:
+    """Whether the system reports no changes there: on a drive of Windows under WSL."""
+    if "microsoft" not in os.uname().release.lower():
+        return False
+    kind, longest = "", -1
+    with suppress(OSError):
+        for line in _MOUNTS.read_bytes().splitlines():
+            _, escaped, found, *_ = line.split()
+            place = re.sub(rb"\\([0-7]{3})", lambda e: bytes([int(e[1], 8)]), escaped)
+            if len(place) >= longest and folder.is_relative_to(os.fsdecode(place)):
+                kind, longest = os.fsdecode(found), len(place)
+    return kind in {"9p", "drvfs", "virtiofs"}
 
 
 def forbid_core_files() -> None:

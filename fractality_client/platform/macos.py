@@ -20,6 +20,8 @@ assert sys.platform != "win32"  # noqa: S101  # for the type checker
 NAME: Final[str] = "macos"
 _FULL_FSYNC: Final = 51
 """`F_FULLFSYNC` of fcntl(2)."""
+_GET_PATH, _MAX_PATH_BYTES = 50, 1024
+"""`F_GETPATH` of fcntl(2), and `MAXPATHLEN`."""
 _OPEN_FILES: Final = 10_240
 """`OPEN_MAX`; a program starts with 256."""
 
@@ -63,6 +65,18 @@ def flush_path(path: Path) -> None:
 def rename_at_once(path: str, to: str, *, is_swap: bool) -> bool:
     old, new = os.fsencode(path), os.fsencode(to)
     return posix._renamed("renamex_np", old, new, 2 if is_swap else 4)
+
+
+def watched_path(folder: Path) -> str:
+    # Events have the case and Unicode form of the disk; `resolve` keeps the typed ones.
+    with suppress(OSError):
+        descriptor = os.open(folder, os.O_RDONLY)
+        try:
+            found = fcntl.fcntl(descriptor, _GET_PATH, bytes(_MAX_PATH_BYTES))
+        finally:
+            os.close(descriptor)
+        return os.fsdecode(found.partition(b"\0")[0])
+    return str(folder)
 
 
 def forbid_core_files() -> None:

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from contextlib import AbstractContextManager, nullcontext
+from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 if TYPE_CHECKING:
@@ -12,6 +13,10 @@ WATCHES_TREES: Final[bool] = True
 
 def mount_watch() -> AbstractContextManager[Callable[[], bool]]:
     return nullcontext(lambda: False)
+
+
+def needs_polling(folder: Path) -> bool:
+    return False
 
 
 def return_free_memory() -> None:

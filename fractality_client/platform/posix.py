@@ -58,6 +58,11 @@ def lock(file: int, *, wait: bool = False) -> None:
     fcntl.flock(file, fcntl.LOCK_EX | (0 if wait else fcntl.LOCK_NB))
 
 
+def home_warning(home: Path, environment: Mapping[str, str]) -> str | None:
+    """Return a warning if the system may delete a home by itself."""
+    return None
+
+
 def make_private_folder(folder: Path) -> None:
     """Create a folder that only its owner can enter; an existing one is not changed."""
     folder.mkdir(mode=0o700, parents=True, exist_ok=True)

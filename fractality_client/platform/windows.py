@@ -23,6 +23,7 @@ assert sys.platform == "win32"  # noqa: S101  # for the type checker
 
 import msvcrt  # noqa: E402
 
+from fractality_client.platform import windows_home  # noqa: E402
 from fractality_client.platform.not_linux import *  # noqa: E402, F403
 from fractality_client.platform.windows_files import *  # noqa: E402, F403
 from fractality_client.platform.windows_files import (  # noqa: E402
@@ -54,20 +55,9 @@ for _function in (_kernel.OpenProcess, _kernel.CreateEventW, _kernel.OpenEventW)
     _function.restype = c_void_p
 
 
-def default_home(environment: Mapping[str, str]) -> Path:
-    return _data_folder(environment) / "home"
-
-
-def models_folder(environment: Mapping[str, str]) -> Path:
-    return _data_folder(environment) / "models"
-
-
-def _data_folder(environment: Mapping[str, str]) -> Path:
-    if given := environment.get("LOCALAPPDATA"):
-        return Path(given, "fractality")
-    from platformdirs import user_data_path
-
-    return user_data_path("fractality", appauthor=False)
+default_home: Final = windows_home.default_home
+models_folder: Final = windows_home.models_folder
+home_warning: Final = windows_home.home_warning
 
 
 @contextmanager
@@ -77,6 +67,10 @@ def _opened(handle: int | None) -> Iterator[c_void_p]:
         yield c_void_p(handle)
     finally:
         _kernel.CloseHandle(c_void_p(handle))
+
+
+def watched_path(folder: Path) -> str:
+    return long_path(folder)  # noqa: F405  # of `windows_files`
 
 
 def user_id() -> int:

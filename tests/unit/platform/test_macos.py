@@ -101,3 +101,13 @@ async def test_a_denied_local_network_is_named(monkeypatch, host, cause) -> None
 
     assert failed.cause is cause
     assert "Local Network" in FIXES[FailureCause.DENIED]
+
+
+def test_a_folder_is_watched_as_the_disk_spells_it(monkeypatch, tmp_path: Path) -> None:
+    """One that is not there now keeps its path."""
+    spelt = "/Users/me/Documents/Cafe\u0301"
+    answers = {50: os.fsencode(spelt).ljust(1024, b"\0")}
+    monkeypatch.setattr(macos.fcntl, "fcntl", lambda _, command, __: answers[command])
+
+    assert macos.watched_path(tmp_path) == spelt
+    assert macos.watched_path(tmp_path / "gone") == str(tmp_path / "gone")

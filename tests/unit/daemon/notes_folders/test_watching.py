@@ -8,9 +8,11 @@ from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
+from watchfiles import Change
 
 from daemon.notes_folders import mirror_thread, watching
 from daemon.notes_folders.watching import Watcher
+from fractality_client import platform
 from tests.support.daemons.daemons import wait_until
 
 
@@ -130,3 +132,50 @@ def test_news_do_not_put_off_the_look_at_all_files(
         wait_until(has_looked)
     finally:
         thread.end(1)
+
+
+def test_polling_misses_no_second_save_within_a_second(tmp_path, monkeypatch) -> None:
+    """The library compares whole seconds, so the file is told once more."""
+    monkeypatch.setenv("WATCHFILES_FORCE_POLLING", "1")
+    monkeypatch.setattr(watching, "_REPEAT_SECONDS", 0.6)
+    note = tmp_path / "tea.md"
+    note.write_text("Black.\n")
+    os.utime(note, (1_000, 1_000))
+    told = Told(tmp_path)
+    try:
+        told.until(None)  # a save may also have come just before the start
+        os.utime(note, (2_000.1, 2_000.1))
+        told.until(["tea.md"])
+        os.utime(note, (2_000.9, 2_000.9))
+        told.until(["tea.md"])
+    finally:
+        told.watcher.end()
+
+
+@pytest.mark.parametrize("needs_polling", [False, True])
+def test_only_disks_without_events_are_polled(tmp_path, monkeypatch, needs_polling):
+    """Left to itself, the library polls everywhere under WSL."""
+    watch = Mock(side_effect=watching.watch)
+    monkeypatch.setattr(watching, "watch", watch)
+    monkeypatch.setattr(platform, "needs_polling", lambda _: needs_polling)
+    Told(tmp_path).watcher.end()
+    assert watch.call_args.kwargs["force_polling"] is needs_polling
+
+
+@pytest.mark.parametrize(
+    ("paths", "is_tree", "is_complete"),
+    [
+        (["notes/tea.md"], True, True),
+        (["Notes/tea.md"], True, False),
+        (["notes/tea.md", *(f"notes/.git/{n}" for n in range(60))], False, True),
+        (["notes/tea.md", *(f"notes/.git/{n}" for n in range(60))], True, False),
+    ],
+    ids=["usual", "other spelling", "burst with inotify", "burst in a tree"],
+)
+def test_doubtful_events_lead_to_a_scan(told, monkeypatch, paths, is_tree, is_complete):
+    """A Mac reports the disk's own spelling; it and Windows lose events in a burst."""
+    monkeypatch.setattr(platform, "WATCHES_TREES", is_tree)
+    parent = Path(platform.watched_path(told.folder)).parent
+    changes = {(Change.modified, str(parent / each)) for each in paths}
+    files = told.watcher._files(changes)  # noqa: SLF001  # Linux has no such events
+    assert files == (["tea.md"] if is_complete else None)

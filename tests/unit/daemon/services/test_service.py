@@ -10,6 +10,7 @@ import shlex
 import subprocess
 import sys
 from collections.abc import Iterator
+from importlib.resources import files
 from pathlib import Path
 
 import pytest
@@ -169,6 +170,21 @@ def test_the_application_of_a_mac_opens_the_home(manager, tmp_path: Path) -> Non
     assert said == f"--home {manager.home} open\n"
     with pytest.raises(ServiceError, match="without sudo"):
         service.install(manager)
+
+
+@pytest.mark.parametrize("system", ["macos"])
+def test_a_mac_is_prepared_for_icloud_and_told_of_the_network(manager) -> None:
+    """Without this key, an agent cannot read dataless files."""
+    assert plistlib.loads(manager.define([]).encode())["MaterializeDatalessFiles"]
+    assert "Local Network" in service.install(manager)
+
+
+@pytest.mark.parametrize("system", ["windows"])
+@pytest.mark.parametrize(("launcher", "warns"), [("t64.exe", True), ("w64.exe", False)])
+def test_a_pythonw_that_opens_a_console_is_named(manager, launcher, warns) -> None:
+    """These are real programs for Windows, with and without a console."""
+    python = Path(str(files("pip._vendor.distlib") / launcher))
+    assert ("Update uv" in replace(manager, python=python).advice) is warns
 
 
 @pytest.mark.parametrize("system", ["windows"])
