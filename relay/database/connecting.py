@@ -27,14 +27,17 @@ _LOCK_PAUSE_SECONDS: Final = 0.1
 _CONNECT_SECONDS: Final = 10.0
 _COMMAND_SECONDS: Final = 60.0
 _SETTINGS: Final = {
-    "application_name": "fractality relay",
     "search_path": f"{SCHEMA}, {OPEN_SCHEMA}, public",  # extensions are in public
     "synchronous_commit": "on",  # what is acknowledged must survive a power cut
     # The server notices within a minute that a relay is gone, and frees its lock.
     "tcp_keepalives_idle": "30",
     "tcp_keepalives_interval": "10",
     "tcp_keepalives_count": "3",
+    # Citus hides its shards in the catalog by a slow filter. With it, the driver needs
+    # a second for each type of array.
+    "citus.override_table_visibility": "off",
 }
+"""Set after connecting: as startup parameters, PgBouncer would refuse or drop them."""
 LOST: Final = (
     OSError,  # TimeoutError is one, too
     asyncpg.PostgresConnectionError,
@@ -75,7 +78,7 @@ async def connect(dsn: str) -> PostgresConnection:
             dsn,
             timeout=_CONNECT_SECONDS,
             command_timeout=_COMMAND_SECONDS,
-            server_settings=_SETTINGS,
+            server_settings={"application_name": "fractality relay"},
         )
     except ValueError:  # its text may quote the password
         message = (
@@ -84,9 +87,9 @@ async def connect(dsn: str) -> PostgresConnection:
         )
         raise StoreError(message) from None
     try:
-        # Citus hides its shards in the catalog by a slow filter. With it, the driver
-        # needs a second for each type of array. A pooler may refuse it in _SETTINGS.
-        await connection.execute("SET citus.override_table_visibility = off")
+        await connection.execute(
+            "; ".join(f"SET {name} = {value}" for name, value in _SETTINGS.items())
+        )
     except BaseException:
         connection.terminate()
         raise
