@@ -1,8 +1,10 @@
-"""Chooses the HTTP proxy for a relay, as the environment names it, and asks it."""
+"""Chooses the HTTP proxy for a relay, as the settings name it, and asks it."""
 
 import base64
 import re
 from collections.abc import Mapping
+from contextlib import suppress
+from ipaddress import ip_address, ip_network
 from typing import Final
 from urllib.parse import unquote, urlsplit
 
@@ -37,13 +39,10 @@ def proxy_for(relay: Address, named: Mapping[str, str]) -> HttpProxy | None:
     `named` has `HTTPS_PROXY` and its like, under `https`, `http` and `no`.
     Raises `RelayError` if that is no HTTP proxy.
     """
-    from urllib.request import proxy_bypass_environment  # type: ignore[attr-defined]
-
     text = named.get("https") or named.get("http")
     is_near = relay.reach < Reach.INTERNET
-    if not text or is_near or proxy_bypass_environment(str(relay), named):
-        return None
-    if proxy_bypass_environment(relay.host, named):  # IPv6 without its brackets
+    exceptions = named.get("no", "").lower().replace(",", " ").split()
+    if not text or is_near or any(_matches(relay, each) for each in exceptions):
         return None
     try:
         url = urlsplit(text if "://" in text else f"http://{text}")
@@ -55,6 +54,20 @@ def proxy_for(relay: Address, named: Mapping[str, str]) -> HttpProxy | None:
     if url.username is None:
         return HttpProxy(host, port, None)
     return HttpProxy(host, port, unquote(f"{url.username}:{url.password or ''}"))
+
+
+def _matches(relay: Address, pattern: str) -> bool:
+    """Whether an entry of `NO_PROXY` names a relay, as curl or Go would read it."""
+    if pattern.count(":") == 1 or "]:" in pattern:
+        pattern, _, port = pattern.rpartition(":")
+        if port != str(relay.port):
+            return False
+    pattern, host = pattern.strip("[]").rstrip("."), relay.host.lower().rstrip(".")
+    with suppress(ValueError):
+        return ip_address(host) in ip_network(pattern, strict=False)
+    if pattern == "*" or pattern.startswith("*."):
+        return host.endswith(pattern[1:])
+    return f".{host}".endswith(f".{pattern.lstrip('.')}")
 
 
 def check_tunnel(head: bytes) -> None:

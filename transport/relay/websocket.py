@@ -16,7 +16,7 @@ from aiohttp.client_exceptions import (
 from transport.addresses import Address
 from transport.dialing.reasons import RelayFailure
 from transport.relay.failures import RelayError
-from transport.relay.proxies import proxy_for
+from transport.relay.proxies import HttpProxy, proxy_for
 from transport.streams.connection import MAX_SOCKET_MESSAGE_BYTES
 
 if TYPE_CHECKING:
@@ -49,19 +49,17 @@ class WebSocket:
     async def connect(cls, url: str) -> Self:
         """Return a socket to the relay at `url`, or raise `RelayError`.
 
-        A proxy that the environment names is tried first. It may be that of another
-        network, or refuse the port; then the relay is asked directly.
+        A proxy that the environment or the system names is tried first. It may be that
+        of another network, or refuse the port; then the relay is asked directly.
         """
         # The client is only for relays, and takes a tenth of a second to import.
         for name in ("aiohttp.client", "urllib.request", "transport.relay.tunnel"):
             await asyncio.to_thread(import_module, name)
-        from urllib.request import getproxies_environment
-
         from transport.relay.tunnel import TunnelConnector
 
         context, relay = await _certificates(url), _address(url)
         try:
-            proxy = proxy_for(relay, getproxies_environment())
+            proxy = await asyncio.to_thread(chosen_proxy, relay)
             tunnel = None if proxy is None else TunnelConnector(proxy, relay, context)
             return await cls._connect(url, context, tunnel)
         except RelayError as error:
@@ -136,6 +134,19 @@ class WebSocket:
         finally:
             if self._session is not None:
                 await self._session.close()
+
+
+def chosen_proxy(relay: Address) -> HttpProxy | None:
+    """Return the proxy of the environment, or else of the settings of Windows or macOS.
+
+    This may wait for the system. Raises `RelayError` if that is no HTTP proxy.
+    """
+    from urllib import request
+
+    if named := request.getproxies_environment():
+        return proxy_for(relay, named)
+    proxy = proxy_for(relay, request.getproxies())
+    return None if proxy is None or request.proxy_bypass(relay.host) else proxy
 
 
 async def _certificates(url: str) -> ssl.SSLContext | None:
