@@ -71,7 +71,7 @@ def test_a_person_installs_uses_and_removes_the_service(ada: Shell) -> None:
     """It comes back after a kill and after a new login; the words are in no log."""
     status, said = ada.attempt("fractality service install")
     assert status == 1
-    ada(re.findall(r"Make one: (.* init)", said)[0] + " --yes")
+    ada(re.findall(r"Create one: (.* init)", said)[0] + " --yes")
     ada("fractality service install; fractality add 'The old mill' --key mill")
 
     ada("systemctl --user kill --signal KILL fractality")
@@ -113,7 +113,7 @@ def test_the_machines_service_follows_its_messages(root: Shell) -> None:
     own = root(f"cat {CREDENTIAL}")
 
     said = root.attempt("fractality service install --system")[1]
-    said = root(re.findall(r"Make one: (.* init)", said)[0] + " --yes")
+    said = root(re.findall(r"Create one: (.* init)", said)[0] + " --yes")
     said = root(said.split("Start it with: ")[1])
     said = root(said.split("Run commands as root: ")[1] + " --json")
 
