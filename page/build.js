@@ -19,10 +19,15 @@ const COMMON = {
   bundle: true,
   format: "esm",
   target: "es2022",
+  // Safari before 27 can resolve an import before a module with a top-level await has run (WebKit bug 242740).
+  supported: { "top-level-await": false },
   jsx: "automatic",
   jsxImportSource: "preact",
   logLevel: "warning",
 };
+
+/** Returns the module that an entry imports once it has the texts. */
+const mainOf = (/** @type {string} */ entry) => entry.replace("entry.ts", "main.tsx");
 
 /** The source files of workers. They are bundled separately, so the page's metafile lacks them. */
 const workerInputs = new Set();
@@ -83,19 +88,20 @@ const languages = {
 };
 
 /**
- * Lets each later part import the entry, so that all code of the start is in one file, not in thirty.
+ * Lets each later part import the main module, so that all code of the start is in one file, not in thirty.
  * A phone has all files: for it, only their number counts.
- * @param {string} entry
+ * @param {string} main
  * @returns {esbuild.Plugin}
  */
-const oneStart = (entry) => ({
+const oneStart = (main) => ({
   name: "one start",
   setup(build) {
-    build.onResolve({ filter: /^\..*\.tsx?$/ }, ({ kind, path, resolveDir }) =>
-      kind === "dynamic-import" ? { path: relative(HERE, resolve(resolveDir, path)), namespace: "later" } : null,
-    );
+    build.onResolve({ filter: /^\..*\.tsx?$/ }, ({ kind, path, resolveDir }) => {
+      const file = resolve(resolveDir, path);
+      return kind === "dynamic-import" && file !== resolve(HERE, main) ? { path: relative(HERE, file), namespace: "later" } : null;
+    });
     build.onLoad({ filter: /./, namespace: "later" }, ({ path }) => ({
-      contents: `import "./${entry}"; export * from ${JSON.stringify(`./${path}`)};`,
+      contents: `import "./${main}"; export * from ${JSON.stringify(`./${path}`)};`,
       resolveDir: HERE,
     }));
   },
@@ -115,13 +121,13 @@ const document = (folder, entry) => ({
         return;
       }
       const outputs = Object.entries(metafile.outputs);
-      const [script, { cssBundle = "" }] = /** @type {typeof outputs[0]} */ (
-        outputs.find(([, { entryPoint }]) => entryPoint === entry)
-      );
+      const outputOf = (/** @type {string} */ source) =>
+        /** @type {typeof outputs[0]} */ (outputs.find(([, { entryPoint }]) => entryPoint === source));
+      const [[script, { cssBundle = "" }], [main]] = [outputOf(entry), outputOf(mainOf(entry))];
       const fonts = outputs.filter(([name]) => /-latin-wght-normal.*woff2$/.test(name));
       // A phone has all files, so both languages cost it less than to wait for one.
       const tables = outputs.filter(([, { entryPoint = "" }]) => folder === APP && /^languages:.*-(?:texts|later)$/.test(entryPoint));
-      const chunks = [...neededBy(script, metafile), ...tables.map(([name]) => name)];
+      const chunks = [...neededBy([script, main], metafile), ...tables.map(([name]) => name)];
       const template = await readFile(join(HERE, "src", "index.html"), "utf8");
       const html = template
         .replace("SCRIPT", `/files/${basename(script)}`)
@@ -158,12 +164,12 @@ async function asApp(page, names) {
 }
 
 /**
- * Returns the scripts that a script imports at once. The browser can fetch all of them together.
- * @param {string} script
+ * Returns the scripts that the first of some scripts needs at once. The browser can fetch all of them together.
+ * @param {string[]} scripts
  * @param {esbuild.Metafile} metafile
  */
-function neededBy(script, { outputs }) {
-  const found = new Set([script]);
+function neededBy(scripts, { outputs }) {
+  const found = new Set(scripts);
   for (const each of found) {
     const imports = outputs[each]?.imports ?? [];
     imports.filter(({ kind }) => kind === "import-statement").forEach(({ path }) => found.add(path));
@@ -202,6 +208,18 @@ async function licences(metafile) {
   return (await Promise.all(texts)).join(`\n${"-".repeat(72)}\n\n`);
 }
 
+/**
+ * Loads the texts before each test, as an entry does before the app.
+ * @type {esbuild.Plugin}
+ */
+const textsFirst = {
+  name: "texts first",
+  setup(build) {
+    const loading = `import ${JSON.stringify(join(HERE, "src", "texts", "load_for_tests.ts"))};`;
+    build.onLoad({ filter: /\.test\.ts$/ }, async ({ path }) => ({ contents: loading + (await readFile(path, "utf8")), loader: "ts" }));
+  },
+};
+
 async function buildTests() {
   const outdir = join(HERE, ".tests");
   await rm(outdir, { recursive: true, force: true });
@@ -209,11 +227,12 @@ async function buildTests() {
     ...COMMON,
     entryPoints: ["src/**/*.test.ts"],
     platform: "node",
+    supported: {},
     outdir,
     outExtension: { ".js": ".mjs" },
     entryNames: "[dir]/[name]",
     loader: { ".css": "empty", ".woff2": "empty" },
-    plugins: [languages],
+    plugins: [languages, textsFirst],
   });
 }
 
@@ -236,7 +255,7 @@ async function buildPage(folder, entry) {
     minify: !isWatching,
     sourcemap: isWatching ? "inline" : false,
     metafile: true,
-    plugins: [workers, languages, document(folder, entry), ...(folder === APP ? [oneStart(entry)] : [])],
+    plugins: [workers, languages, document(folder, entry), ...(folder === APP ? [oneStart(mainOf(entry))] : [])],
   });
   if (isWatching) {
     await context.watch();
@@ -253,6 +272,6 @@ async function buildPage(folder, entry) {
 if (process.argv.includes("--tests")) {
   await buildTests();
 } else {
-  await buildPage(APP, "src/phone/main.tsx");
-  await buildPage(SITE, "src/main.tsx"); // last: its document tells that all is built
+  await buildPage(APP, "src/phone/entry.ts");
+  await buildPage(SITE, "src/entry.ts"); // last: its document tells that all is built
 }

@@ -10,9 +10,11 @@ import "./shell/written_ahead.ts";
 import "./style/page.css";
 import { texts } from "./texts/texts.ts";
 
-document.documentElement.lang = texts.language;
-await openSession();
-followPlaces();
-render(<Frame />, document.body);
-await untilReady();
-followEvents();
+export async function main(): Promise<void> {
+  document.documentElement.lang = texts.language;
+  await openSession();
+  followPlaces();
+  render(<Frame />, document.body);
+  await untilReady();
+  followEvents();
+}

@@ -11,6 +11,8 @@ export interface ScreenProps {
 export interface Screen {
   /** Over the land, or in its place. */
   where: "over" | "whole";
+  /** Whether it shows the daemon's messages, which are then loaded first. */
+  hasMessages?: boolean;
   /** Loads the code when the screen is opened for the first time. */
   load: () => Promise<ComponentType<ScreenProps>>;
   /** Set if the code is there before the first picture. */
@@ -22,9 +24,9 @@ export const SCREENS: Record<string, Screen> = {
   say: { where: "over", load: async () => (await import("./say/say.tsx")).Say },
   thought: { where: "over", load: async () => (await import("./thought/thought.tsx")).Thought },
   [BY_HASH]: { where: "over", load: async () => (await import("./shell/by_hash.tsx")).ByHash },
-  notes: { where: "whole", load: async () => (await import("./notes/notes.tsx")).Notes },
-  devices: { where: "whole", load: async () => (await import("./devices/devices.tsx")).Devices },
-  circles: { where: "whole", load: async () => (await import("./circles/circles.tsx")).Circles },
+  notes: { where: "whole", hasMessages: true, load: async () => (await import("./notes/notes.tsx")).Notes },
+  devices: { where: "whole", hasMessages: true, load: async () => (await import("./devices/devices.tsx")).Devices },
+  circles: { where: "whole", hasMessages: true, load: async () => (await import("./circles/circles.tsx")).Circles },
   time: { where: "whole", load: async () => (await import("./time/time.tsx")).Time },
 };
 

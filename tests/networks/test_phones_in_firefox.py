@@ -3,9 +3,6 @@
 Playwright needs a build of its own, so this speaks Marionette, as geckodriver does.
 """
 
-import json
-import shutil
-import socket
 from contextlib import suppress
 from typing import Any
 
@@ -14,44 +11,28 @@ import pytest
 from tests.networks.lab import Lab
 from tests.networks.phones import APP, Phone, phone_home
 from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.engines import Marionette
+from tests.support.runs.requirements import require
 
 
 class Firefox:
     """A running Firefox on the machine of a phone, with the app open."""
 
     def __init__(self, phone: Phone, lab: Lab) -> None:
-        program, profile = shutil.which("firefox-esr"), lab.folder / "firefox"
-        assert program is not None, "Needed first: scripts/debian firefox-esr"
+        program, profile = require("firefox-esr"), lab.folder / "firefox"
         profile.mkdir(exist_ok=True)
         flags = ("--headless", "--marionette", "--profile", str(profile))
         self.process = phone.machine.spawn(
             "env", f"HOME={profile}", program, *flags, log=lab.folder / "firefox.log"
         )
-        wait_until(lambda: ":2828" in phone.machine.run("ss", "-Htln"), 60)
-        with (
-            phone.machine.inside(),
-            socket.create_connection(("127.0.0.1", 2828)) as to,
-        ):
-            self._line = phone.machine.cleanup.enter_context(to.makefile("rwb"))
-        self._receive()
+        with phone.machine.inside():
+            self.ask = Marionette(phone.machine.cleanup).ask
         self.ask(
             "WebDriver:NewSession",
             acceptInsecureCerts=True,
             timeouts={"implicit": 60_000},
         )
         self.ask("WebDriver:Navigate", url=f"{APP}#/say")
-
-    def _receive(self) -> Any:
-        size = b"".join(iter(lambda: self._line.read(1) or b":", b":"))
-        return json.loads(self._line.read(int(size)))
-
-    def ask(self, command: str, **given: Any) -> Any:
-        sent = json.dumps([0, 1, command, given]).encode()
-        self._line.write(b"%d:%s" % (len(sent), sent))
-        self._line.flush()
-        _, _, error, answer = self._receive()
-        assert error is None, error
-        return answer.get("value")
 
     def run(self, script: str) -> Any:
         return self.ask("WebDriver:ExecuteScript", script=script, args=[], sandbox=None)

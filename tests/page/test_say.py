@@ -125,3 +125,19 @@ def test_a_circle_is_told_only_after_the_question(
             page.keyboard.press("Escape")
 
     wait_until(lambda: told() == ["A wish"])
+
+
+def test_the_enter_that_ends_a_composition_keeps_nothing(
+    browser: Browser, mill: Api
+) -> None:
+    """Safari reports it after the composition, with the key code 229."""
+    is_ignored = """(field, keyCode) => field.dispatchEvent(new KeyboardEvent("keydown",
+        { key: "Enter", keyCode, bubbles: true, cancelable: true }))"""
+    with signed_in(browser, mill) as page:
+        page.keyboard.press("/")
+        field = page.get_by_role("textbox", name="Say or find")
+        field.fill("roof")
+        expect(page.locator(".say-hit").first).to_be_visible()
+
+        assert field.evaluate(is_ignored, 229)
+        assert not field.evaluate(is_ignored, 13)

@@ -78,7 +78,7 @@ def test_a_page_of_before_an_update_is_loaded_anew(browser: Browser, mill: Api) 
         page.goto(f"http://127.0.0.1:{mill.port}/#/thought/roof")
         text = page.get_by_role("textbox", name="Text")
         told = page.get_by_role("alert")
-        expect(told).to_contain_text("The program is newer than this page.")
+        expect(told).to_contain_text("could not be loaded")
         expect(text).to_have_count(0)
         page.unroute("**/files/editor-*")
 

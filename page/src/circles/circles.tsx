@@ -11,7 +11,7 @@ import type { ScreenProps } from "../screens.ts";
 import { ErrorLine, FromScript } from "../shell/pieces.tsx";
 import { Parts } from "../shell/parts.tsx";
 import { addressTo } from "../shell/route.ts";
-import { loadMessages, messageOf } from "../texts/messages.ts";
+import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { changesCircles } from "./changes.ts";
 import { Enter } from "./enter.tsx";
@@ -20,8 +20,6 @@ import { News } from "./news.tsx";
 import { People } from "./people.tsx";
 import { Resonance } from "./resonance.tsx";
 import { Told } from "./told.tsx";
-
-await loadMessages(); // this screen shows what the daemon says
 
 /** The parts of a circle that have an address of their own; others are consensus nodes. */
 const PARTS = new Map([

@@ -13,7 +13,7 @@ import { AddField } from "./parts.tsx";
 
 const LOOK_MS = 500;
 
-export const words = (await laterTexts()).addPhone;
+export const words = laterTexts().addPhone;
 
 export function AddPhone({ onClose }: { onClose: () => void }) {
   const { value: now, refresh } = useAnswer("GET /v1/phones/invitation", {});

@@ -5,7 +5,6 @@ import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import { Backup } from "../notes/backup.tsx";
 import type { ScreenProps } from "../screens.ts";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
-import { loadMessages } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { Browsers } from "./browsers.tsx";
 import { Deletions } from "./deletions.tsx";
@@ -16,8 +15,6 @@ import { useLand } from "./land_picture.tsx";
 import { Programs } from "./programs.tsx";
 import { Relays } from "./relays.tsx";
 import { isRelay, newsOf } from "./standing.ts";
-
-await loadMessages(); // this screen shows what the daemon says
 
 const COLUMNS = 3; // with so many devices, the place of the next one is a row of its own
 const COMMANDS = "fractality status\nfractality why\nfractality pair\nfractality revoke …\nfractality backup …";

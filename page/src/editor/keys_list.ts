@@ -2,4 +2,4 @@
 
 import { laterTexts } from "../texts/texts.ts";
 
-export const KEYS = (await laterTexts()).editorKeys;
+export const KEYS = laterTexts().editorKeys;

@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { NodeDocument } from "../api/schema.ts";
+import { isComposing } from "../shell/composing.ts";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { save } from "../shell/saving.tsx";
@@ -75,7 +76,7 @@ function Value({ name, value, onChange }: { name: string; value: unknown; onChan
     }
   };
   const onKey = (event: KeyboardEvent, area: HTMLTextAreaElement) => {
-    if (event.key === "Enter" && !event.shiftKey && !event.isComposing) {
+    if (event.key === "Enter" && !event.shiftKey && !isComposing(event)) {
       event.preventDefault();
       finish(area);
     } else if (event.key === "Escape" && area.value !== before.current) {

@@ -5,6 +5,7 @@ import { Problem } from "../api/client.ts";
 import { atEvents } from "../api/events.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer, useSecondTry } from "../api/use_answer.ts";
+import { PartNotLoaded, loadPart } from "../shell/loading.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { readable } from "../shell/reading.ts";
 import { place } from "../shell/route.ts";
@@ -14,11 +15,11 @@ import { isDendron } from "./dendron.ts";
 import type { OpenEditor } from "./editor.ts";
 import { Properties } from "./properties.tsx";
 
-const GONE = 410;
 const WAITING_MS = 600;
 
 // It is fetched while the daemon is still asked for the thought. `useEditor` tells if this fails.
-import("./editor.ts").catch(() => undefined);
+const loadingEditor = loadPart(() => import("./editor.ts"));
+loadingEditor.catch(() => undefined);
 
 export function Text({ node }: { node: NodeDocument }) {
   const host = useRef<HTMLDivElement>(null);
@@ -44,7 +45,7 @@ export function Text({ node }: { node: NodeDocument }) {
       <div class="thought-text" dir="auto">
         <div ref={host} hidden={editor === null} />
         {editor === null && isLate && <Waiting of={node.key} />}
-        <ErrorLine problem={problem} onRetry={problem?.status === GONE ? () => location.reload() : retry} />
+        <ErrorLine problem={problem} onRetry={retry} />
       </div>
     </>
   );
@@ -68,9 +69,7 @@ function useEditor(host: { current: HTMLDivElement | null }, { key, label, metad
     const leaving = new AbortController();
     const { signal } = leaving;
     const open = async () => {
-      const { openEditor, ENDS } = await import("./editor.ts").catch(() => {
-        throw new Problem(texts.shell.isNew, GONE); // the page was built anew
-      });
+      const { openEditor, ENDS } = await loadingEditor;
       const onEnd = (code: number) => (code === ENDS.deleted ? setProblem(new Problem(texts.thought.gone, 404)) : retry());
       const opening = { key, title: () => title.current, isDendron: isDendron({ metadata }), signal, onEnd };
       setEditor(await openEditor(host.current as HTMLDivElement, opening));
@@ -80,6 +79,7 @@ function useEditor(host: { current: HTMLDivElement | null }, { key, label, metad
       if (error instanceof Problem) {
         setProblem(error);
       } else if (!signal.aborted) {
+        setProblem(new PartNotLoaded(error));
         throw error;
       }
     });

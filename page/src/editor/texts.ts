@@ -2,4 +2,4 @@
 
 import { laterTexts } from "../texts/texts.ts";
 
-export const words = (await laterTexts()).editor;
+export const words = laterTexts().editor;

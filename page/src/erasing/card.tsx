@@ -3,8 +3,8 @@
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { erases, useAnswer } from "../api/use_answer.ts";
-import { tell } from "../shell/notice.tsx";
-import { texts } from "../texts/texts.ts";
+import { loadPart } from "../shell/loading.ts";
+import { tellNotLoaded } from "../shell/notice.tsx";
 import { asksPerson } from "./erasing.ts";
 import type { PendingProps } from "./pending.tsx";
 
@@ -14,9 +14,9 @@ export function ErasureCard() {
   const isShown = value?.pending.some(asksPerson);
   useEffect(() => {
     if (isShown) {
-      import("./pending.tsx").then(
+      loadPart(() => import("./pending.tsx")).then(
         (loaded) => setPending(() => loaded.Pending),
-        () => tell(texts.shell.isNew),
+        tellNotLoaded,
       );
     }
   }, [isShown]);

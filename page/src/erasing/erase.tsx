@@ -5,12 +5,10 @@ import { type Answer, ask } from "../api/client.ts";
 import { erases, useAnswer, useReading } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { loadMessages, messageOf } from "../texts/messages.ts";
+import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { type Erasing, erasing } from "./erasing.ts";
 import { words } from "./texts.ts";
-
-await loadMessages(); // this dialog shows what the daemon says
 
 type Erased = Answer<"POST /v1/erasures">;
 

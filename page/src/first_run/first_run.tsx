@@ -4,13 +4,11 @@ import type { ComponentType } from "preact";
 import { useState } from "preact/hooks";
 import { Headline } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
-import { loadMessages, messageOf } from "../texts/messages.ts";
+import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { WithBackup, WithDevice, WithWords } from "./known_person.tsx";
 import { NewPerson } from "./new_person.tsx";
 import { setup } from "./setup.ts";
-
-await loadMessages(); // this screen shows what the daemon says
 
 const WAYS: Record<keyof typeof texts.firstRun.ways, ComponentType<{ onBack: () => void }>> = {
   new: NewPerson,

@@ -1,5 +1,6 @@
 // Asks the worker that holds the land.
 
+import { tellNotLoaded } from "../shell/notice.tsx";
 import { ownWorker } from "../shell/own_worker.ts";
 import type { Energy, Light } from "./lights.ts";
 import type { Canvas, Colours } from "./painting.ts";
@@ -28,6 +29,7 @@ export class Ground {
   #last = 0;
 
   constructor() {
+    this.#worker.onerror = tellNotLoaded;
     this.#worker.onmessage = ({ data: [id, answer] }: MessageEvent<[number, never]>) => {
       this.#waiting.get(id)?.(answer);
       this.#waiting.delete(id);

@@ -2,4 +2,4 @@
 
 import { laterTexts } from "../texts/texts.ts";
 
-export const linkTexts = (await laterTexts()).links;
+export const linkTexts = laterTexts().links;

@@ -7,6 +7,7 @@ import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
+import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Finder, ThoughtChoice } from "../shell/finder.tsx";
 import { useFinding } from "../shell/finding.ts";
@@ -160,7 +161,7 @@ function Field({ name, known, button, text, onText, onDone }: FieldProps) {
           value={text}
           onInput={({ currentTarget }) => onText(currentTarget.value)}
           onKeyDown={(event) => {
-            if (event.key === "Enter") {
+            if (event.key === "Enter" && !isComposing(event)) {
               event.currentTarget.closest(".alive-field")?.querySelector("button")?.click();
             }
           }}

@@ -1,5 +1,7 @@
 // Takes files and folders that somebody drops on the page. An open thought takes them itself.
 
+import { loadPart } from "../shell/loading.ts";
+import { tellNotLoaded } from "../shell/notice.tsx";
 import { go, place } from "../shell/route.ts";
 
 /** Begins to listen; returns how to end this. */
@@ -16,7 +18,7 @@ export function followDrops(): () => void {
         const items = [...(event.dataTransfer?.items ?? [])];
         const dropped = items.flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);
         go("notes");
-        void import("./importing.ts").then(({ importDropped }) => importDropped(dropped));
+        loadPart(() => import("./importing.ts")).then(({ importDropped }) => importDropped(dropped), tellNotLoaded);
       }
     },
     ending,

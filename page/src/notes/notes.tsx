@@ -2,14 +2,11 @@
 
 import type { ScreenProps } from "../screens.ts";
 import { FromScript, Headline } from "../shell/pieces.tsx";
-import { loadMessages } from "../texts/messages.ts";
 import { Backup } from "./backup.tsx";
 import { Export } from "./export.tsx";
 import { NotesFolders } from "./folders.tsx";
 import { Import } from "./import.tsx";
 import { words } from "./texts.ts";
-
-await loadMessages(); // this screen shows what the daemon says
 
 const COMMANDS = "fractality import …\nfractality folder add …\nfractality export …\nfractality backup …";
 

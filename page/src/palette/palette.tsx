@@ -3,6 +3,7 @@
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { KEYS } from "../editor/keys_list.ts";
 import { dialog } from "../shell/beside.ts";
+import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { takeTypedAhead } from "../shell/keys.ts";
@@ -34,7 +35,7 @@ export function Palette() {
     if (event.key === "ArrowDown" || event.key === "ArrowUp") {
       event.preventDefault();
       setChosen((chosen + found.length + (event.key === "ArrowUp" ? -1 : 1)) % found.length || 0);
-    } else if (event.key === "Enter" && !event.isComposing && command !== undefined) {
+    } else if (event.key === "Enter" && !isComposing(event) && command !== undefined) {
       event.preventDefault();
       run(command);
     }

@@ -2,4 +2,4 @@
 
 import { laterTexts } from "../texts/texts.ts";
 
-export const words = (await laterTexts()).palette;
+export const words = laterTexts().palette;

@@ -5,7 +5,7 @@ import type { IDBPTransaction } from "idb";
 import { paced } from "../api/pace.ts";
 import type { ErasureTagDocument, NodeDocument } from "../api/schema.ts";
 import type { Link } from "./link.ts";
-import { DURABLE, type Entry, type Note, type Stores, opening } from "./storage.ts";
+import { DURABLE, type Entry, type Note, type Stores, database } from "./storage.ts";
 
 /** Of the size, notes may take this part; the land, pictures and other answers get the rest. */
 const FOR_NOTES = 0.75;
@@ -14,25 +14,38 @@ const ALIVE = 100;
 const NOT_FOUND = 404;
 export const READ = "/v1/nodes/read";
 const FROM_DAEMON = ["pairing", "notes", "answers", "numbers"] as const;
-const store = await opening;
 
 type Writing = IDBPTransaction<Stores, typeof FROM_DAEMON, "readwrite">;
 
-export const megabytes = signal((await store.get("numbers", "megabytes")) ?? 50);
+export const megabytes = signal(50);
 /** When the notes were last the same as on the daemon. */
-export const keptAt = signal(await store.get("numbers", "keptAt"));
+export const keptAt = signal<number | undefined>(undefined);
 /** When the first note was stored. The app may be closed before it has all of them. */
-export const firstKeptAt = signal(await store.get("numbers", "firstKeptAt"));
+export const firstKeptAt = signal<number | undefined>(undefined);
 export const keptCount = signal(0);
 
 let loading: Promise<Map<string, Note>> | undefined;
 const trimming = paced(() => trim().catch(() => undefined));
 
+/** Reads the size and the times, at the start of the app. */
+export async function readKept(): Promise<void> {
+  const connection = await database();
+  const names = ["megabytes", "keptAt", "firstKeptAt"] as const;
+  const [size, last, first] = await Promise.all(names.map((name) => connection.get("numbers", name)));
+  [megabytes.value, keptAt.value, firstKeptAt.value] = [size ?? megabytes.value, last, first];
+}
+
 export function keptNotes(): Promise<Map<string, Note>> {
-  return (loading ??= store.getAll("notes").then((all) => {
-    keptCount.value = all.length;
-    return new Map(all.map((each) => [each.node.key, each]));
+  return (loading ??= readNotes().catch((error: unknown) => {
+    loading = undefined; // the next connection may work
+    throw error;
   }));
+}
+
+async function readNotes(): Promise<Map<string, Note>> {
+  const all = await (await database()).getAll("notes");
+  keptCount.value = all.length;
+  return new Map(all.map((each) => [each.node.key, each]));
 }
 
 /** Returns a note as it is after an entry. */
@@ -73,7 +86,7 @@ export async function keep(address: string, response: Response, key: string | nu
 }
 
 export async function keptAnswer(address: string): Promise<Blob | undefined> {
-  return (await store.get("answers", address))?.body;
+  return (await (await database()).get("answers", address))?.body;
 }
 
 /** Reads the pinned, alive and recent notes anew: those changed up to some days before the last time. */
@@ -116,7 +129,7 @@ async function followErasures(link: Link): Promise<void> {
     return; // an older daemon erases nothing
   }
   const { tag }: ErasureTagDocument = response.ok ? await response.json() : await Promise.reject(new TypeError("The daemon has refused."));
-  if (tag !== ((await store.get("numbers", "erasureTag")) ?? 0)) {
+  if (tag !== ((await (await database()).get("numbers", "erasureTag")) ?? 0)) {
     await whilePaired((transaction) =>
       Promise.all([transaction.objectStore("answers").clear(), transaction.objectStore("numbers").put(tag, "erasureTag")]),
     );
@@ -152,13 +165,13 @@ export async function noteFresh(time: number): Promise<void> {
 }
 
 export async function setSize(size: number): Promise<void> {
-  await store.put("numbers", (megabytes.value = size), "megabytes");
+  await (await database()).put("numbers", (megabytes.value = size), "megabytes");
   await trim();
 }
 
 /** Erases the pairing and all that came from the daemon, at once: without a pairing, nothing would erase the rest. */
 export async function erase(): Promise<void> {
-  const transaction = store.transaction(FROM_DAEMON, "readwrite", DURABLE);
+  const transaction = (await database()).transaction(FROM_DAEMON, "readwrite", DURABLE);
   await Promise.all([
     ...(["pairing", "notes", "answers"] as const).map((name) => transaction.objectStore(name).clear()),
     ...(["keptAt", "firstKeptAt", "erasureTag"] as const).map((name) => transaction.objectStore("numbers").delete(name)),
@@ -174,7 +187,7 @@ export async function forget(): Promise<void> {
 
 /** Stores something in one transaction, unless it comes after `erase`, perhaps of another tab. */
 async function whilePaired(write: (transaction: Writing) => Promise<unknown>): Promise<void> {
-  const transaction = store.transaction(FROM_DAEMON, "readwrite");
+  const transaction = (await database()).transaction(FROM_DAEMON, "readwrite");
   const written = transaction.objectStore("pairing").count().then((count) => count > 0 && write(transaction));
   await Promise.all([written, transaction.done]);
 }
@@ -184,8 +197,9 @@ async function trim(): Promise<void> {
   await drop([...(await keptNotes()).values()].sort(byRank).filter((each) => (room -= sizeOf(each)) < 0));
   room = megabytes.value * 1e6 * (1 - FOR_NOTES);
   // Small answers first: one photo must not take the place of all lists.
-  const answers = (await store.getAll("answers")).sort((a, b) => Number(a.body.size > 1e5) - Number(b.body.size > 1e5) || b.time - a.time);
-  await Promise.all(answers.map(({ address, body }) => (room -= body.size + 200) < 0 && store.delete("answers", address)));
+  const answers = (await (await database()).getAll("answers")).sort((a, b) => Number(a.body.size > 1e5) - Number(b.body.size > 1e5) || b.time - a.time);
+  const connection = await database();
+  await Promise.all(answers.map(({ address, body }) => (room -= body.size + 200) < 0 && connection.delete("answers", address)));
 }
 
 async function put(note: Note): Promise<void> {
@@ -200,8 +214,8 @@ async function put(note: Note): Promise<void> {
 }
 
 async function drop(gone: Note[]): Promise<void> {
-  const notes = await keptNotes();
-  await Promise.all(gone.map(({ node }) => notes.delete(node.key) && store.delete("notes", node.key)));
+  const [notes, connection] = [await keptNotes(), await database()];
+  await Promise.all(gone.map(({ node }) => notes.delete(node.key) && connection.delete("notes", node.key)));
   keptCount.value = notes.size;
 }
 

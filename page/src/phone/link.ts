@@ -1,7 +1,7 @@
 // A sealed link with the daemon, which carries requests to its API (docs/protocol/phone.md).
 
 import { type Bytes, type Cipher, type Keys, bigEndian, joined, shakeHands, utf8 } from "./sealing.ts";
-import { opening } from "./storage.ts";
+import { database } from "./storage.ts";
 import { SILENT_MS, type Wire, broken } from "./wires.ts";
 
 const [PROOF, STANDING, PING, HEAD, PART, TAKEN, END, CANCEL] = [0, 1, 2, 3, 4, 5, 6, 7];
@@ -42,7 +42,7 @@ export class Link {
   static async over(wire: Wire, keys: Keys): Promise<[Link, Standing]> {
     try {
       const cipher = await shakeHands(keys, (hello) => (wire.send(hello), wire.receive()));
-      const [link, outbox] = [new Link(wire, cipher), await (await opening).get("id", 0)];
+      const [link, outbox] = [new Link(wire, cipher), await (await database()).get("id", 0)];
       link.#send(PROOF, 0, utf8(JSON.stringify({ ...cipher.proof, outbox, agent: navigator.userAgent.slice(0, 512) })));
       return [link, parsed((await cipher.open(await wire.receive())).subarray(5))];
     } catch {

@@ -8,7 +8,7 @@ import { changesNodes, erases } from "../api/use_answer.ts";
 import { erase, forget, noteFresh, refresh } from "./kept.ts";
 import { Link, type Standing } from "./link.ts";
 import { handIn, inTurn, leaveAtRelay, waiting } from "./outbox.ts";
-import { type Pairing, opening } from "./storage.ts";
+import { type Pairing, database } from "./storage.ts";
 import { type Wire, atDoor, throughRelay } from "./wires.ts";
 
 /** The door is tried alone for so long. */
@@ -21,7 +21,6 @@ const REFRESH_MS = 5000;
 /** A change of another device may reach the daemon so much later than it was made. */
 const LATE_DAYS = 30;
 const MOST_ADDRESSES = 12;
-const store = await opening;
 
 type Way = "door" | "relay";
 type Reached = [Link, Standing, Way];
@@ -35,7 +34,7 @@ let attempt = new AbortController();
 
 /** Returns the pairing. With one, the page has a session; the daemon adds its token. */
 export async function readPairing(): Promise<Pairing | undefined> {
-  const pairing = await store.get("pairing", 0);
+  const pairing = await (await database()).get("pairing", 0);
   session.value = pairing ? (session.value ?? { token: "", id: "", code: "" }) : null;
   return pairing;
 }
@@ -44,7 +43,7 @@ export async function keepLinked(): Promise<void> {
   followPhone();
   for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LAST_PAUSE_MS)) {
     const { signal } = (attempt = new AbortController());
-    const pairing = await readPairing();
+    const pairing = await readPairing().catch(() => null); // the database may open the next time
     way.value = navigator.onLine ? way.value : "offline";
     let reached = pairing && (await reach(pairing, signal).catch(() => null));
     if (reached) {
@@ -53,7 +52,7 @@ export async function keepLinked(): Promise<void> {
         [, reached] = await Promise.all([use(...reached), name === "relay" ? betterThan(made) : null]);
       }
       pause = FIRST_PAUSE_MS / 2;
-    } else if (pairing && !signal.aborted) {
+    } else if (pairing !== undefined && !signal.aborted) {
       way.value = "offline";
       void send();
     }
@@ -100,7 +99,7 @@ async function reach(pairing: Pairing, hurried: AbortSignal): Promise<Reached> {
 async function betterThan(relayed: Link): Promise<Reached | null> {
   for (let pause = HEAD_START_MS; ; pause = Math.min(2 * pause, DOOR_MS)) {
     await sleep(pause, relayed.ended);
-    const pairing = await readPairing();
+    const pairing = await readPairing().catch(() => null);
     if (!pairing || relayed.ended.aborted) {
       return null;
     }
@@ -113,12 +112,13 @@ async function betterThan(relayed: Link): Promise<Reached | null> {
 }
 
 async function use(made: Link, first: Standing, name: Way): Promise<void> {
-  const running = made.run((next) => void follow(next, made));
+  const restart = () => made.close(); // the database has failed; `keepLinked` begins again
+  const running = made.run((next) => void follow(next, made).catch(restart));
   if (first.state === "paired") {
     [link.value, way.value, isReachable.value] = [made, name, true];
     deliver({ type: "lost" });
   }
-  await follow(first, made);
+  await follow(first, made).catch(restart);
   let isFresh = false;
   let days = LATE_DAYS;
   const stop = afterEvents((event) => changesNodes()(event) || erases(event), () => (isFresh = false));
@@ -135,7 +135,7 @@ async function use(made: Link, first: Standing, name: Way): Promise<void> {
       }
     }
   };
-  void stayFresh();
+  stayFresh().catch(restart);
   await running;
   stop();
   [link.value, way.value, isReachable.value] = [null, "trying", false];
@@ -148,10 +148,10 @@ async function follow({ state, addresses = [], relays = {} }: Standing, made: Li
     isEnded.value = true;
     return unpair();
   }
-  await inTurn((known) => {
+  await inTurn(async (known) => {
     const places = Object.entries(relays).map(([relay, place]) => [relay, place || known.relays[relay]]);
     const all = [...new Set([...addresses, ...known.addresses])].slice(0, MOST_ADDRESSES);
-    return store.put("pairing", { ...known, addresses: all, relays: Object.fromEntries(places.filter(([, place]) => place)) }, 0);
+    return (await database()).put("pairing", { ...known, addresses: all, relays: Object.fromEntries(places.filter(([, place]) => place)) }, 0);
   });
 }
 

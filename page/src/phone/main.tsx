@@ -16,8 +16,9 @@ import "../shell/written_ahead.ts";
 import "../style/page.css";
 import { texts } from "../texts/texts.ts";
 import { carry } from "./carrier.ts";
+import { readKept } from "./kept.ts";
 import { keepLinked, readPairing } from "./linking.ts";
-import { add, waiting } from "./outbox.ts";
+import { add, readOutbox, waiting } from "./outbox.ts";
 import { Photo, Standing, tellKept } from "./parts.tsx";
 import "./phone.css";
 import { words } from "./texts.ts";
@@ -47,16 +48,18 @@ becomePhone({
   Photo,
 });
 SCREENS["say"] = { where: "over", load: async () => Say, content: Say };
-SCREENS["devices"] = SCREENS["notes"] = { where: "whole", load: async () => (await import("./this_phone.tsx")).ThisPhone };
+SCREENS["devices"] = SCREENS["notes"] = { where: "whole", hasMessages: true, load: async () => (await import("./this_phone.tsx")).ThisPhone };
 // "This device" would be taken for the phone.
 Object.assign(texts.thought, words.ofThought);
 Object.assign(texts.shell, words.ofAll);
 
-document.documentElement.lang = texts.language;
-[isReady.value, isReachable.value] = [true, false];
-await readPairing();
-followPlaces();
-render(<Frame />, document.body);
-followEvents();
-requestAnimationFrame(() => setTimeout(keepLinked)); // the field comes first
-navigator.serviceWorker?.register(ownScript("../worker.js")).catch(() => undefined); // offline, it has one
+export async function main(): Promise<void> {
+  document.documentElement.lang = texts.language;
+  [isReady.value, isReachable.value] = [true, false];
+  await Promise.all([readKept(), readOutbox(), readPairing()]);
+  followPlaces();
+  render(<Frame />, document.body);
+  followEvents();
+  requestAnimationFrame(() => setTimeout(keepLinked)); // the field comes first
+  navigator.serviceWorker?.register(ownScript("../worker.js")).catch(() => undefined); // offline, it has one
+}

@@ -12,7 +12,7 @@ import { noteTaken } from "./kept.ts";
 import type { Link } from "./link.ts";
 import { newKey, wellFormed } from "./new_keys.ts";
 import { type Bytes, bigEndian, joined, sealItem, signed, utf8 } from "./sealing.ts";
-import { DURABLE, type Entry, type Pairing, opening } from "./storage.ts";
+import { DURABLE, type Entry, type Pairing, database } from "./storage.ts";
 import { words } from "./texts.ts";
 import { atRelay, broken } from "./wires.ts";
 
@@ -22,7 +22,6 @@ const ITEM_MS = 30_000;
 const MOST_TEXT_BYTES = 4 * 1024 * 1024;
 const MOST_LETTERS = 200; // of the name of a file
 const FULL_MS = 600_000;
-const store = await opening;
 /** The links on which the daemon has said which entries it has. */
 const counted = new WeakSet<Link>();
 /** Relays that have refused an item. Each try would cost the whole file again. */
@@ -31,17 +30,25 @@ let leaving: AbortController | null = null;
 
 type NewEntry = Omit<Entry, "number" | "time">;
 
-export const waiting = signal(await store.getAll("outbox"));
+export const waiting = signal<Entry[]>([]);
 
 /** Why the daemon did not take the next entry, or an empty text. */
 export const refusal = signal<{ detail: string } | null>(null);
+
+/** Reads what waits, also of other tabs. */
+export async function readOutbox(): Promise<void> {
+  waiting.value = await (await database()).getAll("outbox");
+}
 
 /** Stores entries in place of a share, all or none; throws a `Problem`. Edits that were not sent yet become one. */
 export async function add(made: NewEntry[], share?: number): Promise<void> {
   if (made.some(({ label, text }) => utf8(text ?? label).length > MOST_TEXT_BYTES)) {
     throw new Problem(words.tooLarge, 413);
   }
-  const transaction = store.transaction(["outbox", "numbers", "shares"], "readwrite", DURABLE);
+  const refuse = (): never => {
+    throw new Problem(words.noRoom, 507);
+  };
+  const transaction = (await database().catch(refuse)).transaction(["outbox", "numbers", "shares"], "readwrite", DURABLE);
   const [outbox, numbers] = [transaction.objectStore("outbox"), transaction.objectStore("numbers")];
   const write = async () => {
     let count = (await numbers.get("entries")) ?? 0;
@@ -58,9 +65,7 @@ export async function add(made: NewEntry[], share?: number): Promise<void> {
     await (share && transaction.objectStore("shares").delete(share));
     return written;
   };
-  const [stored] = await Promise.all([write(), transaction.done]).catch(() => {
-    throw new Problem(words.noRoom, 507);
-  });
+  const [stored] = await Promise.all([write(), transaction.done]).catch(refuse);
   stored.forEach(note);
   for (const { key } of made.filter(({ kind }) => kind !== "text")) {
     deliver({ type: "node.changed", key });
@@ -148,8 +153,8 @@ async function leave(pairing: Pairing, relay: string, place: string, signal: Abo
 /** Stores a pairing. Its box at a relay has none of the entries that wait. */
 export async function beginPairing(made: Pairing): Promise<void> {
   await navigator.locks.request(OUTBOX, async () => {
-    await Promise.all((await store.getAllKeys("outbox")).map((number) => mark(number, { isLeft: false })));
-    const transaction = store.transaction("pairing", "readwrite", DURABLE);
+    await Promise.all((await (await database()).getAllKeys("outbox")).map((number) => mark(number, { isLeft: false })));
+    const transaction = (await database()).transaction("pairing", "readwrite", DURABLE);
     await Promise.all([transaction.store.put(made, 0), transaction.done]);
   });
 }
@@ -157,15 +162,15 @@ export async function beginPairing(made: Pairing): Promise<void> {
 /** Lets one tab at a time work with the outbox and the pairing, as they are stored. */
 export async function inTurn(work: (pairing: Pairing) => Promise<unknown>): Promise<void> {
   await navigator.locks.request(OUTBOX, async () => {
-    const pairing = await store.get("pairing", 0);
-    waiting.value = await store.getAll("outbox");
+    const pairing = await (await database()).get("pairing", 0);
+    await readOutbox();
     await (pairing && work(pairing));
   });
 }
 
 /** If the phone was set back to an older copy of itself, its entries get numbers that are new to the daemon. */
 async function countOn(taken: number): Promise<void> {
-  const transaction = store.transaction(["outbox", "numbers"], "readwrite");
+  const transaction = (await database()).transaction(["outbox", "numbers"], "readwrite");
   const [outbox, numbers] = [transaction.objectStore("outbox"), transaction.objectStore("numbers")];
   const entries = await outbox.getAll();
   if (((await numbers.get("entries")) ?? 0) - entries.length < taken) {
@@ -180,7 +185,7 @@ async function removeTaken(last: number): Promise<void> {
   const taken = waiting.value.filter(({ number, isSent }) => isSent && number <= last);
   for (const entry of taken) {
     await noteTaken(entry);
-    await store.delete("outbox", entry.number);
+    await (await database()).delete("outbox", entry.number);
   }
   waiting.value = waiting.value.filter(({ number, isSent }) => !(isSent && number <= last));
   taken.forEach(({ key }) => deliver({ type: "node.changed", key }));
@@ -191,7 +196,7 @@ function notLeft(): Entry | undefined {
 }
 
 async function mark(number: number, marks: Pick<Entry, "isSent" | "isLeft">): Promise<Entry> {
-  const transaction = store.transaction("outbox", "readwrite", DURABLE);
+  const transaction = (await database()).transaction("outbox", "readwrite", DURABLE);
   const entry = { ...((await transaction.store.get(number)) as Entry), ...marks };
   await Promise.all([transaction.store.put(entry), transaction.done]);
   note(entry);
@@ -210,7 +215,7 @@ async function sentBytes(pairing: Pairing, number: number): Promise<Bytes> {
     said.name = words.lost(said.name ?? ""); // the browser has lost it; what follows must not wait for ever
     return error.name === "NotFoundError" ? undefined : Promise.reject(error);
   });
-  const [first] = await store.getAllKeys("outbox", null, 1);
+  const [first] = await (await database()).getAllKeys("outbox", null, 1);
   const head = utf8(JSON.stringify({ is_first: Number(first === number), ...said, type: file?.type }, wellFormed));
   return signed(pairing, joined(bigEndian(head.length, 4), head, new Uint8Array(content ?? [])));
 }

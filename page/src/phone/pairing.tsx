@@ -7,14 +7,11 @@ import { AddField } from "../devices/parts.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
 import { goInstead } from "../shell/route.ts";
-import { type Code, codeIn } from "./code.ts";
-import { Link, type Standing } from "./link.ts";
+import { codeIn } from "./code.ts";
 import { hurry, isEnded } from "./linking.ts";
-import { beginPairing } from "./outbox.ts";
+import { pair } from "./pair.ts";
 import { waitingCount } from "./parts.tsx";
-import { fromBase64, newKeys, secretOf } from "./sealing.ts";
 import { words } from "./texts.ts";
-import { atDoor } from "./wires.ts";
 
 /** `opened` is the end of the address by which the app was opened. */
 export function pairingFor(opened: string): ComponentType {
@@ -26,12 +23,19 @@ function PairingScreen({ given }: { given: string | null }) {
   const [check, setCheck] = useState("");
   const [trouble, setTrouble] = useState("");
   const fail = (why: string) => (setTrouble(why), setStep("none"), setCheck(""));
-  const begin = async (text: string) => {
-    const code = codeIn(text);
-    setStep("calling");
-    const why = code ? await pair(code, setCheck) : words.noCode;
-    return why ? fail(why) : (goInstead("say"), hurry());
-  };
+  const last = useRef<AbortController | null>(null);
+  /** Returns when the form is shown again. The attempt may go on, until the next one. */
+  const begin = (text: string) =>
+    new Promise<void>((resolve) => {
+      last.current?.abort();
+      const { signal } = (last.current = new AbortController());
+      const onTrouble = (why: string) => (signal.aborted || fail(why), resolve());
+      const onCheck = (digits: string) => (setStep("calling"), setCheck(digits));
+      const code = codeIn(text);
+      setStep("calling");
+      const pairing = code ? pair(code, { signal, onCheck, onTrouble }) : Promise.resolve(words.noCode);
+      void pairing.then((why) => (why ? onTrouble(why) : (goInstead("say"), hurry())));
+    });
   const isInstalled = matchMedia("(display-mode: standalone)").matches;
   const count = waitingCount();
   return (
@@ -50,26 +54,6 @@ function PairingScreen({ given }: { given: string | null }) {
       </div>
     </main>
   );
-}
-
-/** Returns why it has failed, or an empty text. */
-async function pair({ secret, addresses }: Code, showCheck: (check: string) => void): Promise<string> {
-  const keys = await newKeys(secret).catch(() => null);
-  const reached = keys && (await atDoor(keys, addresses).then((wire) => Link.over(wire, keys)).catch(() => null));
-  if (!keys || !reached) {
-    return keys ? words.noAnswer : words.oldBrowser;
-  }
-  const [link, first] = reached;
-  let last: Standing = first;
-  showCheck(first.check ?? "");
-  await link.run((next) => (last = next).state === "asking" || link.close());
-  if (last.secret === undefined) {
-    return words.notConfirmed;
-  }
-  await beginPairing({ own: keys.own, secret: await secretOf(fromBase64(last.secret)), addresses, relays: {} });
-  isEnded.value = false;
-  void navigator.storage?.persist?.(); // else a browser may erase all when it needs room
-  return "";
 }
 
 function Scanner({ onText, onFailure }: { onText: (text: string) => void; onFailure: () => void }) {

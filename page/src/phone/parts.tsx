@@ -10,7 +10,7 @@ import { ago, texts } from "../texts/texts.ts";
 import { firstKeptAt, keptAt } from "./kept.ts";
 import { way } from "./linking.ts";
 import { capture, waiting } from "./outbox.ts";
-import { type Share, opening } from "./storage.ts";
+import { type Share, database } from "./storage.ts";
 import { words } from "./texts.ts";
 
 const TICK_MS = 30_000;
@@ -73,7 +73,7 @@ export function Photo({ text, onKept }: { text: string; onKept: (key: string) =>
 function Shared() {
   const [next, setNext] = useState<[number, Share] | null>(null);
   const look = async () => {
-    const first = await (await opening).transaction("shares").store.openCursor();
+    const first = await (await database()).transaction("shares").store.openCursor();
     setNext(first && [first.key, first.value]);
   };
   useEffect(() => void look(), []);
@@ -84,7 +84,7 @@ function Shared() {
   const names = files.map(({ name }) => name).join(", ");
   const answer = async (isKept: boolean) => {
     const key = isKept && (await capture(newThought(text || names), files, number));
-    await (await opening).delete("shares", number);
+    await (await database()).delete("shares", number);
     await look();
     return key && tellKept(key);
   };

@@ -1,6 +1,6 @@
 // What a phone stores. Only the system encrypts it. The service worker uses this file, too.
 
-import { type DBSchema, openDB } from "idb";
+import { type DBSchema, type IDBPDatabase, openDB } from "idb";
 import type { NodeDocument } from "../api/schema.ts";
 import type { Keys } from "./sealing.ts";
 
@@ -44,7 +44,8 @@ export interface Share {
 }
 
 export interface Stores extends DBSchema {
-  pairing: { key: 0; value: Pairing };
+  /** "trial" never outlives the transaction of `canStore`. */
+  pairing: { key: 0 | "trial"; value: Pairing };
   /** The id of the outbox. It outlives a pairing, so that a daemon knows what it has taken. */
   id: { key: 0; value: string };
   numbers: { key: "entries" | "megabytes" | "keptAt" | "firstKeptAt" | "erasureTag"; value: number };
@@ -57,14 +58,46 @@ export interface Stores extends DBSchema {
 /** A transaction has ended when it is on the disk. */
 export const DURABLE = { durability: "strict" } as const;
 
-export const opening = openDB<Stores>("fractality", 1, {
-  upgrade(made) {
-    made.createObjectStore("pairing");
-    void made.createObjectStore("id").put(btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(16)))), 0);
-    made.createObjectStore("numbers");
-    made.createObjectStore("outbox", { keyPath: "number" });
-    made.createObjectStore("notes", { keyPath: "node.key" });
-    made.createObjectStore("answers", { keyPath: "address" });
-    made.createObjectStore("shares", { autoIncrement: true });
-  },
-});
+let opening: Promise<IDBPDatabase<Stores>> | undefined;
+
+/** Returns an open connection. Do not keep it: iOS closes those of an app in the background (WebKit bug 197050). */
+export async function database(): Promise<IDBPDatabase<Stores>> {
+  const last = (opening ??= open());
+  try {
+    const connection = await last;
+    connection.transaction("id").done.catch(() => undefined); // it throws if the connection is closed
+    return connection;
+  } catch {
+    if (opening === last) {
+      opening = open();
+    }
+    return opening;
+  }
+}
+
+/** Returns whether keys survive being stored. Some iPhones refuse them, such as in Lockdown Mode. */
+export async function canStore(keys: Keys): Promise<boolean> {
+  try {
+    const { store, done } = (await database()).transaction("pairing", "readwrite");
+    done.catch(() => undefined);
+    const trial = { ...keys, addresses: [], relays: {} };
+    const [, read] = await Promise.all([store.put(trial, "trial"), store.get("trial"), store.delete("trial"), done]);
+    return read?.secret instanceof CryptoKey;
+  } catch {
+    return false;
+  }
+}
+
+function open(): Promise<IDBPDatabase<Stores>> {
+  return openDB<Stores>("fractality", 1, {
+    upgrade(made) {
+      made.createObjectStore("pairing");
+      void made.createObjectStore("id").put(btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(16)))), 0);
+      made.createObjectStore("numbers");
+      made.createObjectStore("outbox", { keyPath: "number" });
+      made.createObjectStore("notes", { keyPath: "node.key" });
+      made.createObjectStore("answers", { keyPath: "address" });
+      made.createObjectStore("shares", { autoIncrement: true });
+    },
+  });
+}

@@ -2,4 +2,4 @@
 
 import { laterTexts } from "../texts/texts.ts";
 
-export const words = (await laterTexts()).phone;
+export const words = laterTexts().phone;

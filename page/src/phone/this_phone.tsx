@@ -6,15 +6,14 @@ import { Part } from "../devices/parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { Button, Headline, ThoughtLine } from "../shell/pieces.tsx";
 import { safety } from "../shell/top_bar.tsx";
-import { loadMessages, problemText } from "../texts/messages.ts";
+import { problemText } from "../texts/messages.ts";
 import { ago } from "../texts/texts.ts";
 import { keptCount, keptNotes, megabytes, refresh, setSize } from "./kept.ts";
 import { link, unpair, way } from "./linking.ts";
+import { localNetworkAccess } from "./local_network.ts";
 import { refusal, waiting } from "./outbox.ts";
 import { useAge, waitingCount } from "./parts.tsx";
 import { words } from "./texts.ts";
-
-await loadMessages(); // this screen shows what the daemon says
 
 const SIZES = [1, 10, 50, 200];
 
@@ -23,7 +22,9 @@ export function ThisPhone() {
   const [isLeaving, setLeaving] = useState(false);
   const [age, count] = [useAge(), waitingCount()];
   const thoughts = new Map(waiting.value.map((each) => [each.key, each]));
+  const [isDenied, setDenied] = useState(false);
   useEffect(() => void keptNotes(), []);
+  useEffect(() => void localNetworkAccess().then((state) => setDenied(state === "denied")), [way.value]);
   const resize = async (size: number) => {
     await setSize(size);
     void (link.value && refresh(link.value, null).catch(() => undefined));
@@ -31,6 +32,7 @@ export function ThisPhone() {
   return (
     <div class="devices">
       <Headline more={words.ways[way.value]}>{count > 0 ? words.waiting(count) : words.allGiven}</Headline>
+      {isDenied && way.value !== "door" && <p class="error-line">{words.networkDenied}</p>}
       <div class="devices-parts">
         {count > 0 && (
           <Part title={words.outbox} about={words.outboxAbout}>

@@ -5,7 +5,7 @@ import { type Bytes, type Keys, doorPassword, fromBase64 } from "./sealing.ts";
 /** Every daemon has this certificate (`transport/links/door.py`); it proves nothing. */
 const FINGERPRINT = "5D:66:B8:86:C8:C0:12:19:07:A8:09:23:B1:19:D9:E4:41:80:7E:E9:FB:33:25:D5:4B:96:C9:CD:19:67:9A:0D";
 const OPEN: unknown[] = ["open", WebSocket.OPEN];
-const OPENING_MS = 6000;
+export const OPENING_MS = 6000;
 const FAREWELL_MS = 1000;
 /** A daemon says something every two seconds. */
 export const SILENT_MS = 6000;
@@ -36,10 +36,10 @@ export class Wire {
   }
 
   /** Returns it when it is open. Until then, `signal` ends it. */
-  async opened(signal?: AbortSignal): Promise<this> {
+  async opened(signal?: AbortSignal, patienceMs = OPENING_MS): Promise<this> {
     const close = () => this.close();
     signal?.aborted ? close() : signal?.addEventListener("abort", close);
-    await this.#until(() => this.#isOpen, OPENING_MS);
+    await this.#until(() => this.#isOpen, patienceMs);
     signal?.removeEventListener("abort", close);
     return this;
   }
@@ -76,7 +76,7 @@ export class Wire {
 }
 
 /** Calls a daemon at all its addresses. Nobody gives us its description, so we write it. */
-export async function atDoor(keys: Keys, addresses: readonly string[], signal?: AbortSignal): Promise<Wire> {
+export async function atDoor(keys: Keys, addresses: readonly string[], signal?: AbortSignal, patienceMs?: number): Promise<Wire> {
   // Chromium keeps the networks that a document saw first: none, if it was opened in flight mode.
   const frame = document.head.appendChild(document.createElement("iframe"));
   const connection = new (frame.contentWindow as typeof window).RTCPeerConnection();
@@ -99,7 +99,7 @@ export async function atDoor(keys: Keys, addresses: readonly string[], signal?: 
     const candidate = `candidate:${at} 1 udp ${1000 - at} ${host} ${port} typ host`;
     connection.addIceCandidate({ candidate, sdpMid: "0" }).catch(() => undefined); // some take no names
   });
-  return wire.opened(signal);
+  return wire.opened(signal, patienceMs);
 }
 
 /** Opens `phone` or `pass` at a relay, and says the first message: a place as base64, or a pass. */

@@ -2,7 +2,7 @@
 //
 // A new version waits until the app is closed, so an open page always finds its own files.
 
-import { DURABLE, opening } from "./storage.ts";
+import { DURABLE, database } from "./storage.ts";
 
 /** The build writes both. */
 declare const FILES: string[];
@@ -47,7 +47,7 @@ async function keepShare(request: Request): Promise<Response> {
   const text = [...new Set(parts)].filter((part, _, all) => !all.some((other) => other !== part && other.includes(part))).join("\n");
   const files = form.getAll("files").filter((each): each is File => each instanceof File && each.name !== "");
   if (text !== "" || files.length > 0) {
-    const transaction = (await opening).transaction("shares", "readwrite", DURABLE);
+    const transaction = (await database()).transaction("shares", "readwrite", DURABLE);
     await Promise.all([transaction.store.add({ text, files }), transaction.done]);
   }
   return Response.redirect(HERE, 303);

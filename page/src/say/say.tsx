@@ -8,6 +8,7 @@ import type { NamedList, NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Tell } from "../circles/tell.tsx";
 import type { ScreenProps } from "../screens.ts";
+import { isComposing } from "../shell/composing.ts";
 import { takeTypedAhead } from "../shell/keys.ts";
 import { ModelOffer } from "../shell/model_offer.tsx";
 import { useAttempt } from "../shell/notice.tsx";
@@ -33,7 +34,7 @@ const NEW = "say-new";
 export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""] }: ScreenProps) {
   const field = useRef<HTMLTextAreaElement>(null);
   const [ahead] = useState(takeTypedAhead);
-  const [text, setText] = useState(ahead.replace(/\n$/, "") || asked || keptDraft());
+  const [text, setText] = useState(ahead.replace(/\r$/, "").replaceAll("\r", "\n") || asked || keptDraft());
   const [filters, setFilters] = useState<Filters>({ tag, folder, days });
   const [picked, setPicked] = useState<string | null>(null);
   const [told, setTold] = useState<NodeDocument | null>(null);
@@ -103,7 +104,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   });
   const onKey = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (event.isComposing || event.shiftKey) {
+    if (isComposing(event) || event.shiftKey) {
       return;
     }
     if (event.key === "Enter") {
@@ -122,7 +123,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   useLayoutEffect(() => {
     field.current?.focus();
     field.current?.setSelectionRange(text.length, text.length);
-    void (ahead.endsWith("\n") && !isEmpty && enter());
+    void (ahead.endsWith("\r") && !isEmpty && enter());
   }, []);
   useLayoutEffect(() => {
     if (isAway || abilities.canStoreDrafts || keptDraft() !== "") {

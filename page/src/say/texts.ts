@@ -2,4 +2,4 @@
 
 import { laterTexts } from "../texts/texts.ts";
 
-export const finding = (await laterTexts()).finding;
+export const finding = laterTexts().finding;

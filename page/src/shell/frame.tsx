@@ -3,7 +3,7 @@
 import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
-import { Problem } from "../api/client.ts";
+import type { Problem } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
 import { Resting, useAnswer } from "../api/use_answer.ts";
@@ -19,19 +19,23 @@ import { Strip } from "../time/strip.tsx";
 import { dialog, followTitle, hasTree } from "./beside.ts";
 import { followKeys } from "./keys.ts";
 import { Later } from "./later.tsx";
-import { NoticeLine } from "./notice.tsx";
+import { loadPart } from "./loading.ts";
+import { NoticeLine, tellNotLoaded } from "./notice.tsx";
 import { OtherVersions } from "./other_versions.tsx";
 import { ErrorLine } from "./pieces.tsx";
 import { addressTo, place } from "./route.ts";
 import { SignIn } from "./sign_in.tsx";
 import { Tabs } from "./tabs.tsx";
 import { TopBar } from "./top_bar.tsx";
-import { texts } from "../texts/texts.ts";
+import { loadMessages } from "../texts/messages.ts";
 
 const FIRST_RUN: Screen = {
   where: "whole",
+  hasMessages: true,
   load: async () => (await import("../first_run/first_run.tsx")).FirstRun,
 };
+
+const loadPalette = () => import("../palette/palette.tsx");
 
 export function Frame() {
   if (session.value === null) {
@@ -77,9 +81,9 @@ function SignedIn() {
           {screen === undefined && abilities.canAdminister && <ModelCard />}
         </div>
       </main>
-      {dialog.value === "palette" && <Later load={async () => (await import("../palette/palette.tsx")).Palette} />}
-      {dialog.value === "keys" && <Later load={async () => (await import("../palette/palette.tsx")).Keys} />}
-      {erasing.value && <Later load={async () => (await import("../erasing/erase.tsx")).Erase} />}
+      {dialog.value === "palette" && <Later load={async () => (await loadPalette()).Palette} />}
+      {dialog.value === "keys" && <Later load={async () => (await loadPalette()).Keys} />}
+      {erasing.value && <Later needs={loadMessages} load={async () => (await import("../erasing/erase.tsx")).Erase} />}
       {phone && <phone.Standing />}
       <NoticeLine />
       <Tabs current={name} />
@@ -94,10 +98,8 @@ function ModelCard() {
   const [Offer, setOffer] = useState<ComponentType<{ isCard: boolean }> | null>(null);
   useEffect(() => {
     if (isMissing) {
-      import("./model_offer.tsx").then(
-        (loaded) => setOffer(() => loaded.ModelOffer),
-        () => {}, // the field for search offers it, too
-      );
+      // It needs no later texts, which `loadPart` would add to the start.
+      import("./model_offer.tsx").then((loaded) => setOffer(() => loaded.ModelOffer), tellNotLoaded);
     }
   }, [isMissing]);
   return Offer && <Offer isCard />;
@@ -120,13 +122,10 @@ function Opened({ screen, names }: { screen: Screen; names: readonly string[] })
   const [Content, setContent] = useState<ComponentType<ScreenProps> | null>(() => screen.content ?? null);
   const [problem, setProblem] = useState<Problem | null>(null);
   useEffect(() => {
-    screen.load().then(
-      (loaded) => setContent(() => loaded),
-      () => setProblem(new Problem(texts.shell.isNew, 404)), // the page was built anew
-    );
+    loadPart(screen.load, screen.hasMessages ? loadMessages : undefined).then((loaded) => setContent(() => loaded), setProblem);
   }, [screen]);
   return Content === null ? (
-    <ErrorLine problem={problem} onRetry={() => location.reload()} />
+    <ErrorLine problem={problem} />
   ) : (
     <Content names={names} />
   );

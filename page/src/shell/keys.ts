@@ -1,6 +1,8 @@
 // Keys that work everywhere. `palette/texts.ts` lists them for people.
 
 import { dialog, hasTree, wantsFocus } from "./beside.ts";
+import { isComposing } from "./composing.ts";
+import { loadPart } from "./loading.ts";
 import { attempt } from "./notice.tsx";
 import { go, place } from "./route.ts";
 import { undoByKey } from "./undo.ts";
@@ -9,7 +11,7 @@ import { writingAhead } from "./written_ahead.ts";
 /** What was typed after `/` or Ctrl+P while its field was not there yet; null at other times. */
 let ahead: string | null = null;
 
-/** Returns what was typed ahead. From now on the field gets all keys. */
+/** Returns what was typed ahead, with `\r` for Enter and `\n` for Shift+Enter. From now on the field gets all keys. */
 export function takeTypedAhead(): string {
   const typed = ahead ?? "";
   ahead = null;
@@ -23,7 +25,7 @@ export function followKeys(): () => void {
 }
 
 function onKey(event: KeyboardEvent): void {
-  const isBusy = event.defaultPrevented || event.isComposing || document.querySelector("dialog[open]");
+  const isBusy = event.defaultPrevented || isComposing(event) || document.querySelector("dialog[open]");
   const run = isBusy ? undefined : commandOf(event);
   if (run !== undefined) {
     event.preventDefault();
@@ -45,7 +47,7 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
     return event.shiftKey ? undefined : { o: say, p: openPalette, z: isFree ? undoByKey : undefined }[key];
   }
   if (ahead !== null && (key.length === 1 || key === "Enter")) {
-    return () => (ahead += key === "Enter" ? "\n" : key);
+    return () => (ahead += key !== "Enter" ? key : event.shiftKey ? "\n" : "\r");
   }
   if (key === "Escape") {
     ahead = null;
@@ -67,7 +69,7 @@ function openPalette(): void {
 }
 
 export function openToday(): Promise<void> {
-  return writingAhead(async () => (await import("../tree/today.ts")).goToToday());
+  return writingAhead(async () => (await loadPart(() => import("../tree/today.ts"))).goToToday());
 }
 
 /** Shows the tree and goes there, or hides it. */

@@ -2,16 +2,13 @@
 
 import type { ComponentType } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { texts } from "../texts/texts.ts";
-import { tell } from "./notice.tsx";
+import { loadPart } from "./loading.ts";
+import { tellNotLoaded } from "./notice.tsx";
 
-export function Later({ load }: { load: () => Promise<ComponentType> }) {
+export function Later({ load, needs }: { load: () => Promise<ComponentType>; needs?: () => Promise<void> }) {
   const [Content, setContent] = useState<ComponentType | null>(null);
   useEffect(() => {
-    load().then(
-      (loaded) => setContent(() => loaded),
-      () => tell(texts.shell.isNew),
-    );
+    loadPart(load, needs).then((loaded) => setContent(() => loaded), tellNotLoaded);
   }, []);
   return Content && <Content />;
 }

@@ -5,6 +5,7 @@ import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { isReachable, Problem } from "../api/client.ts";
 import { texts } from "../texts/texts.ts";
+import { PartNotLoaded } from "./loading.ts";
 
 const SHOWN_MS = 8000;
 
@@ -32,6 +33,11 @@ export function tell(text: string, action?: Action): void {
   fade();
 }
 
+/** Says that a part of the web app could not be loaded, and offers a reload. */
+export function tellNotLoaded(): void {
+  tell(texts.shell.notLoaded, { name: texts.shell.reload, run: () => location.reload() });
+}
+
 /** Does something; a notice says why, if the daemon refuses it. */
 export async function attempt(run: () => unknown): Promise<void> {
   try {
@@ -40,7 +46,9 @@ export async function attempt(run: () => unknown): Promise<void> {
     if (!(error instanceof Problem)) {
       throw error;
     }
-    if (error.status !== 0 || abilities.canWorkOffline) {
+    if (error instanceof PartNotLoaded) {
+      tellNotLoaded();
+    } else if (error.status !== 0 || abilities.canWorkOffline) {
       notice.value = { text: error.message, isRefusal: true };
       fade();
     }

@@ -7,6 +7,7 @@ import type { Problem } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { texts } from "../texts/texts.ts";
 import { Ember } from "./ember.tsx";
+import { PartNotLoaded } from "./loading.ts";
 import { useAttempt } from "./notice.tsx";
 import { nameOf } from "./reading.ts";
 import { addressTo } from "./route.ts";
@@ -87,9 +88,10 @@ export function ErrorLine({ problem, onRetry }: { problem: Problem | null; onRet
   if (problem === null || problem.status === 0) {
     return null;
   }
+  const [name, retry] = problem instanceof PartNotLoaded ? [texts.shell.reload, () => location.reload()] : [texts.common.again, onRetry];
   return (
     <p class="error-line" role="alert">
-      {problem.message} {onRetry && <Button onClick={onRetry}>{texts.common.again}</Button>}
+      {problem.message} {retry && <Button onClick={retry}>{name}</Button>}
     </p>
   );
 }

@@ -17,7 +17,7 @@ const PATIENCE_MS = 1500;
 const RETRY_MS = 1000;
 const MOST_SHOWN = 20_000; // letters; the buttons take all
 
-const words = (await laterTexts()).saving;
+const words = laterTexts().saving;
 
 /** All that is not stored, also what is only on its way. */
 const kept = new Map<object, { describe: () => Unsaved; timer: ReturnType<typeof setTimeout> }>();

@@ -10,7 +10,7 @@ import { Title } from "./title.tsx";
 import { hasUnsaved } from "./unsaved.ts";
 import { isWhole } from "./whole.ts";
 
-const words = (await laterTexts()).sheet;
+const words = laterTexts().sheet;
 
 interface SheetProps {
   /** Small words over the title: what kind of thing this is. */

@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { texts } from "../texts/texts.ts";
+import { isComposing } from "./composing.ts";
 import { readable } from "./reading.ts";
 import { save } from "./saving.tsx";
 
@@ -68,7 +69,7 @@ export function Title({ id, title, subject, version, onRename }: TitleProps) {
 
 /** Enter ends the writing; Escape takes it back before. */
 function onKey(event: KeyboardEvent, heading: HTMLElement, before: string): void {
-  if (heading.isContentEditable && ["Enter", "Escape"].includes(event.key) && !event.isComposing) {
+  if (heading.isContentEditable && ["Enter", "Escape"].includes(event.key) && !isComposing(event)) {
     event.preventDefault();
     if (event.key === "Escape") {
       heading.replaceChildren(before);

@@ -2,7 +2,8 @@
 
 import { signal } from "@preact/signals";
 import type { CodedMessage } from "../api/schema.ts";
-import { language, texts } from "./texts.ts";
+import { language } from "./tables.ts";
+import { texts } from "./texts.ts";
 import { type MessageTable, translate } from "./translate.ts";
 import { wholeSentence } from "./words.ts";
 

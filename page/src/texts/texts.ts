@@ -1,15 +1,13 @@
 // The texts in the language of the browser, and how times and figures are said in it.
 
-import LANGUAGES, { type Language } from "languages:";
+import { loadedTable } from "./tables.ts";
 import { figuresIn, whenNeeded } from "./words.ts";
 
-export const language: Language = LANGUAGES[globalThis.navigator?.language.split("-")[0] ?? ""] ?? LANGUAGES.en;
-
-export const texts = (await language.texts()).default;
+export const texts = loadedTable("texts");
 
 /** Returns the texts that are loaded with a part of the page, and not at its start. */
-export async function laterTexts() {
-  return (await language.later()).default;
+export function laterTexts() {
+  return loadedTable("later");
 }
 
 const UNITS = [

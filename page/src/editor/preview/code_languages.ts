@@ -3,6 +3,7 @@
 import { LanguageDescription, LanguageSupport, ParseContext, StreamLanguage, type StreamParser } from "@codemirror/language";
 import type { ParseWrapper } from "@lezer/common";
 import { type MarkdownConfig, parseCode } from "@lezer/markdown";
+import { tellNotLoaded } from "../../shell/notice.tsx";
 
 const clike = () => import("@codemirror/legacy-modes/mode/clike");
 const css = () => import("@codemirror/legacy-modes/mode/css");
@@ -54,7 +55,7 @@ const LANGUAGES = Object.entries(MODES).map(([name, mode]) =>
   LanguageDescription.of({
     name,
     alias: name.split(" "),
-    load: async () => new LanguageSupport(StreamLanguage.define(await mode().catch(() => PLAIN))),
+    load: async () => new LanguageSupport(StreamLanguage.define((await mode().catch(tellNotLoaded)) ?? PLAIN)),
   }),
 );
 

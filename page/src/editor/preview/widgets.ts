@@ -1,6 +1,7 @@
 // Small things that stand in place of their Markdown.
 
 import { type EditorView, WidgetType } from "@codemirror/view";
+import { tellNotLoaded } from "../../shell/notice.tsx";
 import { words } from "../texts.ts";
 
 export function element<K extends keyof HTMLElementTagNameMap>(tag: K, className = "", ...content: (Node | string)[]) {
@@ -93,7 +94,7 @@ export class Formula extends WidgetType {
     const shown = element(this.isBlock ? "div" : "span", "formula", this.written);
     const tex = this.written.replace(/^\$\$?|\$\$?$/g, "");
     import("./formulas.ts")
-      .then(({ formulaOf }) => shown.replaceChildren(formulaOf(tex, this.written.startsWith("$$"), view.root)))
+      .then(({ formulaOf }) => shown.replaceChildren(formulaOf(tex, this.written.startsWith("$$"), view.root)), tellNotLoaded)
       .catch((error: Error) => Object.assign(shown, { className: "formula is-wrong", title: error.message }))
       .finally(() => view.requestMeasure());
     shown.onmousedown = (event) => writeAt(view, event, view.posAtDOM(shown) + (this.written.length - tex.length) / 2);

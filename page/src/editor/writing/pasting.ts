@@ -4,7 +4,7 @@ import { pasteURLAsLink } from "@codemirror/lang-markdown";
 import { EditorState } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import { send } from "../../api/client.ts";
-import { tell } from "../../shell/notice.tsx";
+import { tell, tellNotLoaded } from "../../shell/notice.tsx";
 import { save } from "../../shell/saving.tsx";
 import { waysToShow } from "../../thought/file.ts";
 import { onTheirWay } from "../preview/embedded.ts";
@@ -53,8 +53,8 @@ async function insertWebText(view: EditorView, html: string, plain: string): Pro
   view.dispatch(view.state.replaceSelection(plain), { userEvent: "input.paste", scrollIntoView: true });
   const to = view.state.selection.main.head;
   const inserted = view.state.sliceDoc(from, to);
-  const markdown = await import("./web_text.ts").then(({ markdownOf }) => markdownOf(html)).catch(() => "");
-  if (markdown !== "" && view.dom.isConnected && view.state.sliceDoc(from, to) === inserted) {
+  const markdown = await import("./web_text.ts").then(({ markdownOf }) => markdownOf(html), tellNotLoaded).catch(() => "");
+  if (markdown && view.dom.isConnected && view.state.sliceDoc(from, to) === inserted) {
     const [, before = "", after = ""] = /^( ?)[^]*?( ?)$/.exec(plain) ?? [];
     const insert = before + markdown + after;
     const selection = view.state.selection.main.head === to ? { selection: { anchor: from + insert.length } } : {};

@@ -1,0 +1,28 @@
+// Loads the parts of the web app that are not needed at its start.
+
+import { Problem } from "../api/client.ts";
+import { loadLaterTexts } from "../texts/tables.ts";
+import { texts } from "../texts/texts.ts";
+
+const GONE = 410;
+
+/** A browser remembers an import that has failed, so only a reload helps. */
+export class PartNotLoaded extends Problem {
+  constructor(cause?: unknown) {
+    super(texts.shell.notLoaded, GONE);
+    this.cause = cause;
+  }
+}
+
+/** Imports a module after the texts that it reads, and after what else it `needs`. Throws `PartNotLoaded`. */
+export async function loadPart<Part>(
+  load: () => Promise<Part>,
+  needs?: () => Promise<void>,
+): Promise<Part> {
+  try {
+    await Promise.all([loadLaterTexts(), needs?.()]);
+    return await load();
+  } catch (error) {
+    throw new PartNotLoaded(error);
+  }
+}

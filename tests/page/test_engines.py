@@ -1,0 +1,135 @@
+"""One walk through the web app, in each of the three browser engines."""
+
+import json
+import os
+import subprocess
+from collections.abc import Iterator
+from contextlib import ExitStack, suppress
+from pathlib import Path
+from typing import Any
+
+import pytest
+
+from tests.support.daemons.browser import one_time_address
+from tests.support.daemons.daemons import Api, node_path, wait_until
+from tests.support.daemons.engines import ENTER, Engine, running_engine
+from tests.support.daemons.first_runs import beginning
+from tests.support.daemons.namespaces import inside, new_namespace
+from tests.support.runs.requirements import require, unavailable
+
+EDITOR = (
+    "document.querySelector('.thought-text div')?.shadowRoot"
+    "?.querySelector('.cm-content')"
+)
+FIELD = "document.querySelector('.say textarea')"
+WATCH = """void (window.seen = [], ["compositionstart", "error", "unhandledrejection"]
+    .forEach((type) => addEventListener(type, (event) =>
+        event.isTrusted && seen.push(event.message ?? event.reason?.message ?? type))))
+"""
+COMPOSED = ["compositionstart"]
+IS_STILL = """document.getAnimations()
+    .every((each) => each.effect.getTiming().iterations === Infinity)"""
+
+
+@pytest.fixture
+def only_loopback() -> Iterator[None]:
+    """Keep the test, and all that it starts, from any other network."""
+    with ExitStack() as cleanup:
+        try:
+            namespace = new_namespace()
+        except PermissionError:
+            unavailable("needs root, to make a network namespace")
+        cleanup.callback(os.close, namespace)
+        cleanup.enter_context(inside(namespace))
+        subprocess.run([require("ip"), "link", "set", "lo", "up"], check=True)
+        yield
+
+
+def until(engine: Engine, expression: str) -> Any:
+    """Return the value of an expression once it is true."""
+    with suppress(AssertionError):
+        wait_until(lambda: engine.value(expression), 60)
+    found = engine.value(expression)
+    assert found, (expression, engine.value("document.body.innerText"))
+    return found
+
+
+def showing(selector: str, text: str) -> str:
+    return (
+        f"[...document.querySelectorAll({json.dumps(selector)})]"
+        f".find((each) => each.innerText.includes({json.dumps(text)}))"
+    )
+
+
+def click(engine: Engine, element: str) -> None:
+    """Click the middle of an element, once it stands still."""
+    middle = f"""((box) => box?.width && [box.x + box.width / 2, box.y + box.height / 2]
+        .map(Math.round))({element}?.getBoundingClientRect())"""
+    until(engine, f"!!{element}")
+    engine.value(f"{element}.scrollIntoView({{block: 'nearest'}})")
+    until(engine, IS_STILL)
+    engine.click_at(*until(engine, middle))
+
+
+def load_anew(engine: Engine, address: str) -> None:
+    """Load the app with none of its modules in memory, as in a new tab."""
+    engine.open("about:blank")
+    engine.open(address)
+    engine.value(WATCH)
+
+
+def first_run(engine: Engine, api: Api) -> None:
+    engine.open(one_time_address(api))
+    click(engine, showing("button", "I begin here"))
+    listed = "[...document.querySelectorAll('main li')].map((each) => each.innerText)"
+    words = until(engine, f"{listed}.length === 24 && {listed}")
+    click(engine, showing("button", "I have written them down"))
+    labels = "[...document.querySelectorAll('label')].map((each) => each.innerText)"
+    asked = f"{labels}.filter((each) => /^Word \\d/.test(each))"
+    for label in until(engine, f"{asked}.length === 3 && {asked}"):
+        click(engine, f"{showing('label', label)}?.control")
+        engine.type(words[int(label.split()[1]) - 1])
+    click(engine, showing("button", "Begin"))
+    until(engine, f"!!{FIELD}")
+
+
+@pytest.mark.usefixtures("only_loopback")
+@pytest.mark.parametrize("name", ["chromium", "firefox", "webkit"])
+def test_a_new_person_writes_and_finds_a_note(name: str, tmp_path: Path) -> None:
+    """First run; a note as the first of a tab; typing and IME there and in search."""
+    (tmp_path / "profile").mkdir()
+    with (
+        beginning(tmp_path / "home") as daemon,
+        running_engine(name, tmp_path / "profile") as engine,
+    ):
+        api, site = daemon.api, f"http://127.0.0.1:{daemon.api.port}/"
+        body = node_path("roof", "/body")
+        first_run(engine, api)
+        api.put_node("roof", "The roof")
+        api.request("PUT", body, content=b"Needs")
+
+        load_anew(engine, f"{site}#/thought/roof")
+        until(engine, f"{EDITOR}?.textContent === 'Needs'")
+        load_anew(engine, site)
+        click(engine, showing(".thought-line", "The roof"))
+        until(engine, f"{EDITOR}?.textContent === 'Needs'")
+
+        click(engine, EDITOR)
+        engine.type(" slate ")
+        engine.compose("かわら", "瓦")
+        engine.type(f"{ENTER}soon")
+        written = "Needs slate 瓦\nsoon".encode()
+        with suppress(AssertionError):
+            wait_until(lambda: api.request("GET", body).content == written, 60)
+        assert api.request("GET", body).content == written
+        assert engine.value("seen") == COMPOSED
+
+        load_anew(engine, f"{site}#/say")
+        click(engine, FIELD)
+        engine.type("slate ")
+        engine.compose("かわら", "瓦")
+        until(engine, f"{FIELD}?.value === 'slate 瓦'")
+        click(engine, showing(".say-hit", "The roof"))
+        until(engine, f"{EDITOR}?.textContent.includes('slate')")
+        assert engine.value("seen") == COMPOSED
+        assert [each["key"] for each in api.get("/v1/nodes")["items"]] == ["roof"]

@@ -1,0 +1,86 @@
+"""Each part of the web app is imported once, and says so if it cannot be loaded."""
+
+import re
+from collections import Counter
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Browser, expect
+
+from tests.support.daemons.browser import keep_picture, signed_in
+from tests.support.daemons.daemons import Api, node_path
+
+SOURCE = Path(__file__).parents[2] / "page" / "src"
+
+
+def test_each_module_has_one_dynamic_import() -> None:
+    """Safari can end the second of two early. The build refuses top-level awaits."""
+    imported = Counter(
+        (path.parent / name).resolve()
+        for path in SOURCE.rglob("*.ts*")
+        if not path.name.endswith((".d.ts", ".test.ts"))
+        for name in re.findall(r'\bimport\("(\.[^"]+)"\)', path.read_text("utf-8"))
+    )
+
+    assert SOURCE / "editor" / "editor.ts" in imported
+    assert [path for path, count in imported.items() if count > 1] == []
+
+
+@pytest.mark.parametrize(
+    ("part", "address", "key", "shown"),
+    [
+        ("entry", "", None, ".land-name"),
+        ("main", "", None, ".land-name"),
+        ("en-texts", "", None, ".land-name"),
+        ("ground_worker", "", None, ".land-name"),
+        ("en-later", "#/thought/roof", None, ".cm-content"),
+        ("devices", "#/devices", None, ".devices"),
+        ("formulas", "#/thought/formula", None, "math"),
+        ("palette", "", "Control+p", "dialog"),
+        ("today", "", "Alt+t", ".cm-content"),
+    ],
+)
+def test_a_missing_part_offers_a_reload(
+    browser: Browser, mill: Api, *, part: str, address: str, key: str | None, shown: str
+) -> None:
+    """After the reload, it is there."""
+    mill.put_node("formula", "A formula")
+    mill.request("PUT", node_path("formula", "/body"), content=b"It is\n\n$a^2$ here.")
+    with signed_in(browser, mill) as first:
+        page, files = first.context.new_page(), f"**/files/{part}-*.js"
+        page.route(files, lambda route: route.abort())
+
+        def use() -> None:
+            if key is not None:
+                expect(page.locator(".land-name").first).to_be_visible()
+                page.keyboard.press(key)
+
+        page.goto(f"http://127.0.0.1:{mill.port}/{address}")
+        use()
+        expect(page.get_by_text(re.compile("not (be )?loaded"))).to_be_visible()
+        keep_picture(page, f"not-loaded-{part}")
+        page.unroute(files)
+
+        with page.expect_event("load"):
+            page.get_by_text("Reload", exact=True).click()
+        use()
+
+        expect(page.locator(shown).first).to_be_visible()
+        expect(page.get_by_text("Reload", exact=True)).to_have_count(0)
+
+
+def test_a_new_line_typed_before_the_field_keeps_nothing(
+    browser: Browser, mill: Api
+) -> None:
+    """Shift+Enter is not Enter, also while the field is still being loaded."""
+    with signed_in(browser, mill) as page:
+        held = []
+        page.route("**/files/say-*.js", lambda route: held.append(route))  # noqa: PLW0108  # Playwright sets an attribute on it
+        with page.expect_request("**/files/say-*.js"):
+            page.keyboard.press("/")
+        page.keyboard.type("Bank meeting")
+        page.keyboard.press("Shift+Enter")
+        held[0].continue_()
+
+        field = page.get_by_role("textbox", name="Say or find")
+        expect(field).to_have_value("Bank meeting\n")
