@@ -6,6 +6,7 @@ prove that, so its inode or its name has to do.
 
 import posixpath
 from collections.abc import Callable, Iterator, Mapping
+from functools import cache
 
 from crdt.store.sources.notes_folders import FileMark
 from daemon.notes_folders.disk.errors import UNOPENABLE
@@ -44,10 +45,11 @@ def still_listed(
         if folders and folder and not disk.has(folder):
             yield from folders
 
+    why_unreadable = cache(disk.why_unreadable)  # many files may have one name
     reasons: dict[str, str] = {}
     for path in gone:
         for other in candidates(path):
-            if (reason := disk.why_unreadable(other)) is not None:
+            if (reason := why_unreadable(other)) is not None:
                 disk.note_moved(path, other)
                 reasons[path] = reason
                 break
