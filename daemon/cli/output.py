@@ -20,7 +20,11 @@ from daemon.cli.text import cut, safe_json, safe_line, width
 
 _GAP: Final = "  "
 _LEAST_WIDTH: Final = 12
-_COMMAND: Final = re.compile(r"\bfractality (?=[a-z])")
+_COMMAND: Final = re.compile(
+    r"(?<!there: )(?<!other device, run: )\bfractality (?=[a-z])"
+    r"(?![^']*' on (?:that|the other) device)"
+)
+"""A command to run here. Another device has another home."""
 
 
 def to_json(document: Any) -> str:
