@@ -11,6 +11,8 @@ import pytest
 
 from daemon.interchange.ignore_rules import IGNORE_FILE, IgnoreRules
 from daemon.notes_folders.watching import Watcher
+from fractality_client import platform
+from tests.support.daemons.daemons import wait_until
 from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
 
 PATHS = [f"{at}{name}" for at in ("", "a/", "a/b/") for name in ("x.md", "y.png")]
@@ -151,5 +153,7 @@ def test_an_ignored_folder_is_not_walked(two, monkeypatch) -> None:
         watcher = Watcher(laptop.folder, lambda _: None)
         watcher.wait()
         watcher.end()
+    wait_until(lambda: not watcher.is_watching)  # Windows keeps a watched folder
 
-    assert listed == {laptop.folder, laptop.folder / "a"}
+    root = Path(platform.long_path(laptop.folder))
+    assert listed == {root, root / "a"}

@@ -2,6 +2,7 @@
 
 import os
 import sys
+import traceback
 from collections.abc import Callable
 from pathlib import Path
 
@@ -177,7 +178,7 @@ def test_a_note_gets_the_name_of_one_that_is_renamed_and_edited(
     assert laptop.read() == notes == phone.read()
 
 
-@pytest.mark.parametrize("acts", range(10))
+@pytest.mark.parametrize("acts", range(14))
 def test_a_file_that_is_renamed_while_it_is_written_stays_one(
     two: tuple[Mirrored, Mirrored], acts: int
 ) -> None:
@@ -187,12 +188,18 @@ def test_a_file_that_is_renamed_while_it_is_written_stays_one(
     exchange(*two)
 
     laptop.do(PutBody("tea", "one\n\ntwo\n"))
-    laptop.disturbed(acts, lambda: moving("milk.md")(laptop))
+    callers = []
+
+    def rename() -> None:
+        callers.extend(each.name for each in traceback.extract_stack())
+        moving("milk.md")(laptop)
+
+    laptop.disturbed(acts, rename)
     exchange(*two)
 
     # Windows cannot swap names: after the last look, a rename leaves both versions.
     both = {"milk.md": "one\n", "tea.md": "one\n\ntwo\n"}
-    is_late = platform.NAME == "windows" and acts == 9
+    is_late = platform.NAME == "windows" and {"place", "mark"} <= set(callers)
     assert laptop.read() == (both if is_late else {"milk.md": "one\n\ntwo\n"})
 
 

@@ -35,7 +35,7 @@ def both_ways(it: Readings, files: dict[str, str], folder: Path) -> tuple[str, s
         (folder / f"{name}.md").write_text(text)
     found = FoundFolder(str(folder), None, frozenset(f"{e}.md" for e in files))
     return (
-        answer(lambda: it.notes(files, str(folder), is_trial=True).source),
+        answer(lambda: it.notes(files, folder.as_posix(), is_trial=True).source),
         answer(lambda: source_of(it.replica, found, sampled_notes(found), ())),
     )
 
