@@ -242,7 +242,16 @@ class ImportQuery(Request, frozen=True):
     """The format of the file, and where it is."""
 
     format: Literal[
-        "jsonl", "graphml", "markdown", "json", "csv", "opml", "freemind", "canvas"
+        "jsonl",
+        "graphml",
+        "markdown",
+        "json",
+        "csv",
+        "opml",
+        "freemind",
+        "canvas",
+        "enex",
+        "jex",
     ] = "jsonl"
     space: str | None = None
     file: str = ""
@@ -262,6 +271,8 @@ class ImportQuery(Request, frozen=True):
     """That of a table, an outline or JSON which is not Unicode, such as `cp1250`."""
     partial: bool = False
     """Whether these are only some files of the source, so that none counts as gone."""
+    as_attachments: bool = False
+    """Whether only `.md` files are notes. Then an archive needs none."""
 
 
 class PathDocument(msgspec.Struct, frozen=True):

@@ -79,6 +79,10 @@ class ImportReport(msgspec.Struct):
 
     def print(self, notes: Notes | None, *, is_trial: bool = False) -> None:
         """Print what happened, or would happen, and what failed."""
+        if not (self.is_complete or self.applied or self.changed) and self.failed == 1:
+            reason = self.failures[0][1].removeprefix("the rest: ")
+            click.echo(f"Nothing was imported. {reason}", err=True)
+            return
         if is_trial:
             self._print_plan()
         click.echo(self._summary(is_trial=is_trial))

@@ -12,6 +12,7 @@ import msgspec
 from daemon.cli.text import safe_line
 from daemon.interchange.code_pages import checked
 from daemon.interchange.compression import COMPRESSIONS, damaged, decompressed
+from daemon.interchange.note_apps.advice import advice_for
 from daemon.packing.folder import NOTE, OTHER_NOTES, Notes, OpenedFile, find_notes
 from daemon.packing.zipped_notes import zipped_notes
 
@@ -21,6 +22,8 @@ _FORMATS: Final = {
     ".ndjson": "jsonl",
     ".graphml": "graphml",
     ".tar": "markdown",
+    ".enex": "enex",
+    ".jex": "jex",
     ".json": "json",
     ".canvas": "canvas",
     ".opml": "opml",
@@ -28,8 +31,10 @@ _FORMATS: Final = {
     ".csv": "csv",
     ".tsv": "csv",
 }
+_PAGES: Final = (".html", ".htm", ".xhtml")
 _HELP: Final = (
-    "a folder of Markdown notes, a note (.md), a .zip or .tar file of notes, a graph"
+    "a folder of Markdown notes, a note (.md, .html), a .zip or .tar file of notes,"
+    " an export of Evernote or Joplin (.enex, .jex), a graph"
     " (.jsonl, .json, .graphml), a table (.csv, .tsv), or a mind map"
     " (.opml, .mm, .canvas)"
 )
@@ -51,9 +56,9 @@ def open_importable(path: Path, encoding: str = "") -> Importable:
     suffix = path.suffix.lower()
     if path.is_dir():
         return _of_notes(find_notes(path))
-    if suffix == NOTE or suffix in OTHER_NOTES:
+    if suffix in (NOTE, *OTHER_NOTES, *_PAGES):
         notes = _SingleNote(path)
-        name = path.name if suffix == NOTE else path.stem + NOTE
+        name = path.stem + NOTE if suffix in OTHER_NOTES else path.name
         notes.add_sized(Path(name), path.stat().st_size)
         return _of_notes(notes)
     if suffix == ".zip":
@@ -65,8 +70,8 @@ def open_importable(path: Path, encoding: str = "") -> Importable:
     if suffix in COMPRESSIONS:
         inner, outer = Path(path.stem).suffix.lower(), suffix
     if inner not in _FORMATS:
-        text = f"{safe_line(path)} has an unknown format. Use {_HELP}."
-        raise click.BadParameter(text)
+        advice = advice_for([path.name]) or f"Use {_HELP}."
+        raise click.BadParameter(f"{safe_line(path)} has an unknown format. {advice}")
     if outer:
         chunks = decompressed(_chunks(path), outer, safe_line(path))
         return Importable(_FORMATS[inner], chunks, None)

@@ -17,7 +17,9 @@ from daemon.client import Client
 from daemon.interchange.ignore_rules import IGNORE_FILE
 from daemon.interchange.markdown import reader
 from daemon.interchange.markdown.graph_file import GRAPH_FILE, MAX_GRAPH_FILE_BYTES
+from daemon.interchange.markdown.note_index import OTHER_SUFFIXES
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
+from daemon.interchange.note_apps.joplin import ITEM_PATH
 from daemon.interchange.records import KnownNotes, RecordFailure
 from daemon.interchange.tar import ArchivedFile, StreamedFile
 from daemon.packing.folder import NOTE, FilesDigest, Notes
@@ -25,6 +27,14 @@ from daemon.sources import read_lines
 from daemon.sources.parts import WholeDigest
 
 _PART_BYTES: Final = 256 * 1024
+
+
+def is_plain_vault(notes: Notes) -> bool:
+    """Whether a folder has Markdown notes, and nothing that the daemon converts."""
+    paths = [file.as_posix() for file in notes.files]
+    has_others = any(each.lower().endswith(OTHER_SUFFIXES) for each in paths)
+    own = [each for each in paths if each.lower().endswith(NOTE)]
+    return bool(own) and not has_others and not any(map(ITEM_PATH.fullmatch, own))
 
 
 def read_notes(

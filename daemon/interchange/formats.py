@@ -2,17 +2,21 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
+from itertools import chain
 from typing import Final
 
 import msgspec
 
 from daemon.interchange import graphml, graphml_reader, jsonl
+from daemon.interchange.chunks import gathered
 from daemon.interchange.compression import decompressed
 from daemon.interchange.foreign import json_file, outlines, table
 from daemon.interchange.foreign.rows import with_remark
 from daemon.interchange.foreign.whole_file import ReadOptions
 from daemon.interchange.markdown import reader as markdown_reader
 from daemon.interchange.markdown import writer as markdown_writer
+from daemon.interchange.note_apps.detection import ConversionOptions, NoteFinder
+from daemon.interchange.note_apps.google_keep import MAX_KEEP_BYTES, keep_note
 from daemon.interchange.records import (
     ExportedGraph,
     Imported,
@@ -20,6 +24,7 @@ from daemon.interchange.records import (
     KnownNotes,
     Omission,
 )
+from daemon.interchange.tar import StreamedFile
 
 _IN_NO_FORMAT: Final[tuple[Omission, ...]] = (
     "trash",
@@ -105,12 +110,49 @@ _FOREIGN: Final = {
 }
 
 
-def reader_of(name: str, reading: ReadOptions) -> FormatReader:
+NOTE_FORMATS: Final = ("markdown", "enex", "jex")
+"""The formats that give notes, of which other programs' are converted."""
+
+
+def reader_of(
+    name: str, reading: ReadOptions, options: ConversionOptions | None = None
+) -> FormatReader:
     """Return what reads one file, also of a format that is never written."""
+    if name in NOTE_FORMATS:
+        notes = partial(_read_notes, name, reading, options or ConversionOptions())
+        return FormatReader(markdown_reader.read, notes)
     if name not in _FOREIGN:
         return FORMATS[name]
 
     def read(chunks: Iterable[bytes]) -> Iterator[Imported]:
         return with_remark(_FOREIGN[name](chunks, reading), reading.remarks)
 
-    return FormatReader(read, _all(read))
+    def read_json(
+        chunks: Iterable[bytes], known: KnownNotes, keep: KeepFile
+    ) -> Iterator[Imported]:
+        parts = gathered(chunks, MAX_KEEP_BYTES + 1)
+        first = next(parts, b"")
+        if keep_note(first) is None:
+            yield from read(chain((first,), parts))
+            return
+        file = StreamedFile("note.json", len(first), iter((first,)))
+        finder = NoteFinder(known, keep, ConversionOptions(), reading)
+        yield from markdown_reader.commands(finder.files([file]), known, keep)
+
+    return FormatReader(read, read_json if name == "json" else _all(read))
+
+
+def _read_notes(  # noqa: PLR0917 - the first three are bound
+    name: str,
+    reading: ReadOptions,
+    options: ConversionOptions,
+    chunks: Iterable[bytes],
+    known: KnownNotes,
+    keep: KeepFile,
+) -> Iterator[Imported]:
+    finder = NoteFinder(known, keep, options, reading)
+    if name == "enex":
+        files = chain(finder.notebook(chunks), finder.files(()))
+    else:
+        files = chain(finder.files(markdown_reader.files_in(chunks)))
+    return markdown_reader.commands(files, known, keep)

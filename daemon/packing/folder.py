@@ -30,8 +30,7 @@ _BLOCK: Final = tarfile.BLOCKSIZE
 CHUNK_BYTES: Final = 1024 * 1024
 NOTE: Final = ".md"
 OTHER_NOTES: Final = (".markdown", ".mdown", ".mkd", ".txt")
-"""Suffixes of files that are notes only if they are imported alone."""
-_READ_ALONE: Final = {*OTHER_NOTES, ".canvas", ".csv", ".mm", ".opml", ".zip"}
+"""Suffixes of other files that are sent as notes if they are imported alone."""
 
 
 class OpenedFile(NamedTuple):
@@ -81,18 +80,13 @@ class Notes(msgspec.Struct):
     """What the person should know of how it was read."""
 
     def all_remarks(self) -> list[str]:
-        """Return the remarks, with those on ignored files and on ones to read alone."""
+        """Return the remarks, with one on ignored files."""
         remarks = [*self.remarks]
         if self.ignored:
             remarks.append(
                 f"Left out by {IGNORE_FILE}: {self.ignored} files or folders."
             )
-        kinds = sorted({file.suffix.lower() for file in self.files} & _READ_ALONE)
-        if not kinds:
-            return remarks
-        names = ", ".join(kinds)
-        remark = f"{names}: kept as attachments. To read such a file, import it alone."
-        return [*remarks, remark]
+        return remarks
 
     def digest(self) -> str:
         """Return a digest of the names and contents of all files."""

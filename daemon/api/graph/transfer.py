@@ -4,6 +4,7 @@ import asyncio
 import secrets
 from collections.abc import AsyncIterator, Callable, Collection, Iterable, Iterator
 from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING, Final
 
 import msgspec
@@ -35,6 +36,7 @@ if TYPE_CHECKING:
     from daemon.interchange.formats import Format, FormatReader
     from daemon.sources.reading import SourceReading
 
+_ARCHIVES: Final = (".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz")
 _MAX_LOG_BYTES: Final = 32 * 1024 * 1024
 """The snapshot of an export keeps SQLite from shortening its write-ahead log. Below
 this size the client may wait: perhaps a person types a passphrase for `gpg`."""
@@ -96,16 +98,32 @@ def _load_format(name: str) -> "Format":
     return FORMATS[name]
 
 
-def _load_reader(call: Call, query: ImportQuery, remarks: list[str]) -> "FormatReader":
-    """Return what reads the file of a request; call this in a thread, too."""
+async def _reader(call: Call, query: ImportQuery, remarks: list[str]) -> "FormatReader":
+    """Return what reads the file of a request."""
+    await asyncio.to_thread(_load_format, "markdown")
     from daemon.interchange.code_pages import checked
     from daemon.interchange.foreign.whole_file import ReadOptions
     from daemon.interchange.formats import reader_of
+    from daemon.interchange.note_apps.detection import ConversionOptions
+    from daemon.sources.synced_files import synced_files
 
+    kind, synced = call.request.content_type, None
+    if query.format != "markdown":
+        synced = set[str]()
+    elif not query.as_attachments:
+        synced = await call.service.owner.run(
+            partial(synced_files, place=query.place, source=query.source)
+        )
+    options = ConversionOptions(
+        is_archive=query.format != "markdown"
+        or kind in (ZIP, GZIP)
+        or query.file.lower().endswith(_ARCHIVES),
+        as_attachments=synced is None,
+        synced=synced or (),
+    )
     encoding = query.encoding and checked(query.encoding)
-    reader = reader_of(query.format, ReadOptions(encoding, remarks))
-    is_gzipped = call.request.content_type == GZIP
-    return reader.gzipped(query.file or "gzip") if is_gzipped else reader
+    reader = reader_of(query.format, ReadOptions(encoding, remarks), options)
+    return reader.gzipped(query.file or "gzip") if kind == GZIP else reader
 
 
 @route(
@@ -115,7 +133,7 @@ async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
     """Import a file; answer a line for each failure and step, and a last line."""
     service = call.service
     report = _Report(Answer(call.request))
-    file_format = await asyncio.to_thread(_load_reader, call, query, report.remarks)
+    file_format = await _reader(call, query, report.remarks)
     reading = await asyncio.to_thread(_reading, call, query)
     if reading is not None and await service.owner.run(reading.is_known):
         await report.answer.start()
@@ -277,18 +295,18 @@ def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
     if not query.file and not query.source:
         return None
     # It is slow to import, as the formats are.
-    from daemon.interchange.formats import FORMATS
+    from daemon.interchange.formats import FORMATS, NOTE_FORMATS
     from daemon.sources.reading import ReadingOptions, SourceReading
 
     options = ReadingOptions(
         query.file,
         query.place,
         query.source,
-        query.digest and query.digest + query.encoding,
+        query.digest and query.digest + query.encoding + "+" * query.as_attachments,
         is_trial=query.dry_run,
         may_delete=query.force_deletions,
         is_part=query.partial,
-        has_short_items=query.format not in FORMATS,
+        has_short_items=query.format not in (*FORMATS, *NOTE_FORMATS),
     )
     request = secrets.token_bytes(REQUEST_BYTES)
     return SourceReading(options, call.service.wall_ms, request)

@@ -28,6 +28,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.text import many, safe_line, size
 from daemon.client import AnswerError, ApiAnswer, Client, ProblemError
 from daemon.interchange.chunks import gathered
+from daemon.interchange.note_apps.advice import unread_kinds
 from daemon.packing.folder import Notes, missing_in, unpack
 from fractality_client import platform
 
@@ -45,6 +46,8 @@ _CONTENT_TYPES: Final = {
     "json": "application/json",
     "canvas": "application/json",
     "csv": "text/csv",
+    "enex": "application/xml",
+    "jex": "application/x-tar",
     "markdown": "application/x-tar",
 }
 _HOW_TO_DELETE: Final = (
@@ -100,6 +103,11 @@ def _format_of(path: Path) -> str:
     default="",
     help="Encoding of a table, or of the file names in a .zip file, such as cp1250.",
 )
+@click.option(
+    "--as-attachments",
+    is_flag=True,
+    help="Keep all files but .md notes as attachments, even if there is no note.",
+)
 @pass_session
 def import_file(
     session: Session,
@@ -109,10 +117,12 @@ def import_file(
     dry_run: bool,
     force_deletions: bool,
     encoding: str = "",
+    as_attachments: bool = False,
 ) -> None:
-    """Import PATH: a folder of Markdown notes with their attachments, or a file.
+    """Import PATH: a folder of notes with their attachments, or a file.
 
-    A file can be a note (.md), a .zip or .tar archive of notes, a graph (.jsonl, .json,
+    A file can be a note (.md, .html), a .zip or .tar archive of notes, an export of
+    Evernote (.enex), Joplin (.jex) or Google Keep (Takeout), a graph (.jsonl, .json,
     .graphml), a table of nodes or edges (.csv), or a mind map (.opml, .mm, .canvas). It
     may be compressed: .gz, .bz2 or .xz.
 
@@ -126,6 +136,7 @@ def import_file(
         "dry_run": dry_run,
         "force_deletions": force_deletions,
         "encoding": encoding,
+        "as_attachments": as_attachments,
     }
     query: _Query = {name: value for name, value in options.items() if value}
     send = partial(_import, session, path, query)
@@ -175,18 +186,20 @@ def _send_read(
     session: Session, given: Importable, query: Mapping[str, str | bool]
 ) -> ImportReport | None:
     """Read a folder here, and send what is in it; None if the daemon knows it."""
-    from daemon.cli.reading_notes import read_notes
+    from daemon.cli.reading_notes import is_plain_vault, read_notes
 
-    if given.notes is None:
+    if given.notes is None or not is_plain_vault(given.notes):
         return None
     try:
         with progress("Importing", given.total_bytes) as bar:
             lines = read_notes(given.notes, session.client(), bar.add_bytes)
-            return _sent(session, lines, _CONTENT_TYPES["jsonl"], query, bar)
+            report = _sent(session, lines, _CONTENT_TYPES["jsonl"], query, bar)
     except ProblemError as error:
         if error.status != HTTPStatus.CONFLICT or "sources" in error.document:
             raise
         return None
+    report.remarks += unread_kinds(file.name for file in given.notes.files)
+    return report
 
 
 def _sent(

@@ -9,6 +9,8 @@ import posixpath
 import unicodedata
 from typing import Final
 
+import msgspec
+
 from crdt.graph.commands import ImportNode, PutNode
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
@@ -21,6 +23,13 @@ ATTACHED: Final = "attachment"
 """The type of the edge from a thought to its file."""
 _NOTE: Final = ".md"
 _UNKNOWN_TYPE: Final = "application/octet-stream"
+
+
+class KeptFile(msgspec.Struct, frozen=True):
+    """An attachment whose bytes are stored already."""
+
+    path: str
+    metadata: Metadata
 
 
 def is_attachment(path: str) -> bool:

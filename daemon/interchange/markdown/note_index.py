@@ -17,6 +17,8 @@ from daemon.interchange.days import read_day
 from daemon.interchange.markdown.links import MarkdownLink
 
 _NOTE: Final = ".md"
+OTHER_SUFFIXES: Final = (".markdown", ".mdown", ".mkd")
+"""An import gives such notes the suffix `.md`."""
 _MAX_NAMESAKES: Final = 256
 """Most files of one name that are compared for each link, against quadratic time. The
 one at the exact path and the one in the same folder are always found."""
@@ -93,6 +95,9 @@ class NoteIndex:
     def resolve(self, link: MarkdownLink, path: str) -> NodeKey | None:
         """Return what a link in the note at `path` means, or None."""
         found = self._resolve(link, path)
+        if found is None and link.target.lower().endswith(OTHER_SUFFIXES):
+            stem = link.target.rpartition(".")[0]
+            found = self._resolve(MarkdownLink(stem, link.is_relative), path)
         if found is None and link.otherwise:
             return self._resolve(MarkdownLink(link.otherwise, is_relative=False), path)
         return found

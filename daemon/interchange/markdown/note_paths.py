@@ -68,7 +68,7 @@ def note_paths(nodes: Iterable[ExportedNode]) -> dict[NodeKey, str]:
     names.take(path.rpartition("/")[2] for path in paths.values())
     for key, label in labelled:
         name = _UNLINKABLE.sub("_", key.replace("/", "_"))
-        paths[key] = names.free(_label_name(label) or _safe(name))
+        paths[key] = names.free(label_name(label) or _safe(name))
     return paths
 
 
@@ -171,7 +171,7 @@ def _is_name(key: NodeKey, label: str) -> bool:
     return not is_made and (key == label or _READABLE.search(key) is not None)
 
 
-def _label_name(label: str) -> str:
+def label_name(label: str) -> str:
     """Return the first line of a label as a name; it may be empty."""
     line = next(iter(label.split("\n")), "")
     words = " ".join(_UNUSABLE.sub(" ", line).split())

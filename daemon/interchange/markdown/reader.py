@@ -22,6 +22,7 @@ from daemon.interchange.held import HeldRecords
 from daemon.interchange.ignore_rules import IGNORE_FILE, MAX_IGNORE_BYTES, decoded
 from daemon.interchange.markdown import notes
 from daemon.interchange.markdown.attachments import (
+    KeptFile,
     attachment_key,
     attachment_node,
     is_attachment,
@@ -70,7 +71,14 @@ def read_again(
     Before each node comes the note that it is from. Files that are no notes are kept,
     and have nodes as well.
     """
-    return commands(_files(chunks, is_attachment), known, keep)
+    return commands(files_in(chunks), known, keep)
+
+
+def files_in(
+    chunks: Iterable[bytes],
+) -> Iterator[ArchivedFile | StreamedFile | RecordFailure]:
+    """Yield the notes of a tar archive, and its other files as streams."""
+    return _files(chunks, is_attachment)
 
 
 def _files(
@@ -82,7 +90,7 @@ def _files(
 
 
 def commands(
-    files: Iterable[ArchivedFile | StreamedFile | RecordFailure],
+    files: Iterable[ArchivedFile | StreamedFile | KeptFile | RecordFailure],
     known: KnownNotes | None = None,
     keep: KeepFile | None = None,
 ) -> Iterator[Imported]:
@@ -96,7 +104,7 @@ def commands(
     for file in files:
         if isinstance(file, RecordFailure):
             yield file
-        elif isinstance(file, StreamedFile):
+        elif isinstance(file, StreamedFile | KeptFile):
             is_wanted = learnt.is_source or folded(file.path) in export.files
             if keep is not None and is_wanted:
                 yield from vault.attach(file, keep, export)
@@ -186,13 +194,16 @@ class _Vault:
             self._index.add_attachment(path, key)
 
     def attach(
-        self, file: StreamedFile, keep: KeepFile, export: ExportedNotes
+        self, file: StreamedFile | KeptFile, keep: KeepFile, export: ExportedNotes
     ) -> Iterator[Imported]:
         """Keep a file that is no note, and yield its node, or why there is none."""
         path = unicodedata.normalize("NFC", file.path)
         try:
-            likely = self._hashes.get(path) or export.hash_of(path)
-            metadata = keep(file.chunks, media_type_of(path), likely)
+            if isinstance(file, KeptFile):
+                metadata = file.metadata
+            else:
+                likely = self._hashes.get(path) or export.hash_of(path)
+                metadata = keep(file.chunks, media_type_of(path), likely)
             if folded(path) in export.files:
                 yield from export.read_attached(path, metadata)
                 return

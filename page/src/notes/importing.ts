@@ -105,7 +105,7 @@ async function bodyOf(parcel: Exclude<Parcel, { kind: "unknown" }>, change: (mor
     return tarOf(files);
   }
   if (parcel.isGzipped) {
-    return new Response(parcel.file.stream().pipeThrough(new DecompressionStream("gzip"))).blob();
+    return new Blob([parcel.file], { type: "application/gzip" });
   }
   return new Blob([parcel.file], { type: /\.zip$/i.test(parcel.name) ? "application/zip" : "application/octet-stream" });
 }

@@ -8,6 +8,8 @@ const FORMATS = new Map([
   ["graphml", "graphml"],
   ["tar", "markdown"],
   ["zip", "markdown"],
+  ["enex", "enex"],
+  ["jex", "jex"],
   ["json", "json"],
   ["canvas", "canvas"],
   ["opml", "opml"],
@@ -17,6 +19,7 @@ const FORMATS = new Map([
 ]);
 const OTHER_NOTE = /\.(?:markdown|mdown|mkd|txt)$/i;
 const NOTE = /\.md$/i;
+const PAGE = /\.(?:html?|xhtml)$/i;
 /** An export explains its notes by this file, so it comes first. */
 const OF_EXPORT = ".fractality/graph.jsonl";
 
@@ -37,7 +40,7 @@ export function parcelsOf(files: readonly File[], together: string): Parcel[] {
   const alone = files.flatMap((file) => fileParcel(file) ?? []);
   const rest = files.filter((file) => fileParcel(file) === null);
   const packed = rest.map((file) => ({ path: file.name.replace(OTHER_NOTE, ".md"), file }));
-  if (!packed.some(({ path }) => NOTE.test(path))) {
+  if (!packed.some(({ path }) => NOTE.test(path) || PAGE.test(path))) {
     return [...alone, ...rest.map(({ name }) => ({ name, kind: "unknown" }) as const)];
   }
   const name = rest.length === 1 ? (rest[0]?.name ?? together) : together;

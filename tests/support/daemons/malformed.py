@@ -161,6 +161,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "tree": ("", "oak"),
     "written": ("", "maybe", "2"),
     "partial": ("", "maybe", "2"),
+    "as_attachments": ("", "maybe", "2"),
     "dry_run": ("", "maybe", "2"),
     "attachments": ("", "maybe", "2"),
     "force_deletions": ("", "maybe", "2"),

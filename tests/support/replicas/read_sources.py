@@ -32,6 +32,7 @@ class Readings:
     def __init__(self, replica: Replica) -> None:
         self.replica = replica
         self.refusals: list[ItemRefusal] = []
+        self.remarks: list[str] = []
         self._requests = count(1)
 
     def notes(
@@ -45,7 +46,7 @@ class Readings:
         return self.file("markdown", content, place, **options)
 
     def file(
-        self, name: str, content: bytes, place: str, **options: object
+        self, name: str, content: bytes, place: str, conversion=None, **options: object
     ) -> SourceReading:
         """Read a file of a format."""
         wanted = msgspec.convert(
@@ -54,7 +55,7 @@ class Readings:
         )
         request = b"import %d" % next(self._requests)
         reading = SourceReading(wanted, lambda: START_MS, request)
-        reader = reader_of(name, ReadOptions("", []))
+        reader = reader_of(name, ReadOptions("", self.remarks), conversion)
         imported = reader.read_again([content], reading.known, describe_unkept)
         for step in reading.steps(imported):
             self.refusals += step(self.replica).refusals

@@ -102,7 +102,7 @@ def test_a_damaged_archive_is_named(tmp_path: Path) -> None:
         open_importable(tmp_path / "vault.zip")
 
 
-@pytest.mark.parametrize("name", ["a.xlsx", "a.xlsx.gz", "a.enex", "a.gz", "a"])
+@pytest.mark.parametrize("name", ["a.xlsx", "a.xlsx.gz", "a.gz", "a"])
 def test_other_files_are_wrong_usage(tmp_path: Path, name: str) -> None:
     """The message says what can be imported."""
     (tmp_path / name).write_text("x")
@@ -155,10 +155,9 @@ def test_the_parts_in_an_export_of_notion_are_read(tmp_path):
 
 
 def test_a_note_may_have_another_suffix(tmp_path):
-    """In a folder it is an attachment, and that is said."""
+    """It is sent under the name of a note."""
     (tmp_path / "pond.markdown").write_text("Frogs")
 
     assert notes_of(open_importable(tmp_path / "pond.markdown")) == {
         "pond.md": b"Frogs"
     }
-    assert ".markdown" in open_importable(tmp_path).notes.all_remarks()[0]

@@ -1,0 +1,101 @@
+"""Says what an import holds instead of notes, and what to export instead."""
+
+import posixpath
+from collections import Counter
+from collections.abc import Collection, Iterable
+from typing import Final
+
+from crdt.errors import RefusedError
+from fractality_client.messages import Message
+
+_READ_ALONE: Final = {
+    *(".canvas", ".csv", ".enex", ".htm", ".html", ".jex", ".markdown", ".mdown"),
+    *(".mkd", ".mm", ".opml", ".txt", ".xmind", ".zip"),
+}
+_MAY_HOLD_NOTES: Final = {
+    *_READ_ALONE,
+    *(".bear2bk", ".docx", ".gexf", ".json", ".odt", ".one", ".onepkg", ".org"),
+    *(".rtf", ".tgz", ".xml", ".znote"),
+}
+_KINDS_SHOWN: Final = 5
+
+
+def suffix_of(path: str) -> str:
+    """Return the suffix of a file name, in lower case."""
+    return posixpath.splitext(path)[1].lower()
+
+
+def advice_for(paths: Collection[str]) -> str | None:
+    """Return what to export instead, if these are the files of a known program."""
+    suffixes = {*map(suffix_of, paths)}
+    names = {*map(posixpath.basename, paths)}
+    if "notebook.zim" in names:
+        return Message(
+            "import.from_zim",
+            "This is a notebook of Zim. In Zim, choose File > Export, and export the"
+            " whole notebook as Markdown or HTML.",
+        )
+    if "Standard Notes Backup and Import File.txt" in names:
+        return Message(
+            "import.from_standard_notes",
+            "This is a backup of Standard Notes. Instead, select all notes there and"
+            " choose Export, with Markdown as the format for Super notes.",
+        )
+    outlines = {each[:-5] for each in paths if each.endswith(".opml")}
+    if outlines and outlines >= {each[:-4] for each in paths if each.endswith(".txt")}:
+        return Message(
+            "import.from_outliner",
+            "These are outlines, such as a backup of Dynalist. Unpack them if"
+            " necessary, and import each .opml file.",
+        )
+    if ".bear2bk" in suffixes:
+        return Message(
+            "import.from_bear",
+            "This is a backup of Bear. In Bear, select all notes, choose File > Export"
+            " Notes, and export them as Markdown with attachments.",
+        )
+    if ".gexf" in suffixes:
+        return Message(
+            "import.from_gephi",
+            "GEXF cannot be read. In Gephi, choose File > Export > Graph file, and"
+            " save it as GraphML.",
+        )
+    return None
+
+
+def may_hold_notes(paths: Collection[str]) -> bool:
+    """Whether most files are of kinds in which programs export notes."""
+    return sum(suffix_of(each) in _MAY_HOLD_NOTES for each in paths) * 2 > len(paths)
+
+
+def no_notes(paths: Collection[str], advice: str | None) -> RefusedError:
+    """Return the error for files among which no note was found."""
+    if not paths:
+        return RefusedError(Message("import.no_files", "The archive holds no notes."))
+    counts = Counter(suffix_of(each)[:12] or "?" for each in paths)
+    kinds = [f"{n:,} {kind}" for kind, n in counts.most_common(_KINDS_SHOWN)]
+    return RefusedError(
+        Message(
+            "import.no_notes",
+            "No note was found among its files ({kinds})."
+            " {advice} To keep the files as attachments, use --as-attachments.",
+            kinds=", ".join(kinds + ["…"] * (len(counts) > _KINDS_SHOWN)),
+            advice=advice
+            or Message(
+                "import.export_instead",
+                "Export the notes as Markdown, HTML, plain text or ENEX. Import a"
+                " table, mind map, .jex file or inner archive alone.",
+            ),
+        )
+    )
+
+
+def unread_kinds(paths: Iterable[str]) -> list[str]:
+    """Return a remark if some of these attachments could be read if imported alone."""
+    kinds = sorted({*map(suffix_of, paths)} & _READ_ALONE)
+    remark = Message(
+        "import.kept_as_attachments",
+        "{kinds}: kept as attachments. To read such a file, import it alone.",
+        kinds=", ".join(kinds),
+    )
+    return [remark] if kinds else []

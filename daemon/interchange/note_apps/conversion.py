@@ -1,0 +1,147 @@
+"""Holds the texts, attachments and remarks of one conversion."""
+
+import hashlib
+import mimetypes
+import posixpath
+import unicodedata
+import zlib
+from collections import Counter
+from collections.abc import Iterable, Iterator
+from typing import Final, Literal
+
+import msgspec
+
+from crdt.errors import RefusedError
+from daemon.interchange.markdown.attachments import KeptFile, media_type_of
+from daemon.interchange.markdown.note_paths import label_name
+from daemon.interchange.records import KeepFile, KnownNotes, RecordFailure
+from fractality_client.messages import Message
+
+ATTACHMENTS: Final = "attachments"
+_MAX_HELD_BYTES: Final = 1024 * 1024 * 1024
+_MAX_SUFFIX: Final = 12
+_FASTEST: Final = 1
+
+
+class HeldText(msgspec.Struct, frozen=True):
+    """Bytes that wait in memory, compressed."""
+
+    packed: bytes
+
+    def read(self) -> bytes:
+        """Return the bytes."""
+        return zlib.decompress(self.packed)
+
+
+class WaitingFile(msgspec.Struct, frozen=True):
+    """A file that may turn out to be a note."""
+
+    path: str
+    content: HeldText
+    modified_ms: int = 0
+
+
+class Conversion:
+    """What the converters of one import share."""
+
+    def __init__(self, known: KnownNotes, keep: KeepFile) -> None:
+        self._known, self._keep = known, keep
+        self._room_bytes = _MAX_HELD_BYTES
+        self.held: dict[str, WaitingFile] = {}
+        """By path. A converter removes those that it has read."""
+        self.files: dict[str, KeptFile] = {}
+        """The attachments by path. They get their nodes after the notes."""
+        self.omitted = Counter[Literal["trash", "encrypted", "files", "links"]]()
+
+    def hold(self, content: bytes) -> HeldText:
+        """Compress a text; raise `RefusedError` if too many wait already."""
+        packed = zlib.compress(content, _FASTEST)
+        self._room_bytes -= len(packed)
+        if self._room_bytes < 0:
+            raise RefusedError(
+                Message(
+                    "import.too_much_text",
+                    "The export has more text than one import can hold in memory."
+                    " Export it in several parts.",
+                )
+            )
+        return HeldText(packed)
+
+    def store(self, path: str, chunks: Iterable[bytes]) -> None:
+        """Store an attachment, or raise `InvalidError`."""
+        metadata = {}
+        if self._known.is_source:
+            likely = self._known.hashes.get(unicodedata.normalize("NFC", path), "")
+            metadata = self._keep(chunks, media_type_of(path), likely)
+        self.files[path] = KeptFile(path, metadata)
+
+    def store_embedded(self, name: str, media_type: str, content: bytes) -> str:
+        """Store a file that was inside a note; return its path, which is stable."""
+        digest = hashlib.sha256(content).hexdigest()[:12]
+        path = f"{ATTACHMENTS}/{digest}/{attachment_name(name, media_type)}"
+        if path not in self.files:
+            self.store(path, _chunks(content))
+        return path
+
+    def move(self, path: str, to: str) -> str:
+        """Give an attachment another path if that is free; return its path."""
+        if to in self.files:
+            return path
+        self.files[to] = KeptFile(to, self.files.pop(path).metadata)
+        return to
+
+    def remarks(self) -> Iterator[str]:
+        """Yield a remark on each kind of thing that was left out."""
+        if count := self.omitted["trash"]:
+            yield Message(
+                "import.trashed_notes",
+                "Notes in the trash of the other app, which were skipped: {count:,}.",
+                count=count,
+            )
+        if count := self.omitted["encrypted"]:
+            yield Message(
+                "import.encrypted_passages",
+                "Encrypted notes or passages, which were left out: {count:,}. Decrypt"
+                " them in the other app, then export and import again.",
+                count=count,
+            )
+        if count := self.omitted["files"]:
+            yield Message(
+                "import.absent_files",
+                "Attachments that notes name, but the export lacks: {count:,}.",
+                count=count,
+            )
+        if count := self.omitted["links"]:
+            yield Message(
+                "import.unresolved_links",
+                "Links to notes that could not be found in the export: {count:,}. They"
+                " keep their address. Import all notebooks together to connect them.",
+                count=count,
+            )
+        if self.files and not self._known.is_source:
+            yield Message(
+                "import.unnamed_source",
+                "Attachments that were left out: {count:,}. To import them, name the"
+                " file with 'file' or 'source'.",
+                count=len(self.files),
+            )
+
+
+def damaged_note(path: str) -> RecordFailure:
+    """Return the failure for a file that should be a note of an export, but is none."""
+    detail = Message("import.damaged_note", "it is damaged, and was skipped")
+    return RecordFailure(path, detail)
+
+
+def attachment_name(name: str, media_type: str) -> str:
+    """Return a file name that all systems and links allow, with a suffix."""
+    stem, suffix = posixpath.splitext(name.strip())
+    if not suffix[1:].isalnum() or len(suffix) > _MAX_SUFFIX:
+        stem, suffix = name, mimetypes.guess_extension(media_type) or ".bin"
+    if suffix.lower() == ".md":  # it would be taken for a note
+        suffix += ".txt"
+    return (label_name(stem) or "file") + suffix
+
+
+def _chunks(content: bytes, size: int = 1024 * 1024) -> Iterator[bytes]:
+    return (content[at : at + size] for at in range(0, len(content), size))

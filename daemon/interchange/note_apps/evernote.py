@@ -1,0 +1,160 @@
+"""Converts the notes of Evernote notebooks, whose texts are in ENML, a kind of XHTML.
+
+An export has no ids of notes. A link to a note is resolved by its text, which Evernote
+sets to the note's title; other links with the same id then lead there, too.
+"""
+
+import posixpath
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from typing import Any, Final
+
+from turbohtml import Document, Element, Node, Text
+
+from crdt.errors import InvalidError
+from daemon.interchange.markdown.attachments import media_type_of
+from daemon.interchange.note_apps.conversion import Conversion
+from daemon.interchange.note_apps.converted_notes import ConvertedNote, name_notes
+from daemon.interchange.note_apps.enex import EnexNote, evernote_time
+from daemon.interchange.note_apps.html_text import (
+    markdown_of,
+    parse_html,
+)
+from daemon.interchange.records import RecordFailure
+from daemon.interchange.tar import ArchivedFile
+from daemon.interchange.timestamps import format_time
+from fractality_client.messages import message_of
+
+_NOTE_LINK: Final = re.compile(
+    r"(?:evernote:/+view/[^/]*/[^/]*|https?://(?:\w+\.)?(?:evernote|yinxiang)\.com"
+    r"/(?:shard/\w+/(?:nl/\d+|sh)|note|l))/([\w-]+)"
+)
+_ATTACHED: Final = "attachment:"
+"""Begins the address that stands for an `en-media` element."""
+_SELF_CLOSING: Final = re.compile(r"<(?!br\b)([\w-]++)([^<>]*+)(?<=/)>")
+_TASK_GROUP: Final = re.compile(r"--en-id:\s*([\w-]+)")
+_TEXT_FIELDS: Final = ("author", "source-url", "place-name", "latitude", "longitude")
+_TIME_FIELDS: Final = ("subject-date", "reminder-time", "reminder-done-time")
+
+
+def convert_notebooks(
+    notebooks: Sequence[tuple[str, EnexNote]], conversion: Conversion
+) -> Iterator[ArchivedFile | RecordFailure]:
+    """Yield the Markdown files for notes, each of which comes with its folder."""
+    pairs = [(raw, _described(folder, raw)) for folder, raw in notebooks]
+    name_notes([note for _, note in pairs])
+    targets = _link_targets(pairs)
+
+    def resolve(address: str) -> str | None:
+        if address.startswith(_ATTACHED):
+            return address.removeprefix(_ATTACHED)
+        found = _NOTE_LINK.match(address)
+        path = found and targets.get(found[1])
+        conversion.omitted["links"] += found is not None and path is None
+        return path
+
+    for raw, note in pairs:
+        try:
+            page = _page(raw)
+            _replace_encrypted(page, conversion)
+            _replace_tasks(page, raw)
+            _replace_media(page, raw, conversion)
+            text = markdown_of(page, note, conversion, resolve, has_hashtags=False)
+            yield note.file(text)
+        except InvalidError as error:
+            yield RecordFailure(note.path, message_of(error))
+
+
+def _described(folder: str, raw: EnexNote) -> ConvertedNote:
+    def time(name: str) -> int:
+        return evernote_time(raw.fields.get(name, ""))
+
+    fields: dict[str, Any] = {name: raw.fields.get(name) for name in _TEXT_FIELDS}
+    fields |= {name: format_time(time(name)) for name in _TIME_FIELDS if time(name)}
+    title = " ".join(raw.fields.get("title", "").split())
+    return ConvertedNote(
+        title, time("created"), time("updated"), raw.tags, fields, folder
+    )
+
+
+def _page(raw: EnexNote) -> Document:
+    text = raw.content.read().decode() if raw.content else ""
+    # An HTML parser would put all that follows `<en-todo/>` inside it.
+    return parse_html(_SELF_CLOSING.sub(r"<\1\2></\1>", text))
+
+
+def _link_targets(pairs: Sequence[tuple[EnexNote, ConvertedNote]]) -> dict[str, str]:
+    """Return the paths of notes by their ids, as far as the links tell them."""
+    titled = defaultdict[tuple[str | None, str], list[str]](list)
+    targets: dict[str, str] = {}
+    for raw, note in pairs:
+        for folder in (note.folder, None):
+            titled[folder, note.title.casefold()].append(note.path)
+        if "guid" in raw.fields:  # evernote-backup can add it
+            targets[raw.fields["guid"]] = note.path
+    for raw, note in pairs:
+        text = raw.content.read() if raw.content else b""
+        if b"evernote:" not in text and not re.search(rb"(note|xiang)\.com/", text):
+            continue
+        with suppress(InvalidError):  # reported when the note is converted
+            for link in _page(raw).select("a[href]"):
+                found = _NOTE_LINK.match((link.attr("href") or "").strip())
+                title = " ".join(link.text.split()).casefold()
+                paths = titled.get((note.folder, title)) or titled.get(
+                    (None, title), []
+                )
+                if found and title and len(paths) == 1:
+                    targets.setdefault(found[1], paths[0])
+    return targets
+
+
+def _replace_encrypted(page: Document, conversion: Conversion) -> None:
+    for each in page.select("en-crypt"):
+        conversion.omitted["encrypted"] += 1
+        each.replace_with(Element("p", {}, [Text("(encrypted in Evernote)")]))
+
+
+def _replace_tasks(page: Document, raw: EnexNote) -> None:
+    """Put each group of tasks in its place, or at the end if it has none."""
+    groups = defaultdict[str, list[Node]](list)
+    for task in sorted(raw.tasks, key=lambda each: each.get("sortWeight", "")):
+        state = "true" if task.get("taskStatus") == "completed" else "false"
+        due = evernote_time(task.get("dueDate", ""))
+        text = task.get("title", "") + (
+            f" (due {format_time(due)[:10]})" if due else ""
+        )
+        item = Element("li", {}, [Element("en-todo", {"checked": state}), Text(text)])
+        groups[task.get("taskGroupNoteLevelID", "")].append(item)
+    for each in page.select('[style*="--en-task-group"]'):
+        found = _TASK_GROUP.search(each.attr("style") or "")
+        each.replace_with(Element("ul", {}, groups.pop(found[1], []) if found else []))
+    for items in groups.values():
+        _append(page, Element("ul", {}, items))
+
+
+def _replace_media(page: Document, raw: EnexNote, conversion: Conversion) -> None:
+    """Link each attachment where the text shows it, or at the end if it does not."""
+
+    def link(path: str) -> Element:
+        name, address = posixpath.basename(path), _ATTACHED + path
+        if media_type_of(path).startswith("image/"):
+            return Element("img", {"src": address, "alt": name})
+        return Element("a", {"href": address}, [Text(name)])
+
+    unshown = dict.fromkeys(raw.files.values())
+    for each in page.select("en-media"):
+        path = raw.files.get((each.attr("hash") or "").lower())
+        if path is None:
+            conversion.omitted["files"] += 1
+        else:
+            unshown.pop(path, None)
+            each.insert_before(link(path))
+        each.unwrap()
+    for path in unshown:
+        _append(page, Element("p", {}, [link(path)]))
+
+
+def _append(page: Document, element: Element) -> None:
+    page.select("body, frameset")[0].append(element)

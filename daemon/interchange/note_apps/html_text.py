@@ -1,0 +1,210 @@
+"""Converts HTML to Markdown with turbohtml, as note apps write it.
+
+They have a `div` for each line, and their own markup for checklists and code.
+"""
+
+import base64
+import binascii
+import re
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Final
+from urllib.parse import unquote_to_bytes, urljoin
+
+import turbohtml
+from turbohtml import Document, Element, Markdown, Node, Text
+
+from crdt.errors import InvalidError
+from daemon.interchange.note_apps.conversion import Conversion
+from daemon.interchange.note_apps.converted_notes import ConvertedNote
+from daemon.interchange.note_apps.html_tables import fit_tables
+from fractality_client.messages import Message
+
+MAX_TAGS: Final = 500_000
+_OPTIONS: Final = Markdown(tables=Markdown.Tables(cell_blocks="text"))
+# Noncharacters mark places in the tree, for what the library would escape.
+_OPEN, _DONE, _LINE_END, _HASH, _UNDERSCORE = map(chr, range(0xFDD0, 0xFDD5))
+_TASK: Final = re.compile(
+    rf"^([ >]*+)((?:-|\d+\.) +)?([{_OPEN}{_DONE}]) *", re.MULTILINE
+)
+_NEXT_LINE: Final = re.compile(rf"{_LINE_END}\n[ >]*\n")
+_MARKS: Final = str.maketrans(
+    {_OPEN: "☐ ", _DONE: "☑ ", _LINE_END: "", _HASH: r"\#", _UNDERSCORE: "_"}
+)
+_HASHTAG: Final = re.compile(r"(?<!\S)#(?=\S)")
+_INSIDE_WORD: Final = re.compile(r"(?<=[^\W_])_(?=[^\W_])")
+_LOCAL: Final = re.compile(r"(?![A-Za-z][A-Za-z0-9+.-]*:|#|$)")
+_INLINE: Final = ("b", "em", "font", "i", "span", "strong", "u")
+_BLOCKS: Final = (
+    "div, p, ul, ol, table, pre, blockquote, hr, h1, h2, h3, h4, h5, h6, figure"
+)
+_BOXES: Final = "en-todo, input[type=checkbox], .checkbox-on, .checkbox-off"
+_ITEMS: Final = 'li[style*="--en-checked"], .checklist > li'
+_OWN_BOX: Final = f":scope > :is({_BOXES}), :scope > div > :is({_BOXES})"
+_CODE: Final = "pre, code, kbd, samp, tt"
+_CHECKED: Final = (
+    "[checked]:not([checked=false]), .checkbox-on, li.checked,"
+    ' [style*="--en-checked:true"]'
+)
+_LANGUAGE: Final = re.compile(r"codeblockLanguage:\s*([\w+#-]+)\s*(?:;|$)")
+_DATA_URL: Final = re.compile(r"data:([^,;]*)([^,]*),", re.IGNORECASE)
+
+
+def parse_html(content: str | bytes) -> Document:
+    """Parse a page as a browser does; raise `InvalidError` if it is too complex."""
+    tags = content.count("<") if isinstance(content, str) else content.count(b"<")
+    if tags > MAX_TAGS:
+        detail = Message(
+            "import.too_many_tags", "it has more than {limit:,} tags", limit=MAX_TAGS
+        )
+        raise InvalidError("HTML", detail)
+    return turbohtml.parse(content, positions=False, detect_encoding=True)
+
+
+def markdown_of(
+    page: Document,
+    note: ConvertedNote,
+    conversion: Conversion,
+    resolve: Callable[[str], str | None],
+    *,
+    has_hashtags: bool = True,
+) -> str:
+    """Return the text of a page, and store the files that are embedded in it.
+
+    `resolve` returns the path of the note or file that an address means, or None.
+    Without `has_hashtags`, a `#word` is escaped, and so does not become a tag.
+    """
+    for each in page.select("head, script, style, template, svg"):
+        each.extract()
+    _link_media(page)
+    for each in page.select("a[href], img[src]"):
+        name = "href" if each.tag == "a" else "src"
+        address = (each.attr(name) or "").strip()
+        if _DATA_URL.match(address):
+            path = _stored(address, each, conversion)
+            each.attrs[name] = note.address_of(path) if path else ""
+        elif path := resolve(address):
+            each.attrs[name] = note.address_of(path)
+        elif _LOCAL.match(address):
+            each.attrs[name] = _web_address(address, note)
+        if name == "href" and not each.attr(name):
+            each.unwrap()
+    _mark_code(page)
+    fit_tables(page)
+    _mark_text(page, has_hashtags=has_hashtags)
+    _mark_checkboxes(page)
+    _mark_lines(page)
+    text = _NEXT_LINE.sub("  \n", page.to_markdown(_OPTIONS))
+    return _TASK.sub(_task, text).translate(_MARKS)
+
+
+def _web_address(address: str, note: ConvertedNote) -> str:
+    """Keep the links of a clipped web page from meaning notes that do not exist."""
+    base = note.fields.get("source-url") or ""
+    with suppress(ValueError):
+        if base.startswith("http") or address.startswith("//"):
+            return urljoin(base if base.startswith("http") else "https:", address)
+    return "" if address.startswith("/") else address
+
+
+def _mark_text(page: Document, *, has_hashtags: bool) -> None:
+    for each in page.descendants:
+        if not isinstance(each, Text):
+            continue
+        text = _INSIDE_WORD.sub(_UNDERSCORE, each.data.replace("\xa0", " "))
+        if "#" in text and not has_hashtags:
+            parent = each.parent
+            if not (isinstance(parent, Element) and parent.closest(_CODE)):
+                text = _HASHTAG.sub(_HASH, text)
+        if text != each.data:
+            each.data = text
+
+
+def _link_media(page: Document) -> None:
+    """Turn players and frames into links; Markdown has nothing else for them."""
+    for each in page.select("audio, video, embed, iframe, object"):
+        source = each.select_one("source[src]")
+        address = each.attr("src") or each.attr("data")
+        if not address and source is not None:
+            address = source.attr("src")
+        if address:
+            name = "" if _DATA_URL.match(address) else address.rpartition("/")[2]
+            each.replace_with(Element("a", {"href": address}, [Text(name or each.tag)]))
+
+
+def _stored(address: str, element: Element, conversion: Conversion) -> str | None:
+    header = _DATA_URL.match(address)
+    with suppress(binascii.Error):
+        if header is not None:
+            content = unquote_to_bytes(address[header.end() :])
+            if header[2].lower().endswith(";base64"):
+                content = base64.b64decode(content + b"==")
+            name = element.attr("download") or element.attr("data-filename") or ""
+            return conversion.store_embedded(name, header[1], content)
+    conversion.omitted["files"] += 1
+    return None
+
+
+def _mark_code(page: Document) -> None:
+    """Turn Evernote's code blocks into `pre`."""
+    for block in page.select('div[style*="-en-codeblock:"]'):
+        language = _LANGUAGE.search(block.attr("style") or "")
+        for each in block.select("div"):
+            if each.select_one("div, br") is None:
+                each.append(Text("\n"))
+        for each in block.select("br"):
+            each.replace_with(Text("\n"))
+        kind = {"class": f"language-{language[1]}"} if language else {}
+        code = Element("code", kind, [Text(block.text.rstrip())])
+        block.replace_with(Element("pre", {}, [code]))
+
+
+def _mark_checkboxes(page: Document) -> None:
+    for box in page.select(f"{_BOXES}, {_ITEMS}"):
+        mark = Text(_DONE if box.matches(_CHECKED) else _OPEN)
+        if box.tag != "li":
+            box.insert_before(mark)
+            box.unwrap()
+        elif box.select_one(_OWN_BOX) is not None:
+            continue
+        else:
+            box.insert(0, mark)
+        item = mark.parent
+        while isinstance(item, Element) and item.tag in _INLINE and item[0] == mark:
+            item.insert_before(mark.extract())
+            item = mark.parent
+        # The text of an item is often in a block of its own, after the box.
+        after = _next_content(mark)
+        is_item = isinstance(item, Element) and item.tag == "li"
+        while is_item and isinstance(after, Element) and after.tag in ("div", "p"):
+            after.insert(0, mark.extract())
+            after = _next_content(mark)
+
+
+def _mark_lines(page: Document) -> None:
+    """Mark each `div` that is followed by another line, not by a paragraph."""
+    for each in page.select("div + div"):
+        before = each.previous_sibling
+        while isinstance(before, Text) and not before.data.strip():
+            before = before.previous_sibling
+        if isinstance(before, Element) and _is_line(before) and _is_line(each):
+            last = before[-1]
+            if isinstance(last, Element) and last.tag == "br":
+                last.extract()
+            before.append(Text(_LINE_END))
+
+
+def _is_line(element: Element) -> bool:
+    return element.select_one(_BLOCKS) is None and bool(element.text.strip())
+
+
+def _next_content(node: Node) -> Node | None:
+    after = node.next_sibling
+    while isinstance(after, Text) and not after.data.strip():
+        after = after.next_sibling
+    return after
+
+
+def _task(found: re.Match[str]) -> str:
+    indent, bullet, mark = found.groups()
+    return f"{indent}{bullet or '- '}[{'x' if mark == _DONE else ' '}] "
