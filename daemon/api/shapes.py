@@ -252,6 +252,7 @@ class ImportQuery(Request, frozen=True):
         "canvas",
         "enex",
         "jex",
+        "xmind",
     ] = "jsonl"
     space: str | None = None
     file: str = ""

@@ -28,6 +28,7 @@ _FORMATS: Final = {
     ".canvas": "canvas",
     ".opml": "opml",
     ".mm": "freemind",
+    ".xmind": "xmind",
     ".csv": "csv",
     ".tsv": "csv",
 }
@@ -36,7 +37,7 @@ _HELP: Final = (
     "a folder of Markdown notes, a note (.md, .html), a .zip or .tar file of notes,"
     " an export of Evernote or Joplin (.enex, .jex), a graph"
     " (.jsonl, .json, .graphml), a table (.csv, .tsv), or a mind map"
-    " (.opml, .mm, .canvas)"
+    " (.opml, .mm, .xmind, .canvas)"
 )
 
 

@@ -10,7 +10,7 @@ import msgspec
 from daemon.interchange import graphml, graphml_reader, jsonl
 from daemon.interchange.chunks import gathered
 from daemon.interchange.compression import decompressed
-from daemon.interchange.foreign import json_file, outlines, table
+from daemon.interchange.foreign import json_file, outlines, table, xmind
 from daemon.interchange.foreign.rows import with_remark
 from daemon.interchange.foreign.whole_file import ReadOptions
 from daemon.interchange.markdown import reader as markdown_reader
@@ -119,8 +119,11 @@ def reader_of(
 ) -> FormatReader:
     """Return what reads one file, also of a format that is never written."""
     if name in NOTE_FORMATS:
-        notes = partial(_read_notes, name, reading, options or ConversionOptions())
-        return FormatReader(markdown_reader.read, notes)
+        return _with_files(
+            partial(_read_notes, name, reading, options or ConversionOptions())
+        )
+    if name == "xmind":
+        return _with_files(partial(xmind.read, reading))
     if name not in _FOREIGN:
         return FORMATS[name]
 
@@ -140,6 +143,15 @@ def reader_of(
         yield from markdown_reader.commands(finder.files([file]), known, keep)
 
     return FormatReader(read, read_json if name == "json" else _all(read))
+
+
+def _with_files(
+    read: Callable[[Iterable[bytes], KnownNotes, KeepFile], Iterator[Imported]],
+) -> FormatReader:
+    """Return the reader of a format with attachments; `read` leaves those out."""
+    return FormatReader(
+        lambda chunks: read(chunks, KnownNotes(is_source=False), lambda *_: {}), read
+    )
 
 
 def _read_notes(  # noqa: PLR0917 - the first three are bound

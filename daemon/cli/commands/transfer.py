@@ -48,6 +48,7 @@ _CONTENT_TYPES: Final = {
     "csv": "text/csv",
     "enex": "application/xml",
     "jex": "application/x-tar",
+    "xmind": "application/octet-stream",
     "markdown": "application/x-tar",
 }
 _HOW_TO_DELETE: Final = (
@@ -123,8 +124,8 @@ def import_file(
 
     A file can be a note (.md, .html), a .zip or .tar archive of notes, an export of
     Evernote (.enex), Joplin (.jex) or Google Keep (Takeout), a graph (.jsonl, .json,
-    .graphml), a table of nodes or edges (.csv), or a mind map (.opml, .mm, .canvas). It
-    may be compressed: .gz, .bz2 or .xz.
+    .graphml), a table of nodes or edges (.csv), or a mind map (.opml, .mm, .xmind,
+    .canvas). It may be compressed: .gz, .bz2 or .xz.
 
     Importing it again applies only what changed in the source, and keeps your own
     edits. If some items cannot be imported, they are listed, the others are imported,

@@ -14,6 +14,7 @@ const FORMATS = new Map([
   ["canvas", "canvas"],
   ["opml", "opml"],
   ["mm", "freemind"],
+  ["xmind", "xmind"],
   ["csv", "csv"],
   ["tsv", "csv"],
 ]);

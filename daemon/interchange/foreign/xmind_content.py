@@ -1,0 +1,167 @@
+"""Parses the sheets of an XMind map: `content.json`, or `content.xml` of XMind 8."""
+
+from collections import defaultdict
+from typing import Final
+
+import msgspec
+
+from crdt.errors import InvalidError
+from daemon.interchange.foreign.outlines import MAX_DEPTH
+from daemon.interchange.xml_parser import XmlParser
+from fractality_client.messages import Message
+
+_CHUNK_BYTES: Final = 64 * 1024
+
+
+class _Part(msgspec.Struct, rename="camel", gc=False):
+    """A marker, an image, a text of a note, or a comment."""
+
+    marker_id: str = ""
+    src: str = ""
+    content: str = ""
+
+
+class _Notes(msgspec.Struct, gc=False):
+    plain: _Part | None = None
+
+
+class XmindTopic(msgspec.Struct, gc=False):
+    """A topic, as `content.json` has it."""
+
+    id: str
+    title: str | None = None
+    href: str | None = None
+    image: _Part | None = None
+    notes: _Notes | None = None
+    labels: tuple[str, ...] | str | None = None
+    markers: tuple[_Part, ...] | None = None
+    comments: tuple[_Part, ...] | None = None
+    boundaries: "tuple[XmindLine, ...] | None" = None
+    children: "dict[str, list[XmindTopic]] | None" = None
+    """By their kind: `attached`, `detached`, `summary` or `callout`."""
+    timestamp: int | str | None = None
+
+
+class XmindLine(msgspec.Struct, gc=False):
+    """A relationship between two topics, or a boundary around some."""
+
+    title: str | None = None
+    start: str = msgspec.field(name="end1Id", default="")
+    end: str = msgspec.field(name="end2Id", default="")
+
+
+class XmindSheet(msgspec.Struct, rename="camel"):
+    """One map of a file."""
+
+    root_topic: XmindTopic
+    title: str | None = None
+    relationships: list[XmindLine] | None = None
+
+
+def sheets_of_json(content: bytes) -> list[XmindSheet]:
+    """Return the sheets in UTF-8, or raise `InvalidError`."""
+    try:
+        return msgspec.json.decode(content, type=list[XmindSheet])
+    except (msgspec.MsgspecError, RecursionError):
+        raise not_a_map() from None
+
+
+def sheets_of_xml(content: bytes, comments: bytes) -> list[XmindSheet]:
+    """Return the sheets with their comments, or raise `InvalidError`."""
+    said = defaultdict[str, list[_Part]](list)
+    sheets: list[XmindSheet] = []
+    for document in filter(None, (comments.lstrip(), content.lstrip())):
+        parser = _Parser(sheets, said)
+        for at in range(0, len(document), _CHUNK_BYTES):
+            parser.parse(document[at : at + _CHUNK_BYTES])
+        parser.close()
+    return sheets
+
+
+def not_a_map() -> InvalidError:
+    """Return the error for a file that cannot be read at all."""
+    detail = Message(
+        "import.not_xmind",
+        "it is not a map of XMind, is damaged, or has a password. Save it in XMind"
+        " without a password",
+    )
+    return InvalidError("file", detail)
+
+
+class _Parser(XmlParser):
+    """Reads `content.xml`, or before that `comments.xml`, which is by topic."""
+
+    def __init__(
+        self, sheets: list[XmindSheet], comments: defaultdict[str, list[_Part]]
+    ) -> None:
+        super().__init__("utf-8", 3 * MAX_DEPTH, namespace_separator=None)
+        self._sheets, self._comments = sheets, comments
+        self._path: list[tuple[str, dict[str, str]]] = [("", {})]
+        self._open: list[XmindTopic] = []
+        self._labels: list[str] = []
+        self._parts: list[_Part] = []
+        self._lines: list[XmindLine] = []
+        self._boundaries: list[XmindLine] = []
+        self._text: list[str] = []
+        self._titles: dict[str, str] = {}
+        self._root: XmindTopic | None = None
+
+    def _start(self, name: str, attributes: dict[str, str]) -> None:
+        name = name.rpartition(":")[2]
+        fields = {key.rpartition(":")[2]: value for key, value in attributes.items()}
+        parent, above = self._path[-1]
+        self._path.append((name, fields))
+        self._text = []
+        if name == "topic":
+            key = fields.get("id", "")
+            topic = XmindTopic(key, href=fields.get("href"))
+            topic.timestamp = fields.get("timestamp")
+            topic.comments = (*self._comments.get(key, ()),)
+            if self._open:
+                children = self._open[-1].children = self._open[-1].children or {}
+                children.setdefault(above.get("type", ""), []).append(topic)
+            else:
+                self._root = topic
+            self._open.append(topic)
+        elif name == "img" and parent == "topic":
+            self._open[-1].image = _Part(src=fields.get("src", ""))
+        elif name == "marker-ref":
+            self._parts.append(_Part(marker_id=fields.get("marker-id", "")))
+
+    def _characters(self, text: str) -> None:
+        self._text.append(text)
+
+    def _end(self, name: str) -> None:
+        name, fields = self._path.pop()
+        parent, above = self._path[-1]
+        text, self._text = "".join(self._text), []
+        match name, parent:
+            case "topic", _:
+                self._open.pop()
+            case "title", "topic":
+                self._open[-1].title = text
+            case "title", _:
+                self._titles[parent] = text
+            case "plain", "notes" if self._open:
+                self._open[-1].notes = _Notes(_Part(content=text))
+            case "label", _:
+                self._labels.append(text)
+            case "labels", "topic":
+                self._open[-1].labels, self._labels = (*self._labels,), []
+            case "marker-refs", "topic":
+                self._open[-1].markers, self._parts = (*self._parts,), []
+            case "boundary", _:
+                self._boundaries.append(XmindLine(self._titles.pop(name, None)))
+            case "boundaries", "topic":
+                self._open[-1].boundaries, self._boundaries = (*self._boundaries,), []
+            case "relationship", _:
+                ends = fields.get("end1", ""), fields.get("end2", "")
+                self._lines.append(XmindLine(self._titles.pop(name, None), *ends))
+            case "content", "comment":
+                self._comments[above.get("object-id", "")].append(_Part(content=text))
+            case "sheet", _ if self._root is not None:
+                title = self._titles.pop(name, None)
+                self._sheets.append(XmindSheet(self._root, title, self._lines))
+                self._root, self._lines = None, []
+            case _:
+                pass
