@@ -35,7 +35,7 @@ def advice_for(paths: Collection[str]) -> str | None:
             "This is a notebook of Zim. In Zim, choose File > Export, and export the"
             " whole notebook as Markdown or HTML.",
         )
-    if "Standard Notes Backup and Import File.txt" in names:
+    if any(each.startswith("Standard Notes Backup and Import File") for each in names):
         return Message(
             "import.from_standard_notes",
             "This is a backup of Standard Notes. Instead, select all notes there and"

@@ -6,6 +6,8 @@ They have a `div` for each line, and their own markup for checklists and code.
 import base64
 import binascii
 import re
+from codecs import BOM_UTF8, BOM_UTF16_BE, BOM_UTF16_LE
+from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Final
@@ -20,7 +22,13 @@ from daemon.interchange.note_apps.converted_notes import ConvertedNote
 from daemon.interchange.note_apps.html_tables import fit_tables
 from fractality_client.messages import Message
 
-MAX_TAGS: Final = 500_000
+MAX_TAGS: Final = 250_000
+"""The tree of a page takes about 250 bytes for each."""
+_MAX_COPIES: Final = 1_000_000
+_STYLE: Final = re.compile(
+    rb"<(/?)(b|big|code|em|font|i|nobr|s|small|strike|strong|tt|u)(?=[\s/>])[^<>]*+>",
+    re.IGNORECASE,
+)
 _OPTIONS: Final = Markdown(tables=Markdown.Tables(cell_blocks="text"))
 # Noncharacters mark places in the tree, for what the library would escape.
 _OPEN, _DONE, _LINE_END, _HASH, _UNDERSCORE = map(chr, range(0xFDD0, 0xFDD5))
@@ -52,13 +60,31 @@ _DATA_URL: Final = re.compile(r"data:([^,;]*)([^,]*),", re.IGNORECASE)
 
 def parse_html(content: str | bytes) -> Document:
     """Parse a page as a browser does; raise `InvalidError` if it is too complex."""
-    tags = content.count("<") if isinstance(content, str) else content.count(b"<")
+    if isinstance(content, bytes) and content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
+        content = content.decode("utf-16", "replace")
+    if isinstance(content, str):
+        content = BOM_UTF8 + content.encode()
+    tags = content.count(b"<")
     if tags > MAX_TAGS:
         detail = Message(
             "import.too_many_tags", "it has more than {limit:,} tags", limit=MAX_TAGS
         )
         raise InvalidError("HTML", detail)
+    if _most_open_styles(content) * tags > _MAX_COPIES:
+        content = _STYLE.sub(b"", content)
     return turbohtml.parse(content, positions=False, detect_encoding=True)
+
+
+def _most_open_styles(content: bytes) -> int:
+    """A parser repeats each unclosed `<b>` or `<font>` in every later paragraph."""
+    unclosed, count, most = Counter[bytes](), 0, 0
+    for found in _STYLE.finditer(content):
+        name = found[2].lower()
+        step = -bool(unclosed[name]) if found[1] else 1
+        unclosed[name] += step
+        count += step
+        most = max(most, count)
+    return most
 
 
 def markdown_of(

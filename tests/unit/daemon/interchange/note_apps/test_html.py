@@ -67,6 +67,15 @@ def test_a_folder_of_pages_keeps_titles_times_tags_links_and_files(graph):
     assert graph.targets("Soil #1") == {"tag:wet"}
 
 
+def test_unclosed_styles_cannot_multiply_a_page():
+    """They are dropped, and the text is kept."""
+    styles = "".join(f"<b id={number}>" for number in range(300))
+
+    page = html_text.parse_html(f"<p>{styles}" + "<p>a" * 4000)
+
+    assert (len(page.select("b")), page.text) == (0, "a" * 4000)
+
+
 def test_a_page_that_is_too_complex_costs_only_itself(graph, monkeypatch):
     """Its tree would take much more memory than its bytes."""
     monkeypatch.setattr(html_text, "MAX_TAGS", 3)
