@@ -43,6 +43,8 @@ from daemon.sources.parts import ReadItem, parts
 
 _ABOUT_NEXT_NODE: Final = (NodeExtras, NotePlace, WithoutId, WrittenNode)
 _GROUP: Final = 2_000
+_GROUP_CHARACTERS: Final = 16_000_000
+"""A group ends earlier if its texts are so long."""
 _SOURCE: Final = "import"
 """Texts of files without a name are compared with the last ones of such."""
 
@@ -61,14 +63,17 @@ class PlainImport:
         """Yield the steps for all that a file has; its fault is raised at the end."""
         group: list[Imported] = []
         fault: RefusedError | None = None
+        characters = 0
         try:
             try:
                 for item in imported:
                     group.append(item)
+                    characters += len(item.text) if isinstance(item, PutBody) else 0
+                    is_full = len(group) >= _GROUP or characters > _GROUP_CHARACTERS
                     is_open = isinstance(item, _ABOUT_NEXT_NODE)
-                    if len(group) >= _GROUP and not is_open:
+                    if is_full and not is_open:
                         yield partial(self._apply, group=group)
-                        group = []
+                        group, characters = [], 0
             except RefusedError as error:
                 fault = error
             yield partial(self._apply, group=group, is_last=True)

@@ -15,6 +15,7 @@ from turbohtml import Document, Element, Node, Text
 
 from crdt.errors import InvalidError
 from daemon.interchange.markdown.attachments import media_type_of
+from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.note_apps.conversion import Conversion
 from daemon.interchange.note_apps.converted_notes import ConvertedNote, name_notes
 from daemon.interchange.note_apps.enex import EnexNote, evernote_time
@@ -91,7 +92,7 @@ def _link_targets(pairs: Sequence[tuple[EnexNote, ConvertedNote]]) -> dict[str, 
     targets: dict[str, str] = {}
     for raw, note in pairs:
         for folder in (note.folder, None):
-            titled[folder, note.title.casefold()].append(note.path)
+            titled[folder, folded(note.title)].append(note.path)
         if "guid" in raw.fields:  # evernote-backup can add it
             targets[raw.fields["guid"]] = note.path
     for raw, note in pairs:
@@ -101,7 +102,7 @@ def _link_targets(pairs: Sequence[tuple[EnexNote, ConvertedNote]]) -> dict[str, 
         with suppress(InvalidError):  # reported when the note is converted
             for link in _page(raw).select("a[href]"):
                 found = _NOTE_LINK.match((link.attr("href") or "").strip())
-                title = " ".join(link.text.split()).casefold()
+                title = folded(" ".join(link.text.split()))
                 paths = titled.get((note.folder, title)) or titled.get(
                     (None, title), []
                 )

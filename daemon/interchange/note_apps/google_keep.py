@@ -2,7 +2,7 @@
 
 import posixpath
 from collections.abc import Iterator
-from typing import Annotated, Final
+from typing import Final
 
 import msgspec
 
@@ -26,7 +26,6 @@ from daemon.interchange.tar import ArchivedFile
 MAX_KEEP_BYTES: Final = 4 * 1024 * 1024
 """Keep allows 20,000 characters, or 1,000 items, for a note."""
 _TITLE_CHARACTERS: Final = 80
-_Microseconds = Annotated[int, msgspec.Meta(ge=0, le=MAX_TIME_MS * 1000)]
 
 
 class _Entry(msgspec.Struct, rename="camel"):
@@ -55,8 +54,8 @@ class KeepNote(msgspec.Struct, rename="camel"):
     color: str | None = None
     is_pinned: bool = False
     is_archived: bool = False
-    created_timestamp_usec: _Microseconds | None = None
-    user_edited_timestamp_usec: _Microseconds | None = None
+    created_timestamp_usec: object = None
+    user_edited_timestamp_usec: object = None
 
 
 def keep_note(content: bytes) -> KeepNote | None:
@@ -107,7 +106,7 @@ def convert_keep(conversion: Conversion) -> Iterator[ArchivedFile | RecordFailur
 
 
 def _described(raw: KeepNote) -> ConvertedNote:
-    updated = (raw.user_edited_timestamp_usec or 0) // 1000
+    updated = _time(raw.user_edited_timestamp_usec)
     fields = {
         "trashed": raw.is_trashed,
         "archived": raw.is_archived,
@@ -115,10 +114,17 @@ def _described(raw: KeepNote) -> ConvertedNote:
         "color": raw.color != "DEFAULT" and (raw.color or "").lower(),
         "shared-with": [each.email for each in raw.sharees or () if each.email],
     }
-    created = (raw.created_timestamp_usec or 0) // 1000 or updated
+    created = _time(raw.created_timestamp_usec) or updated
     tags = [each.name for each in raw.labels or ()]
     title = " ".join((raw.title or "").split())
     return ConvertedNote(title, created, updated, tags, fields)
+
+
+def _time(microseconds: object) -> int:
+    """Return milliseconds, or 0: an odd time does not cost the note."""
+    digits = str(microseconds)[:20]
+    time_ms = int(digits) // 1000 if digits.isdecimal() else 0
+    return time_ms if time_ms <= MAX_TIME_MS else 0
 
 
 def _text(raw: KeepNote) -> str:

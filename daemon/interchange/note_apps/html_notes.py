@@ -56,6 +56,10 @@ def _note(
     return note.file(markdown_of(page, note, conversion, resolve), file.modified_ms)
 
 
+def _same(text: str, other: str) -> bool:
+    return folded(text).split() == folded(other).split()
+
+
 def _described(page: Document) -> ConvertedNote:
     """Return what a page says of itself; remove a heading that repeats its title."""
     meta: dict[str, list[str]] = {}
@@ -69,7 +73,7 @@ def _described(page: Document) -> ConvertedNote:
     element, heading = page.select_one("head > title"), page.select_one("h1")
     titles = ["" if element is None else element.text, *values(("title",))]
     title = next(filter(None, (" ".join(each.split()) for each in titles)), "")
-    is_repeated = heading is not None and " ".join(heading.text.split()) == title
+    is_repeated = heading is not None and _same(heading.text, title)
     if heading is not None and is_repeated and heading.select_one("a, img") is None:
         heading.extract()
     tags = [tag for each in values(_TAGS) for tag in each.split(",")]

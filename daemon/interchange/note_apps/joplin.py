@@ -61,7 +61,8 @@ def joplin_item(file: ArchivedFile, conversion: Conversion) -> JoplinItem | None
     """Return the item in a file; None if it is an ordinary note."""
     if not ITEM_PATH.fullmatch(file.path):
         return None
-    text = file.content.decode("utf-8-sig", "replace").replace("\r\n", "\n")
+    text = file.content.decode("utf-8-sig", "replace")
+    text = re.sub(r"\r\n?", "\n", text)
     start, _, end = text.rstrip().rpartition("\n\n")
     lines = (each.partition(":") for each in end[-_MAX_FIELDS_CHARACTERS:].split("\n"))
     fields = {name: value.strip() for name, _, value in lines if value.strip()}

@@ -9,6 +9,7 @@ const kinds = (...names: string[]) => parcelsOf(names.map((name) => file(name)),
 
 test("notes go with their pictures, and other files alone", () => {
   assert.deepEqual(kinds("a.md", "b.png", "c.CSV", "d.tgz"), ["file c.CSV", "file d.tgz", "some All"]);
+  assert.deepEqual(kinds("a.enex", "b.jex", "c.xmind", "d.html", "e.png"), ["file a.enex", "file b.jex", "file c.xmind", "some All"]);
   assert.deepEqual(kinds("a.txt"), ["some a.txt"]);
   assert.deepEqual(kinds("a.docx", "b.csv.xz", "constructor"), ["unknown a.docx", "unknown b.csv.xz", "unknown constructor"]);
 });

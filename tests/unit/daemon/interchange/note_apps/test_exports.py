@@ -98,8 +98,10 @@ def test_a_takeout_of_keep_has_each_note_once(graph):
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16"])
 def test_a_single_note_of_keep_is_a_note(graph, encoding):
-    """Its text is not only metadata."""
-    content = keep_json("Gutter", textContent="Clear it").encode(encoding)
+    """Its text is not only metadata. An odd time does not change that."""
+    content = keep_json(
+        "Gutter", textContent="Clear it", createdTimestampUsec="n/a"
+    ).encode(encoding)
 
     graph.file("json", content, "/Gutter.json")
 

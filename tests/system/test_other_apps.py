@@ -1,0 +1,77 @@
+"""The exports of other programs arrive through the API."""
+
+import gzip
+import io
+import zipfile
+
+from tests.support.daemons.daemons import node_path
+from tests.support.replicas.app_exports import (
+    enex,
+    enex_note,
+    enex_resource,
+    keep_json,
+    packed,
+)
+
+
+def imported(daemon, content, media_type, **query):
+    headers = {"Content-Type": media_type}
+    return daemon.api.request(
+        "POST", "/v1/import", query=query, content=content, headers=headers
+    ).lines
+
+
+def zipped(files):
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w") as archive:
+        for path, text in files.items():
+            archive.writestr(path, text)
+    return content.getvalue()
+
+
+def test_an_attachment_of_evernote_can_be_downloaded(daemon):
+    """Its bytes went to the encrypted store."""
+    content = enex(enex_note("Beans", *enex_resource("bed.png", b"a picture")))
+
+    lines = imported(daemon, content, "application/xml", format="enex", file="a.enex")
+
+    key = next(e["item"] for e in lines if e.get("item", "").endswith("bed.png"))
+    digest = daemon.api.get(node_path(key))["metadata"]["file"]["hash"]
+    assert daemon.api.request("GET", f"/v1/files/{digest}").content == b"a picture"
+
+
+def test_a_takeout_is_the_same_source_in_either_packing(daemon):
+    """Its name has the time of the download."""
+    files = {f"Takeout/Keep/{e}.json": keep_json(e, textContent=e * 9) for e in "XYZ"}
+    tgz = gzip.compress(packed(files))
+
+    first = imported(daemon, tgz, "application/gzip", format="markdown", file="1.tgz")
+    again = imported(
+        daemon, zipped(files), "application/zip", format="markdown", file="2.zip"
+    )
+
+    assert first[-1]["effects"] == {"new": 3}
+    assert (again[-1]["source"], again[-1]["effects"]) == ("1.tgz", {})
+
+
+def test_an_archive_without_notes_needs_an_option(daemon):
+    """Before that, it is an error with a code, and adds no node."""
+    content, query = zipped({"a.docx": "PK"}), {"format": "markdown", "file": "office"}
+
+    refused = imported(daemon, content, "application/zip", **query)
+    kept = imported(daemon, content, "application/zip", as_attachments="true", **query)
+
+    assert (refused[-1]["done"], refused[-1]["applied"]) == (False, 0)
+    assert refused[-2]["problem"]["code"] == "import.no_notes"
+    assert kept[-1]["effects"] == {"new": 1}
+
+
+def test_a_damaged_member_is_listed_with_its_cause(daemon):
+    """The other note is imported."""
+    content = zipped({"good.md": "Fine", "bad.md": "Broken"}).replace(b"Bro", b"bro")
+
+    lines = imported(daemon, content, "application/zip", format="markdown", file="z")
+
+    problems = [(e["item"], e["problem"]["code"]) for e in lines if "problem" in e]
+    assert problems == [("bad.md", "zip.file_damaged")]
+    assert lines[-1]["effects"] == {"new": 1}
