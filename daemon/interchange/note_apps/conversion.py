@@ -18,6 +18,8 @@ from daemon.interchange.records import KeepFile, KnownNotes, RecordFailure
 from fractality_client.messages import Message
 
 ATTACHMENTS: Final = "attachments"
+MAX_WAITING: Final = 500_000
+"""Notes and files together."""
 _MAX_HELD_BYTES: Final = 1024 * 1024 * 1024
 _MAX_SUFFIX: Final = 12
 _FASTEST: Final = 1
@@ -46,7 +48,7 @@ class Conversion:
 
     def __init__(self, known: KnownNotes, keep: KeepFile) -> None:
         self._known, self._keep = known, keep
-        self._room_bytes = _MAX_HELD_BYTES
+        self._room_bytes, self._room = _MAX_HELD_BYTES, MAX_WAITING
         self.held: dict[str, WaitingFile] = {}
         """By path. A converter removes those that it has read."""
         self.files: dict[str, KeptFile] = {}
@@ -56,19 +58,23 @@ class Conversion:
     def hold(self, content: bytes) -> HeldText:
         """Compress a text; raise `RefusedError` if too many wait already."""
         packed = zlib.compress(content, _FASTEST)
-        self._room_bytes -= len(packed)
-        if self._room_bytes < 0:
+        self._reserve(len(packed))
+        return HeldText(packed)
+
+    def _reserve(self, size: int) -> None:
+        self._room, self._room_bytes = self._room - 1, self._room_bytes - size
+        if self._room < 0 or self._room_bytes < 0:
             raise RefusedError(
                 Message(
                     "import.too_much_text",
-                    "The export has more text than one import can hold in memory."
-                    " Export it in several parts.",
+                    "The export has more than one import can hold in memory. Export it"
+                    " in several parts.",
                 )
             )
-        return HeldText(packed)
 
     def store(self, path: str, chunks: Iterable[bytes]) -> None:
         """Store an attachment, or raise `InvalidError`."""
+        self._reserve(len(path))
         metadata = {}
         if self._known.is_source:
             likely = self._known.hashes.get(unicodedata.normalize("NFC", path), "")

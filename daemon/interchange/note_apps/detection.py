@@ -93,8 +93,7 @@ class NoteFinder:
                 yield file
             else:
                 yield from self._take(file)
-        if not self._is_export:
-            yield from self._finish()
+        yield from self._finish()
 
     def notebook(
         self, chunks: Iterable[bytes], path: str = ""
@@ -122,11 +121,13 @@ class NoteFinder:
                 yield from self._begin_markdown()
             yield file
         elif file.path == GRAPH_FILE:
-            self._is_export = True
+            self._is_export = self._has_markdown = True
             yield file
             yield from self._attachments()
         elif file.path == IGNORE_FILE or not is_note(file.path):
             yield file
+        elif self._is_resource(file.path):
+            self._conversion.store(file.path, (file.content,))
         elif item := joplin.joplin_item(file, self._conversion):
             self._joplin.append(item)
         elif self._joplin and joplin.ITEM_PATH.fullmatch(file.path):
@@ -141,7 +142,7 @@ class NoteFinder:
         may_be_note = (
             file.size <= MAX_NOTE_BYTES and file.path not in self._options.synced
         )
-        is_resource = bool(self._joplin) and "resources" in file.path.split("/")
+        is_resource = self._is_resource(file.path)
         if suffix in OTHER_SUFFIXES and may_be_note and not is_resource:
             self._markdown.append(self._held(file))
         elif self._has_markdown and not is_resource:
@@ -155,6 +156,10 @@ class NoteFinder:
             conversion.store(file.path, file.chunks)
             if not is_resource:
                 self._attached.add(file.path)
+
+    def _is_resource(self, path: str) -> bool:
+        """Whether a file is an attachment of Joplin, whatever its suffix."""
+        return bool(self._joplin) and "resources" in path.split("/")
 
     def _held(self, file: StreamedFile) -> WaitingFile:
         content = self._conversion.hold(b"".join(file.chunks))

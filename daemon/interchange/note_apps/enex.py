@@ -157,6 +157,7 @@ class _Parser(XmlParser):
         text, self._text = self._text.getvalue().strip(), io.StringIO()
         match place:
             case ["note"]:
+                note.content = note.content or self._conversion.hold(b"")
                 self._found.append(note)
                 self._note = EnexNote()
             case ["note", "content"]:

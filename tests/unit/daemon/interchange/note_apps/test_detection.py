@@ -1,11 +1,14 @@
 """An import reads what is a note, and never succeeds without saying that none is."""
 
+import subprocess
+import sys
 from itertools import permutations
 
 import pytest
 
 from crdt.errors import RefusedError
 from crdt.store.sources.notes_folders import NotesFolder, write_notes_folder
+from daemon.interchange.note_apps import conversion
 from daemon.interchange.note_apps.detection import ConversionOptions
 from daemon.sources.synced_files import synced_files
 from tests.support.replicas.app_exports import packed
@@ -80,6 +83,23 @@ def test_without_a_note_nothing_is_imported(graph, names, options, said):
         graph.file("markdown", content, "/export", options)
 
     assert graph.labels() == {}
+
+
+def test_only_so_many_files_wait_in_memory(graph, monkeypatch):
+    """A small compressed archive can hold very many."""
+    monkeypatch.setattr(conversion, "MAX_WAITING", 2)
+
+    with pytest.raises(RefusedError, match="several parts"):
+        graph.file("markdown", packed({"a.html": "", "b.png": "", "c.txt": ""}), "/a")
+
+
+def test_the_html_library_loads_only_for_html():
+    """Other imports need neither its time nor its memory."""
+    code = (
+        "import sys, daemon.interchange.formats; sys.exit('turbohtml' in sys.modules)"
+    )
+
+    subprocess.run([sys.executable, "-c", code], check=True)
 
 
 def test_attachments_alone_can_be_imported_on_purpose(graph):

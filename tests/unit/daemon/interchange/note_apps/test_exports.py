@@ -48,6 +48,15 @@ def test_joplin_keeps_notebooks_tags_links_and_files(graph, order):
     assert graph.file("jex", content, "/all.jex").effects == {}
 
 
+def test_a_markdown_file_attached_in_joplin_is_an_attachment(graph):
+    """Its path looks like that of a note."""
+    files = joplin_item(1, 1, f"A\n\n[b](:/{'2' * 32})") | joplin_item(2, 4, "b.md")
+
+    graph.file("jex", packed(files | {f"resources/{'2' * 32}.md": "B"}), "/a.jex")
+
+    assert graph.links("A") == {("attachment", "attachments/222222222222/b.md.txt")}
+
+
 def test_a_note_that_is_only_named_like_one_of_joplin_stays_a_note(graph):
     """Other programs name notes by a hash, too."""
     graph.notes({"a" * 32: "Title\n\nid: 5"})
