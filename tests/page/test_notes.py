@@ -8,6 +8,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.support.daemons.browser import barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import Api, node_path, wait_until
+from tests.support.replicas.app_exports import enex, enex_note
 from tests.system.test_api_tree import zipped
 
 
@@ -94,6 +95,7 @@ def test_dropped_files_are_told_apart(
             {"Garden/Quince.md": "Graft it.", "Garden/Pear.md": "Wait."}
         ),
         "trees.csv.gz": gzip.compress(b"id,label\n1,Oak\n2,Ash\n3,Elm\n"),
+        "Beds.enex": enex(enex_note("Beans"), enex_note("Peas")),
         "broken.zip": b"PK but no more",
         "letter.docx": b"PK",
     }
@@ -103,6 +105,7 @@ def test_dropped_files_are_told_apart(
 
         expect(report(page, "garden.zip")).to_contain_text("2 new.")
         expect(report(page, "trees.csv.gz")).to_contain_text("3 new.")
+        expect(report(page, "Beds.enex")).to_contain_text("2 new.")
         expect(report(page, "broken.zip")).to_contain_text("is not a ZIP file")
         expect(report(page, "letter.docx")).to_contain_text("cannot be imported")
 
