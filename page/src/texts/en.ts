@@ -819,7 +819,7 @@ export const later = {
     import: {
       title: "Import",
       about:
-        "A folder or ZIP file of Markdown notes with their pictures, single notes, tables, mind maps or graphs. If you import it again, only what changed there changes here.",
+        "A folder or ZIP file of Markdown notes with their pictures, single notes, exports of Evernote, Joplin or Google Keep, tables, mind maps or graphs. If you import it again, only what changed there changes here.",
       drop: "Drop them anywhere on this page, or",
       folder: "Choose a folder",
       files: "Choose files",
@@ -841,7 +841,7 @@ export const later = {
       delete: "Move them to the trash",
       show: "Show the folders",
       unknown:
-        "This kind of file cannot be imported. These can: .md, .txt, .zip, .tar, .jsonl, .json, .graphml, .csv, .tsv, .opml, .mm, .canvas. To attach a file, drop it on an open thought.",
+        "This kind of file cannot be imported. These can: .md, .txt, .html, .zip, .tar, .tgz, .enex, .jex, .jsonl, .json, .graphml, .csv, .tsv, .opml, .mm, .xmind, .canvas. To attach a file, drop it on an open thought.",
       unread: "The browser could not read it. Nothing of it was imported.",
       broken:
         "The import broke off: a file is damaged or could not be read, or the daemon has stopped. What was imported stays. You can import again: nothing is added twice.",
