@@ -11,7 +11,14 @@ import { broken } from "./wires.ts";
 const OF_NODE = /^\/v1\/nodes\/([^/?]+)([^?]*)/;
 const NOT_KEPT = /^\/v1\/(?:search|undo|nodes\?.*order=|nodes\/[^/]+\/completions|circles\/[^/]+\/preview)/;
 
-export async function carry(address: string, request: RequestInit): Promise<Response> {
+/** Without its database, the phone has no cache either: the request fails as it does offline. */
+export function carry(address: string, request: RequestInit): Promise<Response> {
+  return answerTo(address, request).catch((error: unknown) => {
+    throw error instanceof DOMException && !request.signal?.aborted ? broken() : error;
+  });
+}
+
+async function answerTo(address: string, request: RequestInit): Promise<Response> {
   const [, name, part = ""] = OF_NODE.exec(address) ?? [];
   const key = name === undefined ? null : decodeURIComponent(name);
   const { method, body } = request;
