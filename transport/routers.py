@@ -25,6 +25,11 @@ class HomeRouter(msgspec.Struct, frozen=True):
     """The address of this machine in its network."""
 
 
+async def has_gateway() -> bool:
+    """Whether there is a router at all, even one that `find_router` cannot identify."""
+    return bool(await asyncio.to_thread(platform.gateways))
+
+
 async def find_router() -> HomeRouter | None:
     """Return the router of this network; a VPN has none."""
     for interface, gateway in await asyncio.to_thread(platform.gateways):

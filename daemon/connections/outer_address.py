@@ -23,6 +23,7 @@ from fractality_client.messages import Message
 from transport.addresses import Address, IpAddress, Reach, parse_address
 from transport.lifetime import RunningPart, run_with
 from transport.port_mapping.causes import (
+    OUTER_FIXES,
     MappedPort,
     MappingError,
     OuterCause,
@@ -30,7 +31,7 @@ from transport.port_mapping.causes import (
 )
 from transport.port_mapping.mapper import PortMapper, hearing
 from transport.port_mapping.messages import NONCE_BYTES
-from transport.routers import HomeRouter, find_router
+from transport.routers import HomeRouter, find_router, has_gateway
 from transport.waiting import wait_at_most
 
 RENEW_SECONDS: Final = 120.0
@@ -124,7 +125,9 @@ class OuterAddress(RunningPart, MeshListener):
             if isinstance(address, str) or map_port is True:
                 router = await find_router()
                 if router is None and map_port is True:
-                    raise ConflictError(_NO_ROUTER)
+                    raise ConflictError(
+                        _UNKNOWN_ROUTER if await has_gateway() else _NO_ROUTER
+                    )
                 kept = wish if _holds_behind(wish, router) else OuterWish()
                 hardware = None if router is None else router.hardware
                 wish = OuterWish(kept.outer_address, kept.map_port, hardware)
@@ -168,7 +171,7 @@ class OuterAddress(RunningPart, MeshListener):
         )
         fault = None if named is None else _why_not_outer(named)
         if not _holds_behind(wish, router):
-            cause = OuterCause.ELSEWHERE if router else OuterCause.NO_ROUTER
+            cause = OuterCause.ELSEWHERE if router else await _why_no_router()
             state = OuterState(cause=cause)
         elif fault is not None:
             state = OuterState(cause=fault)
@@ -202,7 +205,7 @@ class OuterAddress(RunningPart, MeshListener):
         self, router: HomeRouter | None, named: Address | None
     ) -> MappedPort:
         if router is None:
-            raise MappingError(OuterCause.NO_ROUTER)
+            raise MappingError(await _why_no_router())
         if self._mapper is None:
             # The same nonce after a crash, or the router would refuse the same port.
             nonce = derive(
@@ -223,6 +226,10 @@ class OuterAddress(RunningPart, MeshListener):
                     await mapper.remove()
                     if listener is not None:
                         await listener.remove()
+
+
+async def _why_no_router() -> OuterCause:
+    return OuterCause.UNKNOWN_ROUTER if await has_gateway() else OuterCause.NO_ROUTER
 
 
 def _holds_behind(wish: OuterWish, router: HomeRouter | None) -> bool:
@@ -257,6 +264,12 @@ def _public(text: str) -> Address:
     return address
 
 
+_UNKNOWN_ROUTER: Final = Message(
+    "port_mapping.not_possible",
+    "Nothing was changed: {reason}. {advice}",
+    reason=OuterCause.UNKNOWN_ROUTER,
+    advice=OUTER_FIXES[OuterCause.UNKNOWN_ROUTER],
+)
 _NO_ROUTER: Final = Message(
     "port_mapping.not_set_up",
     "This device finds no router, so nothing was changed. Connect it to your home"

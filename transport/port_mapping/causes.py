@@ -32,6 +32,11 @@ class OuterCause(MessageEnum):
         "this is not the network in which the outer address was set up",
     )
     NO_ROUTER = Message("port_mapping.no_router", "this device finds no router")
+    UNKNOWN_ROUTER = Message(
+        "port_mapping.unknown_router",
+        "the system does not tell the router's MAC address, by which this device"
+        " recognises its network",
+    )
     SILENT = Message(
         "port_mapping.no_answer",
         "the router answers neither PCP, nor NAT-PMP, nor UPnP",
@@ -71,6 +76,12 @@ OUTER_FIXES: Final[Mapping[OuterCause, str]] = {
     ),
     OuterCause.NO_ROUTER: Message(
         "port_mapping.no_router.fix", "Connect this device to your home network."
+    ),
+    OuterCause.UNKNOWN_ROUTER: Message(
+        "port_mapping.unknown_router.fix",
+        "If you use a VPN, disconnect it. Recent versions of macOS may hide that"
+        " address: then forward the port by hand, and name it: 'fractality peers"
+        " --outer HOST:PORT'.",
     ),
     OuterCause.SILENT: Message(
         "port_mapping.no_answer.fix",
