@@ -21,6 +21,7 @@ from consensus.embedding.published_models import PublishedFile, PublishedModel
 from crdt.errors import FractalityError
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
+from fractality_client.platform.tls import client_context
 
 HUB: Final = "https://huggingface.co"
 HUB_VARIABLE: Final = "HF_ENDPOINT"
@@ -130,7 +131,7 @@ def _download(
             url, headers={"Range": f"bytes={size}-"}
         )
         with urllib.request.urlopen(  # noqa: S310  # see above
-            request, timeout=_TIMEOUT_SECONDS
+            request, timeout=_TIMEOUT_SECONDS, context=client_context()
         ) as response:
             _refuse_page(response)
             is_rest = response.status == HTTPStatus.PARTIAL_CONTENT

@@ -70,8 +70,12 @@ def check_host(address: str) -> None:
     from http.client import HTTPException
     from urllib.request import urlopen
 
+    from fractality_client.platform.tls import client_context
+
     try:
-        with urlopen(address + _MANIFEST, timeout=_ASK_SECONDS) as answer:  # noqa: S310  # it is https
+        with urlopen(  # noqa: S310  # it is https
+            address + _MANIFEST, timeout=_ASK_SECONDS, context=client_context()
+        ) as answer:
             is_there = _is_ours(answer.read(_MANIFEST_BYTES))
     except (OSError, HTTPException, ValueError):
         is_there = False

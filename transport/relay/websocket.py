@@ -13,6 +13,7 @@ from aiohttp.client_exceptions import (
     WSServerHandshakeError,
 )
 
+from fractality_client.platform.tls import client_context
 from transport.addresses import Address
 from transport.dialing.reasons import RelayFailure
 from transport.relay.failures import RelayError
@@ -156,7 +157,7 @@ async def _certificates(url: str) -> ssl.SSLContext | None:
     """
     if not url.startswith("wss:"):
         return None
-    return await asyncio.to_thread(ssl.create_default_context)
+    return await asyncio.to_thread(client_context)
 
 
 def _address(url: str) -> Address:

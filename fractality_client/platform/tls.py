@@ -1,0 +1,24 @@
+"""Makes the TLS context with which the daemon verifies servers on the internet.
+
+Python's own list of root certificates may be empty, as with python.org's for macOS. The
+system's also has those of a company.
+"""
+
+import os
+import ssl
+import sys
+
+
+def client_context() -> ssl.SSLContext:
+    """Return a context that trusts the system's roots, or `SSL_CERT_FILE`. Blocks."""
+    paths = ssl.get_default_verify_paths()
+    variables = paths.openssl_cafile_env, paths.openssl_capath_env
+    is_named = any(os.path.exists(os.environ.get(each, "")) for each in variables)
+    # On Linux, truststore would read that same file at each handshake, in the loop.
+    if is_named or (sys.platform == "linux" and paths.cafile):
+        return ssl.create_default_context()
+    import truststore
+
+    context = truststore.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.set_default_verify_paths()
+    return context
