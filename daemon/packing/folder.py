@@ -21,6 +21,7 @@ from crdt.errors import RefusedError
 from daemon.interchange.ignore_rules import IGNORE_FILE, IgnoreRules, read_rules
 from daemon.sources import foreign_files
 from fractality_client import platform
+from fractality_client.platform import cloud_files
 
 if TYPE_CHECKING:
     from daemon.interchange.records import RecordFailure
@@ -111,10 +112,9 @@ class Notes(msgspec.Struct):
     @contextlib.contextmanager
     def open(self, file: Path) -> Iterator[OpenedFile]:
         """Open a file; it or its `stream` raise `OSError` if it cannot be read."""
-        path = os.path.join(self.folder, file)
-        if not os.path.lexists(path) and any(
-            map(os.path.lexists, foreign_files.placeholders_of(Path(path).as_posix()))
-        ):
+        path = Path(platform.long_path(self.folder), file)
+        placeholders = map(path.with_name, cloud_files.placeholder_names(path.name))
+        if not os.path.lexists(path) and any(map(os.path.lexists, placeholders)):
             raise OSError(errno.ENOENT, foreign_files.PLACEHOLDER)
         with open(path, "rb") as stream:
             state = os.fstat(stream.fileno())
@@ -152,7 +152,11 @@ class Notes(msgspec.Struct):
                     if len(first) == asked:
                         self.check_rest(file)
                 except OSError as error:
-                    self.unreadable[path] = error.strerror or "it is unreadable"
+                    self.unreadable[path] = (
+                        foreign_files.PLACEHOLDER
+                        if cloud_files.means_dataless(error, self.folder / file)
+                        else error.strerror or "it is unreadable"
+                    )
                     # The daemon must know of it, or it would take it for deleted.
                     yield RecordFailure(path, self.unreadable[path])
                     continue
@@ -202,22 +206,26 @@ def find_notes(folder: Path) -> Notes:
         notes.add(folder / IGNORE_FILE)
     others: list[tuple[Path, int]] = []
 
+    top = platform.long_path(folder)
+
     def unread(error: OSError) -> None:
         # To read it fails again. So it is named, and nothing in it counts as deleted.
         if Path(error.filename).name != "lost+found":
-            others.append((Path(error.filename).relative_to(folder), 0))
+            others.append((Path(error.filename).relative_to(top), 0))
 
     for place, inner, names in _walk(notes, rules, unread):
         for name in names:
             try:
-                state = os.lstat(f"{place}/{name}")
-            except FileNotFoundError:
-                continue  # it was just removed
+                state = os.lstat(os.path.join(place, name))
+            except OSError:
+                if not name.startswith(".") and _is_listed(place, name):
+                    others.append((inner / name, 0))  # as an unreadable one
+                continue
             original = foreign_files.stands_for(name)
             is_foreign = not is_export and foreign_files.is_foreign(
                 (inner / name).as_posix()
             )
-            if original is not None and not os.path.lexists(f"{place}/{original}"):
+            if original is not None and not os.path.lexists(Path(place, original)):
                 others.append((inner / original, 0))  # as an unreadable one
             elif name.startswith(".") or is_foreign or not stat.S_ISREG(state.st_mode):
                 notes.left_out += 1
@@ -230,12 +238,20 @@ def find_notes(folder: Path) -> Notes:
     return notes
 
 
+def _is_listed(folder: str, name: str) -> bool:
+    """Whether a file is still there; an error does not prove that it was removed."""
+    with contextlib.suppress(FileNotFoundError):
+        return name in os.listdir(folder)
+    return False
+
+
 def _walk(
     notes: Notes, rules: IgnoreRules, on_error: Callable[[OSError], None]
 ) -> Iterator[tuple[str, Path, list[str]]]:
     """Yield each folder, its relative path and its files, and count what is ignored."""
-    for place, folders, names in os.walk(notes.folder, onerror=on_error):
-        inner = Path(place).relative_to(notes.folder)
+    top = platform.long_path(notes.folder)
+    for place, folders, names in os.walk(top, onerror=on_error):
+        inner = Path(place).relative_to(top)
         start = "".join(f"{part}/" for part in inner.parts)
         shown = [name for name in folders if not name.startswith(".")]
         folders[:] = sorted(e for e in shown if not rules.ignores_folder(start + e))
@@ -293,7 +309,7 @@ def unpack(stream: Readable, folder: Path) -> Unpacked:
         read_missing,
     )
 
-    outcome = Unpacked()
+    outcome, folder = Unpacked(), Path(platform.long_path(folder))
     try:
         # The type wants a whole IO[bytes], but tarfile only calls `read` on a stream.
         with tarfile.open(fileobj=cast("IO[bytes]", stream), mode="r|") as archive:
