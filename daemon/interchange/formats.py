@@ -10,11 +10,12 @@ import msgspec
 from daemon.interchange import graphml, graphml_reader, jsonl
 from daemon.interchange.chunks import gathered
 from daemon.interchange.compression import decompressed
-from daemon.interchange.foreign import json_file, outlines, table, xmind
+from daemon.interchange.foreign import json_file, outlines, table
 from daemon.interchange.foreign.rows import with_remark
 from daemon.interchange.foreign.whole_file import ReadOptions
 from daemon.interchange.markdown import reader as markdown_reader
 from daemon.interchange.markdown import writer as markdown_writer
+from daemon.interchange.note_apps import xmind
 from daemon.interchange.note_apps.detection import ConversionOptions, NoteFinder
 from daemon.interchange.note_apps.google_keep import MAX_KEEP_BYTES, keep_note
 from daemon.interchange.records import (

@@ -12,13 +12,6 @@ from crdt.graph.commands import PutEdge, PutNode
 from crdt.ids import MAX_LABEL_BYTES
 from daemon.interchange.foreign.rows import NO_TEXT, FileGraph
 from daemon.interchange.foreign.whole_file import ReadOptions, whole
-from daemon.interchange.foreign.xmind_content import (
-    XmindSheet,
-    XmindTopic,
-    not_a_map,
-    sheets_of_json,
-    sheets_of_xml,
-)
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import (
     ATTACHED,
@@ -27,6 +20,13 @@ from daemon.interchange.markdown.attachments import (
     media_type_of,
 )
 from daemon.interchange.note_apps.conversion import ATTACHMENTS, attachment_name
+from daemon.interchange.note_apps.xmind_content import (
+    XmindSheet,
+    XmindTopic,
+    not_a_map,
+    sheets_of_json,
+    sheets_of_xml,
+)
 from daemon.interchange.records import (
     Imported,
     KeepFile,
