@@ -24,7 +24,7 @@ PACKAGES := consensus crdt daemon fractality fractality_client relay transport
 SYSTEMS := linux win32 darwin
 UNITS := $(wildcard systemd/*/*.service)
 FOR_SYSTEMD := systemd libpam-systemd dbus-user-session gnome-keyring libsecret-tools \
-	e2fsprogs iproute2 procps python3
+	e2fsprogs iproute2 procps python3 caddy pebble curl openssl
 IN_PARALLEL := --no-print-directory --jobs 3 --output-sync
 RUN_TESTS := PYTHONASYNCIODEBUG=1 scripts/tests $(PYTHON_HERE) --durations=20 -rfEs
 # ROOM is the former name of PACKAGE.

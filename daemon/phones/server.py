@@ -27,6 +27,7 @@ from daemon.clocks import Clocks
 from daemon.connections.mesh_listener import MeshListener
 from daemon.devices.mesh import Mesh
 from daemon.faults import logged
+from daemon.phones.app_hosts import apps_at
 from daemon.phones.invitation import LIFE_MS, PhoneInvitation
 from daemon.store_and_forward.box_client import reaching_as
 from daemon.store_and_forward.visits import Visits
@@ -109,6 +110,10 @@ class PhoneServer(MeshListener):
         near = [Address(str(ip), self._port) for ip in local_addresses()]
         near = near or [Address("127.0.0.1", self._port)]
         return [str(x) for x in (near[0], self._mesh.outer.listener, *near[1:]) if x]
+
+    async def apps_at_relays(self) -> list[str]:
+        """Return where the relays of the person's space serve the app."""
+        return await apps_at(self._mesh.relays.allowed())
 
     async def invite(self) -> tuple[str, int]:
         """Return a new code, and when it ends. Raises `ConflictError`."""

@@ -125,6 +125,7 @@ class RelayWeb:
         app.router.add_get(PASS_PATH, self._pass)
         app.router.add_get(PHONE_PATH, self._phone)
         if phone_app is not None:
+            app.router.add_get("/app", _to_app)
             app.router.add_get("/app/{name:.*}", partial(_app_file, phone_app))
         app.router.add_get(f"{INNER_PATH}{{token}}", self._inner)
         app.router.add_get("/healthz", self._health)
@@ -291,6 +292,11 @@ class RelayWeb:
                 figures |= await asyncio.wait_for(self._more.figures(), HEALTH_SECONDS)
         text = "".join(f"{name} {value}\n" for name, value in figures.items())
         return web.Response(text=text, content_type="text/plain")
+
+
+async def _to_app(_: web.Request) -> web.Response:
+    """Add the slash that people leave out; relative, as a proxy may add a path."""
+    raise web.HTTPFound(location="app/")
 
 
 async def _app_file(

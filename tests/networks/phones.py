@@ -29,7 +29,9 @@ from tests.networks.routers import Router
 from tests.support.daemons.browser import FLAGS, NARROW, chromium_program, note_fault
 from tests.support.daemons.daemons import FAULT_IN_LOG, node_path, wait_until
 from tests.support.relay.nginx import nginx, write_certificate
+from tests.support.relay.recipe import recipe_file
 from tests.support.relay.running import Relay
+from tests.support.runs.requirements import require
 
 APP: Final = f"https://{PUBLIC}/notes/"
 ANDROID: Final = (
@@ -261,6 +263,29 @@ class PhoneHome:
             "relay", "add", relay.invitation.replace("https://HOST", address)
         )
         return relay, address
+
+    def relay_behind_caddy(self) -> str:
+        """Add the relay of the manual's recipe; return its address.
+
+        Caddy gets the lab's certificate. tests/systemd has it get one by ACME.
+        """
+        settings = recipe_file("/etc/default/fractality-relay")
+        names = re.findall(r"FRACTALITY_RELAY_(\w+)=true", settings)
+        flags = (f"--{name.lower().replace('_', '-')}" for name in names)
+        relay = self.lab.relay("--host", "127.0.0.1", *flags)
+        folder, address = self.lab.folder, f"https://{PUBLIC}:8443"
+        site = recipe_file("/etc/caddy/Caddyfile").replace(
+            "$NAME {", f"{address} {{\ntls {self.certificate} {folder}/key.pem"
+        )
+        options = "{\nadmin off\nauto_https off\nskip_install_trust\n}\n"
+        (folder / "Caddyfile").write_text(options + site)
+        caddy = (require("caddy"), "run", "--config", f"{folder}/Caddyfile")
+        self.lab.public.spawn("env", f"HOME={folder}", *caddy, log=folder / "caddy.log")
+        wait_until(lambda: ":8443" in self.lab.public.run("ss", "-Htln"), 60)
+        self.desk.command(
+            "relay", "add", relay.invitation.replace("https://HOST", address)
+        )
+        return address
 
     def write(self, key: str, label: str, text: str) -> None:
         """Write a note on the desk."""

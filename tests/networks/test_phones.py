@@ -131,6 +131,68 @@ def test_a_phone_is_scanned_confirmed_and_ended_in_the_page(home: PhoneHome) -> 
     assert phone.stored("pairing") == []
 
 
+LATE_CODES = """() => {
+    const [send, waiting] = [fetch, []];
+    window.codes = 0;
+    window.fetch = async (address, request) => {
+        const isNew = address.endsWith("/invitation") && request.method === "POST";
+        window.codes += isNew;
+        const answer = await send(address, request);
+        if (isNew) {
+            for (const _ of [1, 2, 3]) await new Promise((go) => waiting.push(go));
+        } else if (address.endsWith("/invitation")) {
+            waiting.splice(0).forEach((go) => go());
+        }
+        return answer;
+    };
+}"""
+"""Lets polls tell of the new host before its code arrives."""
+
+
+@pytest.mark.parametrize("nats", ["sym:sym"])
+def test_the_app_is_found_at_a_relay_behind_caddy(home: PhoneHome) -> None:
+    """It is used only after a yes. The QR code opens it; the relay then carries it."""
+    desk, phone = home.desk, home.phone()
+    app = f"{home.relay_behind_caddy()}/app/"
+    for answer in ("", "\n", "n\n"):
+        declined = desk.attempt("phone", "add", typed=answer)
+        assert (declined.status != 0, app in declined.text) == (True, True)
+    program = chromium_on(desk.machine, home.lab.folder)
+    with (
+        home.playwright.chromium.launch(executable_path=program, args=FLAGS) as browser,
+        signed_in(browser, desk.api) as page,
+    ):
+        page.goto(f"http://127.0.0.1:{desk.api.port}/#/devices")
+        page.get_by_role("button", name="Add a phone").click()
+        dialog = page.get_by_role("dialog")
+        expect(dialog).to_contain_text(app)
+        keep_picture(page, "phone-at-relay")
+        assert barriers(page) == []
+        assert desk.api.get("/v1/phones/invitation")["app"] is None
+
+        page.evaluate(LATE_CODES)
+        with page.expect_response(lambda each: each.status == 201) as made:
+            dialog.get_by_role("button", name="Yes, I trust it").click()
+        expect(dialog.get_by_role("img")).to_be_visible()
+        assert page.evaluate("codes") == 1
+        keep_picture(page, "phone-code-of-relay")
+        phone.start().goto(made.value.json()["link"])
+        pair = phone.page.get_by_role("button", name="Pair with")
+        expect(pair).to_be_visible()
+        expect(phone.page.get_by_role("status")).to_contain_text("First install")
+        keep_picture(phone.page, "phone-opened-by-code")
+        assert phone.page.url.startswith(app)
+        pair.click()
+        expect(dialog).to_contain_text(phone.check()[:3])
+        dialog.get_by_role("button", name="Yes, pair it").click()
+        phone.wait_stored("pairing", lambda known: known and known[0]["relays"])
+
+    phone.go_to(home.lab.away)
+    phone.capture("From the train")
+    wait_until(lambda: home.labels() == ["From the train"], 60)
+    phone.wait_until_it_says("Connected through your relay.")
+
+
 EXPORTABLE = """() => new Promise((done) => {
     indexedDB.open("fractality").onsuccess = ({ target: { result } }) => {
         const asked = result.transaction("pairing").objectStore("pairing").get(0);
@@ -429,7 +491,7 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
     desk, phone, picture = home.desk, home.phone(), photo(300_000)
     relay, address = home.relay("--phone-app")
     phone.app = f"{address}/app/"
-    phone.open()
+    phone.start(reduced_motion="reduce").goto(f"{address}/app")
     phone.pair()
     phone.wait_stored("pairing", lambda known: known[0]["relays"])
     phone.go_to(home.lab.away)

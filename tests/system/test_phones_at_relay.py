@@ -114,10 +114,11 @@ async def test_only_a_paired_phone_may_leave_anything(running) -> None:
 
 def test_a_relay_serves_no_app_by_default(running) -> None:
     """Nor can it be told to without a proxy."""
-    _, first, _ = running
+    daemon, first, _ = running
     with pytest.raises(urllib.error.HTTPError) as refusal:
         urllib.request.urlopen(f"http://127.0.0.1:{first.port}/app/")
     refusal.value.close()
 
     assert refusal.value.code == 404
+    assert daemon.api.get("/v1/phones/hosts") == {"items": []}
     assert "needs --behind-proxy" in first.run("run", "--phone-app").stderr

@@ -34,9 +34,10 @@ _MOST_ADDRESSES: Final = 4
 """In a QR code; with more it would be hard to scan."""
 _NO_HOST: Final = Message(
     "phone.no_app_address",
-    "A phone installs the app from an HTTPS address, and none is set. Write it by"
-    " 'fractality phone files FOLDER', put the files on a web host that you trust, and"
-    " name its address: fractality phone add --app URL",
+    "A phone installs the app from an HTTPS address, and none is set. A relay of your"
+    " own can serve it: see docs/relay.md. Or write the app with 'fractality phone"
+    " files FOLDER', put the files on a web host that you trust, and give its address:"
+    " fractality phone add --app URL",
 )
 
 
@@ -71,6 +72,13 @@ class PhoneInvitationDocument(msgspec.Struct, frozen=True):
     check: str | None
     """Six digits that this phone shows, too."""
     app: str | None
+
+
+class PhoneHostsDocument(msgspec.Struct, frozen=True):
+    """Where the person's relays serve the phone app."""
+
+    items: list[str]
+    """Each can be the `app` of an invitation, if the person trusts that relay."""
 
 
 class PhoneConfirmation(Request, frozen=True):
@@ -125,6 +133,16 @@ async def get_invitation(call: Call) -> web.Response:
     state = last.state(call.service.wall_ms())
     found = PhoneInvitationDocument(state, name, last.check or None, phones.app.address)
     return json_response(found)
+
+
+@route(
+    "GET /v1/phones/hosts",
+    "Find the phone app at the person's relays",
+    {200: PhoneHostsDocument},
+)
+async def get_hosts(call: Call) -> web.Response:
+    """Ask each relay with an HTTPS address for the app. This changes no setting."""
+    return json_response(PhoneHostsDocument(await call.service.phones.apps_at_relays()))
 
 
 @route("POST /v1/phones", "Pair the phone that asks", {204: None})

@@ -37,18 +37,20 @@ function PairingScreen({ given }: { given: string | null }) {
       void pairing.then((why) => (why ? onTrouble(why) : (goInstead("say"), hurry())));
     });
   const isInstalled = matchMedia("(display-mode: standalone)").matches;
+  // The camera has opened a browser's tab. On an iPhone, a pairing there is lost to the installed app.
+  const isTooEarly = given !== null && !isInstalled;
   const count = waitingCount();
   return (
     <main class="sign-in phone-pairing">
       <Rings />
       <h1>{check ? check.replace(/^\d{3}/, "$& ") : isEnded.value ? words.ended : words.pair}</h1>
-      <p role="status">{check ? words.confirm : step === "calling" ? words.ways.trying : words.pairHow}</p>
+      <p role="status">{check ? words.confirm : step === "calling" ? words.ways.trying : isTooEarly ? words.install : words.pairHow}</p>
       {step === "scanning" && <Scanner onText={begin} onFailure={() => fail(words.noCamera)} />}
       <div hidden={step === "calling"}>
         {trouble && <p class="error-line" role="alert">{trouble}</p>}
         {count > 0 && <p>{`${words.waiting(count)} ${words.sentLater}`}</p>}
-        {!isInstalled && <p class="soft">{words.install}</p>}
-        {given && <Button kind="main" onClick={() => begin(given)}>{words.pairWith(codeIn(given)?.addresses[0] ?? "")}</Button>}
+        {!isInstalled && !isTooEarly && <p class="soft">{words.install}</p>}
+        {given && <Button kind={isTooEarly ? "quiet" : "main"} onClick={() => begin(given)}>{words.pairWith(codeIn(given)?.addresses[0] ?? "")}</Button>}
         <Button kind={given ? "quiet" : "main"} onClick={() => setStep("scanning")}>{words.scan}</Button>
         <AddField name={words.code} like="192.168.1.7:7374 k7q2-…" action={words.pairNow} onAdd={begin} isKept />
       </div>

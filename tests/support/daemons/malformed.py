@@ -237,6 +237,7 @@ EXAMPLES: Final = {
             "app": (1, "", "http://a.example", "https://a b", "https://[", "a" * 257)
         },
     ),
+    "GET /v1/phones/hosts": Example(),
     "GET /v1/phones/invitation": Example(),
     "DELETE /v1/phones/invitation": Example(),
     "POST /v1/phones": Example(

@@ -2,6 +2,7 @@
 
 import contextlib
 import time
+from http import HTTPStatus
 from pathlib import Path
 from typing import Final
 
@@ -14,7 +15,7 @@ from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
 from daemon.cli.text import safe_line
-from daemon.client import Client, Document
+from daemon.client import Client, Document, ProblemError
 
 _INVITATION: Final = "/v1/phones/invitation"
 _LOOK_SECONDS: Final = 0.2
@@ -34,8 +35,13 @@ def phone() -> None:
 )
 @pass_session
 def add(session: Session, *, app: str | None) -> None:
-    """Show a pairing code for a phone in this network, then confirm that phone."""
+    """Show a pairing code for a phone in this network, then confirm that phone.
+
+    The first time, it looks for the app at your relays, and asks before it uses one.
+    """
     client = session.client()
+    if app is None and client.get(_INVITATION)["app"] is None and not session.as_json:
+        app = _choose_relay(client)
     try:
         opened = client.call("POST", _INVITATION, {"app": app})
         _print_code(opened, as_json=session.as_json)
@@ -72,12 +78,33 @@ def files(session: Session, *, folder: Path) -> None:
     )
 
 
+def _choose_relay(client: Client) -> str | None:
+    """Return the app's address at a relay that the person trusts, if there is one."""
+    try:
+        found: list[str] = client.get("/v1/phones/hosts")["items"]
+    except ProblemError as error:
+        if error.status == HTTPStatus.NOT_FOUND:  # a daemon before 0.6.0
+            return None
+        raise
+    for app in found:
+        hint(
+            f"A relay serves the phone app at {safe_line(app)}\nWhoever controls that"
+            " server could read and change your graph by modifying the app."
+        )
+        if confirm("Is it your own server, or one that you trust that much?"):
+            return app
+    return None
+
+
 def _print_code(opened: Document, *, as_json: bool) -> None:
     if as_json:
         print_json(opened)
         return
-    click.echo(f"On the phone, open and install the app: {safe_line(opened['app'])}")
-    click.echo("In the installed app, scan or type this within ten minutes:\n")
+    click.echo(
+        f"1. On the phone, scan the QR code, or open {safe_line(opened['app'])}\n"
+        "2. Choose 'Add to Home Screen' in the browser.\n"
+        "3. In the installed app, scan it again, or type this within ten minutes:\n"
+    )
     click.secho(
         safe_line(f"    {opened['address']} {opened['code']}") + "\n", bold=True
     )
