@@ -23,11 +23,12 @@ _LOCK: Final = 0x6672616374616C
 """Names the advisory lock that the processes of a relay share as long as they run."""
 _START_LOCK: Final = _LOCK + 1
 _LOCK_TRIES: Final = 20
+SEARCH_PATH: Final = f"{SCHEMA}, {OPEN_SCHEMA}, public"  # extensions are in public
 _LOCK_PAUSE_SECONDS: Final = 0.1
 _CONNECT_SECONDS: Final = 10.0
 _COMMAND_SECONDS: Final = 60.0
 _SETTINGS: Final = {
-    "search_path": f"{SCHEMA}, {OPEN_SCHEMA}, public",  # extensions are in public
+    "search_path": SEARCH_PATH,
     "synchronous_commit": "on",  # what is acknowledged must survive a power cut
     # The server notices within a minute that a relay is gone, and frees its lock.
     "tcp_keepalives_idle": "30",

@@ -7,6 +7,7 @@ import msgspec
 from relay.database.connecting import (
     OPEN_SCHEMA,
     SCHEMA,
+    SEARCH_PATH,
     PostgresConnection,
     require_vector,
 )
@@ -90,7 +91,7 @@ async def make_tables(
     if schema == OPEN_SCHEMA:
         await require_vector(connection)
     await migrate(connection, schema, PACKAGES[schema], until)
-    await connection.execute("SET LOCAL search_path TO DEFAULT")
+    await connection.execute(f"SET LOCAL search_path TO {SEARCH_PATH}")
 
 
 async def has_citus(connection: PostgresConnection) -> bool:
