@@ -7,9 +7,11 @@ Of paths that differ only in case, the one that is spelled as in the link is mea
 """
 
 import posixpath
+from bisect import insort
 from collections.abc import Iterable
 from datetime import date
-from typing import Final
+from operator import itemgetter
+from typing import Final, TypeAlias, TypeVar
 
 from crdt.ids import NodeKey
 from crdt.unicode_forms import normalized
@@ -23,6 +25,11 @@ _MAX_NAMESAKES: Final = 256
 """Most files of one name that are compared for each link, against quadratic time. The
 one at the exact path and the one in the same folder are always found."""
 
+_File: TypeAlias = tuple[str, NodeKey]
+"""The path as it is spelled, and the key."""
+_Name = TypeVar("_Name")
+_Entry = TypeVar("_Entry")
+
 
 class NoteIndex:
     """The notes and other files of a vault, by all names that links can use for them.
@@ -34,14 +41,12 @@ class NoteIndex:
         self.keys: set[NodeKey] = set()
         self.attachments: set[NodeKey] = set()
         """The keys of the files that are no notes."""
-        self._by_path: dict[str, NodeKey] = {}
-        self._spelled: dict[str, str] = {}
-        """The first path that was added, by its folded form."""
-        self._twins: dict[NodeKey, dict[str, NodeKey]] = {}
-        """Files whose paths differ only in case, by the key of the first one."""
+        self._by_path: dict[str, list[_File]] = {}
+        """By the folded path. Of those with one spelling, the first added is meant."""
         self._by_name: dict[str, list[str]] = {}
-        self._by_alias: dict[str, tuple[str, NodeKey]] = {}
-        self._by_day: dict[date, tuple[str, NodeKey]] = {}
+        """Folded paths below the top folder by their last part, shortest first."""
+        self._by_alias: dict[str, list[_File]] = {}
+        self._by_day: dict[date, list[_File]] = {}
         self._by_key: NoteIndex | None = None
         """A key is often a former path. It counts only if nothing has the name now."""
 
@@ -58,11 +63,26 @@ class NoteIndex:
             self._by_key = self._by_key or NoteIndex()
             self._by_key.add(key, key)
         # Of several notes, it is the same one in whatever order they are read.
-        note = path, key
-        for name in map(_folded, map(str.strip, names)):
-            self._by_alias[name] = min(note, self._by_alias.get(name, note))
+        for name in _aliases(names):
+            insort(self._by_alias.setdefault(name, []), (path, key))
         if day is not None:
-            self._by_day[day] = min(note, self._by_day.get(day, note))
+            insort(self._by_day.setdefault(day, []), (path, key))
+
+    def remove(
+        self,
+        path: str,
+        key: NodeKey,
+        names: Iterable[str] = (),
+        day: date | None = None,
+    ) -> None:
+        """Undo an `add` with the same arguments."""
+        self._remove_file(path + _NOTE, key)
+        if key != path and self._by_key:
+            self._by_key.remove(key, key)
+        for name in _aliases(names):
+            _remove(self._by_alias, name, (path, key))
+        if day is not None:
+            _remove(self._by_day, day, (path, key))
 
     def add_attachment(self, path: str, key: NodeKey) -> None:
         """Add a file that is no note, by its whole path."""
@@ -72,25 +92,35 @@ class NoteIndex:
             self._by_key = self._by_key or NoteIndex()
             self._by_key.add_attachment(key.lstrip("/"), key)
 
+    def remove_attachment(self, path: str, key: NodeKey) -> None:
+        """Undo an `add_attachment` with the same arguments."""
+        self.attachments.discard(key)
+        self._remove_file(path, key)
+        if key.lstrip("/") != path and self._by_key:
+            self._by_key.remove_attachment(key.lstrip("/"), key)
+
     def _add_file(self, path: str, key: NodeKey) -> None:
         self.keys.add(key)
         name = _folded(path)
-        first = self._by_path.setdefault(name, key)
-        is_new = first == key
-        if (spelled := self._spelled.setdefault(name, path)) != path and not is_new:
-            twins = self._twins.setdefault(first, {spelled: first})
-            if len(twins) < _MAX_NAMESAKES:
-                twins.setdefault(path, key)
+        twins = self._by_path.setdefault(name, [])
         # For a file in the top folder, name and path are the same.
-        if is_new and "/" in name:
+        if not twins and "/" in name:
             namesakes = self._by_name.setdefault(posixpath.basename(name), [])
-            if len(namesakes) < _MAX_NAMESAKES:
-                namesakes.append(name)
+            insort(namesakes, name, key=lambda each: (len(each), each))
+        if (path, key) not in twins[:1]:
+            insort(twins, (path, key), key=itemgetter(0))
+
+    def _remove_file(self, path: str, key: NodeKey) -> None:
+        self.keys.discard(key)
+        name = _folded(path)
+        _remove(self._by_path, name, (path, key))
+        if name not in self._by_path and "/" in name:
+            _remove(self._by_name, posixpath.basename(name), name)
 
     def has_namesakes(self, path: str) -> bool:
         """Whether several files have the name of the one at a whole path."""
         name = posixpath.basename(_folded(path))
-        return len({*self._by_name.get(name, ())}) + (name in self._by_path) > 1
+        return len(self._by_name.get(name, ())) + (name in self._by_path) > 1
 
     def resolve(self, link: MarkdownLink, path: str) -> NodeKey | None:
         """Return what a link in the note at `path` means, or None."""
@@ -106,25 +136,22 @@ class NoteIndex:
         target = _folded(link.target)
         has_ending = "." in posixpath.basename(target)
         for ending in ("", _NOTE) if has_ending else (_NOTE,):
-            if (key := self._find(link, target + ending, ending, path)) is not None:
-                twins = self._twins.get(key)
-                return (
-                    key if twins is None else _as_spelled(twins, link.target + ending)
-                )
-        note = self._by_alias.get(target)
-        if note is None and self._by_day and (day := read_day(link.target)):
-            note = self._by_day.get(day)
-        if note is not None:
-            return note[1]
+            if twins := self._find(link, target + ending, ending, path):
+                return _as_spelled(twins, link.target + ending)
+        notes = self._by_alias.get(target)
+        if notes is None and self._by_day and (day := read_day(link.target)):
+            notes = self._by_day.get(day)
+        if notes is not None:
+            return notes[0][1]
         return self._by_key.resolve(link, path) if self._by_key else None
 
     def _find(
         self, link: MarkdownLink, name: str, ending: str, path: str
-    ) -> NodeKey | None:
+    ) -> list[_File] | None:
         if not link.is_relative and "/" not in name and name not in (".", ".."):
             # Most links are a name that one file has: this takes a third of the time.
-            if (key := self._by_path.get(name)) is not None:
-                return key
+            if (twins := self._by_path.get(name)) is not None:
+                return twins
             only = self._by_name.get(name, ())
             if len(only) < 2:
                 return self._by_path[only[0]] if only else None
@@ -135,7 +162,7 @@ class NoteIndex:
         for likely in (name, posixpath.join(folder, name)):
             if likely in self._by_path:
                 return self._by_path[likely]
-        namesakes = self._by_name.get(posixpath.basename(name), ())
+        namesakes = self._by_name.get(posixpath.basename(name), [])[:_MAX_NAMESAKES]
         fitting = [path for path in namesakes if f"/{path}".endswith(f"/{name}")]
         if not fitting:
             return None
@@ -144,15 +171,27 @@ class NoteIndex:
         return self._by_path[nearest]
 
 
-def _as_spelled(twins: dict[str, NodeKey], target: str) -> NodeKey:
+def _aliases(names: Iterable[str]) -> set[str]:
+    return {_folded(name.strip()) for name in names}
+
+
+def _remove(lists: dict[_Name, list[_Entry]], name: _Name, entry: _Entry) -> None:
+    lists[name].remove(entry)
+    if not lists[name]:
+        del lists[name]
+
+
+def _as_spelled(twins: list[_File], target: str) -> NodeKey:
     """Return the file whose name, and then whose folders, are spelled as `target`."""
+    if len(twins) == 1:
+        return twins[0][1]
     wanted = target.split("/")[::-1]
 
-    def differences(path: str) -> tuple[list[bool], str]:
-        parts = normalized("NFC", path).split("/")[::-1]
-        return [a != b for a, b in zip(parts, wanted, strict=False)], path
+    def differences(file: _File) -> list[bool]:
+        parts = normalized("NFC", file[0]).split("/")[::-1]
+        return [a != b for a, b in zip(parts, wanted, strict=False)]
 
-    return twins[min(twins, key=differences)]
+    return min(twins[:_MAX_NAMESAKES], key=differences)[1]
 
 
 def absolute_target(link: MarkdownLink, path: str) -> str:

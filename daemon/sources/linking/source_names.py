@@ -43,6 +43,8 @@ class SourceNames:
         self._source = source
         self.files: dict[NodeKey, SourceFile] = {}
         self.items: dict[str, NodeKey] = {}
+        self._holders: dict[str, tuple[NodeKey, ...]] = {}
+        """The nodes of each item, sorted. Devices that were apart can make several."""
         self._by_name = defaultdict[str, set[NodeKey]](set)
         self._index: NoteIndex | None = None
         # Aliases are in the text if the front matter is no valid YAML.
@@ -76,23 +78,40 @@ class SourceNames:
         before = self.files.get(key)
         file = None if node is None else self._file_of(node, may_have_aliases=True)
         if file != before:
-            if before is not None:
-                del self.files[key]
-                self.items.pop(before.item, None)
-                self._index = None
-                for name in before.last_names():
-                    self._by_name[name].discard(key)
+            self._drop(key)
             self._put(key, file)
         return before
 
     def _put(self, key: NodeKey, file: SourceFile | None) -> None:
         if file is None:
             return
+        # Of nodes with one item, links mean the least key, whichever came first.
+        later = [each for each in self._holders.get(file.item, ()) if each > key]
+        files = {key: file} | {each: self.files[each] for each in later}
+        for each in later:
+            self._drop(each)
+        for each, its_file in files.items():
+            self._append(each, its_file)
+
+    def _append(self, key: NodeKey, file: SourceFile) -> None:
         self.files[key], self.items[file.item] = file, key
+        self._holders[file.item] = (*self._holders.get(file.item, ()), key)
         for name in file.last_names():
             self._by_name[name].add(key)
         if self._index is not None:
             _add(self._index, key, file)
+
+    def _drop(self, key: NodeKey) -> None:
+        file = self.files.pop(key, None)
+        if file is None:
+            return
+        del self.items[file.item]
+        if others := tuple(e for e in self._holders.pop(file.item) if e != key):
+            self._holders[file.item], self.items[file.item] = others, others[-1]
+        for name in file.last_names():
+            self._by_name[name].discard(key)
+        if self._index is not None:
+            _remove(self._index, key, file)
 
     def _file_of(self, node: Node, may_have_aliases: bool) -> SourceFile | None:  # noqa: FBT001
         origin = origin_of(node)
@@ -115,3 +134,10 @@ def _add(index: NoteIndex, key: NodeKey, file: SourceFile) -> None:
         index.add_attachment(file.item, key)
     else:
         index.add(file.note.path, key, file.note.names, file.note.day)
+
+
+def _remove(index: NoteIndex, key: NodeKey, file: SourceFile) -> None:
+    if file.note is None:
+        index.remove_attachment(file.item, key)
+    else:
+        index.remove(file.note.path, key, file.note.names, file.note.day)
