@@ -43,6 +43,7 @@ from daemon.phones.server import PhoneServer
 from daemon.shared_folders.handover import Handover
 from daemon.shared_folders.shared_folders import SharedFolders
 from daemon.shown_numbers import ShownNumbers
+from daemon.wikilinks.link_reader import LinkReader
 from daemon.wikilinks.wikilinks import Wikilinks
 from transport.rate_limit import TokenBucket
 
@@ -109,6 +110,7 @@ class Service(ServedHome, kw_only=True):
     phones: PhoneServer
     notes_folders: NotesFolders
     wikilinks: Wikilinks
+    link_reader: LinkReader
     openapi: Callable[[], bytes]
     """Returns the OpenAPI document; the first call generates it."""
     started_ms: int

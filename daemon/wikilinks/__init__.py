@@ -2,6 +2,7 @@
 
 `wikilinks` follows the commits and the editors, and lets `daemon.sources.linking`
 derive the edges. `relabelling` and `mentions` change and show the texts that name a
-node. `note_upgrade` reads all notes again after an upgrade.
+node. `link_reader` answers questions outside the owner's thread. `note_upgrade` reads
+all notes again after an upgrade.
 Read first: `wikilinks`.
 """

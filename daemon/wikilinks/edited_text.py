@@ -4,7 +4,7 @@ import re
 from typing import Final
 
 from crdt.ids import NodeKey
-from daemon.sources.source_keys import body_text
+from crdt.read_model.graph_view import body_text
 from daemon.wikilinks.requests import LinkRequest
 
 _SIGNS: Final = re.compile(
@@ -27,7 +27,7 @@ class EditedText:
 
     def changed(self, request: LinkRequest) -> None:
         """Take away the edges of what the text has lost."""
-        text = body_text(request.names.replica, self._key)
+        text = body_text(request.names.graph, self._key)
         if _SIGNS.findall(text) != _SIGNS.findall(self._last):
             request.remove_lost(self._key, self._last)
         self._last = text
@@ -35,4 +35,4 @@ class EditedText:
     def rested(self, request: LinkRequest) -> None:
         """Make the edges of what the text has gained, and let its label follow."""
         request.derive([self._key], former=self._rested)
-        self._rested = self._last = body_text(request.names.replica, self._key)
+        self._rested = self._last = body_text(request.names.graph, self._key)

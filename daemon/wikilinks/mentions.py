@@ -8,6 +8,7 @@ from typing import Final
 from crdt.graph.commands import DeleteEdge
 from crdt.graph.records import Node
 from crdt.ids import NodeKey, edge_id
+from crdt.read_model.graph_view import body_text
 from crdt.read_model.words.plain_text import lines_around, plain_text
 from daemon.interchange.markdown.attachments import ATTACHED
 from daemon.interchange.markdown.links import MarkdownLink, PlacedLink, link_places
@@ -15,7 +16,6 @@ from daemon.interchange.markdown.notes import LINK, TAGGED
 from daemon.sources.linking.names import GraphNames, scope_of
 from daemon.sources.linking.placeholders import unneeded
 from daemon.sources.linking.rewriting import dialect_in, rewritten
-from daemon.sources.source_keys import body_text
 from daemon.wikilinks.requests import LinkRequest
 
 _REACH: Final = 600
@@ -44,7 +44,7 @@ def first_mention(names: GraphNames, writer: Node, key: NodeKey) -> list[str] | 
     These are the words before the link, its own, those after it, and the link as it is
     written. None if the text has no such link.
     """
-    text = body_text(names.replica, writer.key)
+    text = body_text(names.graph, writer.key)
     places = link_places(text, meaning(names, writer, key), dialect_in(writer))
     if not places:
         return None
@@ -72,7 +72,7 @@ def unlink(request: LinkRequest, writer: Node, key: NodeKey) -> bool:
         start, end = place.name if is_embed else place.shown or place.name
         yield *place.whole, text[start:end]
 
-    names, replica = request.names, request.names.replica
+    names, replica = request.names, request.linker.replica
     commands = rewritten(replica, writer, meaning(names, writer, key), as_words)
     edges = [
         DeleteEdge(edge_id(writer.key, kind, target))

@@ -16,6 +16,7 @@ from crdt.graph.commands import Executable, PatchNode, PutBody, SetOrigin, text_
 from crdt.graph.limits import check_label
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
+from crdt.read_model.graph_view import body_text
 from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.interchange.markdown.links import Dialect, MarkdownLink, PlacedLink
 from daemon.interchange.markdown.note_bytes import TITLE
@@ -23,11 +24,10 @@ from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, SUFFIX
 from daemon.interchange.markdown.relabelling import Relabelling, place_for_label
 from daemon.interchange.records import ExportedNode
-from daemon.sources.linking.names import LinkScope, scope_of
+from daemon.sources.linking.names import GraphNames, LinkScope, scope_of
 from daemon.sources.linking.rewriting import dialect_in, renaming, rewritten
 from daemon.sources.linking.thought_names import file_name_of, thoughts_named
-from daemon.sources.linking.upgrade import uses_legacy_rules
-from daemon.sources.source_keys import body_text
+from daemon.sources.linking.upgrade import has_legacy_rules
 from daemon.wikilinks.mentions import meaning
 from daemon.wikilinks.requests import LinkRequest
 
@@ -37,15 +37,15 @@ _ENDS_LINK: Final = re.compile(r"[\[\]|\s]+")
 class NewLabel:
     """What another label means for a node and for the texts that name it."""
 
-    def __init__(self, request: LinkRequest, node: Node, label: str) -> None:
+    def __init__(self, names: GraphNames, node: Node, label: str) -> None:
         """Plan it, or raise `InvalidError`; change nothing yet."""
         check_label(label)
-        self._request, self._names = request, request.names
+        self._names = names
         self._node, self._label = node, label
         self._shown = _ENDS_LINK.sub(" ", label).strip()
         self._in_file = self._place_in_file()
         self._former, self._name = self._link_names()
-        sources = self._names.replica.index.sources(node.key)
+        sources = self._names.graph.index.sources(node.key)
         keys = dict.fromkeys([node.key, *sorted(key for _, key in sources)])
         self._writers = [*filter(None, map(self._names.node, keys))]
 
@@ -58,23 +58,25 @@ class NewLabel:
         """Return how many nodes have links that would change."""
         return sum(bool(self._relinking(each)) for each in self._writers)
 
-    def give(self, *, with_links: bool) -> int:
+    def give(self, request: LinkRequest, *, with_links: bool) -> int:
         """Give the label; return how many nodes had links that were changed."""
-        request, changed = self._request, list[list[Executable]]()
+        changed: list[list[Executable]] = []
         if with_links or self.moves_file:
             changed = [*filter(None, map(self._relinking, self._writers))]
-        naming = [each.key for each in self._writers if self._names_it(each)]
+        naming = [each.key for each in self._writers if self._names_it(request, each)]
         # Edges that a program has put are known as derived only while the name holds.
         request.derive(naming, placeholders=False)
         request.apply([command for commands in changed for command in commands])
         request.apply([*self._labelling()])
         writers = filter(None, map(self._names.node, naming))
-        request.derive([each.key for each in writers if not self._names_it(each)])
+        request.derive(
+            [each.key for each in writers if not self._names_it(request, each)]
+        )
         request.follow_name(self._node.key)
         return len(changed)
 
-    def _names_it(self, writer: Node) -> bool:
-        links = self._request.linker.deriver.read(writer).pointers.by_type().values()
+    def _names_it(self, request: LinkRequest, writer: Node) -> bool:
+        links = request.linker.deriver.read(writer).pointers.by_type().values()
         is_match = meaning(self._names, writer, self._node.key)
         return any(is_match(link) for each in links for link in each)
 
@@ -84,7 +86,7 @@ class NewLabel:
         if found.title is not None:
             yield PatchNode(key, metadata={TITLE: found.title})
         elif found.text is not None:
-            base = text_tag(body_text(self._names.replica, key))
+            base = text_tag(body_text(self._names.graph, key))
             yield PutBody(key, found.text, base)
         elif found.path is not None and origin is not None:
             yield SetOrigin(key=key, origin=replace(origin, item=found.path + SUFFIX))
@@ -92,16 +94,16 @@ class NewLabel:
 
     def _place_in_file(self) -> Relabelling:
         """Return where a note of a notes folder gets the label, as the folder would."""
-        node, replica = self._node, self._names.replica
+        node, graph = self._node, self._names.graph
         scope = scope_of(node)
-        folders = replica.read_store(read_notes_folders).values()
+        folders = graph.read_store(read_notes_folders).values()
         if scope.source not in {each.source for each in folders}:
             return Relabelling()
         shown = replace(node, label=self._label, metadata=shown_metadata(node.metadata))
         note = ExportedNode(
-            shown, body=body_text(replica, node.key), origin=origin_of(node)
+            shown, body=body_text(graph, node.key), origin=origin_of(node)
         )
-        found = place_for_label(note, scope.path, is_legacy=uses_legacy_rules(replica))
+        found = place_for_label(note, scope.path, is_legacy=has_legacy_rules(graph))
         if found.path is not None:
             name = MarkdownLink(posixpath.basename(found.path), is_relative=False)
             other = self._names.resolve_node(name, scope)
@@ -123,7 +125,7 @@ class NewLabel:
             name = self._names.link_to(node, LinkScope()) or node.key
             return {folded(node.label)} - {folded(posixpath.basename(path))}, name
         name = file_name_of(replace(node, label=self._label))
-        others = thoughts_named(self._names.replica, name, with_files=True)
+        others = thoughts_named(self._names.graph, name, with_files=True)
         found = self._names.resolve_node(
             MarkdownLink(name, is_relative=False), LinkScope()
         )
@@ -135,7 +137,7 @@ class NewLabel:
     def _relinking(self, writer: Node) -> list[Executable]:
         is_match = meaning(self._names, writer, self._node.key)
         rewrite = partial(self._rewrite, dialect_in(writer))
-        return rewritten(self._names.replica, writer, is_match, rewrite)
+        return rewritten(self._names.graph, writer, is_match, rewrite)
 
     def _rewrite(
         self, dialect: Dialect, text: str, place: PlacedLink

@@ -8,6 +8,7 @@ from pathlib import Path
 from consensus.embedding.embedder import Embedder
 from crdt.ids import NodeKey, format_id
 from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.graph_view import CommittedView
 from crdt.read_model.meaning.land_reader import LandReader
 from crdt.read_model.meaning.vector_search import VectorSearch
 from daemon.attachments.attachments import AttachmentDeps, Attachments, files_key
@@ -30,6 +31,7 @@ from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
 from daemon.operations.backups import ScheduledBackups
 from daemon.operations.erasing import Erasing
+from daemon.wikilinks.link_reader import LinkReader
 from daemon.wikilinks.wikilinks import Wikilinks
 from daemon.wiring.store import OpenStore
 from transport.lifetime import ended_with
@@ -41,6 +43,15 @@ async def open_wikilinks(store: OpenStore, mesh: Mesh) -> Wikilinks:
     store.listeners.append(links.committed)
     mesh.register(links.upgrade)
     return await store.parts.enter_async_context(links)
+
+
+async def open_link_reader(store: OpenStore) -> LinkReader:
+    """Open the reader for backlinks and link names."""
+    parts, owner = store.parts, store.owner
+    view = parts.enter_context(CommittedView(store.database, owner.replica.index))
+    reader = LinkReader(view, ended_with(parts, ThreadPoolExecutor(1, "links")))
+    await owner.run(lambda replica: replica.observe(reader.note_events))
+    return reader
 
 
 async def open_live(store: OpenStore, mesh: Mesh) -> LiveBodies:

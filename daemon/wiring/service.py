@@ -22,6 +22,7 @@ from daemon.wiring.graph import (
     open_attachments,
     open_erasing,
     open_land,
+    open_link_reader,
     open_live,
     open_meaning,
     open_notes_folders,
@@ -40,6 +41,7 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
         notices = Notices(store.events.is_awaited)
         mesh = await make_mesh(store, notices)
         wikilinks = await open_wikilinks(store, mesh)
+        link_reader = await open_link_reader(store)
         live = await open_live(store, mesh)
         meaning = await open_meaning(store)
         land = await open_land(store, meaning)
@@ -82,6 +84,7 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
             phones=make_phone_server(store, access, mesh),
             notes_folders=notes,
             wikilinks=wikilinks,
+            link_reader=link_reader,
             openapi=cache(lambda: openapi_document(ROUTES, VERSION)),
             wall_ms=store.clocks.wall_ms,
             started_ms=store.started_ms,

@@ -15,6 +15,8 @@ from daemon.api.graph.nodes import decode_cursor, documents, encode_cursor
 from daemon.api.routing import Call, json_response, route
 
 if TYPE_CHECKING:
+    from daemon.sources.linking.names import GraphNames
+    from daemon.wikilinks.relabelling import NewLabel
     from daemon.wikilinks.requests import LinkRequest
 
 
@@ -128,17 +130,17 @@ async def get_meant(call: Call, query: MeantQuery) -> web.Response:
     """Return the node that a link in the text of a node means."""
     writer = call.service.reader.node(call.path["key"])
 
-    def find(request: "LinkRequest") -> str | None:
+    def find(names: "GraphNames") -> str | None:
         from daemon.interchange.markdown.links import possible_links
         from daemon.sources.linking.names import scope_of
         from daemon.sources.linking.placeholders import only_stands
         from daemon.sources.linking.rewriting import dialect_in
 
         links = possible_links(query.name, dialect_in(writer))
-        found = (request.names.resolve_node(each, scope_of(writer)) for each in links)
+        found = (names.resolve_node(each, scope_of(writer)) for each in links)
         return next((e.key for e in found if e and not only_stands(e)), None)
 
-    return json_response(MeantDocument(await call.service.wikilinks.run(find)))
+    return json_response(MeantDocument(await call.service.link_reader.read(find)))
 
 
 @route(
@@ -165,12 +167,12 @@ async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
     )
     others = [node for node in nodes if node.key != writer.key and node.type != "tag"]
 
-    def find(request: "LinkRequest") -> list[str | None]:
+    def find(names: "GraphNames") -> list[str | None]:
         from daemon.sources.linking.names import scope_of
 
-        return [request.names.link_to(node, scope_of(writer)) for node in others]
+        return [names.link_to(node, scope_of(writer)) for node in others]
 
-    names = await service.wikilinks.run(find)
+    names = await service.link_reader.read(find)
     items = [
         LinkCompletion(node, name)
         for node, name in zip(documents(call, others), names, strict=True)
@@ -191,24 +193,22 @@ async def get_backlinks(call: Call, query: BacklinksQuery) -> web.Response:
     after = decode_cursor(query.cursor)
 
     def find(
-        request: "LinkRequest",
-    ) -> tuple[list[tuple[Node, Mention | None]], int, bool]:
+        names: "GraphNames",
+    ) -> tuple[list[tuple[Node, Mention | None]], int, str | None]:
         from daemon.wikilinks.mentions import first_mention
 
-        names = request.names
-        keys = sorted(
-            e for kind, e in names.replica.index.sources(key) if kind == "link"
-        )
+        keys = sorted(e for kind, e in names.graph.index.sources(key) if kind == "link")
         later = [each for each in keys if each > after]
         nodes = [*filter(None, map(names.node, later[: query.limit]))]
         found = [(node, first_mention(names, node, key)) for node in nodes]
         page = [(node, Mention(*parts) if parts else None) for node, parts in found]
-        return page, len(keys), len(later) > query.limit
+        last = later[query.limit - 1] if len(later) > query.limit else None
+        return page, len(keys), last
 
-    page, total, has_more = await call.service.wikilinks.run(find)
+    page, total, last = await call.service.link_reader.read(find)
     shown = documents(call, [node for node, _ in page])
     items = [Backlink(n, each) for n, (_, each) in zip(shown, page, strict=True)]
-    following = encode_cursor(items[-1].node.key) if has_more else None
+    following = None if last is None else encode_cursor(last)
     return json_response(BacklinkList(items, total, following))
 
 
@@ -222,13 +222,21 @@ async def relabel(call: Call, body: LabelContent) -> web.Response:
     """Change a label and the links in other texts; one undo takes all of it back."""
     node = call.service.reader.node(call.path["key"])
 
-    def change(request: "LinkRequest") -> RelabelDocument:
+    def plan(names: "GraphNames") -> "NewLabel":
         from daemon.wikilinks.relabelling import NewLabel
 
-        new = NewLabel(request, request.names.node(node.key) or node, body.label)
-        texts = new.texts() if body.dry_run else new.give(with_links=body.links)
-        return RelabelDocument(texts, new.moves_file)
+        return NewLabel(names, names.node(node.key) or node, body.label)
 
+    def count(names: "GraphNames") -> RelabelDocument:
+        new = plan(names)
+        return RelabelDocument(new.texts(), new.moves_file)
+
+    def change(request: "LinkRequest") -> RelabelDocument:
+        new = plan(request.names)
+        return RelabelDocument(new.give(request, with_links=body.links), new.moves_file)
+
+    if body.dry_run:
+        return json_response(await call.service.link_reader.read(count))
     return json_response(await call.service.wikilinks.run(change))
 
 

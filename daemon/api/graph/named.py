@@ -12,7 +12,7 @@ from daemon.api.graph.nodes import read_text
 from daemon.api.routing import Call, json_response, route
 
 if TYPE_CHECKING:
-    from daemon.wikilinks.requests import LinkRequest
+    from daemon.sources.linking.names import GraphNames
 
 _MOST: Final = 1000
 
@@ -70,21 +70,24 @@ async def _named(call: Call, key: str | None) -> web.Response:
     if "#" not in text and "[" not in text:
         return json_response(NamedList([], [], None))
     find = partial(_found, text=text, writer=writer)
-    return json_response(await call.service.wikilinks.run(find))
+    return json_response(await call.service.link_reader.read(find))
 
 
-def _found(request: "LinkRequest", text: str, writer: Node | None) -> NamedList:
+def _found(names: "GraphNames", text: str, writer: Node | None) -> NamedList:
     # These load what only notes need.
     from daemon.interchange.markdown.links import find, normal_tags
     from daemon.interchange.markdown.notes import Pointers
+    from daemon.sources.linking.expected import ExpectedFiles
     from daemon.sources.linking.names import scope_of
+    from daemon.sources.linking.targets import AddedNodes, LinkTargets
 
-    found, names, scope = find(text), request.names, scope_of(writer)
+    found, scope = find(text), scope_of(writer)
     links = [(each, 1) for each in found.links if not each.is_relative][:_MOST]
     tags = [*normal_tags(found.tags)][:_MOST]
     said = Pointers(scope.path, NodeKey(scope.key), links, tags=tags)
-    edges = request.linker.deriver.edges_of(said, scope, placeholders=False)
-    present = names.replica.index.targets(scope.key)
+    targets = LinkTargets(names, ExpectedFiles(names), AddedNodes(), placeholders=False)
+    edges = targets.of_text(said, scope)
+    present = names.graph.index.targets(scope.key)
     items = [
         NamedNode(node.key, node.label, link.type, (link.type, node.key) in present)
         for link in edges.links[:_MOST]

@@ -14,6 +14,7 @@ from urllib.parse import quote
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import body_text
 from crdt.read_model.origins import written_here
 from crdt.read_model.words.names import labels_with_links, mentioning
 from daemon.interchange.markdown import links, logseq, notes, properties
@@ -25,12 +26,10 @@ from daemon.sources.linking.names import (
     GraphNames,
     LinkScope,
     NameChange,
-    last_names,
     scope_of,
 )
 from daemon.sources.linking.source_names import SourceFile
-from daemon.sources.linking.thought_names import thoughts_named
-from daemon.sources.source_keys import body_text
+from daemon.sources.linking.thought_names import last_names, thoughts_named
 
 _MOST_SOUGHT: Final = 200
 """With more new names it takes less time to look at each text or placeholder."""
@@ -43,7 +42,7 @@ class AffectedTexts:
     def __init__(self, names: GraphNames, current: Collection[NodeKey] = ()) -> None:
         """`current` are notes that got their edges after the changes."""
         self._names = names
-        self._replica = names.replica
+        self._graph = names.graph
         self._current = current
         self.found: dict[NodeKey, bool] = {}
         """The nodes, and whether a link of each may have lost its target."""
@@ -90,7 +89,7 @@ class AffectedTexts:
         self, target: str, cause: NodeKey, *, may_lose: bool = False
     ) -> None:
         """Add its sources, but not those that were read together with `cause`."""
-        for _, source in self._replica.index.sources(target):
+        for _, source in self._graph.index.sources(target):
             if not (cause in self._current and source in self._current):
                 self.found[source] = may_lose or self.found.get(source, False)
 
@@ -115,7 +114,7 @@ class AffectedTexts:
                     self._add_sources(each, key)
             for each in self._names.absent(name):
                 self._add_sources(each, key)
-            for node in thoughts_named(self._replica, name) if is_few else ():
+            for node in thoughts_named(self._graph, name) if is_few else ():
                 self._add_sources(node.key, key)
         is_page = file.note is not None and logseq.is_page(file.note.path)
         for name in file.note.names if file.note and is_page else ():
@@ -131,13 +130,13 @@ class AffectedTexts:
             for each in self._names.absent(name):
                 self._add_sources(each, node.key)
         read = partial(labels_with_links, name=node.label)
-        for writer in self._replica.read_store(read):
+        for writer in self._graph.read_store(read):
             self.found.setdefault(writer.key, False)
 
     def _if_named(self, placeholder: NodeKey) -> None:
         """Add the sources of a placeholder for which its name means a node."""
         by_source = defaultdict[str, list[NodeKey]](list)
-        for _, key in self._replica.index.sources(placeholder):
+        for _, key in self._graph.index.sources(placeholder):
             by_source[scope_of(self._names.node(key)).source].append(key)
         name = last_name(placeholder)
         for source, keys in by_source.items():
@@ -147,7 +146,8 @@ class AffectedTexts:
             )
             is_named = source and self._names.source(source).called(name)
             if is_named or self._names.resolve(link, scope) is not None:
-                self.found = dict.fromkeys(keys, False) | self.found
+                for key in keys:
+                    self.found.setdefault(key, False)
 
     def _add_mentions(self, source: str, keys: set[NodeKey], *, is_local: bool) -> None:
         """Add the notes that name some files, but have no edge to them.
@@ -159,16 +159,16 @@ class AffectedTexts:
         candidates = {each.key for each in known.notes()}
         if not is_local:
             read = partial(written_here, source=source)
-            candidates &= self._replica.read_store(read)
+            candidates &= self._graph.read_store(read)
         candidates -= {*self._current, *self.found}
         if len(keys) < len(candidates) and len(keys) <= _MOST_SOUGHT:
             names = {name for key in keys for name in known.files[key].last_names()}
             names |= {form for name in names for form in _encoded(name)}
             reads = (partial(mentioning, name=name) for name in names)
-            candidates &= {key for e in reads for key in self._replica.read_store(e)}
+            candidates &= {key for e in reads for key in self._graph.read_store(e)}
         for node in filter(None, map(self._names.node, candidates)):
             path = scope_of(node).path
-            linked = {key for _, key in self._replica.index.targets(node.key)}
+            linked = {key for _, key in self._graph.index.targets(node.key)}
             resolved = {
                 known.index.resolve(e, path) for e in self._likely_links(node, path)
             }
@@ -177,7 +177,7 @@ class AffectedTexts:
 
     def _likely_links(self, node: Node, path: str) -> Iterator[MarkdownLink]:
         """Yield all that looks like a link: that is much faster than parsing."""
-        text, fields = body_text(self._replica, node.key), shown_metadata(node.metadata)
+        text, fields = body_text(self._graph, node.key), shown_metadata(node.metadata)
         dialect = notes.dialect_of(path, fields)
         yield from (link for *_, link in links.named_places(text, dialect))
         yield from properties.links(fields.values())

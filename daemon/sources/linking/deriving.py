@@ -9,6 +9,8 @@ from crdt.graph.items import LinkPlace
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import body_text
+from crdt.replica.replica import Replica
 from daemon.interchange.markdown import links, notes
 from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
 from daemon.interchange.markdown.links import Dialect
@@ -37,7 +39,6 @@ from daemon.sources.linking.targets import (
     TextEdges,
 )
 from daemon.sources.linking.upgrade import uses_legacy_rules
-from daemon.sources.source_keys import body_text
 
 
 class LinkOptions(msgspec.Struct, frozen=True):
@@ -52,9 +53,11 @@ class LinkOptions(msgspec.Struct, frozen=True):
 class Deriver:
     """Compares texts with the graph, and changes nothing."""
 
-    def __init__(self, names: GraphNames, expected: ExpectedFiles) -> None:
+    def __init__(
+        self, replica: Replica, names: GraphNames, expected: ExpectedFiles
+    ) -> None:
         """Read nothing yet."""
-        self._replica = names.replica
+        self._replica = replica
         self._names = names
         self._expected = expected
 
@@ -181,21 +184,19 @@ class Deriver:
         """
         present = self._replica.index.targets(scope.key)
         others = {at for at in present - wanted if at[0] in (LINK, ATTACHED)}
-        gone: set[LinkPlace] = set()
+        linked = {key for _, key in present}
+        keys: set[NodeKey] = set()
         for link in said.by_type()[LINK] if others else ():
             resolved = self._names.resolve(link, scope)
-            is_moved = resolved is not None and resolved not in {
-                key for _, key in present
-            }
+            is_moved = resolved is not None and resolved not in linked
             for name in map(last_name, filter(None, (link.target, link.otherwise))):
                 nodes = filter(None, map(self._names.node, self._names.absent(name)))
-                keys = {node.key for node in nodes if only_stands(node)}
+                keys.update(node.key for node in nodes if only_stands(node))
                 if is_moved and scope.source:
                     keys.update(self._names.source(scope.source).called(name))
                 if resolved is not None:
                     keys.add(resolved)  # a placeholder has become a file
-                gone.update(at for at in others if at[1] in keys)
-        return gone
+        return {at for at in others if at[1] in keys}
 
 
 def _is_first_line(label: str, body: str) -> bool:

@@ -15,12 +15,13 @@ from itertools import islice
 from typing import Final
 from weakref import WeakKeyDictionary, WeakSet, ref
 
-from crdt.graph.commands import Executable
+from crdt.graph.commands import DeriveEdges, Executable
 from crdt.graph.events import LOCAL, Event
 from crdt.ids import NodeKey
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
+from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE
 from daemon.sources.linking.affected import AffectedTexts
 from daemon.sources.linking.deriving import Deriver, LinkOptions
 from daemon.sources.linking.expected import ExpectedFiles
@@ -48,7 +49,7 @@ class Linker:
         self.replica = replica
         self.names = GraphNames(replica)
         self.expected = ExpectedFiles(self.names)
-        self.deriver = Deriver(self.names, self.expected)
+        self.deriver = Deriver(replica, self.names, self.expected)
         self.readings = WeakSet[object]()
         """Imports that are under way. Their notes get their edges only at the end."""
         self.typing: Container[NodeKey] = ()
@@ -60,6 +61,7 @@ class Linker:
         self._current: set[NodeKey] = set()
         """Notes of an import that has ended."""
         self._queue: dict[NodeKey, bool] = {}
+        replica.observe(self.names.note_events)
         replica.observe(self.note_events)
 
     @property
@@ -84,9 +86,16 @@ class Linker:
         former: str | None = None,
     ) -> None:
         """Give nodes their edges, as a part of a request."""
-        for node in filter(None, map(self.names.node, keys)):
-            self.apply(self.deriver.deriving(node, options, former), now_ms, request)
-            self._written.discard(node.key)
+        commands: list[Executable] = []
+        nodes = [*filter(None, map(self.names.node, keys))]
+        for node in nodes:
+            own = self.deriver.deriving(node, options, former)
+            commands += own
+            if any(map(_adds_placeholder, own)):  # the next text may mean it
+                self.apply(commands, now_ms, request)
+                commands = []
+        self.apply(commands, now_ms, request)
+        self._written.difference_update(node.key for node in nodes)
 
     def read_again(self, keys: Iterable[NodeKey], now_ms: int) -> None:
         """Give notes the edges and labels of the rules that hold now."""
@@ -180,6 +189,12 @@ class Linker:
         for keys in self._written, self._unlinked:
             if len(keys) > MOST_CHANGES:
                 keys.clear()
+
+
+def _adds_placeholder(command: Executable) -> bool:
+    return isinstance(command, DeriveEdges) and any(
+        node.type == PLACEHOLDER_TYPE for node in command.missing
+    )
 
 
 def linker_of(

@@ -2,36 +2,42 @@
 
 In a note from a folder, the files of that folder come first, as in Obsidian; then come
 thoughts that have no file. The text of a thought can name the notes of all folders.
-Only the thread that owns the replica uses this.
+The owner's thread and the thread that reads links each have a `GraphNames`.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from functools import lru_cache, partial
 from typing import Final
 
 import msgspec
 from msgspec.structs import replace
 
 from crdt.graph.events import LOCAL, Event
-from crdt.graph.origin import became, is_unused, origin_of
+from crdt.graph.origin import became, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import GraphView, any_node, if_visible, visible_node
 from crdt.read_model.origins import note_sources
 from crdt.read_model.words.names import awaited_names
-from crdt.replica.replica import Replica
-from daemon.interchange.days import read_day
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.interchange.markdown.links import MarkdownLink, wiki_links
 from daemon.interchange.markdown.note_index import absolute_target
 from daemon.interchange.markdown.note_names import folded, last_name
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, SUFFIX, is_note, key_of
-from daemon.interchange.markdown.properties import aliases
+from daemon.sources.linking.linked_nodes import LinkedNodes
 from daemon.sources.linking.source_names import SourceFile, SourceNames
-from daemon.sources.linking.thought_names import file_name_of, thoughts_named
-from daemon.sources.source_keys import any_node, visible_node
+from daemon.sources.linking.thought_names import (
+    file_name_of,
+    last_names,
+    name_forms,
+    thoughts_named,
+)
 
 MOST_CHANGES: Final = 50_000
 """If more nodes have changed, their keys are not kept, and all names are read anew."""
+_CACHED_LABELS: Final = 4096
+_CACHED_TEXTS: Final = 8
 
 
 class LinkScope(msgspec.Struct, frozen=True):
@@ -54,11 +60,17 @@ class NameChange(msgspec.Struct, frozen=True):
 
 
 class GraphNames:
-    """The names of all nodes. They are read when they are needed, and never stale."""
+    """The names of all nodes, read when they are needed, for one thread.
 
-    def __init__(self, replica: Replica) -> None:
-        """Read nothing yet, but begin to follow all changes."""
-        self.replica = replica
+    It must be told of each commit, by `note_events` or by `update`.
+    """
+
+    def __init__(self, graph: GraphView) -> None:
+        """Read nothing yet."""
+        self.graph = graph
+        # Many links ask the same, so these two are cached until the next commit.
+        self._thoughts_named = lru_cache(_CACHED_LABELS)(partial(thoughts_named, graph))
+        self._linked = lru_cache(_CACHED_TEXTS)(partial(LinkedNodes, graph))
         self._sources: dict[str, SourceNames | None] | None = None
         self._absent: defaultdict[str, set[NodeKey]] | None = None
         """Placeholders and nodes in the trash, by their `last_name`."""
@@ -66,10 +78,10 @@ class GraphNames:
         self._unread: dict[NodeKey, bool] = {}
         self._changes: dict[NodeKey, NameChange] = {}
         self._has_overflowed = False
-        replica.observe(self.note_events)
 
     def note_events(self, events: Sequence[Event]) -> None:
-        """Note which nodes have changed."""
+        """Note which nodes have changed, for `take_changes` too."""
+        self._clear_caches()
         for event in events:
             if event.type.startswith("node."):
                 key = NodeKey(event.key)
@@ -78,6 +90,12 @@ class GraphNames:
                 )
         if len(self._unread) + len(self._changes) > MOST_CHANGES:
             self.forget()
+
+    def update(self, changed: Iterable[NodeKey]) -> None:
+        """Read the names of some nodes again."""
+        self._clear_caches()
+        for key in changed:
+            self._read(key, is_local=False)
 
     def forget(self) -> None:
         """Begin anew, as any node may have changed."""
@@ -98,13 +116,13 @@ class GraphNames:
 
     def node(self, key: str) -> Node | None:
         """Return a visible node."""
-        return visible_node(self.replica, NodeKey(key))
+        return visible_node(self.graph, key)
 
     def source(self, name: str) -> SourceNames:
         """Return the files of a source."""
         self._refresh()
         sources = self._known_sources()
-        found = sources[name] = sources.get(name) or SourceNames(self.replica, name)
+        found = sources[name] = sources.get(name) or SourceNames(self.graph, name)
         return found
 
     def absent(self, name: str) -> Collection[NodeKey]:
@@ -145,15 +163,15 @@ class GraphNames:
         def choices() -> Iterator[Node | None]:
             yield from (node for node in keyed if origin_of(node) is None)
             yield from self._in_other_sources(name, scope)
-            namesakes = thoughts_named(self.replica, name, with_files=not scope.source)
+            namesakes = self._thoughts_named(name, with_files=not scope.source)
             if scope.source:  # it gets into the folder only by its edge
                 namesakes = [node for node in namesakes if node.type != FILE_TYPE]
             if len(namesakes) == 1:
                 yield namesakes[0]
             # Where a name is not clear, the edge that the link has says what it means.
-            linked = {key for _, key in self.replica.index.targets(scope.key)}
-            yield from (node for node in namesakes + keyed if node.key in linked)
-            yield from self._linked_as_notes(name, linked)
+            linked = self._linked(scope.key)
+            yield from (node for node in namesakes + keyed if node.key in linked.keys)
+            yield linked.former_note(name)
             yield from (node for node in keyed if _is_in_reach(node, scope))
 
         return next(filter(None, choices()), None)
@@ -169,12 +187,7 @@ class GraphNames:
 
     def deleted(self, name: str, scope: LinkScope) -> NodeKey | None:
         """Return the node in the trash to which a link by this name has its edge."""
-        index = self.replica.index
-        for _, key in sorted(index.targets(scope.key)):
-            node = None if index.is_visible(key) else any_node(self.replica, key)
-            if node and not is_unused(node) and last_name(name) in last_names(node):
-                return key
-        return None
+        return self._linked(scope.key).deleted(name)
 
     def link_to(self, node: Node, scope: LinkScope) -> str | None:
         """Return the shortest name by which a text means a node, None if none does."""
@@ -193,13 +206,17 @@ class GraphNames:
                 return each
         return None
 
+    def _clear_caches(self) -> None:
+        self._thoughts_named.cache_clear()
+        self._linked.cache_clear()
+
     def _with_key(self, key: NodeKey) -> Node | None:
         """Return the visible node that has a key, or that got all of such a node."""
-        node, passed = any_node(self.replica, key), {key}
+        node, passed = any_node(self.graph, key), {key}
         while node and (heir := became(node)) and heir not in passed:
             passed.add(heir)
-            node = any_node(self.replica, heir)
-        return self.node(node.key) if node else None
+            node = any_node(self.graph, heir)
+        return if_visible(node)
 
     def _in_other_sources(self, name: str, scope: LinkScope) -> Iterator[Node | None]:
         """Yield files by any name for a thought, by `source/path` for all."""
@@ -213,25 +230,16 @@ class GraphNames:
                 if (key := self.source(source).index.resolve(link, "")) is not None:
                     yield self.node(key)
 
-    def _linked_as_notes(self, name: str, linked: set[NodeKey]) -> Iterator[Node]:
-        """Yield linked thoughts that had a name as notes, before they were exported."""
-        for node in filter(None, map(self.node, sorted(linked))):
-            if node.type == PLACEHOLDER_TYPE or origin_of(node) is not None:
-                continue
-            names = map(str.strip, (node.key, *aliases(node.metadata)))
-            if any(folded(f"/{each}").endswith(folded(f"/{name}")) for each in names):
-                yield node
-
     def _known_sources(self) -> dict[str, SourceNames | None]:
         if self._sources is None:
-            self._sources = dict.fromkeys(self.replica.read_store(note_sources))
+            self._sources = dict.fromkeys(self.graph.read_store(note_sources))
         return self._sources
 
     def _known_absent(self) -> defaultdict[str, set[NodeKey]]:
         if self._absent is None:
             self._absent, self._absent_names = defaultdict(set), {}
-            for key, label in self.replica.read_store(awaited_names):
-                self._set_absent(key, {*_forms(key), *_forms(label)})
+            for key, label in self.graph.read_store(awaited_names):
+                self._set_absent(key, {*name_forms(key), *name_forms(label)})
         return self._absent
 
     def _set_absent(self, key: NodeKey, names: set[str]) -> None:
@@ -253,7 +261,8 @@ class GraphNames:
 
     def _read(self, key: NodeKey, *, is_local: bool) -> NameChange | None:
         """Learn how a node is now; return None if links mean it as they did."""
-        known, node = any_node(self.replica, key), self.node(key)
+        known = any_node(self.graph, key)
+        node = if_visible(known)
         self._known_absent()
         had_links = key in self._absent_names
         is_absent = known is not None and (
@@ -281,19 +290,6 @@ def scope_of(node: Node | None) -> LinkScope:
     if origin is None or not is_note(origin.item):
         return LinkScope(node.key)
     return LinkScope(node.key, origin.source, origin.item[: -len(SUFFIX)])
-
-
-def last_names(node: Node) -> set[str]:
-    """Return the `last_name` of its key, its label and its file."""
-    origin = origin_of(node)
-    path = origin.item if origin else file_name_of(node)
-    return {form for each in (node.key, node.label, path) for form in _forms(each)}
-
-
-def _forms(name: str) -> Iterator[str]:
-    yield last_name(name)
-    if (day := read_day(name)) is not None:
-        yield day.isoformat()
 
 
 def _keys_for(name: str, scope: LinkScope) -> list[NodeKey]:

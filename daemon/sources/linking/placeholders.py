@@ -11,12 +11,12 @@ from crdt.graph.records import DEFAULT_NETWORK, Node
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import TRASHED, VISIBLE
+from crdt.read_model.graph_view import visible_node
 from crdt.read_model.rows import read_edges, read_node
 from crdt.replica.replica import Replica
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.note_paths import tag_of
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, TAG_TYPE
-from daemon.sources.source_keys import visible_node
 
 
 def unneeded(replica: Replica, keys: Iterable[str]) -> list[Executable]:
@@ -26,7 +26,7 @@ def unneeded(replica: Replica, keys: Iterable[str]) -> list[Executable]:
     """
     index, edges = replica.index, replica.index.edges
     found: dict[int, NodeKey] = {}
-    waiting = [index.keys.number(key) for key in keys]
+    waiting = [index.keys.number(key) for key in dict.fromkeys(keys)]
     while waiting:
         number = waiting.pop()
         key = index.keys.key(number) if number else NodeKey("")

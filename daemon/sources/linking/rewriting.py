@@ -7,7 +7,7 @@ from urllib.parse import quote
 from crdt.graph.commands import Executable, PatchNode, PutBody, text_tag
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
-from crdt.replica.replica import Replica
+from crdt.read_model.graph_view import GraphView, body_text
 from daemon.interchange.markdown.links import (
     Dialect,
     MarkdownLink,
@@ -17,7 +17,6 @@ from daemon.interchange.markdown.links import (
 )
 from daemon.interchange.markdown.notes import dialect_of
 from daemon.sources.linking.names import scope_of
-from daemon.sources.source_keys import body_text
 
 Rewriting: TypeAlias = Callable[[str, PlacedLink], Iterator[tuple[int, int, str]]]
 """Yields (start, end, new text) for a link in a text."""
@@ -38,7 +37,7 @@ def renaming(name: str) -> Rewriting:
 
 
 def rewritten(
-    replica: Replica,
+    graph: GraphView,
     writer: Node,
     is_match: Callable[[MarkdownLink], bool],
     rewrite: Rewriting,
@@ -63,7 +62,7 @@ def rewritten(
         return _without_doubles(value, new) if may_be_merged else new
 
     commands: list[Executable] = []
-    text = body_text(replica, writer.key)
+    text = body_text(graph, writer.key)
     if (new := changed(text, dialect_in(writer))) != text:
         commands.append(PutBody(writer.key, new, text_tag(text)))
     if origin_of(writer) is None and (new := changed(writer.label)) != writer.label:

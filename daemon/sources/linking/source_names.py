@@ -9,14 +9,13 @@ import msgspec
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import GraphView, body_text
 from crdt.read_model.origins import read_source_nodes
 from crdt.read_model.words.names import mentioning
-from crdt.replica.replica import Replica
 from daemon.interchange.markdown import logseq, notes
 from daemon.interchange.markdown.note_index import NoteIndex
 from daemon.interchange.markdown.note_names import last_name
 from daemon.interchange.records import KnownNote
-from daemon.sources.source_keys import body_text
 
 
 class SourceFile(msgspec.Struct, frozen=True):
@@ -37,9 +36,9 @@ class SourceFile(msgspec.Struct, frozen=True):
 class SourceNames:
     """The files of a source. `update` must be told of each node that changes."""
 
-    def __init__(self, replica: Replica, source: str) -> None:
+    def __init__(self, graph: GraphView, source: str) -> None:
         """Read the names of all its files."""
-        self._replica = replica
+        self._graph = graph
         self._source = source
         self.files: dict[NodeKey, SourceFile] = {}
         self.items: dict[str, NodeKey] = {}
@@ -51,9 +50,9 @@ class SourceNames:
         with_aliases = {
             key
             for word in ("alias", "aliases")
-            for key in replica.read_store(partial(mentioning, name=word))
+            for key in graph.read_store(partial(mentioning, name=word))
         }
-        for node in replica.read_store(partial(read_source_nodes, source=source)):
+        for node in graph.read_store(partial(read_source_nodes, source=source)):
             self._put(node.key, self._file_of(node, node.key in with_aliases))
 
     @property
@@ -124,7 +123,7 @@ class SourceNames:
             shown_metadata(node.metadata),
         )
         needs_text = logseq.is_page(path) or (may_have_aliases and not metadata)
-        body = body_text(self._replica, node.key) if needs_text else ""
+        body = body_text(self._graph, node.key) if needs_text else ""
         text = notes.stored_text(metadata, body, origin.front or "")
         return SourceFile(origin.item, notes.known_as(path, node.key, text))
 

@@ -12,6 +12,7 @@ import msgspec
 from crdt.graph.commands import AddNode, ImportEdge, PutEdge, PutNode
 from crdt.graph.origin import is_unused
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node
 from daemon.interchange.fitting import EdgeCommand
 from daemon.interchange.markdown.attachments import ATTACHED, FILE_TYPE
 from daemon.interchange.markdown.edges import EdgeFinder
@@ -23,7 +24,6 @@ from daemon.sources.linking.expected import ExpectedFiles
 from daemon.sources.linking.names import GraphNames, LinkScope
 from daemon.sources.linking.placeholders import only_stands
 from daemon.sources.naming import free_key
-from daemon.sources.source_keys import any_node
 
 
 class TextEdges(msgspec.Struct):
@@ -67,7 +67,7 @@ class LinkTargets:
 
     def of_text(self, pointers: Pointers, scope: LinkScope) -> TextEdges:
         """Return the edges of one text."""
-        index = self._names.replica.index
+        index = self._names.graph.index
         # An edge that was made in the graph is written into a field named by its type.
         numbers = index.edges.outgoing(index.keys.number(scope.key))
         types = [index.edge_types[index.edges.types[number]] for number in numbers]
@@ -123,7 +123,7 @@ class LinkTargets:
 
     def _is_free(self, key: NodeKey) -> bool:
         """Whether a placeholder can have a key, and replaces nothing in the trash."""
-        node = any_node(self._names.replica, key)
+        node = any_node(self._names.graph, key)
         if node is None or is_unused(node) or only_stands(node):
             return True
         return node.type == PLACEHOLDER_TYPE and node.deleted_ms is None

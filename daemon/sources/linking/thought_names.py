@@ -1,11 +1,14 @@
-"""Knows by which names links mean a thought that has no file."""
+"""Knows by which names links mean a node, also one that has no file."""
 
+from collections.abc import Iterator
 from functools import partial
 
+from crdt.graph.origin import origin_of
 from crdt.graph.records import Node
+from crdt.read_model.graph_view import GraphView
 from crdt.read_model.words.names import labelled_like
-from crdt.replica.replica import Replica
-from daemon.interchange.markdown.note_names import folded
+from daemon.interchange.days import read_day
+from daemon.interchange.markdown.note_names import folded, last_name
 from daemon.interchange.markdown.note_paths import note_paths
 from daemon.interchange.records import ExportedNode
 
@@ -15,8 +18,22 @@ def file_name_of(node: Node) -> str:
     return note_paths([ExportedNode(node)]).get(node.key, node.label)
 
 
+def last_names(node: Node) -> set[str]:
+    """Return the `last_name` of its key, its label and its file."""
+    origin = origin_of(node)
+    path = origin.item if origin else file_name_of(node)
+    return {form for each in (node.key, node.label, path) for form in name_forms(each)}
+
+
+def name_forms(name: str) -> Iterator[str]:
+    """Yield the `last_name` of a name, and the day that it stands for."""
+    yield last_name(name)
+    if (day := read_day(name)) is not None:
+        yield day.isoformat()
+
+
 def thoughts_named(
-    replica: Replica, name: str, *, with_files: bool = False
+    graph: GraphView, name: str, *, with_files: bool = False
 ) -> list[Node]:
     """Return the thoughts with a name as their label, or as that of their future file.
 
@@ -26,6 +43,6 @@ def thoughts_named(
     wanted = folded(name)
     return [
         node
-        for node in replica.read_store(read)
+        for node in graph.read_store(read)
         if wanted in (folded(node.label), folded(file_name_of(node)))
     ]

@@ -14,6 +14,7 @@ import msgspec
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.records import LAND_KEY
 from crdt.ids import DeviceId
+from crdt.read_model.graph_view import GraphView
 from crdt.read_model.origins import has_notes
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
@@ -24,10 +25,15 @@ _UPGRADED: Final = "upgraded."
 """Before the id of a device, in the metadata of the unlisted node."""
 
 
+def has_legacy_rules(graph: GraphView) -> bool:
+    """Whether the rules of 0.5.0 hold."""
+    rules = graph.read_store(read_note_rules)
+    return rules is not None and bool(rules.waiting)
+
+
 def uses_legacy_rules(replica: Replica) -> bool:
     """Whether a note is to be read as 0.5.0 does; then all are read again later."""
-    rules = replica.read_store(read_note_rules)
-    if rules is None or not rules.waiting:
+    if not has_legacy_rules(replica):
         return False
     note_mixed(replica)
     return True

@@ -1,0 +1,68 @@
+"""Lets the same code read a graph in the owner's thread and in a reader's thread."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from functools import partial
+from typing import Protocol, TypeVar
+
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.index.graph_index import VISIBLE, GraphIndex
+from crdt.read_model.rows import node_state, read_node
+from crdt.store.bodies import load_body
+from crdt.store.database import Connection, Database, StoreReader, store_errors
+
+Found = TypeVar("Found")
+
+
+class GraphView(Protocol):
+    """Read access to a graph: a `Replica` or a `CommittedView`."""
+
+    @property
+    def index(self) -> GraphIndex:
+        """The graph in memory."""
+
+    def read_store(self, read: Callable[[Connection], Found]) -> Found:
+        """Return what `read` returns for a connection to the store."""
+
+
+class CommittedView(StoreReader):
+    """Reads committed data through a connection of its own."""
+
+    def __init__(self, database: Database, index: GraphIndex) -> None:
+        """Open a reader of an open database."""
+        super().__init__(database)
+        self.index = index
+
+    def read_store(self, read: Callable[[Connection], Found]) -> Found:
+        """Return what `read` returns for a connection to the store."""
+        with store_errors():
+            return read(self._connection)
+
+    @contextmanager
+    def snapshot(self) -> Iterator[None]:
+        """Read the rows of one commit in the block; the index may show later ones."""
+        with store_errors(), self._connection:
+            yield
+
+
+def any_node(graph: GraphView, key: str) -> Node | None:
+    """Return a node, also one in the trash."""
+    number = graph.index.keys.number(key)
+    return graph.read_store(partial(read_node, number=number)) if number else None
+
+
+def visible_node(graph: GraphView, key: str) -> Node | None:
+    """Return a node, None if it is not there or in the trash."""
+    return if_visible(any_node(graph, key))
+
+
+def if_visible(node: Node | None) -> Node | None:
+    """Return a node, None if it is in the trash or unlisted."""
+    return node if node_state(node) == VISIBLE else None
+
+
+def body_text(graph: GraphView, key: NodeKey) -> str:
+    """Return the text of a node, empty if it has none."""
+    number = graph.index.keys.number(key)
+    return graph.read_store(lambda store: load_body(store, number, 1).text())
