@@ -5,8 +5,9 @@ They have the same numbers as in the graph index. Rule: this file only knows col
 SQL; `crdt.replica` decides what the rows contain.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, Final
+from typing import Any, Final, TypeAlias
 
 import apsw
 import msgspec
@@ -24,6 +25,8 @@ from crdt.index.graph_index import (
     GraphIndex,
 )
 from fractality_client.messages import Message
+
+_NodeRow: TypeAlias = tuple[str | int | None, ...]
 
 NODE_COLUMNS: Final = (
     "key, label, type, network, metadata, created_ms, updated_ms, version,"
@@ -53,14 +56,16 @@ _INSERT_NODE: Final = (
     " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
 )
 _INSERT_GHOST: Final = f"INSERT INTO node (id, state, key) VALUES (?, {GHOST}, ?)"
-# The key of a row never changes. To set it all the same would write its index, too.
-_UPDATE_NODE: Final = (
-    f"UPDATE node SET (state, {NODE_COLUMNS.removeprefix('key, ')}) ="
-    " (?2, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12),"
-    " changed_by = iif(updated_ms IS ?9 AND version IS ?10, changed_by,"
-    " ifnull(?13, changed_by))"
-    " WHERE id = ?1"
-)
+_INDEXED: Final = {
+    "state": 2,
+    "type": 5,
+    "network": 6,
+    "metadata": 7,
+    "created_ms": 8,
+    "updated_ms": 9,
+}
+"""The columns of indexes, with their parameter numbers in a row of `_node_rows`."""
+_READ_INDEXED: Final = f"SELECT {', '.join(_INDEXED)} FROM node WHERE id = ?"
 
 
 def read_node(connection: apsw.Connection, number: int) -> Node | None:
@@ -208,7 +213,27 @@ def update_nodes(
     `authors` has the local numbers of the devices that changed them, by node number.
     Other rows keep theirs, as they do if they already had the latest change.
     """
-    connection.executemany(_UPDATE_NODE, _node_rows(rows, authors))
+    by_columns = defaultdict[tuple[str, ...], list[_NodeRow]](list)
+    for row in _node_rows(rows, authors):
+        for stored in connection.execute(_READ_INDEXED, row[:1]):
+            pairs = zip(_INDEXED.items(), stored, strict=True)
+            changed = tuple(name for (name, at), old in pairs if row[at - 1] != old)
+            by_columns[changed].append(row)
+    for changed, group in by_columns.items():
+        connection.executemany(_update_statement(changed), group)
+
+
+def _update_statement(indexed: Iterable[str]) -> str:
+    """Return the statement that sets all columns without an index, and some with one.
+
+    SQLite writes a page of each index whose column is set, even to the same value.
+    """
+    columns = "".join(f"{name} = ?{_INDEXED[name]}, " for name in indexed)
+    return (
+        f"UPDATE node SET {columns}label = ?4, version = ?10, deleted_ms = ?11,"
+        " has_body = ?12, changed_by = iif(updated_ms IS ?9 AND version IS ?10,"
+        " changed_by, ifnull(?13, changed_by)) WHERE id = ?1"
+    )
 
 
 def empty_nodes(connection: apsw.Connection, numbers: Iterable[int]) -> None:
@@ -265,8 +290,8 @@ def edge_state(edge: Edge) -> int:
 
 def _node_rows(
     rows: Iterable[tuple[int, Node]], authors: Mapping[int, int]
-) -> list[tuple[str | int | None, ...]]:
-    """Return what `_INSERT_NODE` and `_UPDATE_NODE` need."""
+) -> list[_NodeRow]:
+    """Return what `_INSERT_NODE` and `_update_statement` need."""
     return [
         (
             number,
