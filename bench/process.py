@@ -107,6 +107,11 @@ class DaemonProcess:
         """Return the processor time that the daemon has used so far."""
         return processor_seconds(self._process.pid)
 
+    def written_bytes(self) -> int:
+        """Return how many bytes the daemon has sent to the disk so far."""
+        counts = Path(f"/proc/{self._process.pid}/io").read_text()
+        return int(counts.partition("\nwrite_bytes:")[2].split()[0])
+
     def ask(self, method: str, path: str, body: object = None) -> Any:
         """Send one request and return the decoded answer."""
         encoded = None if body is None else json.dumps(body).encode()
