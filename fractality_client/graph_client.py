@@ -112,16 +112,41 @@ class GraphClient:
         limit: int = 20,
         node_type: str | None = None,
         network: str | None = None,
+        wait: float | None = None,
     ) -> list[shapes.SearchHit]:
-        """Return the nodes that fit a text by words (`text`), by meaning or by both."""
+        """Return the nodes that fit a text by words (`text`), by meaning or by both.
+
+        `hybrid` uses words alone if the model needs more than `wait` seconds (0.3).
+        """
+        return self.search_results(
+            text,
+            mode=mode,
+            limit=limit,
+            node_type=node_type,
+            network=network,
+            wait=wait,
+        ).items
+
+    def search_results(
+        self,
+        text: str,
+        *,
+        mode: Literal["hybrid", "text", "vector"] = "hybrid",
+        limit: int = 20,
+        node_type: str | None = None,
+        network: str | None = None,
+        wait: float | None = None,
+    ) -> shapes.SearchList:
+        """Search as `search` does; `cause` says why words alone were used."""
         query: Query = {
             "q": text,
             "mode": mode,
             "limit": limit,
             "type": node_type,
             "network": network,
+            "wait": None if wait is None else str(wait),
         }
-        return self._ask(shapes.SearchList, "GET", "/v1/search", query=query).items
+        return self._ask(shapes.SearchList, "GET", "/v1/search", query=query)
 
     def resonant(
         self, key: str, *, threshold: float = 0.5, limit: int = 20

@@ -209,24 +209,29 @@ class Meaning(RunningPart):
     async def question(self, text: str, timeout_seconds: float) -> EmbeddedQuestion:
         """Return a search text as a vector of the model that answers now.
 
-        Raises an `EmbeddingError` that says why there is none.
+        Raises an `EmbeddingError` that says why there is none. After a timeout the
+        model goes on loading, so that the next search finds it ready.
         """
         if self._queue is None:
             raise NoModelError(self._off_cause)
         self._check_ranking()
+        try:
+            async with asyncio.timeout(timeout_seconds):
+                return await self._embed_question(text)
+        except TimeoutError:
+            raise NoModelError(TOO_LONG) from None
+
+    async def _embed_question(self, text: str) -> EmbeddedQuestion:
         model = await self.read(VectorSearch.answering_model)
         if model is None:
-            raise NoModelError(self._queue.embedder.life.cause or NOT_YET)
+            raise NoModelError(self.embedder.life.cause or NOT_YET)
         cache_key = (model.tag, text)
         if cache_key in self._cache:
             self._cache.move_to_end(cache_key)
             return _question(self._cache[cache_key], model)
-        try:
-            async with asyncio.timeout(timeout_seconds):
-                embedder = await self._embedder(model)
-                (vector,) = await embedder.embed([text], is_urgent=True)
-        except TimeoutError:
-            raise NoModelError(TOO_LONG) from None
+        # Hashing a model's files can take longer than any one search waits.
+        embedder = await asyncio.shield(self._embedder(model))
+        (vector,) = await embedder.embed([text], is_urgent=True)
         if embedder.life.tag != model.tag:
             raise NoModelError(_FORMER_GONE)
         self._cache[cache_key] = vector

@@ -64,17 +64,18 @@ class GraphTools:
         """Find thoughts by words, by meaning or by both, the best first."""
         modes: Final = {"words": "text", "meaning": "vector", "both": "hybrid"}
         with self._graph() as graph:
-            hits = graph.search(text, mode=modes[by], limit=limit)  # type: ignore[arg-type]  # the values of `modes`
-        return _data(
-            [
-                {
-                    **_short(hit.node),
-                    "found_by": hit.found_by,
-                    "passage": hit.passage and hit.passage.text,
-                }
-                for hit in hits
-            ]
-        )
+            found = graph.search_results(text, mode=modes[by], limit=limit)  # type: ignore[arg-type]  # the values of `modes`
+        hits = [
+            {
+                **_short(hit.node),
+                "found_by": hit.found_by,
+                "passage": hit.passage and hit.passage.text,
+            }
+            for hit in found.items
+        ]
+        # On the line of the notice, so that the JSON stays the second line.
+        remark = f"Only words were searched. {found.cause} " if found.cause else ""
+        return remark + _data(hits)
 
     def read_thought(
         self,

@@ -129,3 +129,22 @@ def test_words_wait_while_the_daemon_is_away(browser: Browser, orchard: Api) -> 
 
         expect(page.locator(".sheet h1")).to_have_text("Row boats leak")
         wait_until(lambda: count_of(orchard, "Row boats leak") == 1)
+
+
+def test_a_search_is_repeated_when_the_model_has_started(
+    browser: Browser, orchard: Api
+) -> None:
+    """Hits by meaning appear although the first search used words alone."""
+    node = orchard.get(node_path("harvest"))
+    hit = {"node": node, "found_by": "meaning", "score": 1, "resonance": 1}
+    answers = [{"items": [], "cause": "Too late."}, {"items": [hit], "cause": None}]
+    near = {"own": [], "others": [], "place": None, "cause": None}
+    with signed_in(browser, orchard) as page:
+        page.route("**/v1/near", lambda route: route.fulfill(json=near))
+        page.route(
+            "**/v1/search?*limit=12", lambda route: route.fulfill(json=answers.pop(0))
+        )
+        page.keyboard.press("/")
+        page.locator(".say textarea").fill("picking time")
+
+        expect(page.locator(".say").get_by_text("Apple harvest")).to_be_visible()

@@ -6,6 +6,8 @@ from typing import Any, Final
 import pytest
 
 from consensus.embedding.published_models import MULTILINGUAL, TOKENIZER, WEIGHTS
+from daemon.programs.mcp_server import GraphTools
+from fractality_client import FractalityError, GraphClient
 from tests.support.circles.stand_in_model import HANGS
 from tests.support.daemons.circle import PROGRAM, VARIABLES, circle_of
 from tests.support.daemons.command_line import CommandLine
@@ -68,6 +70,10 @@ def test_a_search_says_why_it_used_words_alone(tmp_path: Path) -> None:
         assert "did not answer in time" in late["cause"]
         assert "Only full-text search" in CommandLine(home).run("search", HANGS).stderr
         assert api.get("/v1/search", q=HANGS, mode="text")["cause"] is None
+        with pytest.raises(FractalityError, match="did not answer in time"):
+            GraphClient.of_home(home).search(HANGS, mode="vector", wait=0.01)
+        tools = GraphTools(lambda: GraphClient.of_home(home))
+        assert tools.search(HANGS).startswith("Only words were searched. The model")
     finally:
         if daemon.process is not None:
             daemon.kill()

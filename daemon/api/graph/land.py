@@ -18,7 +18,6 @@ from crdt.vectors import covers
 from daemon.api.devices.devices import device_of
 from daemon.api.graph import land_shapes as shapes
 from daemon.api.graph.nodes import bounds
-from daemon.api.graph.search import HYBRID_SECONDS
 from daemon.api.graph.thoughts import check_text
 from daemon.api.routing import Call, json_response, route
 from daemon.interchange.timestamps import format_time, parse_time
@@ -29,6 +28,8 @@ _ONE: Final = 10_000
 _EDGE_TYPES: Final = 200
 _DIGITS: Final = 4
 _MOST_MISSING: Final = 300
+_NEAR_SECONDS: Final = 1.5
+"""The longest wait for the model. It includes a start, as words cannot stand in."""
 
 
 @route(
@@ -179,7 +180,7 @@ async def post_near(call: Call, body: shapes.NearContent) -> web.Response:
     try:
         if body.circle is not None:
             others = await _others(call, body, body.circle)
-        question = await call.service.meaning.question(body.text, HYBRID_SECONDS)
+        question = await call.service.meaning.question(body.text, _NEAR_SECONDS)
         own = await _own(call, question, body.limit)
         place = await call.service.land.place_of(question)
     except EmbeddingError as error:
@@ -206,7 +207,7 @@ async def _others(
     """Return the texts of others in the circle that are close to the text."""
     circle = call.service.circles.circle(name)
     embedding = await call.service.publishing.embed(
-        circle.preset, content.text, HYBRID_SECONDS
+        circle.preset, content.text, _NEAR_SECONDS
     )
     found = await circle.consensus.nearest(
         embedding.vector, embedding.model, content.limit, circle.records.author

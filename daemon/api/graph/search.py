@@ -27,9 +27,10 @@ from daemon.interchange.timestamps import format_time
 from daemon.meaning.meaning import EmbeddedQuestion
 from fractality_client.messages import Message
 
-HYBRID_SECONDS: Final = 1.5
-"""Time that a hybrid search waits for the model; then it uses only the words."""
+HYBRID_SECONDS: Final = 0.3
+"""Time that a hybrid search waits for the model by default; then it uses the words."""
 VECTOR_SECONDS: Final = 60.0
+"""The same for a search by meaning alone, which has nothing to fall back on."""
 _WINDOW_MS: Final = {"h": 3_600_000, "d": 86_400_000}
 _ONE: Final = 10_000
 _MOST_SKIPPED: Final = 100_000
@@ -64,11 +65,13 @@ async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
         case "text":
             hits, has_more = await _by_words(call, query, page)
         case "vector":
-            question = await call.service.meaning.question(query.q, VECTOR_SECONDS)
+            seconds = query.wait or VECTOR_SECONDS
+            question = await call.service.meaning.question(query.q, seconds)
             hits, has_more = await _by_meaning(call, query, question, page)
         case "hybrid":
+            seconds = query.wait or HYBRID_SECONDS
             try:
-                question = await call.service.meaning.question(query.q, HYBRID_SECONDS)
+                question = await call.service.meaning.question(query.q, seconds)
             except EmbeddingError as error:
                 hits, has_more = await _by_words(call, query, page)
                 cause = str(error) if call.service.meaning.is_on else None

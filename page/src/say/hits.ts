@@ -121,11 +121,14 @@ export function useMeant(text: string, circle: string | null): Meant {
     if (words.length < LEAST_MEANT) {
       return NOTHING;
     }
-    const [{ items }, near, named] = await Promise.all([
-      ask("GET /v1/search", { query: { q: shortEnough(words), limit: 2 * FIRST }, signal }),
+    const search = () => ask("GET /v1/search", { query: { q: shortEnough(words), limit: 2 * FIRST }, signal });
+    const [first, near, named] = await Promise.all([
+      search(),
       ask("POST /v1/near", { body: { text: words, circle, limit: FIRST }, signal }),
       NAMES.test(words) ? ask("POST /v1/named", { body: words, signal }) : null,
     ]);
+    // The model was still loading for the search, but has answered since.
+    const { items } = first.cause && !near.cause ? await search() : first;
     return { hits: items.filter(({ found_by }) => found_by === "meaning"), near, named };
   };
   const found = useFinding(text, look, circle ?? "") ?? NOTHING;

@@ -129,6 +129,7 @@ class FakeDaemon:
     def answer(self, request: Request) -> Answer:
         """Answer as the contract says."""
         is_lookup = request.query.get("limit") == str(LOOKED_UP)
+        is_lookup &= "wait" not in request.query
         if not is_lookup and request.path != "/v1/numbers":
             self.requests.append(request)
         self._asked.set()
@@ -138,6 +139,8 @@ class FakeDaemon:
             return problem(401, "The token is missing or wrong.")
         if prepared := self.answers.get((request.method, request.path)):
             return prepared
+        if request.query.get("mode") == "vector" and "wait" in request.query:
+            return problem(503, "The model did not answer in time.")
         match [request.method, *map(unquote, request.path.split("/")[2:])]:
             case ["GET", "status"]:
                 return ok(STATUS)

@@ -19,8 +19,8 @@ from fractality_client.new_keys import END_BYTES, new_thought_key
 
 _ALIKE: Final = 0.9
 """Lowest resonance at which two texts are shown as nearly the same."""
-_MODEL_WORKS: Final = ("idle", "loading", "ready", "embedding")
-"""States of the embeddings in which a search by meaning is answered soon."""
+_HINT_SECONDS: Final = "0.3"
+"""The longest wait for the model; then the hint is left out."""
 _QUERY_CHARACTERS: Final = 1000
 _LINK: Final = "link"
 """Type of the edges to nodes that an option names, as to those in a text."""
@@ -161,15 +161,13 @@ def _shortened(client: Client, beginning: str) -> str | None:
 
 
 def _tell_alike(client: Client, key: str, text: str) -> None:
-    """Name a node that says nearly the same, if there is a model."""
-    embeddings = client.get("/v1/status").get("embeddings", {})
-    if embeddings.get("state") not in _MODEL_WORKS:
-        return
+    """Name a node that says nearly the same, if a model answers in time."""
     try:
         query: dict[str, str | int] = {
             "q": text[:_QUERY_CHARACTERS],
             "mode": "vector",
             "limit": 2,
+            "wait": _HINT_SECONDS,
         }
         hits = items(client.get("/v1/search", query))
     except ProblemError:

@@ -33,6 +33,8 @@ from daemon.client import Client, Document, Query, node_path
 
 _PAGE: Final = 1000
 _EDGES_SHOWN: Final = 20
+_MODEL_SECONDS: Final = 30
+"""How long `search --wait` waits for the model."""
 _MARKS: Final = ("<mark>", "</mark>")
 _SHOWN: Final = 200
 """So many characters of a passage are shown."""
@@ -244,6 +246,11 @@ def _print_pages(pages: Iterator[Document]) -> None:
     help="Search by words (text), by meaning (vector) or both.  [default: hybrid]",
 )
 @click.option(
+    "--wait",
+    is_flag=True,
+    help="If the model is still loading, wait for it instead of using words alone.",
+)
+@click.option(
     "--keys", "only_keys", is_flag=True, help="Print only keys, one per line."
 )
 @pass_session
@@ -256,6 +263,7 @@ def search(
     node_type: str | None,
     network: str | None,
     mode: str | None,
+    wait: bool,
     only_keys: bool,
     **filters: str | None,
 ) -> None:
@@ -266,6 +274,7 @@ def search(
         "type": node_type,
         "network": network,
         "mode": mode,
+        "wait": _MODEL_SECONDS if wait else None,
         **filters,
     }
     client = session.client()
@@ -276,8 +285,7 @@ def search(
     hits = items(answer)
     if only_keys:
         _print_keys(map(node_of, hits))
-        return
-    if hits:
+    elif hits:
         _print_hits(client, hits, is_worded=mode != "vector")
     else:
         hint(_unless_awaited(client, "Nothing found."))

@@ -414,3 +414,20 @@ async def test_the_present_model_has_a_tag() -> None:
             assert await it.meaning.present_tag() is None
             with pytest.raises(NoModelError):
                 assert it.meaning.embedder
+
+
+async def test_a_question_that_times_out_still_starts_the_model() -> None:
+    """The next search finds the process ready, without anybody waiting for it."""
+    with scratch_folder() as place:
+        async with desk(place / "home", model_folder(place)) as it:
+            await it.put(bus="the bus is late")
+            await it.caught_up()
+
+        async with desk(place / "home", model_folder(place)) as it:
+            embedder = it.meaning.embedder
+            while embedder.state == "idle":
+                with pytest.raises(NoModelError, match="in time"):
+                    await it.meaning.question("bus", 0.005)
+
+            await until(lambda: embedder.state == "ready")
+            assert await it.near("late bus") == ["bus"]

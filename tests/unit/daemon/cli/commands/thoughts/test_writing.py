@@ -11,7 +11,6 @@ import pytest
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.editor import editor
 from tests.support.daemons.fake_daemon import (
-    STATUS,
     FakeDaemon,
     ndjson,
     ok,
@@ -77,19 +76,18 @@ def test_add_takes_a_long_text(
         assert command_line.run("add", *wrong).exit_code == 2
 
 
-@pytest.mark.parametrize("state", ["idle", "ready"])
 def test_add_tells_of_a_near_duplicate(
-    daemon: FakeDaemon, command_line: CommandLine, state: str
+    daemon: FakeDaemon, command_line: CommandLine
 ) -> None:
     """If there is a model, a node that says nearly the same is named."""
+    command_line.run("add", "Ants")
+    assert daemon.requests[-1].query["wait"] == "0.3"
     near = [
         {"node": daemon.put("garden", "A garden for bees"), "resonance": 0.93},
         {"node": daemon.put("wasps", "Wasps"), "resonance": 0.5},
     ]
     daemon.answers["GET", "/v1/search"] = ok({"items": near, "next": None})
 
-    assert command_line.run("add", "Bees need a garden").stderr == ""
-    daemon.answers["GET", "/v1/status"] = ok(STATUS | {"embeddings": {"state": state}})
     told = command_line.run("add", "Bees need a garden")
 
     assert told.stderr == "A similar node exists: garden  A garden for bees\n"
