@@ -213,7 +213,7 @@ compare: install $(ENGLISH) $(COMPARED) releases ## Compare performance with an 
 	$(PYTHON_HERE) -m bench.compare
 
 .PHONY: figures
-figures: install $(ENGLISH) $(DEVELOPING) $(COMPARED) postgresql chromium releases ## Regenerate the performance figures in the docs; ARGS="--million".
+figures: install $(ENGLISH) $(DEVELOPING) $(COMPARED) postgresql chromium releases ## Regenerate the performance figures in the docs; ARGS="--vault FOLDER".
 	$(PYTHON_HERE) -m bench.figures $(ARGS)
 
 .PHONY: commands

@@ -12,9 +12,10 @@ from bench.circles import measure_circle
 from bench.contributions import measure_contributions
 from bench.dense_circle import measure_dense_circle
 from bench.devices import measure_devices
+from bench.folder_sync.programs import Fractality
+from bench.folder_sync.workload import Pace, measure_folder
 from bench.land import measure_land
-from bench.notes import measure_notes
-from bench.notes_folders import measure_notes_folders
+from bench.notes import measure_notes, write_notes
 from bench.open_circle import measure_open_circle
 from bench.relay_links import measure_relay
 from bench.relay_mailbox import measure_mailbox
@@ -64,7 +65,9 @@ def _measured(arguments: argparse.Namespace) -> Iterator[Figure]:
     if arguments.devices:
         yield from measure_devices(arguments.seed)
         yield from measure_saves(arguments.seed)
-        yield from measure_notes_folders(arguments.seed)
+        with TemporaryDirectory(prefix="fractality-bench-") as folder:
+            write_notes(Path(folder), arguments.seed)
+            yield from measure_folder(Path(folder), Fractality, Pace())
         yield from measure_mailbox(arguments.seed)
         yield from measure_relay(arguments.seed)
         yield from measure_open_circle(arguments.seed)

@@ -1,17 +1,21 @@
 """Writes the figures of docs/performance.md and the README: `python -m bench.figures`.
 
-A page has marks around what is written here. Nothing is written unless all is measured.
+Each part is written between its marks as soon as it is measured, with its version and
+machine. A part that fails or is not run keeps its old figures.
 """
 
 import argparse
 import os
 import platform
 import re
+import shutil
 import sys
 import time
+import traceback
 from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from contextlib import closing
 from datetime import UTC, datetime
+from functools import partial
 from importlib.metadata import version
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -23,8 +27,8 @@ from bench.circles import measure_circle
 from bench.compare.__main__ import CASES, compare
 from bench.contributions import measure_contributions
 from bench.devices import measure_devices, measure_first_sync
+from bench.folder_sync.tables import beside_syncthing, model_table
 from bench.notes import NOTES, measure_notes
-from bench.notes_folders import measure_notes_folders
 from bench.page import measure_page
 from bench.relay_links import measure_relay
 from bench.relay_mailbox import measure_mailbox
@@ -47,6 +51,15 @@ _MEMORY: Final = "Memory after start-up"
 _FIRST_SYNC: Final = "First sync of a new device"
 HEADLINES: Final = (_IMPORT, _WORD, _MEMORY, _FIRST_SYNC, CASES[0].text)
 """The rows that the README repeats."""
+_VAULT_HEADLINE: Final = re.compile(
+    r"^(?:\| \| Fractality.*|\|---.*|\| One note saved: time .*"
+    r"|\| (?:First sync|A word|A folder).*: (?:CPU|written) .*)$",
+    re.MULTILINE,
+)
+_MEASURED: Final = re.compile(r"^Measured on \S+ with Fractality (\S+)", re.MULTILINE)
+PARTS: Final = ("vault", "graph", "Yjs", "devices", "notes", "circle", "relay", "page")
+"""What is measured by default, in this order."""
+LONG_PARTS: Final = ("million", "model")
 
 # Each row of a group: what the page calls it, and the case of a benchmark. If a case
 # has several figures, the first one is taken.
@@ -79,8 +92,6 @@ _DEVICES: Final = {
 _NOTES: Final = {
     "First import of the folder": "folder of notes, first",
     "Import with one new note": "folder of notes, one new note",
-    "First sync as a notes folder": "notes folder, read",
-    "A saved file appears on the other device": "saved file, seen there as a file",
 }
 _CIRCLE: Final = {
     "First consensus": "first consensus",
@@ -118,62 +129,109 @@ class Group(NamedTuple):
     benchmarks: Sequence[Callable[[], Iterator[Figure]]]
 
 
-def main() -> None:
-    """Measure, and write both pages."""
+def main() -> int:
+    """Measure and write one part after the other; return the exit status."""
+    arguments = _arguments()
+    parts = [*(arguments.parts or PARTS), *(["million"] if arguments.million else [])]
+    failed = []
+    for part in parts:
+        if lacking := _lacking(part, arguments.vault):
+            sys.stderr.write(f"{part}: its table is kept, as it needs {lacking}\n")
+            continue
+        method, begun = _method(), time.monotonic()
+        try:
+            block = f"{_table(part, arguments)}\n\n{method}"
+        except Exception:  # noqa: BLE001  # it is reported, and the other parts go on
+            traceback.print_exc()
+            failed.append(part)
+            continue
+        sys.stdout.write(f"{block}\n{part}: {time.monotonic() - begun:.0f} s\n\n")
+        sys.stdout.flush()
+        pages = with_part(part, block)
+        if not arguments.quick:
+            for path, text in pages.items():
+                (REPOSITORY / path).write_text(text)
+    if failed:
+        sys.stderr.write(f"Failed, so their old figures stay: {' '.join(failed)}\n")
+    return int(bool(failed))
+
+
+def _arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="python -m bench.figures")
+    parser.add_argument(
+        "--parts",
+        nargs="+",
+        choices=(*PARTS, *LONG_PARTS),
+        help=f"measure only these [default: all but {' and '.join(LONG_PARTS)}]",
+    )
+    parser.add_argument("--vault", type=Path, help="a folder of notes; it is only read")
+    parser.add_argument("--word", help="the word to replace in the vault's notes")
     extent = parser.add_mutually_exclusive_group()
     extent.add_argument(
         "--million", action="store_true", help="also measure a million nodes"
     )
     extent.add_argument(
-        "--quick",
-        action="store_true",
-        help="try the command with little data: print both pages, and write nothing",
+        "--quick", action="store_true", help="use less data, and write nothing"
     )
     arguments = parser.parse_args()
-    method = _method()
-    chosen = quick_groups() if arguments.quick else groups(million=arguments.million)
-    lines = [line for group in chosen for line in measured(group)]
-    blocks = {
-        "machine": method,
-        "figures": "\n".join(("| | |", "|---|---|", *lines)),
-        "Yjs": compare(1, _QUICK) if arguments.quick else compare(_TURNS),
-    }
-    page = filled((REPOSITORY / PAGE).read_text(), blocks)
-    readme = filled((REPOSITORY / README).read_text(), {"figures": headlines(page)})
-    for path, text in ((PAGE, page), (README, readme)):
-        if arguments.quick:
-            sys.stdout.write(text)
-        else:
-            (REPOSITORY / path).write_text(text)
+    if arguments.vault is not None and not arguments.vault.is_dir():
+        parser.error(f"{arguments.vault} is not a folder")
+    return arguments
 
 
-def groups(*, million: bool) -> list[Group]:
-    """Return all that the page shows but the comparison with Yjs."""
-    sizes = (NODES, MILLION) if million else (NODES,)
-    return [
-        *map(_graph, sizes),
-        Group("Devices with few nodes", _DEVICES, [lambda: measure_devices(_SEED, ())]),
-        Group(
-            f"A folder of {NOTES:,} notes",
-            _NOTES,
-            [lambda: measure_notes(_SEED), lambda: measure_notes_folders(_SEED)],
+def _lacking(part: str, vault: Path | None) -> str | None:
+    if part in ("vault", "model") and vault is None:
+        return "--vault FOLDER"
+    if part == "vault" and shutil.which("syncthing") is None:
+        return "syncthing on the PATH"
+    return None
+
+
+def _table(part: str, arguments: argparse.Namespace) -> str:
+    match part:
+        case "vault":
+            vault, word = arguments.vault, arguments.word
+            return beside_syncthing(vault, word, is_quick=arguments.quick)
+        case "model":
+            return model_table(arguments.vault)
+        case "Yjs":
+            return compare(1, _QUICK) if arguments.quick else compare(_TURNS)
+        case _:
+            head, *rows = measured(groups(is_quick=arguments.quick)[part])
+            return "\n".join((head, "|---|---|", *rows))
+
+
+def with_part(part: str, block: str) -> dict[Path, str]:
+    """Return both pages with the new block of one part."""
+    page = filled((REPOSITORY / PAGE).read_text(), {part: block})
+    readme = filled((REPOSITORY / README).read_text(), headlines(page))
+    return {PAGE: page, README: readme}
+
+
+def groups(*, is_quick: bool = False) -> dict[str, Group]:
+    """Return the parts that are a table of single figures."""
+    nodes = _QUICK if is_quick else NODES
+    return {
+        "graph": _graph(nodes),
+        "million": _graph(_QUICK if is_quick else MILLION),
+        "devices": Group(
+            "Devices with few nodes", _DEVICES, [partial(measure_devices, _SEED, ())]
         ),
-        circle_group(CONTRIBUTIONS),
-        Group(
+        "notes": Group(
+            f"A folder of {NOTES:,} notes", _NOTES, [partial(measure_notes, _SEED)]
+        ),
+        "circle": circle_group(_QUICK if is_quick else CONTRIBUTIONS),
+        "relay": Group(
             "A relay",
             _RELAY,
-            [lambda: measure_mailbox(_SEED), lambda: measure_relay(_SEED)],
+            [partial(measure_mailbox, _SEED), partial(measure_relay, _SEED, nodes)],
         ),
-        Group(
-            f"The web app, {NODES:,} nodes", _BROWSER, [lambda: measure_page([NODES])]
+        "page": Group(
+            f"The web app, {nodes:,} nodes",
+            _BROWSER,
+            [partial(measure_page, [nodes], nodes)],
         ),
-    ]
-
-
-def quick_groups() -> list[Group]:
-    """Return the groups that can be measured with little data."""
-    return [_graph(_QUICK), circle_group(_QUICK)]
+    }
 
 
 def circle_group(count: int) -> Group:
@@ -193,14 +251,12 @@ def measured(group: Group) -> list[str]:
     """Return the lines of a group; raise `LookupError` if a row has no figure."""
     found: dict[str, Figure] = {}
     wanted = set(group.rows.values())
-    begun = time.monotonic()
     with closing(_figures(group)) as figures:
         for figure in figures:
             sys.stderr.write(figure.line() + "\n")
             found.setdefault(figure.case, figure)
             if wanted <= found.keys():  # what would follow can take minutes
                 break
-    sys.stderr.write(f"{group.title}: {time.monotonic() - begun:.0f} s\n")
     if missing := sorted(wanted - found.keys()):
         message = f"no figure for {missing}; is the model there? Run: make install"
         raise LookupError(message)
@@ -221,15 +277,22 @@ def filled(page: str, blocks: Mapping[str, str]) -> str:
     return page
 
 
-def headlines(page: str) -> str:
-    """Return the README's table, and the version that `page` says was measured."""
-    (release,) = re.findall(
-        r"^Measured on \S+ with (Fractality \S+)", page, re.MULTILINE
-    )
-    rows = re.findall(r"^\| ([^|]+) \| ([^|]+) \|", page, re.MULTILINE)
-    first = dict(reversed(rows))
-    lines = (f"| {text} | {first[text]} |" for text in HEADLINES)
-    return "\n".join((f"| {release} | |", "|---|---|", *lines))
+def block_of(page: str, name: str) -> str:
+    """Return what stands between the marks of a part."""
+    rest = page.partition(f"<!-- make figures: {name} -->\n")[2]
+    return rest.partition("\n<!-- end -->")[0]
+
+
+def headlines(page: str) -> dict[str, str]:
+    """Return the README's blocks, with the versions that `page` says were measured."""
+    main_parts = block_of(page, "graph") + block_of(page, "Yjs")
+    releases = " and ".join(dict.fromkeys(_MEASURED.findall(main_parts)))
+    rows = dict(re.findall(r"^\| ([^|]+) \| ([^|]+) \|", main_parts, re.MULTILINE))
+    lines = (f"| {text} | {rows[text]} |" for text in HEADLINES)
+    return {
+        "figures": "\n".join((f"| Fractality {releases} | |", "|---|---|", *lines)),
+        "vault": "\n".join(_VAULT_HEADLINE.findall(block_of(page, "vault"))),
+    }
 
 
 def _graph(nodes: int) -> Group:
@@ -272,4 +335,4 @@ def _method() -> str:
 
 
 if __name__ == "__main__":
-    main()
+    sys.exit(main())

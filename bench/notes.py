@@ -5,6 +5,7 @@ import resource
 import subprocess
 import time
 from collections.abc import Iterator
+from itertools import islice
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
@@ -36,13 +37,18 @@ def notes(seed: int) -> Iterator[tuple[str, str]]:
         yield f"{name}.md", f"{front}# {name}\n\n" + "\n\n".join(lines) + "\n"
 
 
+def write_notes(folder: Path, seed: int, count: int = NOTES) -> None:
+    """Write the first `count` notes into a folder."""
+    for path, text in islice(notes(seed), count):
+        (folder / path).parent.mkdir(parents=True, exist_ok=True)
+        (folder / path).write_text(text)
+
+
 def measure_notes(seed: int) -> Iterator[Figure]:
     """Yield how long a folder takes: first, unchanged, and with one change."""
     with TemporaryDirectory(prefix="fractality-bench-") as place:
         home, folder = Path(place) / "home", Path(place) / "notes"
-        for path, text in notes(seed):
-            (folder / path).parent.mkdir(parents=True, exist_ok=True)
-            (folder / path).write_text(text)
+        write_notes(folder, seed)
         initialise(home, "bench", "key-file", None)
         with DaemonProcess(home) as daemon:
             yield from _reading(daemon, home, folder, "first")

@@ -126,17 +126,19 @@ def main() -> None:
         sys.stdout.flush()
 
 
-def measure_page(sizes: list[int]) -> Iterator[Figure]:
+def measure_page(sizes: list[int], stored: int = _STORED) -> Iterator[Figure]:
     """Yield the figures of the page, with a moving land of each size."""
     with (
         TemporaryDirectory(prefix="fractality-bench-") as folder,
         chromium() as browser,
     ):
-        yield from _measured(Path(folder), browser, sizes)
+        yield from _measured(Path(folder), browser, sizes, stored)
         yield from measure_search(browser, Path(folder))
 
 
-def _measured(folder: Path, browser: Browser, sizes: list[int]) -> Iterator[Figure]:
+def _measured(
+    folder: Path, browser: Browser, sizes: list[int], stored: int
+) -> Iterator[Figure]:
     initialise(folder / "laptop", "laptop", "key-file", None)
     with DaemonProcess(folder / "laptop") as laptop:
         for size in sizes:
@@ -148,12 +150,12 @@ def _measured(folder: Path, browser: Browser, sizes: list[int]) -> Iterator[Figu
             times = list(_edits(browser, laptop, phone))
             yield spread("letter typed, seen on another device's page", 0, "ms", times)
         yield from measure_note(browser, _api(laptop))
-        laptop.stream("/v1/batch", batch_lines(_STORED, 1))
+        laptop.stream("/v1/batch", batch_lines(stored, 1))
         time.sleep(20)  # maintenance after the import must not be measured
-        yield from _opened(browser, laptop)
+        yield from _opened(browser, laptop, stored)
 
 
-def _opened(browser: Browser, daemon: DaemonProcess) -> Iterator[Figure]:
+def _opened(browser: Browser, daemon: DaemonProcess, stored: int) -> Iterator[Figure]:
     """Load the page again and again; yield when the list and the land are there."""
     listed, shown = [], []
     with signed_in(browser, _api(daemon)) as page:
@@ -164,8 +166,8 @@ def _opened(browser: Browser, daemon: DaemonProcess) -> Iterator[Figure]:
             expect(page.locator(".lists .thought-line").first).to_be_visible()
             listed.append(float(page.evaluate("window.listed")))
             shown.append(float(page.evaluate("window.shown")))
-    yield spread("page opened, list there", _STORED, "ms", listed)
-    yield spread("page opened, land there", _STORED, "ms", shown)
+    yield spread("page opened, list there", stored, "ms", listed)
+    yield spread("page opened, land there", stored, "ms", shown)
 
 
 def _edits(

@@ -103,6 +103,11 @@ class DaemonProcess:
         self._process.kill()
         self._process.wait()
 
+    @property
+    def pid(self) -> int:
+        """The id of the daemon's process."""
+        return self._process.pid
+
     def processor_seconds(self) -> float:
         """Return the processor time that the daemon has used so far."""
         return processor_seconds(self._process.pid)

@@ -45,12 +45,12 @@ port = 9
 """All packets have to go through a TURN server that is not there."""
 
 
-def measure_relay(seed: int) -> Iterator[Figure]:
+def measure_relay(seed: int, nodes: int = NODES) -> Iterator[Figure]:
     """Yield how fast devices are that have only a relay, and what it costs."""
     with _relay() as (folder, invitation, _):
         yield _edits(folder, invitation, seed)
     with _relay() as (folder, invitation, _):
-        yield _newcomer(folder, invitation, seed)
+        yield _newcomer(folder, invitation, seed, nodes)
     with _relay() as (folder, invitation, process):
         yield from asyncio.run(_idle(folder / "relay", invitation, process))
 
@@ -91,11 +91,11 @@ def _edits(folder: Path, invitation: str, seed: int) -> Figure:
         return spread("edit here, visible there, through a relay", 0, "ms", edits)
 
 
-def _newcomer(folder: Path, invitation: str, seed: int) -> Figure:
+def _newcomer(folder: Path, invitation: str, seed: int, nodes: int) -> Figure:
     """Measure how long a new device needs if no other device is on."""
     initialise(folder / "laptop", "laptop", "key-file", None)
     with DaemonProcess(folder / "laptop") as laptop:
-        laptop.stream("/v1/batch", batch_lines(NODES, seed))
+        laptop.stream("/v1/batch", batch_lines(nodes, seed))
         laptop.ask("POST", "/v1/relays", {"address": invitation})
         wait_until(lambda: _is_safe(laptop))
         pair(laptop, folder / "phone")
@@ -105,7 +105,7 @@ def _newcomer(folder: Path, invitation: str, seed: int) -> Figure:
     with DaemonProcess(folder / "phone") as phone:
         wait_until(lambda: space(phone)["digest"] == digest, every=0.2)
         seconds = time.perf_counter() - started
-    return Figure("a new device gets all from a relay alone", NODES, "s", seconds)
+    return Figure("a new device gets all from a relay alone", nodes, "s", seconds)
 
 
 def _is_safe(daemon: DaemonProcess) -> bool:

@@ -7,14 +7,18 @@ import pytest
 
 from bench.compare.__main__ import CASES
 from bench.figures import (
+    LONG_PARTS,
     PAGE,
+    PARTS,
     README,
     REPOSITORY,
     Group,
+    block_of,
     filled,
     groups,
     headlines,
     measured,
+    with_part,
 )
 from bench.report import Figure
 
@@ -25,22 +29,34 @@ MARKED: Final = "a\n<!-- make figures: x -->\nold\n\n<!-- end -->\nb\n"
 def test_the_readme_has_the_figures_of_the_page() -> None:
     """Its five figures equal those of docs/performance.md, digit for digit."""
     readme = (REPOSITORY / README).read_text()
-    table = headlines(MANUAL)
+    blocks = headlines(MANUAL)
+    table = blocks["figures"]
 
-    assert filled(readme, {"figures": table}) == readme
+    assert filled(readme, blocks) == readme
     assert len(re.findall(r"\| \d[^|]*\|$", table, re.MULTILINE)) == 5
 
 
 def test_the_page_has_the_rows_of_the_benchmark() -> None:
-    """Its tables have what `make figures` writes, with or without a million nodes."""
-    blocks = "".join(re.findall(r"<!-- make figures.*?<!-- end", MANUAL, re.DOTALL))
-    rows = re.findall(r"^\| ([^|]+) \|", blocks, re.MULTILINE)
+    """Each part has marks, and the rows that `make figures` writes."""
+    wanted = {name: [f"**{e.title}**", *e.rows] for name, e in groups().items()}
+    wanted["Yjs"] = [each.text for each in CASES]
 
-    assert rows in [
-        [text for each in chosen for text in (f"**{each.title}**", *each.rows)]
-        + [each.text for each in CASES]
-        for chosen in (groups(million=False), groups(million=True))
-    ]
+    for name, texts in wanted.items():
+        rows = re.findall(r"^\| ([^|]+) \|", block_of(MANUAL, name), re.MULTILINE)
+        assert rows == texts or (name in LONG_PARTS and not rows)
+    for name in (*PARTS, *LONG_PARTS):
+        assert with_part(name, block_of(MANUAL, name)[:-1])[PAGE] == MANUAL
+
+
+def test_the_readme_repeats_some_rows_of_the_vault():
+    """Writing one part leaves the others as they are."""
+    head = "| | Fractality | Syncthing 1 | ratio |\n|---|---|---|---|\n"
+    kept, other = "| First sync: CPU | 1 s | 2 s | 0.50 |\n", "| At rest: CPU | 1 |"
+
+    pages = with_part("vault", head + kept + other)
+
+    assert block_of(pages[README], "vault") == head + kept
+    assert block_of(pages[PAGE], "graph") == block_of(MANUAL, "graph")
 
 
 def test_only_what_is_marked_is_written() -> None:

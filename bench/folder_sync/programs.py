@@ -1,0 +1,205 @@
+"""Runs two devices of Fractality or of Syncthing, connected over loopback only."""
+
+import http.client
+import json
+import os
+import socket
+import subprocess
+from contextlib import ExitStack, closing
+from pathlib import Path
+from typing import Any, Final, Protocol
+from xml.etree import ElementTree as ET
+
+from bench.devices import in_step, pair, wait_until
+from bench.process import DaemonProcess
+from daemon.home.setup import initialise
+
+_OFFLINE: Final = {
+    "globalAnnounceEnabled": "false",
+    "localAnnounceEnabled": "false",
+    "relaysEnabled": "false",
+    "natEnabled": "false",
+    "stunKeepaliveStartS": "0",
+    "urAccepted": "-1",
+    "crashReportingEnabled": "false",
+    "autoUpgradeIntervalH": "0",
+    "startBrowser": "false",
+    "setLowPriority": "false",
+}
+
+
+class SyncProgram(Protocol):
+    """One or two devices of a program. They stop with the stack that it was given."""
+
+    processes: list[int]
+
+    def start(self) -> None:
+        """Start the first device."""
+
+    def add(self, folder: Path) -> None:
+        """Let the first device sync a folder."""
+
+    def join(self, folder: Path) -> None:
+        """Start the second device, and let it sync into an empty folder."""
+
+    def is_done(self) -> bool:
+        """Whether all devices report that they are in sync."""
+
+
+class Fractality:
+    """Devices of Fractality; see `SyncProgram`."""
+
+    def __init__(
+        self, root: Path, stack: ExitStack, *, embeddings: bool = False
+    ) -> None:
+        """Keep the homes in `root`."""
+        self._root = root
+        self._stack = stack
+        self._embeddings = embeddings
+        self.daemons: list[DaemonProcess] = []
+        self.processes: list[int] = []
+
+    def start(self) -> None:
+        """Start the first device."""
+        initialise(self._root / "laptop", "laptop", "key-file", None)
+        self._run(self._root / "laptop")
+
+    def add(self, folder: Path) -> None:
+        """Let the latest device sync a folder."""
+        asked = {"path": str(folder), "source": "notes"}
+        self.daemons[-1].ask("POST", "/v1/notes-folders", asked)
+
+    def join(self, folder: Path) -> None:
+        """Start the second device, and let it sync into an empty folder."""
+        pair(self.daemons[0], self._root / "desk")
+        self._run(self._root / "desk")
+        wait_until(lambda: in_step(self.daemons), every=0.5)
+        self.add(folder)
+
+    def is_done(self) -> bool:
+        """Whether all are in sync. Raises `RuntimeError` if that cannot happen."""
+        folders = [e.ask("GET", "/v1/notes-folders")["items"][0] for e in self.daemons]
+        for each in folders:
+            if each["gone"] or each["left_out"]:
+                message = f"not all files sync: {each['left_out'] or each['cause']}"
+                raise RuntimeError(message)
+        is_read = all(each["in_step"] and each["notes"] for each in folders)
+        return is_read and (len(self.daemons) == 1 or in_step(self.daemons))
+
+    def _run(self, home: Path) -> None:
+        daemon = DaemonProcess(home, embeddings=self._embeddings)
+        self.daemons.append(self._stack.enter_context(daemon))
+        self.processes.append(daemon.pid)
+
+
+class Syncthing:
+    """Devices of Syncthing 1, with its default delay of 10 s; see `SyncProgram`."""
+
+    def __init__(self, root: Path, stack: ExitStack) -> None:
+        """Keep the homes in `root`."""
+        self._root = root
+        self._stack = stack
+        self._devices: list[_SyncthingDevice] = []
+        self.processes: list[int] = []
+
+    def start(self) -> None:
+        """Start one more device."""
+        device = _SyncthingDevice(self._root / f"device-{len(self._devices)}")
+        self.processes.append(device.run(self._stack))
+        self._devices.append(device)
+
+    def add(self, folder: Path) -> None:
+        """Let the latest device sync a folder."""
+        asked = {"id": "notes", "path": str(folder), "devices": self._members()}
+        self._devices[-1].ask("POST", "/rest/config/folders", asked)
+
+    def join(self, folder: Path) -> None:
+        """Start the second device, and let it sync into an empty folder."""
+        self.start()
+        first, second = self._devices
+        for one, other in ((first, second), (second, first)):
+            peer = {"deviceID": other.id, "addresses": [other.address]}
+            one.ask("POST", "/rest/config/devices", peer)
+        first.ask("PATCH", "/rest/config/folders/notes", {"devices": self._members()})
+        self.add(folder)
+
+    def is_done(self) -> bool:
+        """Whether all devices report that they are in sync."""
+        states = (e.ask("GET", "/rest/db/status?folder=notes") for e in self._devices)
+        return all(
+            each["state"] == "idle"
+            and each["localFiles"]
+            and not each["needTotalItems"]
+            for each in states
+        )
+
+    def _members(self) -> list[dict[str, str]]:
+        return [{"deviceID": each.id} for each in self._devices]
+
+
+def syncthing_version() -> str:
+    """Return the version of Syncthing, such as 1.19.2."""
+    said = subprocess.check_output(("syncthing", "--version"), text=True)
+    return said.split()[1].removeprefix("v").partition("-")[0]
+
+
+class _SyncthingDevice:
+    def __init__(self, home: Path) -> None:
+        """Make a home whose settings allow no connection beyond loopback."""
+        self._home = f"--home={home}"
+        generate = "generate", self._home, "--no-default-folder", "--skip-port-probing"
+        subprocess.run(("syncthing", *generate), capture_output=True, check=True)
+        self._port, peer_port = _free_ports()
+        self.address = f"tcp://127.0.0.1:{peer_port}"
+        config = ET.parse(home / "config.xml")  # Syncthing just wrote it
+
+        def element(path: str) -> ET.Element:
+            (found,) = config.findall(path)  # no setting may be missed
+            return found
+
+        for name, value in (_OFFLINE | {"listenAddress": self.address}).items():
+            element(f"options/{name}").text = value
+        element("gui/address").text = f"127.0.0.1:{self._port}"
+        config.write(home / "config.xml")
+        self.id = element("device").attrib["id"]
+        self._key = element("gui/apikey").text or ""
+
+    def run(self, stack: ExitStack) -> int:
+        """Start the device, and return its process id when it answers."""
+        flags = "--no-browser", "--no-restart", "--no-upgrade"
+        process = subprocess.Popen(
+            ("syncthing", "serve", self._home, *flags),
+            env={k: v for k, v in os.environ.items() if not k.startswith("ST")},
+            stdout=subprocess.DEVNULL,
+        )
+        stack.enter_context(process)
+        stack.callback(process.terminate)
+
+        def answers() -> bool:
+            if process.poll() is not None:
+                message = f"Syncthing ended with status {process.returncode}"
+                raise RuntimeError(message)
+            try:
+                return bool(self.ask("GET", "/rest/system/ping"))
+            except ConnectionError:
+                return False
+
+        wait_until(answers, every=0.05)
+        return process.pid
+
+    def ask(self, method: str, path: str, body: object = None) -> Any:
+        """Send one request and return the decoded answer."""
+        content = None if body is None else json.dumps(body)
+        with closing(http.client.HTTPConnection("127.0.0.1", self._port)) as connection:
+            connection.request(method, path, content, {"X-API-Key": self._key})
+            answer = connection.getresponse()
+            if answer.status >= 400:
+                message = f"Syncthing: {method} {path}: {answer.status}"
+                raise RuntimeError(message)
+            return json.loads(answer.read() or "null")
+
+
+def _free_ports() -> tuple[int, int]:
+    address = "127.0.0.1", 0
+    with socket.create_server(address) as one, socket.create_server(address) as other:
+        return one.getsockname()[1], other.getsockname()[1]
