@@ -158,12 +158,15 @@ class Bert(msgspec.Struct, frozen=True):
         """
         return np.concatenate([self._embed(some) for some in _portions(texts)])
 
-    def _embed(self, texts: Sequence[Sequence[int]]) -> Tensor:
-        lengths = [len(text) for text in texts]
-        ends = np.cumsum(lengths).tolist()
+    def token_vectors(self, texts: Sequence[Sequence[int]]) -> Tensor:
+        """Return the input of the first layer: a row for each token of each text."""
         rows = self.words.read([number for text in texts for number in text])
-        rows = rows + np.concatenate([self.positions[:length] for length in lengths])
-        rows = self.normalisation(rows)
+        rows = rows + np.concatenate([self.positions[: len(text)] for text in texts])
+        return self.normalisation(rows)
+
+    def _embed(self, texts: Sequence[Sequence[int]]) -> Tensor:
+        ends = np.cumsum([len(text) for text in texts]).tolist()
+        rows = self.token_vectors(texts)
         for layer in self.layers:
             rows = layer(rows, ends)
         sums: Tensor = np.add.reduceat(rows, [0, *ends[:-1]], axis=0)

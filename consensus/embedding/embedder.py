@@ -6,6 +6,7 @@ Rules of this file:
    begun is finished, and its vectors are thrown away.
 3. If the process dies, hangs or sends an invalid response, its batch fails and it is
    killed. The next batch may start a new process.
+4. Urgent batches are exact: they must not wait for the faster encoder to load.
 """
 
 import asyncio
@@ -52,7 +53,8 @@ _WORKER_FAILURES: Final = (OSError, EOFError, MalformedError, TimeoutError)
 class _Batch:
     """Texts to embed, and the future that gets their vectors."""
 
-    def __init__(self, texts: Sequence[str]) -> None:
+    def __init__(self, texts: Sequence[str], *, is_exact: bool) -> None:
+        self.is_exact = is_exact
         self.texts = [text[:MAX_TEXT_CHARACTERS] for text in texts]
         self.done: asyncio.Future[list[bytes]] = (
             asyncio.get_running_loop().create_future()
@@ -83,6 +85,8 @@ class Embedder:
         """It waits at the pipes: not on every system can the event loop do that."""
         self._number = 0
         self._dimension = 0
+        self._can_approximate: bool | None = None
+        """Whether the process survived its first such batch: native code may crash."""
         self.life = WorkerLife(idle_ms)
 
     async def __aenter__(self) -> Self:
@@ -123,17 +127,18 @@ class Embedder:
         return max(0, self.life.may_start_ms - self._monotonic_ms())
 
     async def embed(
-        self, texts: Sequence[str], *, is_urgent: bool = False
+        self, texts: Sequence[str], *, is_urgent: bool = False, is_exact: bool = False
     ) -> list[bytes]:
         """Return the vector of each text (at most `MAX_TEXTS`), as int8 bytes.
 
+        Unless they are urgent or exact, the vectors may be approximate.
         Long texts are cut. Raises `NoModelError`, or `WorkerLostError` if these texts
         may have crashed the process.
         """
         if not 0 < len(texts) <= MAX_TEXTS:
             message = f"a batch has 1 to {MAX_TEXTS} texts"
             raise ValueError(message)
-        batch = _Batch(texts)
+        batch = _Batch(texts, is_exact=is_exact or is_urgent)
         queue = self._urgent if is_urgent else self._waiting
         queue.append(batch)
         self._has_batch.set()
@@ -185,17 +190,23 @@ class Embedder:
             await self._handle_failure()
         process = self._process or await self._start()
         self._number += 1
-        request = EmbedTexts(self._number, batch.texts)
+        may_approximate = not batch.is_exact and self._can_approximate is not False
+        request = EmbedTexts(self._number, batch.texts, may_approximate)
+        is_trial = may_approximate and self._can_approximate is None
         try:
             response = await self._request(process, request, BATCH_MS)
             vectors = _vectors(request, response, self._dimension)
         except _WORKER_FAILURES as error:
+            if is_trial:
+                self._can_approximate = False
             await self._handle_failure()
             message = Message(
                 "model.process_ended",
                 "The embedding process ended while it worked on these texts.",
             )
             raise WorkerLostError(message) from error
+        if is_trial:
+            self._can_approximate = True
         self.life.served(self._monotonic_ms())
         return vectors
 

@@ -57,6 +57,7 @@ class NumpyEncoder:
             MatrixRows(folder / WEIGHTS, WORDS),
             config,
         )
+        self.config = config
         self.dimension = config.hidden_size
 
     def encode(self, texts: Sequence[str]) -> bytes:
@@ -66,6 +67,10 @@ class NumpyEncoder:
     def embed(self, texts: Sequence[str]) -> Tensor:
         """Return the vectors of texts, one per row, before they are quantised."""
         return self._model.embed([self._tokenizer.numbers(text) for text in texts])
+
+    def token_vectors(self, text: str) -> Tensor:
+        """Return the input of the model's first layer: a row for each token."""
+        return self._model.token_vectors([self._tokenizer.numbers(text)])
 
 
 def _read(path: Path, kind: type[Content]) -> Content:

@@ -9,10 +9,13 @@ import json
 import os
 import sys
 from collections.abc import Sequence
+from functools import cache, partial
 from pathlib import Path
 from typing import BinaryIO, Final, Protocol
 
 from consensus.embedding.model_folder import folder_tag, is_damaged
+from consensus.embedding.published_models import PUBLISHED
+from consensus.embedding.vector_check import similarity
 from consensus.embedding.worker_messages import (
     LENGTH,
     EmbeddingFailed,
@@ -34,6 +37,9 @@ from fractality_client import platform
 _POOLING_FILE: Final = Path("1_Pooling") / "config.json"
 _THREADS: Final = ("OPENBLAS_NUM_THREADS", "OMP_NUM_THREADS", "VECLIB_MAXIMUM_THREADS")
 """Variables that tell the libraries below numpy how many threads to use."""
+_PROBE: Final = "The old mill by the river should become a place for everybody."
+_PROBE_SIMILARITY: Final = 9_800
+"""Basis points. An encoder that is further from the exact one computes wrongly."""
 
 
 class Encoder(Protocol):
@@ -58,10 +64,12 @@ def main() -> int:
         _write(responses, opened)
         if encoder is None:
             return 1
+        fastest = cache(partial(_fastest, encoder, first, opened))
         while (request := _read(sys.stdin.buffer)) is not None:
             if not isinstance(request, EmbedTexts):
                 return 2
-            _write(responses, _embed(request, encoder))
+            chosen = fastest() if request.may_approximate else encoder
+            _write(responses, _embed(request, chosen))
     except (MalformedError, BrokenPipeError):
         return 2
     return 0
@@ -123,6 +131,26 @@ def _load(folder: Path, threads: int) -> Encoder:
         from consensus.embedding.library_encoder import LibraryEncoder
 
         return LibraryEncoder(folder, threads)
+
+
+def _fastest(
+    exact: Encoder, request: OpenModel, opened: ModelOpened | ModelUnusable
+) -> Encoder:
+    """Return the int8 encoder if it works on this machine, else the exact one."""
+    from consensus.embedding.numpy_encoder import NumpyEncoder
+    from consensus.embedding.onnx_encoder import OnnxEncoder
+
+    # What int8 does to the quality of other models has not been measured.
+    tags = {each.tag for each in PUBLISHED.values()}
+    is_published = isinstance(opened, ModelOpened) and opened.tag in tags
+    if not is_published or not isinstance(exact, NumpyEncoder):
+        return exact
+    try:
+        fast = OnnxEncoder(exact, Path(request.folder), request.threads)
+        near = similarity(fast.encode([_PROBE]), exact.encode([_PROBE]))
+    except Exception:  # noqa: BLE001  # a native library can fail in any way
+        return exact
+    return fast if near >= _PROBE_SIMILARITY else exact
 
 
 def _pools_by_mean(folder: Path) -> bool:

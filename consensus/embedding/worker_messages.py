@@ -34,7 +34,9 @@ class OpenModel(msgspec.Struct, frozen=True, array_like=True, tag="open"):
     threads: Annotated[int, msgspec.Meta(ge=1, le=64)]
 
 
-class EmbedTexts(msgspec.Struct, frozen=True, array_like=True, tag="embed"):
+class EmbedTexts(
+    msgspec.Struct, frozen=True, array_like=True, omit_defaults=True, tag="embed"
+):
     """Turn these texts into vectors."""
 
     number: int
@@ -42,6 +44,8 @@ class EmbedTexts(msgspec.Struct, frozen=True, array_like=True, tag="embed"):
         list[Annotated[str, msgspec.Meta(max_length=MAX_TEXT_CHARACTERS)]],
         msgspec.Meta(min_length=1, max_length=MAX_TEXTS),
     ]
+    may_approximate: bool = False
+    """Whether a faster encoder may be used, whose vectors are close to the exact."""
 
 
 class ModelOpened(msgspec.Struct, frozen=True, array_like=True, tag="opened"):

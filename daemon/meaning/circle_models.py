@@ -1,7 +1,8 @@
 """Embeds the texts of circles, each by the model that the rule of the circle needs.
 
 If the person searches by that model, too, one process serves both. Any other model has
-a process of its own, which starts when a circle needs it.
+a process of its own, which starts when a circle needs it. The vectors are always exact,
+because members check each other's.
 """
 
 import asyncio
@@ -73,14 +74,14 @@ class CircleModel(RunningPart):
 
     async def embed_in_background(self, texts: Sequence[str]) -> list[bytes]:
         """Return the vectors of texts, without hurry, or raise an `EmbeddingError`."""
-        return await (await self._present_embedder()).embed(texts)
+        return await (await self._present_embedder()).embed(texts, is_exact=True)
 
     async def embedded(self, text: str, timeout_seconds: float) -> Embedding:
         """Return the vector of a text, or raise an `EmbeddingError`."""
         embedder = await self._present_embedder()
         try:
             async with asyncio.timeout(timeout_seconds):
-                (vector,) = await embedder.embed([text], is_urgent=True)
+                (vector,) = await embedder.embed([text], is_urgent=True, is_exact=True)
         except TimeoutError:
             raise NoModelError(TOO_LONG) from None
         return Embedding(vector, self._model.tag)

@@ -29,6 +29,7 @@ PERMISSIVE = {
     "Zlib",
 }
 SPELLINGS = {
+    "Apache 2.0": "Apache-2.0",
     "Apache 2.0 License": "Apache-2.0",
     "Apache Software License": "Apache-2.0",
     "BSD License": "BSD",

@@ -60,7 +60,7 @@ async def embedding(
 async def test_vectors_are_those_of_the_library(model: PublishedModel) -> None:
     """No number differs by more than one, whatever the text and the processor are."""
     async with embedding(folder_of(model)) as embedder:
-        vectors = await embedder.embed(GOLDEN["texts"])
+        vectors = await embedder.embed(GOLDEN["texts"], is_exact=True)
 
         assert embedder.life.tag == model.tag
     for vector, encoded in zip(vectors, GOLDEN["vectors"][model.name], strict=True):
