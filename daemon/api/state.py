@@ -69,6 +69,12 @@ class EmbeddingStatus(WithMessages, frozen=True):
     model: str | None
     queued: int
     cause: str | None
+    progress: float | None
+    """The share of the work that is done, from 0 to 1; null if the state is `off`."""
+    seconds_left: int | None
+    """An estimate; null if nothing is queued or the rate is not known."""
+    waits_for: str | None
+    """`power` or `device`, if this device does not compute its queue itself now."""
 
 
 class RelayStatus(msgspec.Struct, frozen=True):
@@ -153,7 +159,13 @@ async def get_status(call: Call) -> web.Response:
             at_rest=AtRest(CIPHER, service.key_source),
             spaces=[_space_status(call)],
             embeddings=EmbeddingStatus(
-                embedding.state, embedding.model, embedding.queued, embedding.cause
+                embedding.state,
+                embedding.model,
+                embedding.queued,
+                embedding.cause,
+                embedding.progress,
+                embedding.seconds_left,
+                embedding.waits_for,
             ),
             circles=circles,
             folders=[

@@ -59,9 +59,8 @@ from transport.links.ice_servers import IceServers
 from transport.links.signalling import ClockSkewError
 from transport.space_sync.frames import (
     Addresses,
+    BulkFrame,
     Confirmed,
-    FileNews,
-    FilePiece,
     Forward,
     KeepsConfirmations,
     ProgramVersion,
@@ -299,12 +298,12 @@ class Mesh(RunningPart):
         """Send a frame that is not part of the graph to every linked device."""
         self._sessions.send(frame)
 
-    def tell(self, peer: DeviceId, news: FileNews) -> None:
-        """Say something about files to a linked device."""
+    def tell(self, peer: DeviceId, news: SideFrame) -> None:
+        """Send a frame that is not part of the graph to one linked device."""
         self._sessions.send(news, peer)
 
-    async def give_piece(self, peer: DeviceId, piece: FilePiece) -> None:
-        """Send a piece of a file, after everything else; raises `LinkClosedError`."""
+    async def give_piece(self, peer: DeviceId, piece: BulkFrame) -> None:
+        """Send a file's piece or vectors after all else; raises `LinkClosedError`."""
         await self._sessions.give_piece(peer, piece)
 
     async def wait_quiet(self, peer: DeviceId) -> None:

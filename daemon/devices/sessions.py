@@ -29,9 +29,9 @@ from transport.space_sync.actions import (
 )
 from transport.space_sync.exchange import Exchange
 from transport.space_sync.frames import (
+    BulkFrame,
     Condition,
     Confirmed,
-    FilePiece,
     Forward,
     KeepsConfirmations,
     PartialCheckpoint,
@@ -156,8 +156,8 @@ class Sessions:
         exchange = self._exchanges.get(peer)
         return exchange is not None and exchange.offer_checkpoint()
 
-    async def give_piece(self, peer: DeviceId, piece: FilePiece) -> None:
-        """Send a piece of a file when there is nothing else for the peer.
+    async def give_piece(self, peer: DeviceId, piece: BulkFrame) -> None:
+        """Send a piece of a file, or vectors, when there is nothing else for the peer.
 
         Returns when the link has taken it. Raises `LinkClosedError`.
         """

@@ -67,6 +67,8 @@ class Config(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     embedding_threads: Annotated[int, msgspec.Meta(ge=1, le=64)] = 1
     embedding_idle_seconds: Annotated[int, msgspec.Meta(ge=1)] = 120
     """The process with the model stops after this time without texts."""
+    embed_on_battery: bool = False
+    """Whether a long backlog of texts is also embedded on battery power."""
     browser: bool | None = None
     """Whether a home without a device is set up in the browser. By default it is if the
     daemon starts in a terminal."""

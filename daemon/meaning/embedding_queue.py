@@ -1,58 +1,77 @@
-"""Embeds the queued texts of the graph in the background, one batch after the other.
+"""Embeds the queued texts of the graph in the background, one page after the other.
 
-First come the labels of all nodes, then the passages of long bodies.
+First come the nodes that were just written, then the two stages of the backlog, which
+`crdt.read_model.meaning.queue_pages` describes.
 
 Rules of this file:
-1. The vectors of a batch are durable before the next batch begins. If the program ends,
+1. The vectors of a step are durable before the next step begins. If the program ends,
    the rest stays in the queue.
-2. If a batch crashes the embedding process, its texts are tried one by one. So a text
-   that causes crashes is found and skipped after some tries, and the others go on.
+2. A text is computed only if neither the store nor a connected device has its vector.
+   What was just written on this device waits for no other device.
 3. Every failure is followed by a pause and another try.
 4. Embedding gives way to writes, for which somebody waits. While they go on, only a
-   small batch is embedded now and then.
-5. After a write the newest nodes come first, so that a new thought is soon found. The
-   others follow from the oldest on: in the other order they take nearly twice the disk.
+   few texts are embedded now and then.
+5. After a write the newest nodes come first. The others follow from the oldest on: in
+   the other order they take nearly twice the disk.
 """
 
 import asyncio
-import logging
 import time
-from collections import Counter
-from collections.abc import Callable, Coroutine, Sequence
+from collections.abc import Callable, Coroutine, Mapping
 from contextlib import AsyncExitStack, suppress
+from functools import partial
 from pathlib import Path
-from typing import Any, Final, Protocol, TypeVar
+from typing import Any, Final, Literal, Protocol, TypeAlias, TypeVar
+
+import msgspec
 
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.model_folder import folder_tag
-from consensus.embedding.worker_messages import MAX_TEXTS
 from consensus.errors import NoModelError, WorkerLostError
 from crdt.errors import StoreError
-from crdt.graph.events import Event
-from crdt.read_model.meaning import embeddings, passages
-from crdt.read_model.meaning.embeddings import NewVector, StoredModel, UnembeddedNode
+from crdt.graph.events import LOCAL, Event
+from crdt.read_model.meaning import embeddings
+from crdt.read_model.meaning.embeddings import Backlog, StoredModel
+from crdt.read_model.meaning.queue_pages import (
+    PAGE_TEXTS,
+    QueuePage,
+    StoredPage,
+    store_page,
+)
 from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.replica.replica import Replica
+from crdt.replica.results import Committed
 from crdt.store.database import Connection
+from daemon.meaning import power
+from daemon.meaning.power import PowerSource
+from daemon.meaning.progress import TimeLeft
+from daemon.meaning.recent_edits import RecentEdits
+from daemon.meaning.text_batches import TextBatches
+from daemon.meaning.vector_sharing import VectorSharing
 from daemon.owner.owner import Owner
 from transport.lifetime import RunningPart, run_apart
+from transport.waiting import first_answer, wait_at_most
 
-logger = logging.getLogger(__name__)
 Result = TypeVar("Result")
+WaitsFor: TypeAlias = Literal["power", "device"]
 
 PROGRESS: Final = "embedding.progress"
 """The type of the events that tell how many texts wait."""
-TRIES: Final = 3
-"""How often a text may crash the process before it is left without a vector."""
-PASSAGES_AT_ONCE: Final = 2
-"""So few that a question hardly waits for them: each takes about 0.1 s."""
 QUIET_SECONDS: Final = 0.3
 """Embedding goes on when nobody has written for so long."""
 PATIENCE_SECONDS: Final = 5.0
-"""The longest time for which a batch gives way."""
+"""The longest time for which a step gives way."""
 TEXTS_BESIDE_WRITES: Final = 16
-"""The size of a batch after that time: it takes about 0.15 s."""
+"""So many texts are embedded after that time."""
+LONG_BACKLOG: Final = 200
+"""With more queued nodes, a machine on battery waits."""
+POLL_SECONDS: Final = 2.0
+"""How often a device that computes is asked for its new vectors."""
+_STEP_SECONDS: Final = 3.0
+"""Vectors are committed after this time at the latest."""
 _PROGRESS_SECONDS: Final = 1.0
+_QUICK_TO_COUNT: Final = 10_000
+"""A longer queue is counted only once in `_PROGRESS_SECONDS`."""
 _AFTER_FAULT_SECONDS: Final = 5.0
 _LEAST_PAUSE_SECONDS: Final = 0.1
 
@@ -66,40 +85,66 @@ class Read(Protocol):
         """Return the answer."""
 
 
+class QueueDeps(msgspec.Struct, frozen=True):
+    """What the queues of all models work with."""
+
+    owner: Owner
+    reader: VectorSearch
+    read: Read
+    sharing: VectorSharing
+    power: PowerSource
+
+
 class EmbeddingQueue(RunningPart):
     """Embeds queued texts by one model while its context is open."""
 
-    def __init__(
-        self,
-        owner: Owner,
-        reader: VectorSearch,
-        read: Read,
-        embedder: Embedder,
-        folder: Path,
-    ) -> None:
+    def __init__(self, deps: QueueDeps, embedder: Embedder, folder: Path) -> None:
         """Start nothing yet; `folder` is where `embedder` has its model.
 
         The caller opens and closes the embedder.
         """
         self.embedder = embedder
         self.folder = folder
-        self._owner = owner
-        self._reader = reader
-        self._read = read
+        self.waits_for: WaitsFor | None = None
+        """Why this device does not compute its backlog now."""
+        self.time_left: Final = TimeLeft()
+        self._owner = deps.owner
+        self._reader = deps.reader
+        self._read = deps.read
+        self._sharing = deps.sharing
+        self._power = deps.power
+        self._batches = TextBatches(embedder)
+        self._recent = RecentEdits()
         self._changed = asyncio.Event()
+        self._changed_here = asyncio.Event()
+        self._wake = asyncio.Event()
+        self._is_quiet = True
         self._tag: bytes | None = None
         self._model: StoredModel | None = None
-        self._one_by_one = 0
-        self._crashes: Counter[str] = Counter()
+        self._backlog = Backlog(0, 0)
+        self._counted_at = 0.0
         self._progress_at = 0.0
+        self._polled_up_to = 0
+        """The last node of the first stage that other devices were asked for."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Embed until the end; the other texts stay in the queue."""
+        self._sharing.on_news = self._wake.set
+        parts.callback(self._sharing.announce, None, is_computing=False)
         run_apart(parts, self._run())
 
-    def texts_changed(self) -> None:
-        """Look for queued texts: there may be new ones."""
+    def committed(self, committed: Committed) -> None:
+        """Look for new texts to embed, after a commit."""
+        if not committed.bodies and all(e.type == PROGRESS for e in committed.events):
+            return
+        changes = [each for each in committed.events if each.type == "node.changed"]
+        self._recent.note(changes)
+        if any(each.origin == LOCAL for each in changes):
+            self._changed_here.set()
+            # Said at once, or the devices that get the commit would begin, too.
+            self._announce(is_computing=self.embedder.life.cause is None)
         self._changed.set()
+        self._wake.set()
 
     async def tag(self) -> bytes | None:
         """Return the tag of the model in the folder, None if files are missing."""
@@ -110,21 +155,21 @@ class EmbeddingQueue(RunningPart):
     async def _run(self) -> None:
         while True:
             has_news = self._changed.is_set()
-            is_quiet = not has_news or await self._give_way()
-            size = MAX_TEXTS if is_quiet else TEXTS_BESIDE_WRITES
-            pause = 0.0
+            self._is_quiet = not has_news or await self._give_way()
+            self._wake.clear()
+            self._changed_here.clear()
             try:
-                is_more = await self._embed_some(size, has_news=has_news)
+                pause = await self._step(has_news=has_news)
             except WorkerLostError:
-                is_more = True
+                continue
             except NoModelError:
-                is_more, pause = True, self._pause_seconds()
+                seconds = self.embedder.pause_ms() / 1000
+                await self._pause_after_fault(max(seconds, _LEAST_PAUSE_SECONDS))
             except StoreError:
-                is_more, pause = True, _AFTER_FAULT_SECONDS
-            if pause:
-                await asyncio.sleep(pause)
-            elif not is_more:
-                await self._changed.wait()
+                await self._pause_after_fault(_AFTER_FAULT_SECONDS)
+            else:
+                if not self._changed.is_set():
+                    await wait_at_most(self._wake, pause)
 
     async def _give_way(self) -> bool:
         """Wait for the end of the writes, but not for ever; return whether it came."""
@@ -136,30 +181,37 @@ class EmbeddingQueue(RunningPart):
             return True
         return False
 
-    def _pause_seconds(self) -> float:
-        return max(self.embedder.pause_ms() / 1000, _LEAST_PAUSE_SECONDS)
+    async def _pause_after_fault(self, seconds: float) -> None:
+        self.waits_for = None
+        self.time_left.reset()
+        self._announce(is_computing=False)
+        await asyncio.sleep(seconds)
 
-    async def _embed_some(self, size: int, *, has_news: bool) -> bool:
-        """Embed one batch; return whether more waits."""
+    async def _step(self, *, has_news: bool) -> float | None:
+        """Work on one page; return the seconds until the next, None if none waits."""
         model = await self._present_model()
         if model is None:
-            if await self._read(VectorSearch.queue_length):
-                await self.embedder.embed(["probe"])  # raises what is wrong
-                return await self.tag() is not None  # the process has told it
-            return False
-        size = 1 if self._one_by_one else size
-        queued = await self._read(
-            lambda reader: reader.next_in_queue(model.number, size, newest=has_news)
-        )
-        if not queued:
+            if not await self._read(VectorSearch.queue_length):
+                return None
+            await self.embedder.embed(["probe"])  # raises what is wrong
+            return None if await self.tag() is None else 0  # the process has told it
+        if await self._embed_recent(model):
+            return 0
+        backlog = await self._count()
+        if not backlog.first:
             await self._replace_others(model)
-            return await self._embed_passages(model)
-        made = await self._embed(queued)
-        if self.embedder.life.tag not in (None, model.tag):
-            self._model = None
-            return True
-        await self._store_vectors(model, made)
-        return True
+        if not backlog.length:
+            self._rest()
+            return None
+        await self._note_wait(await self._reason_to_wait(backlog))
+        if self.waits_for is not None:
+            return await self._poll(model)
+        first = partial(VectorSearch.first_stage, model=model.number, newest=has_news)
+        page = await self._read(first)
+        if not page.nodes:
+            page = await self._read(lambda reader: reader.second_stage(model.number))
+        await self._fetch_and_compute(model, page, self._sharing.should_wait)
+        return 0
 
     async def _present_model(self) -> StoredModel | None:
         """Return the model that makes vectors now; for a new one, queue all texts."""
@@ -173,105 +225,167 @@ class EmbeddingQueue(RunningPart):
             return embeddings.add_model(connection, tag, str(self.folder))
 
         self._model = await self._owner.run(lambda replica: replica.write_store(add))
+        self._counted_at = 0.0
+        self._announce(is_computing=False)
         return self._model
 
-    async def _embed(self, queued: Sequence[UnembeddedNode]) -> list[NewVector]:
-        wanted = [each for each in queued if each.text and not each.is_known]
-        vectors = await self._vectors(
-            [each.text for each in wanted if each.text and each.text.strip()]
-        )
-        return [
-            NewVector(
-                each.node,
-                each.text_hash,
-                None
-                if each.is_known
-                else vectors.get(each.text or "", embeddings.NO_VECTOR),
-            )
-            for each in queued
-        ]
+    async def _embed_recent(self, model: StoredModel) -> bool:
+        """Work on the nodes that were just written; return whether any waited."""
+        for is_local in (True, False):
+            edits = self._recent.newest_first(is_local=is_local)
+            if not edits or (not is_local and self._sharing.is_computed_elsewhere):
+                continue
+            read = partial(VectorSearch.page_of, model=model.number, keys=[*edits])
+            page = await self._read(read)
+            if not page.nodes:
+                self._recent.forget(edits)
+                continue
+            self._progress_at = 0.0
+            if is_local:
+                await self._compute(model, page, {})
+            else:
+                await self._fetch_and_compute(
+                    model, page, lambda: self._sharing.is_computed_elsewhere
+                )
+            return True
+        return False
 
-    async def _embed_passages(self, model: StoredModel) -> bool:
-        """Embed some passages of one body; return whether more may wait."""
-        size = 1 if self._one_by_one else PASSAGES_AT_ONCE
-        body = await self._read(lambda reader: reader.next_body(model.number, size))
-        if body is None:
-            return False
-        vectors = await self._vectors([*body.new.values()])
+    async def _count(self) -> Backlog:
+        now = time.monotonic()
+        is_due = now >= self._counted_at + _PROGRESS_SECONDS
+        if is_due or self._backlog.length <= _QUICK_TO_COUNT:
+            self._backlog = await self._read(VectorSearch.backlog)
+        if is_due:
+            self._counted_at = now
+            self.time_left.note(self._backlog, now)
+        return self._backlog
+
+    def _rest(self) -> None:
+        self.waits_for = None
+        self.time_left.reset()
+        self._sharing.stop_waiting()
+        self._stop_computing()
+
+    async def _reason_to_wait(self, backlog: Backlog) -> WaitsFor | None:
+        if self._sharing.should_wait():
+            return "device"
+        if backlog.length <= LONG_BACKLOG:
+            return None
+        if await self._power.is_battery():
+            return "power"
+        return "device" if self._sharing.is_connecting else None
+
+    async def _note_wait(self, reason: WaitsFor | None) -> None:
+        """Tell devices that this one waits, and clients if a long wait has changed."""
+        before, self.waits_for = self.waits_for, reason
+        if reason is not None:
+            self._stop_computing()
+        if "power" in (before, reason):
+            self.time_left.reset()
+        if before != reason and self._backlog.length > LONG_BACKLOG:
+            event = Event(PROGRESS, "", queued=self._backlog.length)
+            await self._owner.run(lambda replica: replica.note_events([event]))
+
+    async def _poll(self, model: StoredModel) -> float:
+        """Store what other devices have of both stages; return the pause after it."""
+        is_behind = False
+        if self._sharing.has_sources:
+            after, number = self._polled_up_to, model.number
+            # Node numbers differ between devices, so the first stage has no common
+            # order, and all of it is visited in turn.
+            page = await self._read(lambda r: r.first_stage(number, after=after))
+            is_full = len(page.nodes) == PAGE_TEXTS
+            self._polled_up_to = page.nodes[-1].text.node if is_full else 0
+            is_behind = await self._store_fetched(model, page)
+            page = await self._read(lambda reader: reader.second_stage(number))
+            is_behind |= await self._store_fetched(model, page)
+        if is_behind:
+            return 0
+        return POLL_SECONDS if self.waits_for == "device" else power.CHECK_SECONDS
+
+    async def _store_fetched(self, model: StoredModel, page: QueuePage) -> bool:
+        """Store what other devices have of a page; return whether that was much."""
+        vectors = await self._fetch(page) or {}
+        await self._store(model, page, vectors)
+        finished = len(page.finished(vectors))
+        return 2 * finished > len(page.nodes) or 2 * len(vectors) >= PAGE_TEXTS
+
+    async def _fetch_and_compute(
+        self, model: StoredModel, page: QueuePage, should_wait: Callable[[], bool]
+    ) -> None:
+        vectors = await self._fetch(page)
+        if vectors is None or should_wait():
+            await self._store(model, page, vectors or {})
+        else:
+            await self._compute(model, page, vectors)
+
+    async def _fetch(self, page: QueuePage) -> dict[bytes, bytes] | None:
+        """Return the vectors of other devices; None if a local write came between."""
+        if not self._sharing.has_sources:
+            return {}
+        fetching = self._sharing.fetch(
+            page.missing | page.optional, self._batches.embed_all
+        )
+        found: object = await first_answer([fetching, self._changed_here.wait()])
+        return found if isinstance(found, dict) else None
+
+    async def _compute(
+        self, model: StoredModel, page: QueuePage, fetched: Mapping[bytes, bytes]
+    ) -> None:
+        """Compute what a page still lacks, until a write comes or the time is up."""
+        vectors = dict(fetched)
+        texts = [*page.to_compute(vectors).items()]
+        rest = dict(texts if self._is_quiet else texts[:TEXTS_BESIDE_WRITES])
+        end = time.monotonic() + _STEP_SECONDS
+        try:
+            while rest:
+                self._announce(is_computing=True)
+                vectors |= await self._batches.embed_first(rest)
+                rest = {each: rest[each] for each in rest if each not in vectors}
+                is_written = self._is_quiet and self._changed.is_set()
+                if is_written or time.monotonic() >= end:
+                    break
+        except (NoModelError, WorkerLostError):
+            await self._store(model, page, vectors)
+            raise
+        await self._store(model, page, vectors)
+        if computed := len(vectors) - len(fetched):
+            self._announce(is_computing=True, computed=computed)
+
+    def _stop_computing(self) -> None:
+        if not self._changed_here.is_set():
+            self._announce(is_computing=False)
+
+    def _announce(self, *, is_computing: bool, computed: int = 0) -> None:
+        tag = None if self._model is None else self._model.tag
+        self._sharing.announce(tag, is_computing=is_computing, computed=computed)
+
+    async def _store(
+        self, model: StoredModel, page: QueuePage, vectors: Mapping[bytes, bytes]
+    ) -> None:
+        """Commit the vectors of a page, with a progress event if one is due."""
         if self.embedder.life.tag not in (None, model.tag):
             self._model = None
-            return True
-        made = {
-            text_hash: vectors.get(text, embeddings.NO_VECTOR)
-            for text_hash, text in body.new.items()
-        }
-        events = await self._progress(int(body.is_last), is_last=body.is_last)
+            return
+        if not vectors and not page.finished(vectors):
+            return
+        is_due = time.monotonic() >= self._progress_at + _PROGRESS_SECONDS
+        events: list[Event] = []
+
+        def write(connection: Connection) -> StoredPage:
+            stored = store_page(connection, model.number, page, vectors)
+            if is_due or embeddings.is_queue_empty(connection):
+                queued = embeddings.queue_length(connection)
+                events.append(Event(PROGRESS, "", queued=queued))
+            return stored
 
         def keep(replica: Replica) -> None:
             with self._reader.changing:
-                change = replica.write_store(
-                    lambda connection: passages.store_passages(
-                        connection, model.number, body, made
-                    ),
-                    events,
-                )
-                self._reader.apply_passages(model.number, change)
+                self._reader.apply(model.number, replica.write_store(write, events))
 
         await self._owner.run(keep)
-        return True
-
-    async def _vectors(self, texts: Sequence[str]) -> dict[str, bytes]:
-        """Return the vector of each text, of none if a text is to be skipped.
-
-        Raises `NoModelError`, or `WorkerLostError` if the texts are to be tried again.
-        """
-        if not texts:
-            return {}
-        try:
-            found = await self.embedder.embed(texts)
-        except WorkerLostError:
-            if not self._give_up(texts):
-                raise
-            return {}
-        self._one_by_one = max(0, self._one_by_one - 1)
-        self._crashes.clear()
-        return dict(zip(texts, found, strict=True))
-
-    def _give_up(self, texts: Sequence[str]) -> bool:
-        """Note that these texts crashed the process; return whether to skip them."""
-        self._one_by_one = MAX_TEXTS
-        if len(texts) > 1:
-            return False
-        self._crashes[texts[0]] += 1
-        if self._crashes[texts[0]] < TRIES:
-            return False
-        logger.warning("a text crashed the embedding process and is skipped")
-        return True
-
-    async def _store_vectors(
-        self, model: StoredModel, made: Sequence[NewVector]
-    ) -> None:
-        events = await self._progress(len(made), is_last=len(made) < MAX_TEXTS)
-
-        def keep(replica: Replica) -> None:
-            with self._reader.changing:
-                gone, kept = replica.write_store(
-                    lambda connection: embeddings.store_vectors(
-                        connection, model.number, made
-                    ),
-                    events,
-                )
-                self._reader.apply(model.number, gone, kept)
-
-        await self._owner.run(keep)
-
-    async def _progress(self, done: int, *, is_last: bool) -> list[Event]:
-        """Return the event that tells how many wait, if it is time for one."""
-        if not is_last and time.monotonic() < self._progress_at + _PROGRESS_SECONDS:
-            return []
-        queued = await self._read(VectorSearch.queue_length)
-        self._progress_at = time.monotonic()
-        return [Event(PROGRESS, "", queued=max(0, queued - done))]
+        if events:
+            self._progress_at = time.monotonic()
 
     async def _replace_others(self, model: StoredModel) -> None:
         """Search by this model from now on, and delete the vectors of all others."""

@@ -31,7 +31,10 @@ from crdt.read_model.meaning.passages import Passage
 from crdt.read_model.meaning.ranking import VectorQuery
 from crdt.read_model.meaning.vector_search import SimilarNode, VectorSearch
 from crdt.replica.results import Committed
-from daemon.meaning.embedding_queue import PROGRESS, EmbeddingQueue
+from daemon.meaning.embedding_queue import EmbeddingQueue, QueueDeps, WaitsFor
+from daemon.meaning.power import PowerSource
+from daemon.meaning.progress import fraction_done
+from daemon.meaning.vector_sharing import VectorSharing
 from daemon.owner.owner import Owner
 from daemon.serial_tasks import SerialTasks, serial
 from fractality_client.messages import Message
@@ -86,6 +89,10 @@ class MeaningStatus(msgspec.Struct, frozen=True):
     """How many labels and how many long bodies wait to be embedded."""
     cause: str | None
     """Why there are no new vectors or no search by meaning, in words for a person."""
+    progress: float | None = None
+    """The share of the work that is done, from 0 to 1; None without a model."""
+    seconds_left: int | None = None
+    waits_for: WaitsFor | None = None
 
 
 class Embedding(msgspec.Struct, frozen=True):
@@ -117,9 +124,11 @@ class Meaning(RunningPart):
         folder: Path | None,
         *,
         cause_if_none: str,
+        sharing: VectorSharing,
+        power: PowerSource,
     ) -> None:
         """Use the model in `folder`; without one everything here is off."""
-        self._owner = owner
+        self._queue_deps = QueueDeps(owner, reader, self.read, sharing, power)
         self._reader = reader
         self._threads = threads
         self._make_embedder = make_embedder
@@ -182,9 +191,8 @@ class Meaning(RunningPart):
 
     def committed(self, committed: Committed) -> None:
         """Look for new texts to embed, after a commit."""
-        is_ours = all(each.type == PROGRESS for each in committed.events)
-        if self._queue is not None and (committed.bodies or not is_ours):
-            self._queue.texts_changed()
+        if self._queue is not None:
+            self._queue.committed(committed)
 
     async def read(self, question: Callable[[VectorSearch], Result]) -> Result:
         """Return what `question` returns, asked in the reader's thread."""
@@ -193,7 +201,8 @@ class Meaning(RunningPart):
 
     async def status(self) -> MeaningStatus:
         """Return the state of the embeddings."""
-        queued = await self.read(VectorSearch.queue_length)
+        backlog = await self.read(VectorSearch.backlog)
+        queued = backlog.length
         model = await self.read(VectorSearch.answering_model)
         tag = None if model is None else model.tag.hex()
         if self._queue is None:
@@ -204,7 +213,15 @@ class Meaning(RunningPart):
         state: str = self._queue.embedder.state
         if state == WorkerState.READY and queued:
             state = "embedding"
-        return MeaningStatus(state, tag, queued, life.cause)
+        return MeaningStatus(
+            state,
+            tag,
+            queued,
+            life.cause,
+            round(fraction_done(backlog, self._reader.node_count()), 4),
+            self._queue.time_left.seconds(backlog),
+            self._queue.waits_for if queued else None,
+        )
 
     async def question(self, text: str, timeout_seconds: float) -> EmbeddedQuestion:
         """Return a search text as a vector of the model that answers now.
@@ -313,7 +330,7 @@ class Meaning(RunningPart):
             return
         embedder = self._make_embedder(folder)
         await self._embedders.enter_async_context(embedder)
-        queue = EmbeddingQueue(self._owner, self._reader, self.read, embedder, folder)
+        queue = EmbeddingQueue(self._queue_deps, embedder, folder)
         self._queue = await self._queues.enter_async_context(queue)
 
     async def _embedder(self, model: StoredModel) -> Embedder:

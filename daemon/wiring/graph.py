@@ -27,6 +27,8 @@ from daemon.live.room import BodyStore
 from daemon.meaning.land import Land
 from daemon.meaning.meaning import Meaning
 from daemon.meaning.model_choice import model_of
+from daemon.meaning.power import PowerSource
+from daemon.meaning.vector_sharing import VectorSharing
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
 from daemon.operations.backups import ScheduledBackups
@@ -34,6 +36,7 @@ from daemon.operations.erasing import Erasing
 from daemon.wikilinks.link_reader import LinkReader
 from daemon.wikilinks.wikilinks import Wikilinks
 from daemon.wiring.store import OpenStore
+from fractality_client import platform
 from transport.lifetime import ended_with
 
 
@@ -72,14 +75,34 @@ async def open_live(store: OpenStore, mesh: Mesh) -> LiveBodies:
     return await store.parts.enter_async_context(live)
 
 
-async def open_meaning(store: OpenStore) -> Meaning:
+async def open_meaning(store: OpenStore, mesh: Mesh) -> Meaning:
     """Start search by meaning."""
     parts, owner = store.parts, store.owner
     reader = parts.enter_context(VectorSearch(store.database, owner.replica.index))
     threads = ended_with(parts, ThreadPoolExecutor(1, "meaning"))
     folder, cause = model_of(store.config)
     embedder = partial(make_embedder, store)
-    meaning = Meaning(owner, reader, threads, embedder, folder, cause_if_none=cause)
+    sharing = VectorSharing(
+        store.held.identity.device,
+        mesh,
+        lambda tag, hashes: meaning.read(lambda r: r.vectors_by_hash(tag, hashes)),
+        store.clocks,
+        has_others=lambda: bool(mesh.view.other_devices),
+    )
+    mesh.register(sharing)
+    power = PowerSource(
+        lambda: not store.config.embed_on_battery and platform.is_on_battery()
+    )
+    meaning: Meaning = Meaning(
+        owner,
+        reader,
+        threads,
+        embedder,
+        folder,
+        cause_if_none=cause,
+        sharing=sharing,
+        power=power,
+    )
     await parts.enter_async_context(meaning)
     store.listeners.append(meaning.committed)
     return meaning

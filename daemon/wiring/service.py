@@ -43,7 +43,7 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
         wikilinks = await open_wikilinks(store, mesh)
         link_reader = await open_link_reader(store)
         live = await open_live(store, mesh)
-        meaning = await open_meaning(store)
+        meaning = await open_meaning(store, mesh)
         land = await open_land(store, meaning)
         circles = await connect_circles(store, mesh, meaning)
         attachments = await open_attachments(store, mesh)

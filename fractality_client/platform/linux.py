@@ -23,6 +23,7 @@ WATCHES_TREES: Final[bool] = False
 """Whether one watch covers all subfolders. On Windows, a watch of a subfolder would
 keep people from renaming the folders around it."""
 _MOUNTS: Final = Path("/proc/self/mounts")
+_POWER_SUPPLIES: Final = Path("/sys/class/power_supply")
 _HERE: Final = -100
 """`AT_FDCWD`: paths begin in the working directory."""
 _PR_SET_DUMPABLE: Final = 4
@@ -208,6 +209,28 @@ def hardware_address(interface: str, neighbour: str) -> str | None:
         if int(flags, 16) & _IS_COMPLETE and (ip, name) == (neighbour, interface):
             return hardware
     return None
+
+
+def is_on_battery() -> bool:
+    """Whether the machine runs on its battery; False if that is unknown. May wait."""
+    return _is_discharging(_POWER_SUPPLIES)
+
+
+def _is_discharging(supplies: Path) -> bool:
+    def read(supply: Path, name: str) -> str:
+        with suppress(OSError):
+            return (supply / name).read_text("utf-8", "replace").strip()
+        return ""
+
+    # The battery of a mouse has the scope "Device".
+    own = [each for each in supplies.glob("*") if read(each, "scope") != "Device"]
+    batteries = [each for each in own if read(each, "type") == "Battery"]
+    is_plugged = any(
+        read(each, "online") in {"1", "2"} for each in own if each not in batteries
+    )
+    return not is_plugged and any(
+        read(each, "status") == "Discharging" for each in batteries
+    )
 
 
 def _table(name: str) -> list[list[str]]:

@@ -120,6 +120,10 @@ def hardware_address(interface: str, neighbour: str) -> str | None:
     return found and ":".join(each.zfill(2) for each in found[1].split(":"))
 
 
+def is_on_battery() -> bool:
+    return "'Battery Power'" in _output("/usr/bin/pmset", "-g", "batt")
+
+
 def _output(*command: str) -> str:
     import subprocess
 

@@ -130,6 +130,12 @@ def lower_priority() -> None:
     _kernel.SetPriorityClass(c_void_p(-1), _BELOW_NORMAL)
 
 
+def is_on_battery() -> bool:
+    # `SYSTEM_POWER_STATUS` begins with `ACLineStatus`: 0 offline, 255 unknown.
+    status = (ctypes.c_ubyte * 12)()
+    return bool(_kernel.GetSystemPowerStatus(byref(status))) and status[0] == 0
+
+
 def forbid_core_files() -> None:
     _kernel.SetErrorMode(_kernel.GetErrorMode() | 2)  # no report of a crash
 

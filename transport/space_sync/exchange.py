@@ -35,9 +35,9 @@ from transport.space_sync.actions import (
     WriteCheckpoint,
 )
 from transport.space_sync.frames import (
+    BulkFrame,
     CheckpointWanted,
     Condition,
-    FilePiece,
     PartialCheckpoint,
     RefusalCode,
     SideFrame,
@@ -161,8 +161,8 @@ class Exchange:
         if not is_over and self.waiting_bytes < MAX_WAITING_BYTES // 2:
             self._runner.put(encode(frame))
 
-    async def give_piece(self, piece: FilePiece) -> None:
-        """Send a piece of a file when no envelope is on its way or waits.
+    async def give_piece(self, piece: BulkFrame) -> None:
+        """Send a piece of a file, or vectors, when no envelope is on its way or waits.
 
         Returns when the link has taken it. Raises `LinkClosedError`.
         """

@@ -36,6 +36,8 @@ MAX_CARD_BYTES: Final = 4 * 1024
 MAX_CIRCLES_BYTES: Final = 256 * 1024
 MAX_FILE_NEWS_BYTES: Final = 64 * 1024
 MAX_FILE_PIECE_BYTES: Final = 264 * 1024
+MAX_VECTORS: Final = 256
+MAX_VECTOR_BYTES: Final = 1024
 
 
 class Condition(IntEnum):
@@ -92,6 +94,9 @@ _Count: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=MAX_SEQUENCE)]
 _Part: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=MAX_PARTS)]
 Vector: TypeAlias = dict[_Device, _Sequence]
 _Vector: TypeAlias = Annotated[Vector, msgspec.Meta(max_length=MAX_DEVICES)]
+
+
+_Counter: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 
 
 class _Frame(msgspec.Struct, frozen=True, array_like=True):
@@ -323,6 +328,39 @@ class KeepsConfirmations(_Frame, frozen=True, tag=73):
     """The sender, a relay, keeps confirmations, and has sent those that it has."""
 
 
+class EmbeddingState(_Frame, frozen=True, tag=74):
+    """The sender's embedding model, and whether it computes vectors now."""
+
+    tag: Bytes8 | None
+    """Of the model; None if the sender shares no vectors."""
+    is_computing: bool
+    computed: _Counter
+    """How many texts it has embedded by that model since it started."""
+
+
+class VectorsWanted(_Frame, frozen=True, tag=75):
+    """The sender asks for the vectors of texts, by the hashes of the texts."""
+
+    number: _Counter
+    tag: Bytes8
+    hashes: Annotated[
+        tuple[Bytes16, ...], msgspec.Meta(min_length=1, max_length=MAX_VECTORS)
+    ]
+
+
+class VectorsGiven(_Frame, frozen=True, tag=76):
+    """The response to the request with this number, on the bulk channel."""
+
+    number: _Counter
+    vectors: Annotated[
+        tuple[Annotated[bytes, msgspec.Meta(max_length=MAX_VECTOR_BYTES)], ...],
+        msgspec.Meta(max_length=MAX_VECTORS),
+    ]
+    """One for each hash; empty if the sender has none."""
+
+
+BulkFrame: TypeAlias = FilePiece | VectorsGiven
+"""Side frames that are sent only while no envelope waits."""
 SideFrame: TypeAlias = (
     Presence
     | Addresses
@@ -333,6 +371,9 @@ SideFrame: TypeAlias = (
     | ProgramVersion
     | Confirmed
     | KeepsConfirmations
+    | EmbeddingState
+    | VectorsWanted
+    | VectorsGiven
 )
 SyncFrame: TypeAlias = (
     Hello
@@ -367,5 +408,5 @@ def decode(encoded: bytes) -> Frame | None:
     )
 
 
-_SIDE_KINDS: Final = frozenset({64, 65, 66, 67, 68, 69, 70, 71, 72, 73})
+_SIDE_KINDS: Final = frozenset(range(64, 77))
 _DECODER: Final[msgspec.msgpack.Decoder[Frame]] = msgspec.msgpack.Decoder(Frame)

@@ -19,6 +19,7 @@ from transport.space_sync.frames import (
     CheckpointPart,
     CheckpointWanted,
     Confirmed,
+    EmbeddingState,
     Envelopes,
     EnvelopesRefused,
     Farewell,
@@ -34,6 +35,8 @@ from transport.space_sync.frames import (
     RosterHashes,
     Statements,
     StatementsKept,
+    VectorsGiven,
+    VectorsWanted,
 )
 
 
@@ -76,6 +79,9 @@ TRANSITIONS: Final[Mapping[tuple[State, Cue], State]] = {
     (State.AGREEING, FilePiece): State.AGREEING,
     (State.AGREEING, Confirmed): State.AGREEING,
     (State.AGREEING, KeepsConfirmations): State.AGREEING,
+    (State.AGREEING, EmbeddingState): State.AGREEING,
+    (State.AGREEING, VectorsWanted): State.AGREEING,
+    (State.AGREEING, VectorsGiven): State.AGREEING,
     (State.AGREEING, Bye): State.ENDED,
     (State.SYNCING, Acknowledge): State.SYNCING,
     (State.SYNCING, RosterHashes): State.SYNCING,
@@ -98,6 +104,9 @@ TRANSITIONS: Final[Mapping[tuple[State, Cue], State]] = {
     (State.SYNCING, FilePiece): State.SYNCING,
     (State.SYNCING, Confirmed): State.SYNCING,
     (State.SYNCING, KeepsConfirmations): State.SYNCING,
+    (State.SYNCING, EmbeddingState): State.SYNCING,
+    (State.SYNCING, VectorsWanted): State.SYNCING,
+    (State.SYNCING, VectorsGiven): State.SYNCING,
     (State.SYNCING, Bye): State.ENDED,
 }
 

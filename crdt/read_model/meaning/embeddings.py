@@ -5,12 +5,11 @@ queue survives a crash. A vector is stored with the hash of its text: an unchang
 is not embedded again.
 
 Rules of this file:
-1. All of it is derived from the graph; nothing here is ever sent to another device.
+1. All of it is derived from the graph, and none of it is in envelopes or checkpoints.
 2. After a change of the model the store has vectors of two models for a while. The old
    model answers questions until all nodes have a vector of the new one.
 """
 
-import hashlib
 import json
 from collections.abc import Iterable, Sequence
 from typing import Any, Final
@@ -19,6 +18,7 @@ import apsw
 import msgspec
 
 from crdt.index.passage_index import PLACE_BITS
+from crdt.read_model.meaning import model_input
 from crdt.read_model.meaning.passages import MODEL_SHIFT, drop_passages, queue_passages
 from crdt.store.bodies import load_body
 
@@ -45,12 +45,26 @@ class UnembeddedNode(msgspec.Struct, frozen=True):
 
 
 class NewVector(msgspec.Struct, frozen=True):
-    """A new vector of a node, and the hash of the text that was embedded."""
+    """A new vector of a node, and the hash of the node's text."""
 
     node: int
     text_hash: bytes
     vector: bytes | None
     """None keeps the stored vector."""
+    quick_hash: bytes | None = None
+    """Of the text that was embedded, if that is only the beginning."""
+
+
+class Backlog(msgspec.Struct, frozen=True):
+    """How many nodes wait in each stage of the queue."""
+
+    first: int
+    second: int
+
+    @property
+    def length(self) -> int:
+        """The sum of both stages."""
+        return self.first + self.second
 
 
 class StoredModel(msgspec.Struct, frozen=True):
@@ -114,33 +128,65 @@ def queue_nodes(connection: apsw.Connection, nodes: Iterable[int]) -> None:
     )
 
 
+def backlog(connection: apsw.Connection) -> Backlog:
+    """Return how many nodes wait in each stage."""
+    rows: list[tuple[int, int]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
+        "SELECT (SELECT count(*) FROM embedding_queue),"
+        " (SELECT count(*) FROM passage_queue)"
+    ).fetchall()
+    return Backlog(*rows[0])
+
+
 def queue_length(connection: apsw.Connection) -> int:
     """Return how many labels and how many long bodies wait."""
-    rows: list[tuple[int]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
-        "SELECT (SELECT count(*) FROM embedding_queue)"
-        " + (SELECT count(*) FROM passage_queue)"
-    ).fetchall()
-    return rows[0][0]
+    return backlog(connection).length
+
+
+def is_queue_empty(connection: apsw.Connection) -> bool:
+    """Whether nothing waits. Unlike `queue_length`, this reads at most one row."""
+    query = (
+        "SELECT 1 FROM embedding_queue UNION ALL SELECT 1 FROM passage_queue LIMIT 1"
+    )
+    return connection.execute(query).fetchone() is None
 
 
 def next_in_queue(
-    connection: apsw.Connection, model: int, limit: int, *, newest: bool = True
+    connection: apsw.Connection,
+    model: int,
+    limit: int,
+    *,
+    newest: bool = True,
+    after: int = 0,
 ) -> list[UnembeddedNode]:
-    """Return the newest or the oldest queued nodes."""
+    """Return the newest or the oldest queued nodes that are numbered above `after`."""
     order = "DESC" if newest else "ASC"
     rows: list[tuple[int]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
-        f"SELECT node FROM embedding_queue ORDER BY node {order} LIMIT ?", (limit,)
+        "SELECT node FROM embedding_queue WHERE node > ?"
+        f" ORDER BY node {order} LIMIT ?",
+        (after, limit),
     ).fetchall()
-    found: list[UnembeddedNode] = []
-    for (node,) in rows:
-        text = text_of(connection, node)
-        text_hash = _hash(text)
-        row = connection.execute(
-            "SELECT text_hash FROM vector WHERE id = ?", (_row(model, node),)
-        ).fetchone()
-        is_known = text is not None and row is not None and row[0] == text_hash
-        found.append(UnembeddedNode(node, text, text_hash, is_known))
-    return found
+    return [read_text(connection, model, node) for (node,) in rows]
+
+
+def read_text(connection: apsw.Connection, model: int, node: int) -> UnembeddedNode:
+    """Return the present text of a node, and whether the node has its vector."""
+    text = text_of(connection, node)
+    text_hash = _hash(text)
+    row = connection.execute(
+        "SELECT text_hash FROM vector WHERE id = ?", (_row(model, node),)
+    ).fetchone()
+    is_known = text is not None and row is not None and row[0] == text_hash
+    return UnembeddedNode(node, text, text_hash, is_known)
+
+
+def queued_among(connection: apsw.Connection, nodes: Sequence[int]) -> set[int]:
+    """Return those of the nodes that wait in either stage."""
+    rows: Iterable[Any] = connection.execute(
+        "SELECT value FROM json_each(?) WHERE value IN embedding_queue"
+        " OR value IN (SELECT node FROM passage_queue)",
+        (json.dumps(nodes),),
+    )
+    return {node for (node,) in rows}
 
 
 def text_of(connection: apsw.Connection, node: int) -> str | None:
@@ -162,8 +208,8 @@ def store_vectors(
     """Store vectors of texts that have not changed since, in the caller's transaction.
 
     Returns the nodes that no longer have a vector of the model, and the vectors that
-    were stored. Nodes whose text has changed stay in the queue. Those with a long body
-    wait for its passages from now on.
+    were stored. Nodes whose text has changed stay in the queue. Those with a long text
+    enter its second stage.
     """
     numbers = [each.number for each in stored_models(connection)]
     gone: list[int] = []
@@ -185,7 +231,10 @@ def store_vectors(
             kept.append(each)
     connection.executemany(
         "INSERT OR REPLACE INTO vector (id, text_hash, vector) VALUES (?, ?, ?)",
-        [(_row(model, each.node), each.text_hash, each.vector) for each in kept],
+        [
+            (_row(model, each.node), each.quick_hash or each.text_hash, each.vector)
+            for each in kept
+        ],
     )
     present = {node: text for node, text in texts.items() if text is not None}
     queue_passages(connection, model, present)
@@ -317,4 +366,4 @@ def _row(model: int, node: int) -> int:
 
 
 def _hash(text: str | None) -> bytes:
-    return b"" if text is None else hashlib.sha256(text.encode()).digest()[:16]
+    return b"" if text is None else model_input.text_hash(text)

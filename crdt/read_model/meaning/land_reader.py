@@ -72,6 +72,8 @@ class LandReader(StoreReader):
         self._held: set[int] = set()
         self._late: set[int] = set()
         """Beacons by which nodes are placed, and those that have a vector since."""
+        self._provisional: set[int] = set()
+        """Held beacons that were still queued, and may have had quick vectors."""
         self._others: object = None
         """The state in which nodes without vectors were placed."""
         self._followed = 0
@@ -235,8 +237,10 @@ class LandReader(StoreReader):
             for number in self._index.keys.numbers(beacon.key_hash)
             if self._index.states[number] == VISIBLE
         }
+        self._provisional = embeddings.queued_among(self._connection, [*fixed])
         held, vectors = embeddings.vectors_of(self._connection, model, [*fixed])
         self._held = set(held)
+        self._late = set()
         self._table.set_beacons(vectors, [fixed[number] for number in held])
         if held:
             numbers, checks = embeddings.vector_checks(self._connection, model)
@@ -259,19 +263,18 @@ class LandReader(StoreReader):
         changed: set[int] = set()
         while self._changed:
             changed.update(self._changed.popleft())
-        if not changed:
+        if not changed and not self._late:
             return
         hashes = {each.key_hash for each in self._plan.beacons}
         keys = self._index.keys
         beacons = {n for n in changed if key_hash(keys.key(n)) in hashes}
-        self._late |= beacons - self._held
+        self._late |= beacons - (self._held - self._provisional)
         # Beacons that get their vectors late move all others a little. So not each of
         # them does, but all together when no text waits, or when they are the most.
         if self._late and (
             len(self._late) > len(self._held)
             or not embeddings.queue_length(self._connection)
         ):
-            self._late = set()
             self._begin(model)
             return
         moving = [*(changed - beacons)]

@@ -4,13 +4,12 @@ The vector of a node stands for its label and the beginning of its body. A model
 no further, so what a long body says later has vectors of its own.
 
 Rules of this file:
-1. Passages are embedded after all labels, by the model that answers questions.
-2. A passage is known by the hash of its text. So a change of a body costs only the
+1. Passages are embedded in the second stage of the queue, without their markup.
+2. A passage is known by the hash of what was embedded. So a change costs only the
    passages that are new, and one that no longer stands there is never shown.
 3. Only texts are cut here; the same body always gives the same passages.
 """
 
-import hashlib
 import re
 from collections.abc import Mapping, Sequence
 from typing import Final
@@ -19,6 +18,7 @@ import apsw
 import msgspec
 
 from crdt.index.passage_index import PLACE_BITS
+from crdt.read_model.meaning.model_input import text_hash, without_markup
 from crdt.store.bodies import load_body
 
 MODEL_SHIFT: Final = 40
@@ -41,27 +41,11 @@ class Passage(msgspec.Struct, frozen=True):
     end: int
     text: str
 
-    def text_hash(self) -> bytes:
-        """Return by what the passage is known."""
-        return hashlib.sha256(self.text.encode()).digest()[:16]
-
-
-class UnembeddedBody(msgspec.Struct, frozen=True):
-    """A body of the queue: all its passages, and some that have no vector yet."""
-
-    node: int
-    hashes: list[bytes]
-    """Of all passages, in order."""
-    new: dict[bytes, str]
-    """Texts by their hashes."""
-    is_last: bool
-    """Whether all other passages have vectors."""
-
 
 class PassageChange(msgspec.Struct, frozen=True):
-    """The vectors of a body's passages after a step."""
+    """The vectors of the passages of some bodies after a step."""
 
-    node: int
+    nodes: list[int]
     numbers: list[int]
     """Of those passages that have a vector now."""
     vectors: bytes
@@ -97,8 +81,9 @@ def queue_passages(
     Short texts are not queued, unless the body had passages before.
     """
     connection.executemany(
-        "INSERT OR IGNORE INTO passage_queue (node) SELECT ?1"
-        " WHERE ?2 OR EXISTS (SELECT 1 FROM passage WHERE id >= ?3 AND id < ?4)",
+        "INSERT OR REPLACE INTO passage_queue (node, updated_ms, key)"
+        " SELECT id, updated_ms, key FROM node WHERE id = ?1"
+        " AND (?2 OR EXISTS (SELECT 1 FROM passage WHERE id >= ?3 AND id < ?4))",
         [
             (node, len(text.encode()) > PASSAGE_BYTES, *_rows(model, node))
             for node, text in texts.items()
@@ -117,60 +102,45 @@ def drop_passages(
     connection.execute("DELETE FROM passage_queue WHERE node = ?", (node,))
 
 
-def next_body(
-    connection: apsw.Connection, model: int, limit: int
-) -> UnembeddedBody | None:
-    """Return the newest queued node, with at most `limit` passages to embed."""
-    row: tuple[int | None] | None = connection.execute(
-        "SELECT max(node) FROM passage_queue"
-    ).fetchone()
-    if row is None or row[0] is None:
-        return None
-    node = row[0]
-    known = _stored(connection, model, node).values()
-    held = {text_hash for text_hash, _ in known}
-    passages = cut(load_body(connection, node, 1).text())
-    texts = {passage.text_hash(): passage.text for passage in passages}
-    new = [text_hash for text_hash in texts if text_hash not in held]
-    return UnembeddedBody(
-        node,
-        [passage.text_hash() for passage in passages],
-        {text_hash: texts[text_hash] for text_hash in new[:limit]},
-        is_last=len(new) <= limit,
-    )
+def model_inputs(connection: apsw.Connection, node: int) -> list[str]:
+    """Return the text to embed for each passage of a node's body."""
+    body = load_body(connection, node, 1).text()
+    return [without_markup(passage.text) for passage in cut(body)]
 
 
 def store_passages(
     connection: apsw.Connection,
     model: int,
-    body: UnembeddedBody,
-    made: Mapping[bytes, bytes],
+    bodies: Mapping[int, Sequence[bytes]],
+    vectors: Mapping[bytes, bytes],
 ) -> PassageChange:
-    """Store new vectors, by the hashes of their texts, in the caller's transaction.
+    """Store the vectors of passages, in the caller's transaction.
 
-    The node leaves the queue with its last passage. If its body has changed meanwhile,
-    its label is queued, and then its passages are once more.
+    `bodies` has the hashes of all passages of each node, and `vectors` is by hash. A
+    place whose new vector is missing keeps its former one.
     """
-    before = _stored(connection, model, body.node)
-    vectors = dict(before.values()) | dict(made)
-    first, end = _rows(model, body.node)
-    after = {
-        first + place: (text_hash, vectors[text_hash])
-        for place, text_hash in enumerate(body.hashes)
-        if text_hash in vectors
-    }
-    connection.executemany(
-        "INSERT OR REPLACE INTO passage (id, text_hash, vector) VALUES (?, ?, ?)",
-        [(row, *held) for row, held in after.items() if before.get(row) != held],
-    )
-    connection.execute(
-        "DELETE FROM passage WHERE id >= ? AND id < ?", (first + len(body.hashes), end)
-    )
-    if body.is_last:
-        connection.execute("DELETE FROM passage_queue WHERE node = ?", (body.node,))
     zero = _rows(model, 0)[0]
-    found = {row - zero: vector for row, (_, vector) in after.items() if vector}
-    return PassageChange(body.node, [*found], b"".join(found.values()))
+    found: dict[int, bytes] = {}
+    for node, hashes in sorted(bodies.items()):
+        before = _stored(connection, model, node)
+        first, end = _rows(model, node)
+        after = {
+            first + place: (hashed, vectors[hashed])
+            for place, hashed in enumerate(hashes)
+            if hashed in vectors
+        }
+        connection.executemany(
+            "INSERT OR REPLACE INTO passage (id, text_hash, vector) VALUES (?, ?, ?)",
+            [(row, *held) for row, held in after.items() if before.get(row) != held],
+        )
+        last = first + len(hashes)
+        connection.execute("DELETE FROM passage WHERE id >= ? AND id < ?", (last, end))
+        found |= {
+            row - zero: vector
+            for row, (_, vector) in (before | after).items()
+            if vector and row < last
+        }
+    return PassageChange([*bodies], [*found], b"".join(found.values()))
 
 
 def all_passages(
@@ -198,7 +168,9 @@ def read_passage(
     if stored is None or place >= len(passages):
         return None
     found = passages[place]
-    return found if found.text_hash() == stored[0] else None
+    # Up to 0.5.0, passages were embedded with their markup.
+    hashes = text_hash(without_markup(found.text)), text_hash(found.text)
+    return found if stored[0] in hashes else None
 
 
 def _good_end(window: str) -> int:
@@ -221,7 +193,7 @@ def _stored(
         "SELECT id, text_hash, vector FROM passage WHERE id >= ? AND id < ?",
         _rows(model, node),
     ).fetchall()
-    return {row: (text_hash, vector) for row, text_hash, vector in rows}
+    return {row: (hashed, vector) for row, hashed, vector in rows}
 
 
 def _rows(model: int, node: int) -> tuple[int, int]:

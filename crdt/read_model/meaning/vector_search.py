@@ -18,9 +18,11 @@ from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.index.passage_index import PLACE_BITS, PassageIndex
 from crdt.index.quantised_vectors import from_bytes
 from crdt.index.sign_index import SignIndex
-from crdt.read_model.meaning import embeddings, passages
-from crdt.read_model.meaning.embeddings import NewVector, StoredModel, UnembeddedNode
-from crdt.read_model.meaning.passages import Passage, PassageChange, UnembeddedBody
+from crdt.read_model.meaning import embeddings, passages, queue_pages
+from crdt.read_model.meaning.embeddings import Backlog, NewVector, StoredModel
+from crdt.read_model.meaning.known_vectors import known_vectors
+from crdt.read_model.meaning.passages import Passage, PassageChange
+from crdt.read_model.meaning.queue_pages import QueuePage, StoredPage
 from crdt.read_model.meaning.ranking import (
     LABELS,
     PASSAGES,
@@ -70,24 +72,47 @@ class VectorSearch(StoreReader):
         self.tell: Callable[[Sequence[int]], None] = lambda _: None
         """Is told, in the owner's thread, which nodes have another vector or none."""
 
-    def next_in_queue(
-        self, model: int, limit: int, *, newest: bool = True
-    ) -> list[UnembeddedNode]:
-        """Return some queued nodes that need a new vector."""
+    def first_stage(
+        self, model: int, *, after: int = 0, newest: bool = False
+    ) -> QueuePage:
+        """Return queued nodes that may not be found by their present text yet."""
         with store_errors():
-            return embeddings.next_in_queue(
-                self._connection, model, limit, newest=newest
+            return queue_pages.first_stage(
+                self._connection, model, after=after, newest=newest
             )
 
-    def next_body(self, model: int, limit: int) -> UnembeddedBody | None:
-        """Return a queued body, with at most `limit` passages that need a vector."""
+    def second_stage(self, model: int) -> QueuePage:
+        """Return recent nodes that wait for their full vectors and passages."""
         with store_errors():
-            return passages.next_body(self._connection, model, limit)
+            return queue_pages.second_stage(self._connection, model)
+
+    def page_of(self, model: int, keys: Sequence[str]) -> QueuePage:
+        """Return what these nodes wait for."""
+        nodes = [self.number(key) for key in keys]
+        with store_errors():
+            return queue_pages.page_of(self._connection, model, nodes)
+
+    def vectors_by_hash(self, tag: bytes, hashes: Sequence[bytes]) -> list[bytes]:
+        """Return the stored vector of a model for each hash; empty if there is none."""
+        found: dict[bytes, bytes] = {}
+        with store_errors():
+            for model in embeddings.stored_models(self._connection):
+                if model.tag == tag:
+                    found = known_vectors(self._connection, model.number, hashes)
+        return [found.get(each, embeddings.NO_VECTOR) for each in hashes]
+
+    def backlog(self) -> Backlog:
+        """Return how many nodes wait in each stage of the queue."""
+        with self.changing, store_errors():
+            return embeddings.backlog(self._connection)
 
     def queue_length(self) -> int:
         """Return how many labels and how many long bodies are not found yet."""
-        with self.changing, store_errors():
-            return embeddings.queue_length(self._connection)
+        return self.backlog().length
+
+    def node_count(self) -> int:
+        """Return how many nodes are visible."""
+        return bytes(self._index.states).count(VISIBLE)
 
     def number(self, key: str) -> int:
         """Return the row number of a node, 0 if there is none."""
@@ -105,14 +130,11 @@ class VectorSearch(StoreReader):
         with store_errors():
             return embeddings.answering_model(self._connection)
 
-    def apply(self, model: int, gone: Sequence[int], kept: Sequence[NewVector]) -> None:
+    def apply(self, model: int, stored: StoredPage) -> None:
         """Take vectors that have just become durable; the owner's thread calls it."""
-        self._update(lambda: self._update_signs(model, gone, kept))
-        self.tell([*gone, *(each.node for each in kept)])
-
-    def apply_passages(self, model: int, change: PassageChange) -> None:
-        """Take passages that have just become durable; the owner's thread calls it."""
-        self._update(lambda: self._update_passages(model, change))
+        self._update(lambda: self._update_signs(model, stored.gone, stored.kept))
+        self._update(lambda: self._update_passages(model, stored.passages))
+        self.tell([*stored.gone, *(each.node for each in stored.kept)])
 
     def reset(self) -> None:
         """Drop all signs after a change of the model; the owner's thread calls it."""
@@ -297,6 +319,6 @@ class VectorSearch(StoreReader):
         )
 
     def _update_passages(self, model: int, change: PassageChange) -> None:
-        if self._model is not None and model == self._model.number:
-            self._passages.remove([change.node])
+        if change.nodes and self._model is not None and model == self._model.number:
+            self._passages.remove(change.nodes)
             self._passages.put(change.numbers, change.vectors)

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 import click
 
+from daemon.cli.embedding_progress import progress_text
 from daemon.cli.output import hint, print_json
 from daemon.cli.progress import progress
 from daemon.cli.session import Session, pass_session
@@ -114,6 +115,8 @@ def _show(session: Session) -> None:
         click.echo(f"\n{safe_line(embeddings['cause'])}")
     elif embeddings.get("queued"):
         click.echo(f"\nStill to embed: {many(embeddings['queued'], 'text')}.")
+        if progress := progress_text(embeddings):
+            click.echo(f"{progress}.")
         former = (each for each in found if each["is_searched"] and not each["is_used"])
         for each in former:
             click.echo(f"Until then, searches use the model {each['name']}.")

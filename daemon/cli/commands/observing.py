@@ -10,6 +10,7 @@ from daemon.cli.commands.devices.devices import DEVICE_COLUMNS, device_row
 from daemon.cli.commands.devices.folders import FOLDER_COLUMNS, folder_row
 from daemon.cli.commands.notes_folders import NOTES_FOLDER_COLUMNS, notes_folder_row
 from daemon.cli.commands.paused import print_paused
+from daemon.cli.embedding_progress import progress_text
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import hint, print_fields, print_json, print_table, to_json
 from daemon.cli.session import Session, pass_session
@@ -52,6 +53,8 @@ def status(session: Session) -> None:
     embeddings = answer.get("embeddings")
     if embeddings:
         fields.append(("embeddings", _embeddings(embeddings)))
+        if progress := progress_text(embeddings):
+            fields.append(("", progress))
     print_fields(fields)
     _print_parts(answer)
 

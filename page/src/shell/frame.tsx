@@ -17,6 +17,7 @@ import { followDrops } from "../notes/dropping.ts";
 import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
 import { Strip } from "../time/strip.tsx";
 import { dialog, followTitle, hasTree } from "./beside.ts";
+import { EmbeddingProgress } from "./embedding_progress.tsx";
 import { followKeys } from "./keys.ts";
 import { Later } from "./later.tsx";
 import { loadPart } from "./loading.ts";
@@ -79,6 +80,7 @@ function SignedIn() {
           {screen === undefined && abilities.canAdminister && <ErasureCard />}
           {screen === undefined && abilities.canAdminister && <FolderCards />}
           {screen === undefined && abilities.canAdminister && <ModelCard />}
+          {screen === undefined && abilities.canAdminister && <EmbeddingProgress />}
         </div>
       </main>
       {dialog.value === "palette" && <Later load={async () => (await loadPalette()).Palette} />}

@@ -434,6 +434,10 @@ export const de: Texts = {
     notNow: "Jetzt nicht",
     progress: (done, size) => `Das Modell wird geladen: ${done} von ${size} MB`,
     installed: "Das Modell ist installiert.",
+    embedded: (percent) => `Die Suche nach Sinn wird vorbereitet: ${percent} %.`,
+    minutesLeft: (minutes) => `Noch etwa ${minutes} Min.`,
+    onBattery: "Pausiert im Akkubetrieb.",
+    byOtherDevice: "Ein anderes Gerät rechnet.",
   },
   circles: {
     name: "Kreise",

@@ -426,6 +426,10 @@ export const en = {
     notNow: "Not now",
     progress: (done: number, size: number) => `Downloading the model: ${done} of ${size} MB`,
     installed: "The model is installed.",
+    embedded: (percent: number) => `Preparing search by meaning: ${percent} %.`,
+    minutesLeft: (minutes: number) => `About ${minutes} min left.`,
+    onBattery: "Paused on battery power.",
+    byOtherDevice: "Another device does the work.",
   },
   circles: {
     name: "Circles",

@@ -8,13 +8,13 @@ from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import AsyncExitStack, asynccontextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
+from random import Random
 
 import pytest
 
 from consensus.embedding.embedder import Embedder
 from consensus.embedding.model_folder import folder_tag
 from consensus.embedding.published_models import TOKENIZER, WEIGHTS
-from consensus.embedding.worker_messages import MAX_TEXTS
 from consensus.errors import NoModelError
 from crdt.graph.commands import PatchNode, PutBody, PutNode
 from crdt.graph.events import Event
@@ -24,8 +24,10 @@ from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.database import Database
 from daemon.circles.publishing.thoughts import Job, Thoughts
-from daemon.meaning import embedding_queue
+from daemon.clocks import Clocks
 from daemon.meaning.meaning import TURNED_OFF, Meaning, MeaningStatus
+from daemon.meaning.power import PowerSource
+from daemon.meaning.vector_sharing import VectorSharing
 from daemon.owner.owner import Owner
 from tests.support.circles.stand_in_model import (
     ABSENT_FOLDER,
@@ -69,6 +71,9 @@ class Desk:
     events: list[Event] = field(default_factory=list)
     opened: list[Path] = field(default_factory=list)
     """The folder of each embedder that was made."""
+    sharing: VectorSharing | None = None
+    embedded: list[list[str]] = field(default_factory=list)
+    """Each background batch that the model got."""
 
     async def put(self, **labels: str) -> None:
         await self.owner.write_all(
@@ -113,7 +118,9 @@ class Desk:
 
 
 @asynccontextmanager
-async def desk(home: Path, folder: Path | None) -> AsyncIterator[Desk]:
+async def desk(
+    home: Path, folder: Path | None, links=None, is_on_battery=bool
+) -> AsyncIterator[Desk]:
     """Serve a home with the stand-in for the model in `folder`."""
     await asyncio.to_thread(home.mkdir, exist_ok=True)
     told: list[Event] = []
@@ -145,10 +152,27 @@ async def desk(home: Path, folder: Path | None) -> AsyncIterator[Desk]:
             parts.callback(threads.shutdown)
             opened: list[Path] = []
 
+            embedded: list[list[str]] = []
+
+            class Recording(Embedder):
+                async def embed(self, texts, *, is_urgent=False):
+                    if not is_urgent:
+                        embedded.append([*texts])
+                    return await super().embed(texts, is_urgent=is_urgent)
+
             def make_embedder(folder: Path) -> Embedder:
                 opened.append(folder)
-                return Embedder(folder, monotonic_ms, command=COMMAND)
+                return Recording(folder, monotonic_ms, command=COMMAND)
 
+            sharing = VectorSharing(
+                home.name.encode().ljust(16),
+                links,
+                lambda *asked: meaning.read(lambda r: r.vectors_by_hash(*asked)),
+                Clocks(
+                    monotonic_ms, monotonic_ms, monotonic_ms, bytes, Random(1).random
+                ),
+                has_others=bool,
+            )
             meaning = Meaning(
                 owner,
                 reader,
@@ -156,9 +180,11 @@ async def desk(home: Path, folder: Path | None) -> AsyncIterator[Desk]:
                 make_embedder,
                 folder,
                 cause_if_none=TURNED_OFF,
+                sharing=sharing,
+                power=PowerSource(is_on_battery),
             )
             held.append(await parts.enter_async_context(meaning))
-            yield Desk(owner, meaning, told, opened)
+            yield Desk(owner, meaning, told, opened, sharing, embedded)
 
 
 async def test_texts_are_embedded_as_they_come() -> None:
@@ -263,9 +289,8 @@ async def test_passages_follow_the_labels() -> None:
             assert await it.near("text99") == ["n99"]
 
 
-async def test_the_largest_text_is_found(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_the_largest_text_is_found() -> None:
     """Four megabytes of mixed scripts, some from right to left, are like any text."""
-    monkeypatch.setattr(embedding_queue, "PASSAGES_AT_ONCE", MAX_TEXTS)
     mixed = "שלום עולם bread مرحبا мир 世界 "
     rest = MAX_BODY_BYTES - 250
     with scratch_folder() as place:

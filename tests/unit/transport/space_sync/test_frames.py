@@ -24,6 +24,7 @@ from transport.space_sync.frames import (
     CheckpointPart,
     Condition,
     Confirmed,
+    EmbeddingState,
     Envelopes,
     EnvelopesRefused,
     Farewell,
@@ -41,6 +42,8 @@ from transport.space_sync.frames import (
     RosterHashes,
     Statements,
     StatementsKept,
+    VectorsGiven,
+    VectorsWanted,
     decode,
     encode,
 )
@@ -77,6 +80,9 @@ FRAMES: list[Frame] = [
     FilePiece(b"x"),
     Confirmed(b"x"),
     KeepsConfirmations(),
+    EmbeddingState(bytes(8), is_computing=True, computed=3),
+    VectorsWanted(1, bytes(8), (bytes(16),)),
+    VectorsGiven(1, (b"", b"x")),
     AnnouncedCircles(
         (OwnCircle(CircleId(bytes(32)), b"founding", (b"card",), has_left=False),)
     ),

@@ -20,6 +20,8 @@ from crdt.graph.commands import (
 )
 from crdt.read_model.meaning import embeddings
 from crdt.read_model.meaning.embeddings import NewVector, UnembeddedNode
+from crdt.read_model.meaning.passages import PassageChange
+from crdt.read_model.meaning.queue_pages import StoredPage, store_page
 from crdt.read_model.meaning.ranking import VectorQuery
 from crdt.read_model.meaning.vector_search import VectorSearch
 from crdt.replica.rebuild import rebuild
@@ -56,7 +58,7 @@ class Shelf:
         return added.number
 
     def queue(self, model: int = 1) -> list[UnembeddedNode]:
-        return self.reader.next_in_queue(model, 100)
+        return embeddings.next_in_queue(self.device.database.writer, model, 100)
 
     def embed(self, queued: Sequence[UnembeddedNode], model: int = 1) -> None:
         made = [
@@ -70,7 +72,15 @@ class Shelf:
         gone, kept = self.replica.write_store(
             lambda connection: embeddings.store_vectors(connection, model, made)
         )
-        self.reader.apply(model, gone, kept)
+        self.reader.apply(model, StoredPage(gone, kept, PassageChange([], [], b"")))
+
+    def embed_page(self, page, model=1, at_once=1000):
+        """Store some vectors of a page; return the texts that needed the model."""
+        texts = dict([*page.to_compute({}).items()][:at_once])
+        made = {text_hash: vector(text) for text_hash, text in texts.items()}
+        stored = self.replica.write_store(lambda c: store_page(c, model, page, made))
+        self.reader.apply(model, stored)
+        return [*texts.values()]
 
     def settle(self, model: int) -> None:
         """Let a model answer."""

@@ -12,7 +12,6 @@ from crdt.land.planning import draw_plan
 from crdt.read_model.meaning import embeddings
 from crdt.read_model.meaning.embeddings import NewVector
 from crdt.read_model.meaning.land_reader import LandReader, write_places
-from crdt.read_model.meaning.vector_search import VectorSearch
 from tests.support.circles.stand_in_model import vector
 from tests.support.replicas.exchanging import running, settle
 from tests.support.replicas.replicas import START_MS, Device
@@ -28,19 +27,18 @@ def write(device: Device, texts: Sequence[str], first: int = 0) -> None:
 
 def embed(device: Device, land: LandReader) -> None:
     """Give each text its vector, as the embedding process does."""
-    with VectorSearch(device.database, device.replica.index) as search:
-        model = device.replica.write_store(
-            lambda connection: embeddings.add_model(connection, b"tag.....", "folder")
+    model = device.replica.write_store(
+        lambda connection: embeddings.add_model(connection, b"tag.....", "folder")
+    )
+    while queued := embeddings.next_in_queue(device.database.writer, model.number, 100):
+        made = [
+            NewVector(each.node, each.text_hash, vector(each.text or ""))
+            for each in queued
+        ]
+        device.replica.write_store(
+            partial(embeddings.store_vectors, model=model.number, made=made)
         )
-        while queued := search.next_in_queue(model.number, 100):
-            made = [
-                NewVector(each.node, each.text_hash, vector(each.text or ""))
-                for each in queued
-            ]
-            device.replica.write_store(
-                partial(embeddings.store_vectors, model=model.number, made=made)
-            )
-            land.vectors_changed([each.node for each in queued])
+        land.vectors_changed([each.node for each in queued])
 
 
 def lay_out(device: Device, land: LandReader) -> None:

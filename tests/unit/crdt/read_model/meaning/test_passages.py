@@ -5,7 +5,6 @@ from hypothesis import strategies as st
 
 from crdt.graph.commands import DeleteNode, PatchNode, PutBody, PutNode, RestoreNode
 from crdt.graph.scope import NodeScope
-from crdt.read_model.meaning import passages
 from crdt.read_model.meaning.passages import MAX_PASSAGES, PASSAGE_BYTES, cut
 from crdt.read_model.meaning.ranking import VectorQuery
 from crdt.read_model.meaning.vector_search import VectorSearch
@@ -25,15 +24,8 @@ def embed(held: Shelf, model: int = 1, at_once: int = 100) -> list[str]:
     """Embed all that waits; return the passages that needed the model."""
     held.embed(held.queue(model), model)
     texts: list[str] = []
-    while body := held.reader.next_body(model, at_once):
-        made = {text_hash: vector(text) for text_hash, text in body.new.items()}
-        texts += body.new.values()
-        change = held.replica.write_store(
-            lambda connection, body=body, made=made: passages.store_passages(  # type: ignore[misc]  # mypy infers no lambda with defaults
-                connection, model, body, made
-            )
-        )
-        held.reader.apply_passages(model, change)
+    while (page := held.reader.second_stage(model)).nodes:
+        texts += held.embed_page(page, model, at_once)
     return texts
 
 
