@@ -10,6 +10,7 @@ _SECOND_STAGE: Final = 0.875
 _WINDOW_SECONDS: Final = 300.0
 _LEAST_SECONDS: Final = 5.0
 """No rate is estimated from a shorter time."""
+_LONG_FIRST_STAGE: Final = 100
 
 
 def fraction_done(backlog: Backlog, nodes: int) -> float:
@@ -23,11 +24,17 @@ class TimeLeft:
 
     def __init__(self) -> None:
         self._work = 0.0
+        self._had_long_first_stage = False
         self._samples: deque[tuple[float, float]] = deque()
         """(Time in seconds, work done until then)."""
 
     def note(self, backlog: Backlog, now: float) -> None:
         """Record the backlog at a time in seconds."""
+        self._had_long_first_stage |= backlog.first >= _LONG_FIRST_STAGE
+        if self._had_long_first_stage and not backlog.first:
+            # Its rate says little about the second stage: short texts skip that.
+            self._had_long_first_stage = False
+            self.reset()
         work, samples = _work(backlog), self._samples
         done = samples[-1][1] + max(0.0, self._work - work) if samples else 0.0
         self._work = work

@@ -113,6 +113,7 @@ def test_progress_grows_in_both_stages():
     assert (fractions[0], fractions[-1]) == (0, 1)
 
     left = TimeLeft()
+    left.note(Backlog(1_000, 0), -10)
     left.note(Backlog(0, 100), 0)
     assert left.seconds(Backlog(0, 100)) is None
     left.note(Backlog(0, 90), 10)
