@@ -72,6 +72,12 @@ class Receiver:
         """Whether this waits for the local store."""
         return self._keeping_bytes is not None
 
+    @property
+    def is_completing_checkpoint(self) -> bool:
+        """Whether the last part of the peer's checkpoint is being stored."""
+        parts = self._keeping_parts
+        return parts is not None and parts.end == parts.total
+
     def receive(self, frame: Envelopes | CheckpointPart) -> list[Action] | EndCause:
         """Queue envelopes or a part; return what to store, or why the session ends."""
         size = _size(frame)
@@ -121,7 +127,8 @@ class Receiver:
         """Tell the peer which envelopes have become durable here, if any have.
 
         While a few of the peer's envelopes are stored, `kept` will soon tell it. That
-        this device holds its own envelopes says nothing new: it sends them.
+        this device holds its own envelopes says nothing new: it sends them. If it sends
+        a checkpoint instead, the session calls `acknowledge_all`.
         """
         if self._keeping_bytes is not None and self._keeping_bytes <= SMALL_BYTES:
             return []

@@ -137,6 +137,11 @@ class Sender:
         return self.may_use_bulk and self._outgoing is None and not is_busy
 
     @property
+    def is_giving_checkpoint(self) -> bool:
+        """Whether a checkpoint is offered or on its way; envelopes wait meanwhile."""
+        return self._outgoing is not None
+
+    @property
     def is_offering(self) -> bool:
         """Whether a checkpoint was offered and the peer has not accepted it yet."""
         return self._outgoing is not None and not self._outgoing.is_accepted

@@ -306,6 +306,7 @@ class SyncSession:
     ) -> list[Action]:
         """Note the new envelopes of a commit, and what the replica holds now."""
         actions = self.send_new(envelopes, now_ms)
+        actions += self._note_covered(holdings)
         self._update_holdings(holdings)
         if self.greeted is not None:
             actions += self._receiver.acknowledge(holdings.vector)
@@ -400,8 +401,24 @@ class SyncSession:
     def checkpoint_parts_kept(self, holdings: Holdings, now_ms: int) -> list[Action]:
         """Handle the result of `KeepCheckpointParts`."""
         self._stall.note_progress(now_ms)
+        actions = self._note_covered(holdings)
         self._update_holdings(holdings)
-        return self._follow_up(self._receiver.parts_kept(holdings.vector), now_ms)
+        actions += self._receiver.parts_kept(holdings.vector)
+        return self._follow_up(actions, now_ms)
+
+    def _note_covered(self, holdings: Holdings) -> list[Action]:
+        """Note that the peer holds its own envelopes that its checkpoint covered.
+
+        It may not have acknowledged them, and they do not exist here as envelopes. So
+        it would be offered a checkpoint in return.
+        """
+        peer = self.name.peer
+        count = holdings.vector.get(peer, 0)
+        has_grown = count > self._holdings.vector.get(peer, 0)
+        if not (has_grown and self._receiver.is_completing_checkpoint):
+            return []
+        self._sender.note_peer_holds({peer: count})
+        return [NoteAcknowledged({peer: count})]
 
     def _update_holdings(self, holdings: Holdings) -> None:
         self._holdings = holdings
@@ -490,11 +507,17 @@ class SyncSession:
         return self._with_vector(actions)
 
     def _with_vector(self, actions: list[Action]) -> list[Action]:
-        """Tell a relay our vector before an offer: it takes that as what is covered."""
+        """Acknowledge our own envelopes if a checkpoint is sent in their place.
+
+        A relay takes our vector before the offer as what is covered. A device must also
+        hear of later ones, or it would get them by a checkpoint and think we lack them.
+        """
         offer = Send(CheckpointOffer())
         if self._is_relay_there and self._sender.is_offering and offer in actions:
             at = actions.index(offer)
             actions[at:at] = self._receiver.acknowledge_all(self._holdings.vector)
+        if not self._is_relay_there and self._sender.is_giving_checkpoint:
+            actions += self._receiver.acknowledge_all(self._holdings.vector)
         return actions
 
     def _check_members(self) -> EndCause | None:

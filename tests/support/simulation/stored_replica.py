@@ -91,11 +91,13 @@ class StoredReplica:
     ) -> tuple[list[New], list[tuple[DeviceId, int, RefusalCode]]]:
         refusals = self._device.replica.receive_envelopes(encoded, START_MS)
         state_splits(self._device.replica, START_MS)
+        self._seal_merges()
         refused: dict[DeviceId, tuple[DeviceId, int, RefusalCode]] = {}
         for each in refusals:
             if each.cause is not EnvelopeFault.DUPLICATE:
                 assert each.device is not None
-                refusal = RefusalCode[each.cause.name]
+                is_gap = each.cause is EnvelopeFault.UNFOUNDED  # as a daemon says
+                refusal = RefusalCode.GAP if is_gap else RefusalCode[each.cause.name]
                 refused.setdefault(each.device, (each.device, each.sequence, refusal))
         return self._advanced(), list(refused.values())
 
@@ -127,6 +129,7 @@ class StoredReplica:
         installed = self._device.replica.install_checkpoint_parts(parts, START_MS)
         if installed.cause not in {None, EnvelopeFault.DUPLICATE}:
             raise MalformedError(f"a part was refused: {installed.cause}")
+        self._seal_merges()
 
     def crash(self) -> None:
         self._stack.close()
@@ -135,6 +138,10 @@ class StoredReplica:
     def close(self) -> None:
         """Let go of the store."""
         self._stack.close()
+
+    def _seal_merges(self) -> None:
+        """Seal what the replica wrote to merge texts, as a daemon does by a timer."""
+        self._device.replica.seal()
 
     def _advanced(self) -> list[New]:
         """Return the envelopes that became durable since the last call."""
