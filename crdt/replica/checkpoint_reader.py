@@ -48,6 +48,7 @@ from crdt.ids import (
     DeviceId,
     NodeKey,
     ShardNumber,
+    format_id,
 )
 from crdt.keys.identity import Identity
 from crdt.replica.graph_writer import GraphWriter
@@ -237,6 +238,7 @@ class CheckpointInstaller:
                 # interpreter from other threads for long.
                 _stage(batch, piece.changes, writers, version)
             deleted = real_deletions(batch, batch.deletions)
+            batch.set_event_origin(0, format_id(present.giver))
             _write(self._connection, following)
         self._deleted += deleted
         batch.rows.forget()

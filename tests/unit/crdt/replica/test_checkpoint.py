@@ -37,7 +37,7 @@ from crdt.graph.commands import (
     PutNode,
 )
 from crdt.graph.energy import MAX_LANDMARK
-from crdt.ids import NodeKey, ShardNumber, shard_of
+from crdt.ids import NodeKey, ShardNumber, format_id, shard_of
 from crdt.keys.space_keys import epoch_key
 from crdt.read_model.graph_reader import GraphReader
 from crdt.replica.checkpoint_reader import InstalledPart
@@ -332,6 +332,20 @@ def test_a_checkpoint_does_not_say_who_wrote() -> None:
         for device, authors in ((giver, ["local"]), (taker, ["local", None])):
             with GraphReader(device.database, device.replica.index) as reader:
                 assert [each.device for each in reader.history("a", limit=9)] == authors
+
+
+def test_the_events_of_a_checkpoint_name_its_sender() -> None:
+    """They are not local: whoever follows local writes would do the sender's work."""
+    with running(2) as (giver, taker):
+        write(giver, PutNode("a", "a"), PutNode("b", "b"), PutBody("a", "text"))
+        write(giver, PutEdge("a", "b"))
+        taker.replica.take_committed()
+
+        install(taker, *checkpoint_of(giver))
+
+        events = taker.replica.take_committed().events
+        assert {each.type for each in events} == {"node.changed", "edge.changed"}
+        assert {each.origin for each in events} == {format_id(giver.identity.device)}
 
 
 def test_parts_out_of_place_are_refused() -> None:
