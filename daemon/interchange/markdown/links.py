@@ -15,7 +15,14 @@ from urllib.parse import unquote
 import msgspec
 
 from crdt.unicode_forms import normalized
-from daemon.interchange.markdown.passages import HTML_TAG, part, reference_name
+from daemon.interchange.markdown.parse_cache import ParseCache
+from daemon.interchange.markdown.passages import (
+    HTML_TAG,
+    leading_lines,
+    may_have_top_headings,
+    part,
+    reference_name,
+)
 
 _INNER: Final = r"\[[^\[\]\n]*\]"
 _WIKI_LINK: Final = (
@@ -99,12 +106,43 @@ class FoundLinks(msgspec.Struct, frozen=True):
     """Whether the text begins with `heading`, and it alone has the first level."""
 
 
+_FOUND: Final = ParseCache[FoundLinks](
+    80_000, lambda found: 3 + len(found.links) + len(found.tags)
+)
+"""A link takes about 200 bytes there."""
+
+
 def find(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> FoundLinks:
-    """Return the heading, links and tags in `body`."""
-    if "#" not in body and "[" not in body and "\n=" not in body and "\n-" not in body:
+    """Return the heading, links and tags in `body`. The result may be shared."""
+    if _is_plain(body):
         return FoundLinks(None, {}, [])
-    is_outline = dialect is Dialect.LOGSEQ and _OUTLINE.search(body) is not None
-    passages = part(body, has_indented_code=not is_outline)
+    return _FOUND.get(body, dialect, lambda: _parse(body, dialect))
+
+
+def leading_heading(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> str:
+    """Return the heading of level 1 with which a text begins, from its first lines."""
+    start = "" if _is_plain(body) else leading_lines(body)
+    if not start:
+        return ""
+    passages = part(start, has_indented_code=not _is_outline(body, dialect))
+    return (passages.heading or "") if passages.begins_with_heading else ""
+
+
+def is_only_top_heading(body: str, dialect: Dialect = Dialect.OBSIDIAN) -> bool:
+    """Whether a `leading_heading` is the title; only a doubt costs a parse."""
+    return not may_have_top_headings(body) or find(body, dialect).has_title
+
+
+def _is_plain(body: str) -> bool:
+    return not ("#" in body or "[" in body or "\n=" in body or "\n-" in body)
+
+
+def _is_outline(body: str, dialect: Dialect) -> bool:
+    return dialect is Dialect.LOGSEQ and _OUTLINE.search(body) is not None
+
+
+def _parse(body: str, dialect: Dialect) -> FoundLinks:
+    passages = part(body, has_indented_code=not _is_outline(body, dialect))
     links: list[MarkdownLink] = []
     tags: dict[str, None] = {}
     for text in passages.texts:

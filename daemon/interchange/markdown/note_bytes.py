@@ -38,13 +38,17 @@ from daemon.interchange.markdown.note_names import (
     last_name,
 )
 from daemon.interchange.markdown.note_paths import note_origin, tag_of
-from daemon.interchange.markdown.note_text import NoteForm, content_of, form_of
+from daemon.interchange.markdown.note_text import (
+    NoteForm,
+    NoteText,
+    content_of,
+    form_of,
+)
 from daemon.interchange.markdown.notes import (
     LINK,
     LINKS,
     PLACEHOLDER_TYPE,
     TAGGED,
-    NoteContent,
     NoteLabels,
     Pointers,
 )
@@ -88,11 +92,14 @@ def written_note(
     node, is_own = exported.node, note_origin(exported) is not None
     (form, before), text = _form_and_fields(exported), shown_text(exported, path)
     fields = _flat_fields(before, node.metadata)
-    said = _read(path, replace(form, front=_front(form, before, fields)), text)
+    parts = _parts(replace(form, front=_front(form, before, fields)), text)
     label = label_of(node.label)
-    # A note has the fields of a placeholder for a moment if both were made apart.
-    is_derived_label = label in said.labels or node.type == PLACEHOLDER_TYPE
-    if label not in ("", said.labels.present) and not (is_own and is_derived_label):
+    if is_own:
+        # A note has the fields of a placeholder for a moment if both were made apart.
+        is_told = node.type == PLACEHOLDER_TYPE or notes.gives_label(path, parts, label)
+    else:
+        is_told = label == notes.label_in(path, parts)
+    if label and not is_told:
         fields[TITLE] = label
     if TITLE in fields:
         fields = {TITLE: fields[TITLE]} | fields  # people look for it at the top
@@ -100,11 +107,13 @@ def written_note(
     if is_own:
         fields = _without_tags(fields, tags, removed_tags)
         tags = {tag: edge for tag, edge in tags.items() if not is_derived(edge)}
-    fields = _with_tags(fields, tags, said.pointers.tags)
-    missing = _missing(others, said.pointers, names)
-    wanted = missing
-    if is_own:
-        wanted = _set_on_purpose(missing, others, said.pointers, names)
+    # Without edges to show, it does not matter what the text says.
+    said = (
+        notes.read(path, parts).pointers if tags or others else Pointers(path, node.key)
+    )
+    fields = _with_tags(fields, tags, said.tags)
+    missing = _missing(others, said, names)
+    wanted = _set_on_purpose(missing, others, said, names) if is_own else missing
     shown = _shown(wanted, names)
     fields = _with_links(fields, shown.values())
     form = replace(form, front=_front(form, before, fields))
@@ -114,9 +123,18 @@ def written_note(
 
 def told_labels(exported: ExportedNode, path: str) -> NoteLabels:
     """Return the label that a note at `path` gives without another `title`."""
+    return notes.read(path, _told_parts(exported, path)).labels
+
+
+def told_label(exported: ExportedNode, path: str, *, is_legacy: bool) -> str:
+    """Return one of `told_labels`, mostly without parsing the text."""
+    return notes.label_in(path, _told_parts(exported, path), is_legacy=is_legacy)
+
+
+def _told_parts(exported: ExportedNode, path: str) -> NoteText:
     form, before = _form_and_fields(exported)
     front = _front(form, before, _flat_fields(before, exported.node.metadata))
-    return _read(path, replace(form, front=front), shown_text(exported, path)).labels
+    return _parts(replace(form, front=front), shown_text(exported, path))
 
 
 def shown_text(exported: ExportedNode, path: str) -> str:
@@ -159,9 +177,9 @@ def _flat_fields(before: Metadata, metadata: Metadata) -> dict[str, Any]:
     }
 
 
-def _read(path: str, form: NoteForm, text: str) -> NoteContent:
-    """Return the label, the links and the tags that a reader finds in a note."""
-    return notes.read(path, notes.text_of(content_of(form, text)))
+def _parts(form: NoteForm, text: str) -> NoteText:
+    """Return the front matter and the body that a reader finds in a note."""
+    return notes.text_of(content_of(form, text))
 
 
 def _missing(edges: list[Edge], said: Pointers, names: NoteNames) -> list[Edge]:

@@ -155,6 +155,38 @@ def parse(file: ArchivedFile, *, is_legacy: bool = False) -> Note:
     return Note([*_commands(node, body, times)], said.pointers, text.form, faults)
 
 
+def label_in(path: str, text: NoteText, *, is_legacy: bool = False) -> str:
+    """Return one of the labels that `read` gives, mostly without parsing the text."""
+    if is_legacy:
+        return read(path, text).labels.legacy
+    with_heading, without = _leading_labels(path, text)
+    is_clear = with_heading.present == without.present
+    if is_clear or links.is_only_top_heading(text.shown, dialect_of(path, text.fields)):
+        return with_heading.present
+    return without.present
+
+
+def gives_label(path: str, text: NoteText, label: str) -> bool:
+    """Whether a label follows from a note by either rule, mostly without parsing it."""
+    with_heading, without = _leading_labels(path, text)
+    if label == with_heading.present == without.present:
+        return True
+    if label == with_heading.legacy != without.legacy:
+        return True
+    return label in read(path, text).labels
+
+
+def _leading_labels(path: str, text: NoteText) -> tuple[NoteLabels, NoteLabels]:
+    """Return the labels if the leading heading is the only one, and without any."""
+    page = _page(path, text)
+    title = properties.title(_fields(text, page), text.front)
+    heading = links.leading_heading(text.shown, dialect_of(path, text.fields))
+    return (
+        _labels(path, title, page, FoundLinks(heading, {}, [], has_title=True)),
+        _labels(path, title, page, FoundLinks(None, {}, [])),
+    )
+
+
 def labels_in(file: ArchivedFile) -> NoteLabels:
     """Return the label that a note gives."""
     path = unicodedata.normalize("NFC", file.path)[: -len(SUFFIX)]
@@ -191,14 +223,10 @@ def known_as(path: str, key: NodeKey, text: NoteText) -> KnownNote:
 def read(path: str, text: NoteText, *, is_legacy: bool = False) -> NoteContent:
     """Return what the note at `path` (without `.md`) says; a thought has no path."""
     dialect = Dialect.OBSIDIAN if is_legacy else dialect_of(path, text.fields)
-    found, fields, page = (
-        links.find(text.shown, dialect),
-        text.fields,
-        _page(path, text),
-    )
+    found, page = links.find(text.shown, dialect), _page(path, text)
+    fields = _fields(text, page)
     if page is not None:
         found = logseq.adapted(found, text.shown)
-        fields = {**page.properties, **fields}
     named = [
         (name, link)
         for name, value in text.fields.items()
@@ -221,13 +249,21 @@ def read(path: str, text: NoteText, *, is_legacy: bool = False) -> NoteContent:
 def _labels(
     path: str, title: str, page: logseq.LogseqPage | None, found: FoundLinks
 ) -> NoteLabels:
-    def first(*titles: str) -> str:
-        labels = map(label_of, (title, *titles, posixpath.basename(path)))
-        return next(filter(None, labels), key_of(path))
-
     heading = found.heading or ""
-    present = first(heading if found.has_title else "", page.file_name if page else "")
-    return NoteLabels(present, first(page.title if page else "", heading))
+    leading = heading if found.has_title else ""
+    return NoteLabels(
+        _first_label(path, title, leading, page.file_name if page else ""),
+        _first_label(path, title, page.title if page else "", heading),
+    )
+
+
+def _first_label(path: str, *titles: str) -> str:
+    labels = map(label_of, (*titles, posixpath.basename(path)))
+    return next(filter(None, labels), None) or key_of(path)
+
+
+def _fields(text: NoteText, page: logseq.LogseqPage | None) -> Metadata:
+    return text.fields if page is None else {**page.properties, **text.fields}
 
 
 def _page(path: str, text: NoteText) -> logseq.LogseqPage | None:

@@ -10,7 +10,7 @@ off, because it would cut `[[a|b]]`.
 
 import re
 from functools import cache
-from itertools import pairwise
+from itertools import islice, pairwise
 from typing import TYPE_CHECKING, Final
 
 import msgspec
@@ -25,6 +25,11 @@ _PROSE: Final = re.compile(r"\n\n(?:[^\W\d_][^\n\r\[#$>]*+\n\n)++")
 """Paragraphs without a link, a tag or the end of a block: most of a note. One letter
 can stand for them, and the parser takes time for each one."""
 _BLANK_LINES: Final = re.compile(r"\A(?:[ \t]*+[\r\n])++")
+_TOP_HEADING: Final = re.compile(
+    r"(?:\A|[\r\n])[ \t]*+(?:#(?![^ \t\r\n])[^\r\n]*+|=++[ \t]*+(?![^\r\n]))"
+)
+"""A line that may be a heading of the first level, or may underline one."""
+_TWO_LINES: Final = re.compile(r"[^\r\n]*+(?:\r\n?|\n)?[^\r\n]*+")
 _UNDER_HEADER: Final = re.compile(
     r"\|?[ \t]*+:?-+:?[ \t]*+(?:\|[ \t]*+:?-+:?[ \t]*+)*+\|?$"
 )
@@ -59,6 +64,17 @@ def part(body: str, *, has_indented_code: bool = True) -> Passages:
     parser = _parser(has_indented_code=has_indented_code)
     _take(found, parser.parse(body, {"found": found}))
     return found
+
+
+def leading_lines(body: str) -> str:
+    """Return the first two lines of `body` if they may hold a heading of level 1."""
+    start = _TWO_LINES.match(_BLANK_LINES.sub("", body))
+    return start[0] if start and _TOP_HEADING.search(start[0]) else ""
+
+
+def may_have_top_headings(body: str) -> bool:
+    """Whether several lines may be headings of level 1."""
+    return len([*islice(_TOP_HEADING.finditer(body), 2)]) > 1
 
 
 def reference_name(text: str) -> str:
