@@ -10,16 +10,16 @@ from typing import Final
 
 from crdt.graph.records import Edge, Metadata
 
-_MARK: Final = "fractality.derived"
-DERIVED: Final[Metadata] = {_MARK: True}
+DERIVED_MARK: Final = "fractality.derived"
+DERIVED: Final[Metadata] = {DERIVED_MARK: True}
 """The metadata of a derived edge."""
 
 
 def is_derived(edge: Edge) -> bool:
     """Whether an edge follows from the text of the node at which it begins."""
-    return _MARK in edge.metadata
+    return DERIVED_MARK in edge.metadata
 
 
 def without_mark(metadata: Metadata) -> Metadata:
     """Return the metadata of an edge that a person gave it."""
-    return {name: value for name, value in metadata.items() if name != _MARK}
+    return {name: value for name, value in metadata.items() if name != DERIVED_MARK}

@@ -1,10 +1,12 @@
 """Finds the nodes that come from a folder or file, by an index of the store."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Final
 
 import apsw
+import msgspec
 
+from crdt.graph.derived import DERIVED_MARK
 from crdt.graph.origin import Origin, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
@@ -43,6 +45,16 @@ def read_source_nodes(connection: apsw.Connection, source: str) -> Iterator[Node
     return map(to_node, rows)
 
 
+def derived_among(connection: apsw.Connection, numbers: Sequence[int]) -> set[int]:
+    """Return those of some edges that are derived, without decoding their rows."""
+    rows = connection.execute(
+        "SELECT edge.id FROM json_each(?) AS asked JOIN edge ON edge.id = asked.value"
+        " WHERE json_type(edge.metadata, ?) IS NOT NULL",
+        (msgspec.json.encode([*numbers]).decode(), f'$."{DERIVED_MARK}"'),
+    )
+    return {number for (number,) in rows}
+
+
 def written_here(connection: apsw.Connection, source: str) -> set[NodeKey]:
     """Return the visible nodes of a source that this device has changed last."""
     rows = connection.execute(
@@ -76,6 +88,18 @@ def item_keys(connection: apsw.Connection, source: str) -> dict[str, NodeKey]:
         (source,),
     )
     return {str(item): NodeKey(str(key)) for item, key in rows}
+
+
+def read_items(
+    connection: apsw.Connection, source: str
+) -> list[tuple[str, NodeKey, bool]]:
+    """Return (item, key, whether it is visible) of all nodes of a source."""
+    rows = connection.execute(
+        f"SELECT {_ITEM}, key, state = 1 FROM node WHERE {_HAS_ORIGIN}"
+        f" AND {_SOURCE} = ? AND state > 0",
+        (source,),
+    )
+    return [(str(item), NodeKey(str(key)), bool(shown)) for item, key, shown in rows]
 
 
 def source_names(connection: apsw.Connection) -> set[str]:

@@ -21,6 +21,8 @@ from fractality_client.messages import message_of
 SETTLED_MS: Final = 60
 """A file that is the same for so long is not being written any more."""
 _MOVED_MS: Final = 10_000
+_SMALL_BYTES: Final = 16 * 1024
+_HELD_BYTES: Final = 16 * 1024 * 1024
 
 
 class _Search(msgspec.Struct, frozen=True):
@@ -45,6 +47,8 @@ class ChangedFiles(SettlingFiles):
         self.left_out: dict[str, str] = {}
         """Files that cannot be read, or not whole, with the reasons for the person."""
         self._search: _Search | None = None
+        self._held: dict[str, ReadNote] = {}
+        """Files that `take` has read, so that `read` need not read them again."""
 
     def add_again(self, files: Mapping[str, FileNow | None]) -> None:
         """Look once more at files that were just taken."""
@@ -101,14 +105,19 @@ class ChangedFiles(SettlingFiles):
             ready = [path for path in gone if path not in moving]
         return [path for path in ready if self._inode(path) not in displaced]
 
-    def read(self, path: str, before: ReadNote | None = None) -> ReadNote | None:
+    def release(self) -> None:
+        """Free the memory of the files that were taken last."""
+        self._held = {}
+
+    def read(self, path: str) -> ReadNote | None:
         """Return a note as it is now; if it is just changing, it is read later.
 
-        It need not be read if it is as it was `before`. One that no node can hold whole
-        is left out: else what is missing there would be removed from the file.
+        One that no node can hold whole is left out: else what is missing there would be
+        removed from the file.
         """
-        if before is not None and before.mark.proves(self._disk.mark(path)):
-            return before
+        held = self._held.get(path)
+        if held is not None and held.mark.proves(self._disk.mark(path)):
+            return held
         try:
             found = self._disk.read(path, MAX_NOTE_BYTES)
             if found is not None:
@@ -179,6 +188,7 @@ class ChangedFiles(SettlingFiles):
         self, paths: Collection[str], known: Container[str]
     ) -> dict[str, FileNow | None]:
         files: dict[str, FileNow | None] = {}
+        self._held, room = {}, _HELD_BYTES
         for path in paths:
             self.left_out.pop(path, None)
             try:
@@ -195,6 +205,9 @@ class ChangedFiles(SettlingFiles):
             del self.seen[path]
             if read is not None:
                 files[path] = FileNow(read[0], content_digest(read[1]))
+                if len(read[1]) <= min(room, _SMALL_BYTES):
+                    self._held[path] = ReadNote(path, *read)
+                    room -= len(read[1])
             elif path in known:
                 files[path] = None
         return files

@@ -20,9 +20,6 @@ from daemon.notes_folders.planning import NodeNow, TakeFile, free_item
 _SINGLE: Final = 100
 _MANY: Final = 500
 """So many notes are agreed on together if all are new: each commit takes time."""
-_SMALL: Final = 16 * 1024
-_MOST_HELD: Final = 10_000
-"""So many notes with fewer bytes stay in memory until they are agreed on."""
 _OTHER: Final = "its thought has another file; rename this one to keep both"
 
 
@@ -52,6 +49,7 @@ class FileReads:
             actions = [each for each in actions if each.node in self._agreed.notes]
         for group in in_groups(actions):
             self._take(group, nodes)
+        self._files.release()
 
     def _take(self, actions: Sequence[TakeFile], nodes: dict[NodeKey, NodeNow]) -> None:
         read: list[ReadNote] = []
@@ -105,20 +103,17 @@ class FileReads:
     ) -> None:
         """Take a folder that is new here, then see what has changed meanwhile."""
         digests: dict[str, bytes] = {}
-        held: dict[str, ReadNote] = {}
 
         def files() -> Iterator[ReadNote]:
             for each in actions:
                 found = self._read(each.path)
                 if found is not None:
                     digests[each.path] = content_digest(found.content)
-                    if len(found.content) < _SMALL and len(held) < _MOST_HELD:
-                        held[each.path] = found
                     yield found
 
         faults = dict(self._graph.intake.take_many(files(), self._disk.name))
         for paths in in_groups(list(digests), _MANY):
-            read = [self._files.read(path, held.pop(path, None)) for path in paths]
+            read = [self._files.read(path) for path in paths]
             same = [
                 each
                 for each in read

@@ -26,8 +26,10 @@ from daemon.notes_folders.disk.errors import (
     NameRefusedError,
     NoteChangedError,
 )
+from daemon.notes_folders.disk.flush_group import MOST_FILES, FlushGroup
 from daemon.notes_folders.graph.node_modes import NEW_FILE
 from daemon.notes_folders.graph.notes_graph import NodeAsNote, NotesGraph
+from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.note_paths import item_at, next_path
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.permissions import KnownFile, Permissions
@@ -98,7 +100,10 @@ class FileWrites:
                 continue
             try:
                 self._disk.check_reachable(agreed.path)
-                self._disk.move(agreed.path, to, agreed.digest)
+                is_same = agreed.file.proves(self._disk.mark(agreed.path))
+                self._disk.move(
+                    agreed.path, to, agreed.file if is_same else agreed.digest
+                )
             except NoteChangedError as error:
                 self._failed(error, each.node, agreed.path, to)
             except NameRefusedError as error:
@@ -141,33 +146,22 @@ class FileWrites:
         placing: list[tuple[AgreedNote, NodeAsNote]] = []
         notes = self._graph.written(list(asked), self._agreed.notes)
         shared = self._graph.intake.modes.read(asked)  # not older than the texts
-        for written in notes:
-            key = written.now.key
-            known = self._agreed.notes.get(key)
-            path = known.path if known else self._disk.spelt(asked[key].path)
-            if self._waits(key, path):
-                continue
-            agreed = known or AgreedNote(
-                key, written.now.item, path, UNMARKED, b"", b""
-            )
-            if asked[key].is_gone:
-                agreed = changed(agreed, digest=b"")
-            digest = content_digest(written.content)
-            if digest == agreed.digest and self._disk.mark(path) is not None:
-                self._agreed.note(changed(agreed, state=written.now.state))
-                continue
-            try:
-                self._disk.check_reachable(path, is_new=known is None)
-                temporary = self._disk.prepare(path, written.content, shared[key])
-            except (NameRefusedError, BlockedFileError) as error:
-                self._failed(error, key, path)
-                continue
-            if not agreed.digest:
-                modes = self.permissions.written(temporary, shared[key])
-                agreed = changed(agreed, modes=modes)
-            self._disk.date(temporary, path, written.time_ms)
-            planned = PlannedWrite(temporary, digest, written.now.state)
-            placing.append((changed(agreed, planned=planned), written))
+        for some in in_groups(notes, MOST_FILES):
+            with FlushGroup() as group:
+                prepared = [
+                    (self._prepare(e, asked[e.now.key], shared[e.now.key], group), e)
+                    for e in some
+                ]
+                failed = self._disk.flush(group)
+            for agreed, written in prepared:
+                if agreed is None or agreed.planned is None:
+                    continue
+                temporary = agreed.planned.temporary
+                if temporary in failed:
+                    self._failed(failed[temporary], agreed.node, agreed.path)
+                else:
+                    self._disk.date(temporary, agreed.path, written.time_ms)
+                    placing.append((agreed, written))
         self._graph.save(
             [agreed for agreed, _ in placing],
             [(agreed.node, written.content) for agreed, written in placing],
@@ -186,6 +180,33 @@ class FileWrites:
             self._agreed.note(changed(notes[key], modes=modes))
         if is_urgent:  # else after a kill nobody knows which side has changed since
             self._agreed.save()
+
+    def _prepare(
+        self, written: NodeAsNote, action: WriteFile, shared: int, group: FlushGroup
+    ) -> AgreedNote | None:
+        """Write the temporary file of a note, if it needs one; return the plan."""
+        key = action.node
+        known = self._agreed.notes.get(key)
+        path = known.path if known else self._disk.spelt(action.path)
+        if self._waits(key, path):
+            return None
+        agreed = known or AgreedNote(key, written.now.item, path, UNMARKED, b"", b"")
+        if action.is_gone:
+            agreed = changed(agreed, digest=b"")
+        digest = content_digest(written.content)
+        if digest == agreed.digest and self._disk.mark(path) is not None:
+            self._agreed.note(changed(agreed, state=written.now.state))
+            return None
+        try:
+            self._disk.check_reachable(path, is_new=known is None)
+            temporary = self._disk.prepare(path, written.content, shared, group)
+        except (NameRefusedError, BlockedFileError) as error:
+            self._failed(error, key, path)
+            return None
+        if not agreed.digest:
+            agreed = changed(agreed, modes=self.permissions.written(temporary, shared))
+        planned = PlannedWrite(temporary, digest, written.now.state)
+        return changed(agreed, planned=planned)
 
     def _waits(self, key: NodeKey, path: str) -> bool:
         """Whether a note must be planned anew, as another one could not leave a path.

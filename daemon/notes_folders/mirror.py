@@ -349,8 +349,9 @@ class Mirror:
     def _name_anew(self, renamed: Collection[NodeKey]) -> None:
         """Write the notes anew whose properties may name notes with other names now."""
         for key in self._graph.linking(renamed) & self._agreed.notes.keys():
-            self._agreed.note(changed(self._agreed.notes[key], state=b""))
-            self._agreed.touched.add(key)
+            if key not in self._nodes or self._nodes[key].may_name_others:
+                self._agreed.note(changed(self._agreed.notes[key], state=b""))
+                self._agreed.touched.add(key)
 
     def _emptied(
         self, actions: Sequence[NoteAction], files: Mapping[str, FileNow | None]

@@ -27,6 +27,10 @@ logger = logging.getLogger(__name__)
 LOOK_SECONDS: Final = 600.0
 """A change that the system did not report is found within this time."""
 _RETRY_SECONDS: Final = 3.0
+_MANY_NODES: Final = 20
+_GAP_SECONDS: Final = 0.25
+_GATHER_SECONDS: Final = 3.0
+"""While many nodes keep changing, a step waits at most so long for the others."""
 _SAVE_SECONDS: Final = 2.0
 """What is only in memory is stored when nothing has changed for so long."""
 
@@ -89,6 +93,7 @@ class MirrorThread:
         self._work: queue.SimpleQueue[Callable[[], None]] = queue.SimpleQueue()
         self._ended, self._stopped = threading.Event(), threading.Event()
         self._is_idle = False
+        self._heard_nodes = 0
         self.fault: FolderFault | IgnoreFileError | None = None
         """Why the folder cannot be used now."""
         self.is_failing = False
@@ -114,7 +119,7 @@ class MirrorThread:
 
     def nodes_changed(self, keys: Collection[NodeKey]) -> None:
         """Look at some nodes again."""
-        self._work.put(lambda: self._mirror.nodes_changed(keys))
+        self._work.put(lambda: self._nodes_changed(keys))
 
     def files_changed(self, paths: Collection[str] | None) -> None:
         """Look at some files again, or at all."""
@@ -144,6 +149,10 @@ class MirrorThread:
         self._work.put(lambda: None)
         self._stopped.wait(seconds)
 
+    def _nodes_changed(self, keys: Collection[NodeKey]) -> None:
+        self._mirror.nodes_changed(keys)
+        self._heard_nodes += len(keys)
+
     def _files_changed(self, paths: Collection[str]) -> None:
         self._mirror.files_changed(paths)
         if is_any_below(self.left_out, {*paths}):
@@ -156,6 +165,7 @@ class MirrorThread:
             if time.monotonic() >= deadline:
                 self._mirror.look_again()
                 deadline = time.monotonic() + LOOK_SECONDS
+            self._gather()
             seconds = self._step()
             if seconds is not None:
                 self._hear(seconds)
@@ -164,6 +174,16 @@ class MirrorThread:
                 self._hear(deadline - time.monotonic() if is_saved else _RETRY_SECONDS)
         self._guarded(self._mirror.save)
         self._stopped.set()
+
+    def _gather(self) -> None:
+        """Wait for the rest of a bulk change: part of each step is not per note."""
+        deadline = time.monotonic() + _GATHER_SECONDS
+        while self._heard_nodes >= _MANY_NODES and time.monotonic() < deadline:
+            self._heard_nodes = 0
+            if self._ended.wait(_GAP_SECONDS):
+                return
+            self._hear(0)
+        self._heard_nodes = 0
 
     def _hear(self, seconds: float) -> bool:
         """Wait for news at most so long, and take all; return if there were any."""

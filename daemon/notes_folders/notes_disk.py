@@ -49,6 +49,7 @@ from daemon.notes_folders.disk.errors import (
     folder_faults,
     read_failure,
 )
+from daemon.notes_folders.disk.flush_group import FlushGroup
 from daemon.notes_folders.disk.ignore_file import IgnoreFile
 from daemon.notes_folders.disk.modes import PERMISSIONS, first_mode
 from daemon.notes_folders.disk.walk import files_below, has_vanished
@@ -314,15 +315,26 @@ class NotesDisk:
                         yield chunk
         self._check_same(path, mark)
 
-    def prepare(self, path: str, content: bytes, shared: int = READABLE) -> str:
-        """Write a temporary file beside a path, flushed; return its path.
+    def prepare(
+        self,
+        path: str,
+        content: bytes,
+        shared: int = READABLE,
+        group: FlushGroup | None = None,
+    ) -> str:
+        """Write a temporary file beside a path; return its path.
 
-        It has the mode of the file there, as far as the `shared` mode allows.
+        It is flushed at once, or with its `group`. It has the mode of the file there,
+        as far as the `shared` mode allows.
         """
-        return self.prepare_large(path, [content], shared)
+        return self.prepare_large(path, [content], shared, group)
 
     def prepare_large(
-        self, path: str, chunks: Iterable[bytes], shared: int = READABLE
+        self,
+        path: str,
+        chunks: Iterable[bytes],
+        shared: int = READABLE,
+        group: FlushGroup | None = None,
     ) -> str:
         """Write a temporary file like `prepare`, never whole in memory."""
         temporary, folder = self.aside(path), PurePosixPath(path).parent
@@ -337,11 +349,26 @@ class NotesDisk:
                         self._advance()
                         file.write(chunk)
                     file.flush()
-                    platform.flush(file.fileno())
+                    if group is None:
+                        platform.flush(file.fileno())
+                    else:
+                        group.add(temporary, file.fileno())
             except BaseException:
                 self.discard(temporary)
                 raise
         return temporary
+
+    def flush(self, group: FlushGroup) -> dict[str, BlockedFileError]:
+        """Flush temporary files; discard and return those that failed."""
+        failed: dict[str, BlockedFileError] = {}
+        for temporary, error in group.flush():
+            self.discard(temporary)
+            try:
+                with self._faults():
+                    raise error
+            except BlockedFileError as blocked:
+                failed[temporary] = blocked
+        return failed
 
     def place(
         self, temporary: str, path: str, expected: bytes | FileMark | None

@@ -49,6 +49,8 @@ class NodeNow(msgspec.Struct, frozen=True):
     """Whether the node does not belong to the source yet."""
     is_born_as_file: bool = False
     """Whether its key only follows from a file, so that no file follows the key."""
+    may_name_others: bool = True
+    """Whether it has edges that its properties may show, by the names of notes."""
 
 
 class TakeFile(msgspec.Struct, frozen=True):

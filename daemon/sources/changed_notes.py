@@ -4,6 +4,7 @@ Only notes that changed are read. What their links mean follows from the nodes o
 source, so no other file is needed. The thread that owns the replica uses this.
 """
 
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 
@@ -15,7 +16,8 @@ from crdt.graph.items import ItemFields
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Metadata, is_same
 from crdt.ids import NodeKey
-from crdt.read_model.origins import item_keys, read_origins
+from crdt.read_model.graph_view import visible_node
+from crdt.read_model.origins import item_keys, read_items
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
 from crdt.store.sources.given_items import read_given
@@ -32,7 +34,7 @@ from daemon.sources.linking.names import LinkScope, scope_of
 from daemon.sources.linking.rewriting import renaming, rewritten
 from daemon.sources.linking.upgrade import uses_legacy_rules
 from daemon.sources.parts import ReadItem, parts
-from daemon.sources.source_keys import SourceIdentity, SourceKeys, visible_node
+from daemon.sources.source_keys import SourceIdentity, SourceKeys
 from fractality_client.messages import Message
 
 
@@ -44,6 +46,18 @@ class TakenNote(msgspec.Struct, frozen=True):
     commands: Sequence[Executable]
     faults: Sequence[RecordFailure] = ()
     """What could not be taken as it was meant, for the person."""
+    pointers: notes.Pointers | None = None
+
+    @property
+    def placeholders(self) -> list[str]:
+        """The keys of the placeholders that its links need."""
+        return [
+            node.key
+            for each in self.commands
+            if isinstance(each, TakeLinks)
+            for node in each.missing
+            if node.type == notes.PLACEHOLDER_TYPE
+        ]
 
 
 class SourceNotes:
@@ -57,6 +71,8 @@ class SourceNotes:
         self._linker = linker_of(replica)
         self._known: dict[NodeKey, str] = {}
         """The item of each visible node."""
+        self._shared: set[str] = set()
+        """Items that several nodes have, visible or in the trash."""
 
     @property
     def _index(self) -> NoteIndex:
@@ -71,6 +87,25 @@ class SourceNotes:
         the file says. `own` returns metadata of the program for its node. Raises
         `InvalidError` if it cannot be a node.
         """
+        return self._take(file, own)
+
+    def said(self, file: ArchivedFile, later: TakenNote | None = None) -> SaidItem:
+        """Return what notes that a note was like this before it became `later`."""
+        take, links, *_ = self._take(file, lambda _: {}, later).commands
+        return SaidItem(
+            source=self.source,
+            item=file.path,
+            take=take if isinstance(take, TakeItem) else None,
+            links=links if isinstance(links, TakeLinks) else None,
+        )
+
+    def _take(
+        self,
+        file: ArchivedFile,
+        own: Callable[[NodeKey], Metadata],
+        other: TakenNote | None = None,
+    ) -> TakenNote:
+        """Do what `take` does; `other` is another version that was just taken."""
         self._refresh()
         note = notes.parse(file, is_legacy=uses_legacy_rules(self._replica))
         place = place_of(file, note)
@@ -84,20 +119,13 @@ class SourceNotes:
         (item,) = (part for part in read if isinstance(part, ReadItem))
         key = self._keys.of_item(item)
         take, _ = taking(self.source, item, key, own(key))
-        scope = LinkScope(key, self.source, note.pointers.path)
-        edges = self._linker.deriver.edges_of(note.pointers, scope)
-        links = link_taking(self.source, item.name, key, edges, is_note=True)
-        return TakenNote(key, [take, links], note.faults)
-
-    def said(self, file: ArchivedFile) -> SaidItem:
-        """Return what notes that a note was like this before it was changed."""
-        take, links, *_ = self.take(file).commands
-        return SaidItem(
-            source=self.source,
-            item=file.path,
-            take=take if isinstance(take, TakeItem) else None,
-            links=links if isinstance(links, TakeLinks) else None,
-        )
+        if other is not None and (other.key, other.pointers) == (key, note.pointers):
+            links = other.commands[1]
+        else:
+            scope = LinkScope(key, self.source, note.pointers.path)
+            edges = self._linker.deriver.edges_of(note.pointers, scope)
+            links = link_taking(self.source, item.name, key, edges, is_note=True)
+        return TakenNote(key, [take, links], note.faults, note.pointers)
 
     def follow(self, keys: Iterable[NodeKey]) -> None:
         """Learn which nodes have changed, so that not all names are read anew.
@@ -112,9 +140,17 @@ class SourceNotes:
             known = origin.item if origin and origin.source == self.source else None
             if known == self._known.get(key):
                 continue
-            if known is None or key in self._known:
-                self._events = -1
+            former = self._known.get(key)
+            by_item = self._keys.by_item
+            if (
+                known is None
+                or former in self._shared
+                or by_item.get(known, key) != key
+            ):
+                self._events = -1  # the store tells which of several nodes has an item
                 return
+            if former is not None:
+                by_item.pop(former, None)
             self._keys.by_item[known], self._known[key] = key, known
         self._events = self._replica.totals.events
 
@@ -200,8 +236,13 @@ class SourceNotes:
             return
         self._events = events
         self._keys = SourceKeys(self._replica, SourceIdentity(self.source))
-        origins = self._replica.read_store(partial(read_origins, source=self.source))
-        self._known = {key: origin.item for key, origin in origins}
+        rows = self._replica.read_store(partial(read_items, source=self.source))
+        self._known = {key: item for item, key, is_visible in rows if is_visible}
+        self._shared = {
+            item
+            for item, count in Counter(item for item, *_ in rows).items()
+            if count > 1
+        }
 
 
 def is_as_read(replica: Replica, source: str, item: str) -> bool:

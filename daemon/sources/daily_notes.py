@@ -10,9 +10,9 @@ from crdt.graph.origin import Origin, origin_of
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.read_model.days import read_last_note, read_note_of
+from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
 from daemon.sources.naming import free_key
-from daemon.sources.source_keys import any_node
 
 
 def find_or_create(

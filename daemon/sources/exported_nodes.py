@@ -37,6 +37,7 @@ from crdt.graph.origin import (
 from crdt.graph.pins import MAX_PINS, decode_pins, encode_pin, encode_template
 from crdt.graph.records import LAND_KEY, Metadata, Node
 from crdt.ids import NodeKey, edge_id, key_hash
+from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_keys, source_names
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import read_given
@@ -52,7 +53,6 @@ from daemon.sources.importing import ItemRefusal, PassedOverError, UnclearSource
 from daemon.sources.likeness import Sample
 from daemon.sources.naming import chosen_source, free_key, is_named_after
 from daemon.sources.parts import ReadItem
-from daemon.sources.source_keys import any_node, body_text, visible_node
 from fractality_client.messages import Message
 
 _NO_SOURCE: Final = "imported"

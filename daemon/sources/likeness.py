@@ -16,6 +16,7 @@ from crdt.graph.origin import origin_of, shown_metadata, was_replaced
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
+from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_keys, source_names
 from crdt.read_model.past.node_past import changes_of
 from crdt.replica.replica import Replica
@@ -33,12 +34,7 @@ from daemon.sources.naming import (
     verdict,
 )
 from daemon.sources.parts import ReadItem
-from daemon.sources.source_keys import (
-    SourceIdentity,
-    any_node,
-    body_text,
-    visible_node,
-)
+from daemon.sources.source_keys import SourceIdentity
 
 _WORD: Final = re.compile(r"[^\W\d]+")
 _COMPARED: Final = 3_000

@@ -27,6 +27,7 @@ from crdt.graph.commands import (
 from crdt.graph.records import DEFAULT_EDGE_TYPE
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
+from crdt.read_model.graph_view import body_text, visible_node
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
@@ -64,12 +65,7 @@ from daemon.sources.linking.upgrade import uses_legacy_rules
 from daemon.sources.naming import source_name
 from daemon.sources.parts import Part, ReadItem, WholeDigest, parts
 from daemon.sources.renames import renamed
-from daemon.sources.source_keys import (
-    SourceIdentity,
-    SourceKeys,
-    body_text,
-    visible_node,
-)
+from daemon.sources.source_keys import SourceIdentity, SourceKeys
 from daemon.sources.source_links import SourceLinks
 from daemon.sources.tables import SAMPLE, ReadTable, is_other_table, other_table
 from daemon.sources.unnamed_items import recognised
@@ -156,7 +152,8 @@ class SourceReading:
         self._unnamed: list[ReadItem] = []
         """Items without an id, which wait until their parents are known."""
         self._parents: dict[str, str] = {}
-        self._room = _MOST_HELD
+        # If nothing can be gone, no new item is an old one under another name.
+        self._room = -1 if options.has_only_notes or options.is_part else _MOST_HELD
         self._group = _GROUP
         self._exported: set[str] = set()
         """Nodes that were there before notes of an export were read."""

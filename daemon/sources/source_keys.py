@@ -11,10 +11,9 @@ from crdt.graph.origin import is_mixture, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import TRASHED, UNLISTED_STATE, VISIBLE
+from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_keys
-from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
-from crdt.store.bodies import load_body
 from crdt.store.sources.given_items import given_names
 from daemon.interchange.markdown.attachments import FILE_TYPE, told_by
 from daemon.interchange.markdown.notes import PLACEHOLDER_TYPE, key_of
@@ -114,22 +113,3 @@ class SourceKeys:
     def _node(self, key: NodeKey) -> Node | None:
         """Return a visible node."""
         return visible_node(self._replica, key)
-
-
-def visible_node(replica: Replica, key: NodeKey) -> Node | None:
-    """Return a node, None if it is not there or in the trash."""
-    number = replica.index.keys.number(key)
-    if replica.index.states[number] != VISIBLE:
-        return None
-    return replica.read_store(partial(read_node, number=number))
-
-
-def any_node(replica: Replica, key: NodeKey) -> Node | None:
-    """Return a node, also one in the trash."""
-    return replica.read_store(partial(read_node, number=replica.index.keys.number(key)))
-
-
-def body_text(replica: Replica, key: NodeKey) -> str:
-    """Return the text of a node, empty if it has none."""
-    number = replica.index.keys.number(key)
-    return replica.read_store(lambda store: load_body(store, number, 1).text())

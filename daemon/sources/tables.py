@@ -15,6 +15,7 @@ import msgspec
 from crdt.graph.origin import origin_of
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
+from crdt.read_model.graph_view import visible_node
 from crdt.read_model.origins import item_keys, source_names
 from crdt.replica.replica import Replica
 from daemon.interchange.graphml_reader import NUMBERED
@@ -22,7 +23,7 @@ from daemon.interchange.records import END_FORM, ROW_FORM
 from daemon.sources.importing import UnclearSourceError
 from daemon.sources.naming import Verdict, free_name, is_named_after
 from daemon.sources.parts import ReadItem
-from daemon.sources.source_keys import SourceKeys, visible_node
+from daemon.sources.source_keys import SourceKeys
 
 SAMPLE: Final = 100
 """So many first items may be only a part of their table."""

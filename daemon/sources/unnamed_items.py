@@ -20,11 +20,12 @@ import msgspec
 from crdt.graph.commands import text_tag
 from crdt.graph.origin import shown_metadata
 from crdt.graph.records import DEFAULT_EDGE_TYPE, Metadata
+from crdt.read_model.graph_view import body_text, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import read_given
 from daemon.interchange.foreign.rows import numbered_key
 from daemon.sources.parts import ReadItem
-from daemon.sources.source_keys import SourceKeys, body_text, visible_node
+from daemon.sources.source_keys import SourceKeys
 
 Features: TypeAlias = frozenset[Hashable]
 """The fields, the text and the children of an item."""

@@ -36,6 +36,8 @@ Result = TypeVar("Result")
 
 _REST_SECONDS: Final = 1.0
 _GATHER_SECONDS: Final = 0.2
+_MOST_GATHERINGS: Final = 15
+_BULK: Final = 20
 _MANY: Final = 200
 """So many changes at once are an import or a first sync, whose end is awaited."""
 _FOLLOWED: Final = "node.", "edge.deleted"
@@ -86,6 +88,8 @@ class Wikilinks(RunningPart):
         self._events: list[Event] = []
         """Changes that were not looked at yet, up to one more than `_MANY`."""
         self._has_events = asyncio.Event()
+        self._heard = 0
+        """How many events there have been."""
         self._typing: set[NodeKey] = set()
         self._editing: dict[NodeKey, _Editing] = {}
         self._editors = Counter[NodeKey]()
@@ -99,6 +103,7 @@ class Wikilinks(RunningPart):
     def committed(self, committed: Committed) -> None:
         """Note which nodes a commit has changed."""
         self.upgrade.committed(committed)
+        self._heard += len(committed.events)
         for each in committed.bodies if self._editing else ():
             if (editing := self._editing.get(each.node)) is not None:
                 self._typing.add(editing.key)
@@ -188,7 +193,7 @@ class Wikilinks(RunningPart):
     async def _follow_changes(self) -> None:
         while True:
             await self._has_events.wait()
-            await asyncio.sleep(_GATHER_SECONDS)
+            await self._gather()
             if len(self._events) > _MANY and self._owner.is_busy():
                 continue
             self._has_events.clear()
@@ -199,6 +204,14 @@ class Wikilinks(RunningPart):
                 ):
                     await self._settle()
             del self._events[: len(keys)]
+
+    async def _gather(self) -> None:
+        """Wait for the rest of a bulk change, which may concern one text many times."""
+        for _ in range(_MOST_GATHERINGS):
+            before = self._heard
+            await asyncio.sleep(_GATHER_SECONDS)
+            if self._heard - before < _BULK:
+                return
 
     async def _settle(self) -> None:
         while await self._attempt(lambda each: each.linker.settle(each.now_ms)):

@@ -50,6 +50,16 @@ def flush(file: int) -> None:
     os.fsync(file)
 
 
+def write_back(file: int) -> None:
+    """Write out the file system of a file, so that `flush` has little left to do.
+
+    It promises nothing: on FUSE, `syncfs` does nothing.
+    """
+    import ctypes
+
+    ctypes.CDLL(None).syncfs(file)
+
+
 def flush_path(path: Path) -> None:
     """Do the same for a closed file, or for the names in a folder."""
     descriptor = os.open(path, os.O_RDONLY)

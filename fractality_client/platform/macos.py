@@ -54,6 +54,10 @@ def flush(file: int) -> None:
         os.fsync(file)  # a disk on the network
 
 
+def write_back(file: int) -> None:  # no call does this for one disk
+    return
+
+
 def flush_path(path: Path) -> None:
     descriptor = os.open(path, os.O_RDONLY)
     try:

@@ -113,6 +113,10 @@ def flush(file: int) -> None:
     os.fsync(file)
 
 
+def write_back(file: int) -> None:  # no call does this for one disk
+    return
+
+
 def flush_path(path: Path) -> None:
     # Not every disk flushes a folder, and a file that is read-only has nothing new.
     is_needed = not path.is_dir() and os.access(path, os.W_OK)

@@ -23,9 +23,17 @@ from crdt.graph.commands import (
     TakeItem,
 )
 from crdt.graph.file_modes import READABLE, shared_mode
-from crdt.graph.origin import Origin, as_dated, file_time, origin_of, shown_metadata
+from crdt.graph.origin import (
+    Origin,
+    as_dated,
+    file_time,
+    is_mixture,
+    origin_of,
+    shown_metadata,
+)
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.origins import read_origins
 from crdt.replica.replica import Replica
 from crdt.store.sources.agreed_files import (
@@ -45,12 +53,7 @@ from daemon.notes_folders.graph.node_modes import NodeModes
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import is_kept_attachment
 from daemon.sources.parts import ReadItem
-from daemon.sources.source_keys import (
-    SourceIdentity,
-    SourceKeys,
-    any_node,
-    visible_node,
-)
+from daemon.sources.source_keys import SourceIdentity, SourceKeys
 from fractality_client.messages import Message
 
 
@@ -100,8 +103,11 @@ class AttachmentGraph:
         """Return those of some nodes that are attachments of the source."""
 
         def find(replica: Replica) -> dict[NodeKey, NodeFile]:
-            first_meetings.set_apart(replica, self._source, keys, self._wall_ms())
-            found = (self._file_of(visible_node(replica, key)) for key in keys)
+            nodes = [*filter(None, (visible_node(replica, key) for key in keys))]
+            if mixed := [each.key for each in nodes if is_mixture(each)]:
+                first_meetings.set_apart(replica, self._source, mixed, self._wall_ms())
+                nodes = [*filter(None, (visible_node(replica, key) for key in keys))]
+            found = map(self._file_of, nodes)
             return {each.key: each for each in found if each is not None}
 
         return self._in_owner(find)

@@ -9,12 +9,12 @@ from crdt.graph.commands import Executable, SetOrigin
 from crdt.graph.origin import Origin, origin_of
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
+from crdt.read_model.graph_view import visible_node
 from crdt.read_model.origins import item_keys
 from crdt.replica.replica import Replica
 from daemon.attachments.described import described_file
 from daemon.interchange.markdown.attachments import ATTACHED
 from daemon.notes_folders.note_paths import folded, is_kept_attachment
-from daemon.sources.source_keys import visible_node
 
 
 def adopted(

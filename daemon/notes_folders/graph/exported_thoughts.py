@@ -11,6 +11,7 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import Executable, PutBody, SetOrigin
 from crdt.graph.origin import Origin, origin_of
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import visible_node
 from crdt.read_model.origins import item_keys
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import (
@@ -33,7 +34,6 @@ from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.in_owner import InOwner, in_groups
 from daemon.notes_folders.note_paths import is_kept_attachment, is_kept_note, item_at
 from daemon.notes_folders.notes_disk import NotesDisk
-from daemon.sources.source_keys import visible_node
 
 
 def adopt_exported(in_owner: InOwner, source: FolderSource, disk: NotesDisk) -> None:

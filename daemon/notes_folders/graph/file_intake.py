@@ -6,7 +6,7 @@ kill nothing is read twice, and no text is merged with itself.
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
-from typing import Final
+from typing import Final, TypeAlias
 
 import msgspec
 
@@ -23,6 +23,7 @@ from crdt.graph.file_modes import SHARED, as_mode
 from crdt.graph.origin import as_dated, became, origin_of
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import read_given
 from crdt.store.sources.notes_folders import (
@@ -32,6 +33,7 @@ from crdt.store.sources.notes_folders import (
     content_digest,
 )
 from daemon.interchange.markdown import reader
+from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph import first_meetings
 from daemon.notes_folders.graph.folder_source import FolderSource
@@ -41,10 +43,9 @@ from daemon.notes_folders.graph.remarks import Remarks
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import item_at, marked_path
 from daemon.notes_folders.planning import NodeNow
-from daemon.sources.changed_notes import is_as_read
+from daemon.sources.changed_notes import TakenNote, is_as_read
 from daemon.sources.linking.linker import linker_of
 from daemon.sources.reading import ReadingOptions, SourceReading
-from daemon.sources.source_keys import any_node, visible_node
 from fractality_client.messages import message_of
 
 _LATE_MS: Final = 2_000
@@ -53,6 +54,7 @@ _SITTING_MS: Final = 3_600_000
 """Edits of a note within this time give it one pulse."""
 _BY_HAND: Final = 3
 """If more files change at once, a program has done it."""
+_Result: TypeAlias = AgreedNote | NodeKey | RefusedError
 
 
 class ReadNote(msgspec.Struct, frozen=True):
@@ -66,6 +68,45 @@ class ReadNote(msgspec.Struct, frozen=True):
     item: str = ""
     """The item of a new file, if it is not what its path says."""
     mode: int | None = None
+
+
+class _Staged(msgspec.Struct, frozen=True):
+    """What a file changes, before it is committed."""
+
+    read: ReadNote
+    agreed: AgreedNote
+    commands: Sequence[Executable]
+    placeholders: Sequence[str]
+    is_alone: bool
+    """Whether only the file has changed since it was agreed on."""
+
+
+class _Transaction:
+    """Files that are committed together. None sees the changes of the others."""
+
+    def __init__(self) -> None:
+        self.files: list[_Staged] = []
+        self._keys: set[NodeKey] = set()
+        self._items: set[str] = set()
+        self._placeholders: dict[str, str] = {}
+        """Their keys, by the names that links may spell in any case."""
+
+    def conflicts(self, staged: _Staged) -> bool:
+        """Whether a file would change something else after these are committed."""
+        return (
+            staged.agreed.node in self._keys
+            or staged.agreed.item in self._items
+            or any(
+                self._placeholders.get(folded(e), e) != e for e in staged.placeholders
+            )
+        )
+
+    def add(self, staged: _Staged) -> None:
+        """Add a file that has no conflict."""
+        self.files.append(staged)
+        self._keys.add(staged.agreed.node)
+        self._items.add(staged.agreed.item)
+        self._placeholders |= {folded(each): each for each in staged.placeholders}
 
 
 class FileIntake:
@@ -87,29 +128,39 @@ class FileIntake:
         self.remarks: Final = Remarks(in_owner, source)
         self.modes: Final = NodeModes(in_owner, settings, wall_ms)
 
-    def take(
-        self, read: Sequence[ReadNote]
-    ) -> list[AgreedNote | NodeKey | RefusedError]:
+    def take(self, read: Sequence[ReadNote]) -> list[_Result]:
         """Take files into the graph, and agree on each, in one transaction.
 
         If something else than the file was changed, too, `state` is empty. If a file
         belongs to another node by now, nothing is done, and that node is returned.
         """
 
-        def take(replica: Replica) -> list[AgreedNote | NodeKey | RefusedError]:
+        def take(replica: Replica) -> list[_Result]:
             notes = self._source.notes(replica)
             notes.follow(())
             if any(each.agreed is None for each in read):
                 notes.find_untold()
-            taken: list[AgreedNote | NodeKey | RefusedError] = []
+            results: dict[str, _Result] = {}
+            transaction = _Transaction()
             for each in read:
                 try:
-                    taken.append(self._take(replica, each))
+                    staged = self._stage(replica, each)
+                    if isinstance(staged, _Staged) and transaction.conflicts(staged):
+                        results |= self._commit(replica, transaction.files)
+                        transaction = _Transaction()
+                        self._source.forget_notes()  # it has given this file a key
+                        staged = self._stage(replica, each)
                 except RefusedError as error:
-                    taken.append(error)
+                    results[each.path] = error
+                    continue
+                if isinstance(staged, _Staged):
+                    transaction.add(staged)
+                else:
+                    results[each.path] = staged
+            results |= self._commit(replica, transaction.files)
             if len(read) <= _BY_HAND:
                 self._pulse(replica, read)
-            return taken
+            return [results[each.path] for each in read]
 
         return self._in_owner(take)
 
@@ -163,7 +214,8 @@ class FileIntake:
 
         return self._in_owner(agree)
 
-    def _take(self, replica: Replica, read: ReadNote) -> AgreedNote | NodeKey:
+    def _stage(self, replica: Replica, read: ReadNote) -> _Staged | NodeKey:
+        """Return what a file changes, or the other node to which it belongs now."""
         notes, agreed = self._source.notes(replica), read.agreed
         if agreed is not None:
             self._revive(replica, agreed.node)
@@ -182,32 +234,49 @@ class FileIntake:
             self._source.write(replica, commands=[RestoreNode(agreed.node)])
             if notes.keys().get(item) != agreed.node:
                 agreed = None
-        said, is_alone = self._said(replica, item, read.content, agreed)
         own = partial(self._own, replica, read, item, is_new=agreed is None)
-        taken = notes.take(ArchivedFile(item, read.content), own)
-        found = _agreement(read, taken.key, item, agreed)
-        contents = [(taken.key, read.content)]
-        gone = [] if read.agreed is None else [read.agreed.node]
+        file = ArchivedFile(item, read.content)
+        taken = notes.take(file, own)
+        said, is_alone = self._said(replica, file, taken, agreed)
         commands = [said, *taken.commands]
         if mixed is not None:
             commands += first_meetings.parting(
                 replica, self._source.folder, mixed, taken
             )
-        self._source.write(replica, [found], contents, gone=gone, commands=commands)
+        found = _agreement(read, taken.key, item, agreed)
         is_alone = is_alone and agreed is not None
-        return self._after_take(replica, read, found, is_alone=is_alone)
+        return _Staged(read, found, commands, taken.placeholders, is_alone)
 
-    def _after_take(
-        self, replica: Replica, read: ReadNote, found: AgreedNote, *, is_alone: bool
-    ) -> AgreedNote:
+    def _commit(self, replica: Replica, files: Sequence[_Staged]) -> dict[str, _Result]:
+        """Write files in one transaction; one that is refused costs only itself."""
+        if not files:
+            return {}
+        try:
+            self._source.write(
+                replica,
+                [each.agreed for each in files],
+                [(each.agreed.node, each.read.content) for each in files],
+                gone=[each.read.agreed.node for each in files if each.read.agreed],
+                commands=[command for each in files for command in each.commands],
+            )
+        except RefusedError as error:
+            if len(files) == 1:
+                return {files[0].read.path: error}
+            half = len(files) // 2
+            first = self._commit(replica, files[:half])
+            return first | self._commit(replica, files[half:])
+        self._source.notes(replica).follow([each.agreed.node for each in files])
+        return {each.read.path: self._after_commit(replica, each) for each in files}
+
+    def _after_commit(self, replica: Replica, staged: _Staged) -> AgreedNote:
         """Return an agreement, with the state of its node if the file shows that."""
+        found, content = staged.agreed, staged.read.content
         self._source.former.forget(found.node)
-        self._source.notes(replica).follow([found.node])
         if is_as_read(replica, self._source.name, found.item):
             linker_of(replica).note_derived([found.node])
         now = self._source.shown.now(replica, found.node)
         if now and (
-            is_alone or self._source.shown.content(replica, now.key) == read.content
+            staged.is_alone or self._source.shown.content(replica, now.key) == content
         ):
             return msgspec.structs.replace(found, state=now.state)
         return found
@@ -260,10 +329,14 @@ class FileIntake:
         return edited | (_dated(read) if is_late else {})
 
     def _said(
-        self, replica: Replica, item: str, content: bytes, agreed: AgreedNote | None
+        self,
+        replica: Replica,
+        file: ArchivedFile,
+        taken: TakenNote,
+        agreed: AgreedNote | None,
     ) -> tuple[SaidItem, bool]:
         """Return what a file said before, and whether its node is still like that."""
-        said = SaidItem(source=self._source.name, item=item)
+        said = SaidItem(source=self._source.name, item=file.path)
         if agreed is None:
             return said, True
         before, now = (
@@ -274,8 +347,8 @@ class FileIntake:
         if before is None:
             return said, is_alone
         former = self._source.former.known(agreed.node, self._wall_ms())
-        base = text_before(content, before, former)
-        said = self._source.notes(replica).said(ArchivedFile(item, base))
+        base = text_before(file.content, before, former)
+        said = self._source.notes(replica).said(ArchivedFile(file.path, base), taken)
         return said, is_alone and base == before
 
     def _agreed(

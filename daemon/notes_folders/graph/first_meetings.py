@@ -41,6 +41,7 @@ from crdt.graph.origin import (
 )
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.past.node_past import NodeChange, changes_of
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
@@ -54,7 +55,6 @@ from crdt.store.sources.notes_folders import (
 from daemon.interchange.markdown import notes
 from daemon.interchange.tar import ArchivedFile
 from daemon.sources.changed_notes import TakenNote
-from daemon.sources.source_keys import any_node, body_text, visible_node
 
 _LASTING_NS: Final = 600 * 10**9
 

@@ -18,10 +18,10 @@ from crdt.graph.file_modes import READABLE, SHARED, as_mode, shared_mode
 from crdt.graph.origin import is_made_in, origin_of
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import AgreedModes, NotesFolder
 from daemon.notes_folders.in_owner import InOwner
-from daemon.sources.source_keys import any_node, visible_node
 
 NEW_FILE: Final = AgreedModes(READABLE, READABLE)
 """What counts as agreed on a file that a person has just made."""

@@ -16,10 +16,11 @@ from crdt.graph.commands import (
 )
 from crdt.graph.origin import Origin, former_items, is_revived, item_tag, origin_of
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import AgreedNote, read_content
 from daemon.interchange.labels import label_of
-from daemon.interchange.markdown.note_bytes import TITLE, told_labels
+from daemon.interchange.markdown.note_bytes import TITLE, told_label
 from daemon.interchange.markdown.note_paths import note_origin
 from daemon.interchange.markdown.notes import SUFFIX
 from daemon.interchange.markdown.relabelling import relabelling
@@ -29,7 +30,6 @@ from daemon.notes_folders.note_paths import marked_path
 from daemon.notes_folders.planning import GiveItem
 from daemon.sources.changed_notes import SourceNotes
 from daemon.sources.linking.upgrade import uses_legacy_rules
-from daemon.sources.source_keys import visible_node
 
 
 class NewNames:
@@ -123,8 +123,7 @@ class NewNames:
             return
         path = origin.item[: -len(SUFFIX)]
         is_legacy = uses_legacy_rules(self._replica)
-        told = told_labels(node, path).chosen(is_legacy=is_legacy)
-        if told == label_of(node.node.label):
+        if told_label(node, path, is_legacy=is_legacy) == label_of(node.node.label):
             return
         read = partial(read_content, folder=folder, note=agreed)
         content = self._replica.read_store(read)

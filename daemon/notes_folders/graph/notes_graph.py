@@ -14,6 +14,7 @@ from crdt.graph.commands import (
 )
 from crdt.graph.origin import became, file_time
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import (
     AgreedNote,
@@ -37,7 +38,6 @@ from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import GiveItem, NodeNow
 from daemon.sources.linking.linker import linker_of
 from daemon.sources.linking.placeholders import needed_again
-from daemon.sources.source_keys import any_node, visible_node
 
 
 class NodeAsNote(msgspec.Struct, frozen=True):
@@ -253,11 +253,13 @@ class NotesGraph:
     def rename(self, notes: Sequence[AgreedNote]) -> None:
         """Give nodes the items that are agreed on now."""
         items = {each.node: each.item for each in notes}
-        self._in_owner(
-            lambda replica: self._source.write(
-                replica, notes, commands=self._names(replica).renaming(items)
-            )
-        )
+
+        def rename(replica: Replica) -> None:
+            commands = [*self._names(replica).renaming(items)]
+            with linker_of(replica).moving(items):
+                self._source.write(replica, notes, commands=commands)
+
+        self._in_owner(rename)
 
     def give_items(self, actions: Sequence[GiveItem]) -> None:
         """Give nodes other items, or their first ones."""

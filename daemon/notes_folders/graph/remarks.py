@@ -11,13 +11,13 @@ from functools import partial
 from crdt.errors import InvalidError
 from crdt.graph.origin import shown_metadata
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import IGNORED, AgreedNote
 from daemon.interchange.markdown import note_text, notes
 from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.in_owner import InOwner, in_groups
-from daemon.sources.source_keys import visible_node
 from fractality_client.messages import join_messages
 
 

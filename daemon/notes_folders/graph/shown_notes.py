@@ -1,7 +1,7 @@
 """Shows the nodes of a source as notes, for the thread that owns the replica."""
 
 import hashlib
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 from posixpath import basename
 from typing import Final
@@ -20,19 +20,20 @@ from crdt.graph.origin import (
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
-from crdt.read_model.origins import read_origins
+from crdt.read_model.graph_view import any_node, body_text, visible_node
+from crdt.read_model.origins import derived_among, read_origins
 from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
+from daemon.interchange.markdown import logseq, notes
 from daemon.interchange.markdown.note_bytes import written_note
 from daemon.interchange.markdown.note_names import NoteNames
-from daemon.interchange.markdown.note_paths import note_paths, tag_of
-from daemon.interchange.markdown.notes import SUFFIX, TAGGED, is_note, labels_in
+from daemon.interchange.markdown.note_paths import note_origin, note_paths, tag_of
+from daemon.interchange.markdown.notes import SUFFIX, TAGGED, is_note
 from daemon.interchange.records import ExportedNode
-from daemon.interchange.tar import ArchivedFile
+from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.planning import NodeNow
 from daemon.sources.linking.upgrade import uses_legacy_rules
-from daemon.sources.source_keys import any_node, body_text, visible_node
 
 _DIGEST_BYTES: Final = 16
 _encode: Final = msgspec.json.Encoder(order="deterministic").encode
@@ -74,6 +75,7 @@ class ShownNotes:
             digest,
             is_new=origin_of(node) is None,
             is_born_as_file=is_made_in(node),
+            may_name_others=bool(edges) or origin_of(node) is None,
         )
 
     def _learn_item(self, key: NodeKey, node: Node | None) -> Origin | None:
@@ -118,14 +120,19 @@ class ShownNotes:
         exported = self.exported(replica, key)
         if exported is None:
             return b""
-        edges, removed = _edges(replica, replica.index.keys.number(key))
+        number, path = replica.index.keys.number(key), self._items[key][: -len(SUFFIX)]
+        edges, removed = _edges(replica, replica.index.edges.outgoing(number))
+        if note_origin(exported) is not None and _shows_no_links(edges):
+            tags = [
+                each for each in edges if each.type == TAGGED and tag_of(each.target)
+            ]
+            return written_note(exported, tags, path, NoteNames({}), removed).content
         for edge in edges:
             if edge.target not in self._items:
                 # It may have come just now, and nobody has told of it yet.
                 self._learn_item(edge.target, visible_node(replica, edge.target))
         if self._names is None:
             self._names = self._read_names(replica)
-        path = self._items[key][: -len(SUFFIX)]
         return written_note(exported, edges, path, self._names, removed).content
 
     def exported(self, replica: Replica, key: NodeKey) -> ExportedNode | None:
@@ -146,14 +153,13 @@ class ShownNotes:
         if node is None:
             return ""
         origin = origin_of(node)
-        front = (origin and origin.front) or ""
-        content = (front + body_text(replica, key)).encode()
-        if origin is None or node.label not in labels_in(
-            ArchivedFile(origin.item, content)
-        ):
+        if origin is None or _naming(origin.item) == _naming(item):
             return node.label
-        labels = labels_in(ArchivedFile(item, content))
-        return labels.chosen(is_legacy=uses_legacy_rules(replica))
+        text = notes.text_of(((origin.front or "") + body_text(replica, key)).encode())
+        if not notes.gives_label(_path_of(origin.item), text, node.label):
+            return node.label
+        is_legacy = uses_legacy_rules(replica)
+        return notes.label_in(_path_of(item), text, is_legacy=is_legacy)
 
     def _read_names(self, replica: Replica) -> NoteNames:
         origins = replica.read_store(partial(read_origins, source=self._source))
@@ -164,17 +170,45 @@ class ShownNotes:
         )
 
 
+def _path_of(item: str) -> str:
+    return item_at(item)[: -len(SUFFIX)]
+
+
+def _naming(item: str) -> tuple[str, bool]:
+    """Return all of a path that a label can follow from."""
+    return basename(item), logseq.is_page(_path_of(item))
+
+
+def _shows_no_links(edges: Iterable[Edge]) -> bool:
+    """Whether all edges follow from the text or lead to tags."""
+    return all(
+        is_derived(each) or (each.type == TAGGED and tag_of(each.target))
+        for each in edges
+    )
+
+
 def _written_edges(replica: Replica, number: int) -> Iterator[tuple[str, str]]:
     """Yield (type, target) of the edges that a person has set, or removed from tags."""
-    edges, removed = _edges(replica, number)
+    edges, removed = _edges(replica, _unusual_edges(replica, number))
     yield from ((each.type, each.target) for each in edges if not is_derived(each))
     yield from (("", tag) for tag in removed)
 
 
-def _edges(replica: Replica, number: int) -> tuple[list[Edge], set[str]]:
-    """Return the visible edges from a node, and the tags that a person has removed."""
+def _unusual_edges(replica: Replica, number: int) -> list[int]:
+    """Return the edges from a node, but for derived ones that lead to visible nodes."""
     index = replica.index
     numbers = index.edges.outgoing(number)
+    derived = replica.read_store(partial(derived_among, numbers=numbers))
+    return [
+        at
+        for at in numbers
+        if at not in derived or index.states[index.edges.targets[at]] != VISIBLE
+    ]
+
+
+def _edges(replica: Replica, numbers: Iterable[int]) -> tuple[list[Edge], set[str]]:
+    """Return the visible ones of some edges, and the tags that a person has removed."""
+    index = replica.index
     edges: list[Edge] = []
     removed: set[str] = set()
     for edge in replica.read_store(lambda store: [*read_edges(store, index, numbers)]):

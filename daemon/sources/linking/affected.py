@@ -21,6 +21,7 @@ from daemon.interchange.markdown import links, logseq, notes, properties
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from daemon.interchange.markdown.edges import tag_key
 from daemon.interchange.markdown.links import MarkdownLink
+from daemon.interchange.markdown.note_index import NoteIndex, absolute_target
 from daemon.interchange.markdown.note_names import last_name
 from daemon.sources.linking.names import (
     GraphNames,
@@ -51,6 +52,7 @@ class AffectedTexts:
         """Find the texts for some changes; `has_more` if not all of them are known."""
         is_few = len(changes) <= _MOST_SOUGHT and not has_more
         new_files = defaultdict[tuple[str, bool], set[NodeKey]](set)
+        moved = defaultdict[tuple[str, bool], dict[NodeKey, set[str]]](dict)
         others: list[Node] = []
         for key, change in changes.items():
             node = self._names.node(key)
@@ -62,7 +64,11 @@ class AffectedTexts:
                 self._add_own_sources(key, change, file)
             if file is not None:
                 self._add_displaced(key, file, source, is_few=is_few)
-                new_files[source, change.is_local].add(key)
+                before = change.before
+                if is_few or not before or not file.last_names() <= before.last_names():
+                    new_files[source, change.is_local].add(key)
+                elif folders := _new_folders(before, file):
+                    moved[source, change.is_local][key] = folders
             if (
                 node is not None
                 and node.type != notes.TAG_TYPE
@@ -71,12 +77,29 @@ class AffectedTexts:
                 others.append(node)
         for (source, is_local), keys in new_files.items():
             self._add_mentions(source, keys, is_local=is_local)
+        for (source, is_local), files in moved.items():
+            # Only a link that names a new folder can have begun to mean such a file.
+            names = {name for each in files.values() for name in each}
+            self._add_mentions(source, {*files}, is_local=is_local, names=names)
         if is_few:
             for node in others:
                 self._add_by_label(node)
         elif others or has_more:
             for key in self._names.all_absent():
                 self._if_named(key)
+
+    def add_moved(self, former: Mapping[NodeKey, str]) -> None:
+        """Add the moved notes whose links meant something else at `former` paths."""
+        for node in filter(None, map(self._names.node, former.keys() - self.found)):
+            scope, path = scope_of(node), former[node.key]
+            if not scope.source:
+                continue
+            index = self._names.source(scope.source).index
+            if logseq.is_page(path) != logseq.is_page(scope.path) or any(
+                _meaning(index, link, path) != _meaning(index, link, scope.path)
+                for link in {*self._likely_links(node, scope.path)}
+            ):
+                self.found[node.key] = False
 
     def _file_of(self, node: Node | None) -> tuple[str, SourceFile | None]:
         """Return the source of a note or file, and its names there."""
@@ -149,8 +172,17 @@ class AffectedTexts:
                 for key in keys:
                     self.found.setdefault(key, False)
 
-    def _add_mentions(self, source: str, keys: set[NodeKey], *, is_local: bool) -> None:
+    def _add_mentions(
+        self,
+        source: str,
+        keys: set[NodeKey],
+        *,
+        is_local: bool,
+        names: set[str] | None = None,
+    ) -> None:
         """Add the notes that name some files, but have no edge to them.
+
+        Such a note has one of the `names` in it, by default one of those of the files.
 
         If another device made the files, these are only notes that were written here.
         The edges of others may still be on their way.
@@ -161,8 +193,9 @@ class AffectedTexts:
             read = partial(written_here, source=source)
             candidates &= self._graph.read_store(read)
         candidates -= {*self._current, *self.found}
-        if len(keys) < len(candidates) and len(keys) <= _MOST_SOUGHT:
-            names = {name for key in keys for name in known.files[key].last_names()}
+        sought = len(keys if names is None else names)
+        if sought < len(candidates) and sought <= _MOST_SOUGHT:
+            names = names or {e for key in keys for e in known.files[key].last_names()}
             names |= {form for name in names for form in _encoded(name)}
             reads = (partial(mentioning, name=name) for name in names)
             candidates &= {key for e in reads for key in self._graph.read_store(e)}
@@ -185,6 +218,20 @@ class AffectedTexts:
             yield from links.possible_links(target, dialect)
         for block in logseq.block_references(text):
             yield MarkdownLink(block, is_relative=False)
+
+
+def _new_folders(before: SourceFile, file: SourceFile) -> set[str]:
+    """Return the names of the folders on a file's path that it was not in before."""
+    former, present = (each.item.split("/")[:-1] for each in (before, file))
+    if former == present:
+        return set()
+    return {*map(last_name, {*present} - {*former} or present[-1:])}
+
+
+def _meaning(index: NoteIndex, link: MarkdownLink, path: str) -> tuple[str, str]:
+    """Return the file that a link at a path means, or else the name that it seeks."""
+    key = index.resolve(link, path)
+    return ("", absolute_target(link, path)) if key is None else (key, "")
 
 
 def _encoded(name: str) -> tuple[str, str]:

@@ -10,7 +10,8 @@ Rules of this file:
 Only the thread that owns the replica uses this.
 """
 
-from collections.abc import Collection, Container, Iterable, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from itertools import islice
 from typing import Final
 from weakref import WeakKeyDictionary, WeakSet, ref
@@ -56,6 +57,8 @@ class Linker:
         """Texts that somebody is typing in. They get their edges at a pause."""
         self._written: set[NodeKey] = set()
         """Nodes that this device has changed since it derived their edges."""
+        self._moved: dict[NodeKey, str] = {}
+        """The former paths of notes that this device has only moved since then."""
         self._unlinked: set[str] = set()
         """Nodes to which another device has deleted an edge."""
         self._current: set[NodeKey] = set()
@@ -76,6 +79,16 @@ class Linker:
         self._written.difference_update(keys)
         if together:
             self._current.update(keys)
+
+    @contextmanager
+    def moving(self, keys: Iterable[NodeKey]) -> Iterator[None]:
+        """Learn that the block changes only the paths and labels of some notes."""
+        nodes = (self.names.node(key) for key in keys if key not in self._written)
+        paths = {node.key: scope_of(node).path for node in filter(None, nodes)}
+        yield
+        moved = {key: path for key, path in paths.items() if path}
+        self._written -= moved.keys()
+        self._moved = moved | self._moved
 
     def derive(
         self,
@@ -108,7 +121,8 @@ class Linker:
         if self.is_paused:
             return False
         has_news = self.names.has_changes or self.expected.has_changed
-        if not self._queue and (has_news or self._written or self._unlinked):
+        has_news = has_news or bool(self._written or self._moved or self._unlinked)
+        if has_news and not self._queue:
             self._fill_queue(now_ms)
         group = dict(islice(self._queue.items(), _GROUP))
         for key in group:
@@ -151,6 +165,7 @@ class Linker:
             self.apply(commands, now_ms, UNDO_REQUEST)
         affected = AffectedTexts(self.names, self._current)
         affected.add(changes, has_more=has_more)
+        affected.add_moved(self._moved)
         written = filter(None, map(self.names.node, self._written))
         keys = [node.key for node in written if scope_of(node).source]
         keys += self.expected.take_released()
@@ -158,6 +173,7 @@ class Linker:
             sorted((dict.fromkeys(keys, False) | affected.found).items())
         )
         self._written, self._current, self._unlinked = set(), set(), set()
+        self._moved = {}
 
     def _tidying(
         self, changes: Mapping[NodeKey, NameChange], *, has_more: bool

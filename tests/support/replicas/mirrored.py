@@ -56,10 +56,10 @@ class MortalDisk(NotesDisk):
             self._tick()
         return super().mark(path)
 
-    def prepare(self, path: str, content: bytes, shared: int = READABLE) -> str:
+    def prepare(self, path, content, shared=READABLE, group=None):
         if set(path) & set(self._refused):
             raise NameRefusedError(path)
-        temporary = super().prepare(path, content, shared)
+        temporary = super().prepare(path, content, shared, group)
         try:
             self._tick()
         except KilledError:

@@ -17,9 +17,7 @@ from crdt.graph.commands import (
     RenameNode,
     RestoreNode,
 )
-from crdt.graph.origin import Origin
-from crdt.ids import NodeKey
-from crdt.read_model.origins import read_origins
+from crdt.read_model.origins import read_items
 from daemon.notes_folders.settled_files import EMPTIED_MS
 from fractality_client import platform
 from tests.support.replicas.exchanging import give
@@ -577,11 +575,11 @@ def test_many_changed_notes_cost_one_reading_of_all_names(
 
     readings: list[str] = []
 
-    def counted(store: apsw.Connection, source: str) -> list[tuple[NodeKey, Origin]]:
+    def counted(store: apsw.Connection, source: str) -> list:
         readings.append(source)
-        return read_origins(store, source)
+        return read_items(store, source)
 
-    monkeypatch.setattr("daemon.sources.changed_notes.read_origins", counted)
+    monkeypatch.setattr("daemon.sources.changed_notes.read_items", counted)
     for number in range(16):
         laptop.write(f"{number}.md", f"new [[{number + 1}]]\n")
     laptop.settle()

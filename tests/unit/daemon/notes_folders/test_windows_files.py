@@ -8,9 +8,9 @@ from msgspec.structs import replace
 
 from crdt.graph.commands import PatchNode, SetOrigin
 from crdt.graph.origin import origin_of
+from crdt.read_model.graph_view import visible_node
 from daemon.notes_folders.disk.errors import HELD
 from daemon.notes_folders.note_paths import portable_path
-from daemon.sources.source_keys import visible_node
 from fractality_client import platform
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures

@@ -1,0 +1,46 @@
+"""Flushes many new files together, which takes a fraction of the time."""
+
+import os
+from collections.abc import Iterator
+from typing import Final, Self
+
+from fractality_client import platform
+
+MOST_FILES: Final = 50
+"""Each file stays open until it is flushed, and macOS allows a process 256."""
+_MANY: Final = 8
+
+
+class FlushGroup:
+    """Files that are written but not durable yet. Its context closes them."""
+
+    def __init__(self) -> None:
+        """Hold none."""
+        self._files: dict[str, int] = {}
+
+    def __enter__(self) -> Self:
+        """Return itself."""
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        """Close the files that were not flushed."""
+        while self._files:
+            os.close(self._files.popitem()[1])
+
+    def add(self, path: str, file: int) -> None:
+        """Keep a file open to flush it later; the caller closes its own descriptor."""
+        self._files[path] = os.dup(file)
+
+    def flush(self) -> Iterator[tuple[str, OSError]]:
+        """Fsync and close each file; yield those that failed, with the error."""
+        if len(self._files) >= _MANY:
+            platform.write_back(next(iter(self._files.values())))
+        while self._files:
+            path, file = self._files.popitem()
+            try:
+                try:
+                    platform.flush(file)
+                finally:
+                    os.close(file)
+            except OSError as error:
+                yield path, error
