@@ -22,7 +22,7 @@ SETTLED_MS: Final = 60
 """A file that is the same for so long is not being written any more."""
 _MOVED_MS: Final = 10_000
 _SMALL_BYTES: Final = 16 * 1024
-_HELD_BYTES: Final = 16 * 1024 * 1024
+_HELD_BYTES: Final = 8 * 1024 * 1024
 
 
 class _Search(msgspec.Struct, frozen=True):

@@ -78,6 +78,8 @@ _GROUP: Final = 1_000
 """So many items are written together; the first ones tell which source it is."""
 _FIRST_GROUP: Final = 100
 """The same in an empty graph, which has no source. So the owner begins early."""
+_FOLDER_GROUP: Final = 250
+"""The same for a notes folder, whose source is known. Other writes wait less."""
 _GROUP_CHARACTERS: Final = 16_000_000
 """A group ends earlier if its texts are so long."""
 _MOST_HELD: Final = 64_000_000
@@ -154,7 +156,8 @@ class SourceReading:
         self._parents: dict[str, str] = {}
         # If nothing can be gone, no new item is an old one under another name.
         self._room = -1 if options.has_only_notes or options.is_part else _MOST_HELD
-        self._group = _GROUP
+        self._full_group = _FOLDER_GROUP if options.has_only_notes else _GROUP
+        self._group = self._full_group
         self._exported: set[str] = set()
         """Nodes that were there before notes of an export were read."""
         self._unlinked: set[str] = set()
@@ -251,7 +254,7 @@ class SourceReading:
                 if is_full or characters > _GROUP_CHARACTERS:
                     yield Meanwhile(partial(self._take, items=group, refusals=refusals))
                     group, refusals, characters = [], [], 0
-                    self._group = min(2 * self._group, _GROUP)
+                    self._group = min(2 * self._group, self._full_group)
         except RefusedError as error:
             fault = error
         yield partial(self._take, items=group, refusals=refusals)
@@ -272,7 +275,7 @@ class SourceReading:
     def _look_up(self, replica: Replica) -> ImportProgress:
         """Find out which notes need not be read again, and which files are known."""
         options = self._options
-        self._group = _GROUP if replica.totals.nodes else _FIRST_GROUP
+        self._group = self._full_group if replica.totals.nodes else _FIRST_GROUP
         self._linker = linker_of(replica)
         self._linker.readings.add(self)
         self.known.is_legacy = uses_legacy_rules(replica)

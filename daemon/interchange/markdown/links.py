@@ -107,7 +107,7 @@ class FoundLinks(msgspec.Struct, frozen=True):
 
 
 _FOUND: Final = ParseCache[FoundLinks](
-    80_000, lambda found: 3 + len(found.links) + len(found.tags)
+    40_000, lambda found: 3 + len(found.links) + len(found.tags)
 )
 """A link takes about 200 bytes there."""
 
