@@ -50,7 +50,7 @@ from crdt.store.shards import Shards
 from crdt.yjs.creations import Creations
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.profile import BODY
-from crdt.yjs.update import parse
+from crdt.yjs.update import ParsedUpdate, parse
 from crdt.yjs.versions import Version, VersionKind, kind_of
 
 
@@ -72,7 +72,7 @@ def merge_changes(
                 batch.changes.append(change.change)
                 found += _grown(shard, before, shards.clocks(shard))
             case ParsedBodyChange():
-                found += merge_body(batch, change.change, author)
+                found += merge_body(batch, change.change, author, parsed=change.parsed)
             case EnergyChange() | HalfLifeEnergyChange():
                 merge_energies(batch, change, author)
     return found
@@ -144,27 +144,30 @@ def merge_body(
     change: BodyChange,
     author: int | None = None,
     giver: Version | None = None,
+    parsed: ParsedUpdate | None = None,
 ) -> list[Beginning]:
     """Stage a change of a body: a new one by an author, or a part of a checkpoint.
 
     `author` is the local number of the device; `giver` says what a checkpoint knew.
+    `parsed` is the parsed update, if the caller has it.
     Returns where begins what was new. Raises `MalformedError` or `ForgedError`.
     """
     number = batch.ensure_number(change.node)
     first = read_first_text(change.update)
     if first and first[0] != batch.client_id and not batch.bodies.has(number):
         return _merge_first_text(batch, number, change, first, author)
+    parsed = parsed or parse(change.update, BODY)
     document = batch.bodies.load(number)
     before, text = document.clocks(), document.text()
     if author is None:
-        document.apply(change.update, None)
+        document.apply(change.update, None, parsed)
     else:
         editors = editors_of(batch.connection, document.clocks(), author)
-        document.apply(change.update, editors)
+        document.apply(change.update, editors, parsed)
         claim_editors(batch.connection, document.writers, author)
     merged = document.text()
     is_by_letters = author is not None and batch.versions.add(
-        number, _version(batch, number, change.update, text, merged)
+        number, _version(batch, number, change.update, kind_of(parsed, text, merged))
     )
     if giver is not None and before and (merged, before) != (text, document.clocks()):
         batch.versions.add(number, msgspec.structs.replace(giver, update=change.update))
@@ -194,11 +197,13 @@ def _note_joined(batch: WriteBatch, joined: JoinedText) -> None:
 
 
 def _version(
-    batch: WriteBatch, number: int, update: bytes, before: str, after: str
+    batch: WriteBatch, number: int, update: bytes, kind: VersionKind | None
 ) -> Version:
-    """Return the version that an update of the envelope which is being staged is."""
+    """Return the version that an update of the envelope which is being staged is.
+
+    `kind` is None if the update only deletes.
+    """
     author, sequence = batch.origin or (OWN_DEVICE, 0)
-    kind = kind_of(parse(update, BODY), before, after)
     if kind is None:
         kind = (
             VersionKind.TYPED

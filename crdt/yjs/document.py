@@ -198,11 +198,17 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         """Whether this state vector ends between the two halves of a character."""
         return not self.summary.halves.isdisjoint(state.items())
 
-    def apply(self, update: bytes, own: Collection[int] | None = ()) -> None:
+    def apply(
+        self,
+        update: bytes,
+        own: Collection[int] | None = (),
+        parsed: ParsedUpdate | None = None,
+    ) -> None:
         """Merge an update of another device, of which a part may be there already.
 
         `own` are the client ids under which its author wrote before: a device with its
         editors. Those of its new items are added. It is None for several authors.
+        `parsed` is the result of `parse` for this update, if the caller has it.
 
         Raises `UnfoundedError` if it refers to something that the document lacks, and
         `ForgedError` if it writes under the client id of this device. Raises
@@ -210,7 +216,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         it would split a character of the text, after which pycrdt counts clocks
         wrongly.
         """
-        parsed = parse(update, BODY)
+        parsed = parsed or parse(update, BODY)
         self._check(parsed, {self._client_id})
         # A change that others made, too, is judged as if it were new: the verdict must
         # not depend on whose came first.
