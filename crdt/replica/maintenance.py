@@ -14,7 +14,7 @@ from crdt.read_model.words.text_index import (
     merge_texts,
 )
 from crdt.replica.graph_writer import GraphWriter
-from crdt.store.database import Database, store_errors
+from crdt.store.database import Database, pages_in, release_free_pages, store_errors
 from crdt.store.devices import OWN_DEVICE
 
 SAVE_INDEX_ROWS: Final = 100_000
@@ -26,10 +26,10 @@ _INDEX_AT_ONCE: Final = 2000
 _WEIGH_AT_ONCE: Final = 2000
 """Rows of energy: together they take less than 50 ms."""
 _PAGE_COUNTS: Final = ("freelist_count", "page_count")
-_FREE_PAGES: Final = 64
+_FREE_BYTES: Final = 256 * 1024
 _FREE_SHARE: Final = 20
 """Up to a 20th of the file may be free pages; the next writes use them."""
-_FREED_AT_ONCE: Final = 512
+_FREED_BYTES: Final = 2 * 1024 * 1024
 
 
 class Maintenance:
@@ -71,11 +71,10 @@ class Maintenance:
         connection = self._connection
         with store_errors():
             free, pages = (connection.pragma(name) for name in _PAGE_COUNTS)
-            if free < max(_FREE_PAGES, pages // _FREE_SHARE):
+            if free < max(pages_in(connection, _FREE_BYTES), pages // _FREE_SHARE):
                 self._database.empty_log()
                 return False
-            vacuum = f"PRAGMA incremental_vacuum({_FREED_AT_ONCE})"
-            connection.execute(vacuum).fetchall()
+            release_free_pages(connection, _FREED_BYTES)
         return True
 
     def make_room(self) -> None:

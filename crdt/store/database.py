@@ -48,14 +48,19 @@ _CHECK_LABEL: Final = b"fractality store key check 1"
 _WRITER_CACHE_KIB: Final = 32 * 1024
 _READER_CACHE_KIB: Final = 8 * 1024
 _MUCH_CACHE_KIB: Final = 128 * 1024
-_LOG_PAGES: Final = 4000
-_MUCH_LOG_PAGES: Final = 32_000
-"""SQLite folds the log into the file when it has so many pages."""
+_LOG_BYTES: Final = 16_000 * 1024
+_MUCH_LOG_BYTES: Final = 128_000 * 1024
+"""SQLite folds the log into the file when its pages take so much."""
 _BUSY_MS: Final = 10_000
 _LOG_LIMIT_BYTES: Final = 16 * 1024 * 1024
 _MUCH_ROOM_BYTES: Final = 1024 * 1024 * 1024
 _IDLE_LOG_BYTES: Final = 512 * 1024
-_PAGE_BYTES: Final = 4096
+_PAGE_BYTES: Final = 1024
+"""Of a new store: an edit changes a few bytes in each of about 20 pages.
+
+A store and its copies keep their page size. Up to 0.5.0 it was 4096.
+"""
+_FREED_BYTES: Final = 4 * 1024 * 1024
 _VACUUM_BYTES: Final = 32 * 1024 * 1024
 """`VACUUM` takes about 0.3 s for so much, and as much memory."""
 _REWRITE: Final = "rewrite due"
@@ -127,6 +132,7 @@ class Database:
                 # those commits: a checkpoint on close would delete it.
                 self.writer.config(apsw.SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, 1)
                 if not is_new:
+                    _verify_length(path, self.writer.pragma("page_size"))
                     verify_commits(self.writer, marked_commit(self.home))
                 self._prepare(is_new=is_new)
                 platform.make_private(path)
@@ -176,13 +182,13 @@ class Database:
         them many times. They are written to the file when the log is folded into it.
         """
         is_much = is_much and self._has_much_room()
-        pages = _MUCH_LOG_PAGES if is_much else _LOG_PAGES
-        limit = pages * _PAGE_BYTES if is_much else _LOG_LIMIT_BYTES
+        log_bytes = _MUCH_LOG_BYTES if is_much else _LOG_BYTES
+        limit = log_bytes if is_much else _LOG_LIMIT_BYTES
         cache_kib = _MUCH_CACHE_KIB if is_much else _WRITER_CACHE_KIB
         with store_errors():
             self.writer.pragma("cache_size", -cache_kib)
             self.writer.pragma("journal_size_limit", limit)
-            self.writer.wal_autocheckpoint(pages)
+            self.writer.wal_autocheckpoint(pages_in(self.writer, log_bytes))
 
     def fold_log(self) -> None:
         """Fold into the file what is in the log and no reader needs there.
@@ -222,9 +228,9 @@ class Database:
         """
         with store_errors(self.home):
             if self.writer.pragma("freelist_count"):
-                self.writer.execute("PRAGMA incremental_vacuum(1024)").fetchall()
+                release_free_pages(self.writer, _FREED_BYTES)
                 return True
-            if self.writer.pragma("page_count") * _PAGE_BYTES <= _VACUUM_BYTES:
+            if self.writer.pragma("page_count") <= pages_in(self.writer, _VACUUM_BYTES):
                 self.writer.execute("VACUUM")
             else:
                 insert = "INSERT OR IGNORE INTO setting (name, value) VALUES (?, x'')"
@@ -298,7 +304,7 @@ class Database:
         self.writer.pragma("journal_mode", "wal")
         self.writer.pragma("synchronous", "full")
         self.writer.pragma("journal_size_limit", _LOG_LIMIT_BYTES)
-        self.writer.wal_autocheckpoint(_LOG_PAGES)
+        self.writer.wal_autocheckpoint(pages_in(self.writer, _LOG_BYTES))
         migrate(self.writer)
 
 
@@ -328,6 +334,17 @@ def connect(
     connection.pragma("checkpoint_fullfsync", 1)
     connection.set_busy_timeout(_BUSY_MS)
     return connection
+
+
+def pages_in(connection: Connection, size: int) -> int:
+    """Return how many pages of this store fit into `size` bytes."""
+    return size // int(connection.pragma("page_size"))
+
+
+def release_free_pages(connection: Connection, size: int) -> None:
+    """Shorten the file by up to `size` bytes of free pages."""
+    vacuum = f"PRAGMA incremental_vacuum({pages_in(connection, size)})"
+    connection.execute(vacuum).fetchall()
 
 
 def file_uri(path: PurePath) -> str:
@@ -445,7 +462,8 @@ def write_key_check(home: Path, key: bytes) -> None:
 def verify_store(home: Path, key: bytes) -> None:
     """Raise a `StoreError` if the key is wrong or the file was cut inside a page."""
     _verify_key(home / CHECK_NAME, key)
-    _verify_length(home / DATABASE_NAME)
+    # No store has smaller pages. `Database` checks again with the store's own size.
+    _verify_length(home / DATABASE_NAME, _PAGE_BYTES)
 
 
 def verify_no_store(home: Path) -> None:
@@ -518,9 +536,9 @@ def _verify_key(path: Path, key: bytes) -> None:
         raise WrongKeyError(message)
 
 
-def _verify_length(path: Path) -> None:
+def _verify_length(path: Path, page_bytes: int) -> None:
     """Refuse a file that was cut inside a page; SQLite itself finds missing pages."""
-    if path.stat().st_size % _PAGE_BYTES:
+    if path.stat().st_size % page_bytes:
         message = Message(
             "store.truncated",
             "The store's file was cut short. {advice}",

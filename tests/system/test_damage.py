@@ -5,6 +5,7 @@ import random
 import shutil
 import struct
 from collections.abc import Callable, Iterator
+from http.client import IncompleteRead
 from itertools import count
 from pathlib import Path
 from typing import Any, Final
@@ -21,7 +22,7 @@ from tests.support.daemons.daemons import (
     serving,
 )
 
-PAGE: Final = 4096
+PAGE: Final = 1024
 NODES: Final = 1500
 _numbers = count()
 QUESTIONS: Final = (
@@ -99,7 +100,12 @@ def judged(api: Api, expected: dict[str, Any]) -> int:
     """Check every answer; return how many were refusals that name the damage."""
     refusals = 0
     for path, right in expected.items():
-        found = content(api, path)
+        try:
+            found = content(api, path)
+        except IncompleteRead:
+            # An export that meets the damage after its status was sent breaks off.
+            assert path == "/v1/export"
+            continue
         if found == right:
             continue
         status, problem = found

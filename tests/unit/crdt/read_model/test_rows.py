@@ -8,7 +8,7 @@ from crdt.graph.commands import DeleteNode, PatchNode, PutBody, PutNode
 from crdt.store.database import integrity_faults
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 
-_LOG_HEADER, _FRAME = 32, 24 + 4096
+_LOG_HEADER, _FRAME_HEADER = 32, 24
 
 
 @pytest.mark.parametrize(
@@ -31,7 +31,7 @@ def test_a_commit_writes_only_the_indexes_that_change(command, indexes):
 
         log, store = (home / "store.db-wal").read_bytes(), device.database.writer
         trees = dict(store.execute("SELECT pageno, name FROM dbstat"))
-        starts = range(_LOG_HEADER, len(log), _FRAME)
+        starts = range(_LOG_HEADER, len(log), _FRAME_HEADER + store.pragma("page_size"))
         written = {trees.get(*struct.unpack_from(">I", log, at), "") for at in starts}
         assert "node" in written
         assert {each for each in written if each.startswith("node_by_")} == {

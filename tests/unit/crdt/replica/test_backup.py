@@ -80,6 +80,30 @@ def restored(file: Path, home: Path, number: int = HEIR) -> Device:
     return Device(home, number)
 
 
+@pytest.mark.parametrize("page_bytes", [1024, 4096])
+def test_a_store_keeps_its_page_size(folder, monkeypatch, page_bytes):
+    """Whatever its page size, a store opens, is written, backed up and restored."""
+    device = Device(folder / "home")
+    with monkeypatch.context() as patch:
+        patch.setattr("crdt.store.database._PAGE_BYTES", page_bytes)
+        device.home.mkdir()
+        with Database(device.home, STORE_KEY):
+            pass
+    with device.running() as replica:
+        replica.apply([PutNode("a", "Mill")], device.now_ms)
+        replica.apply([PutBody("a", "It turns. " * 900)], device.now_ms)
+        replica.back_up(folder / "backup", device.now_ms)
+        before, store = content(device), device.database.writer
+        assert store.pragma("page_size") == page_bytes
+        assert store.pragma("wal_autocheckpoint") * page_bytes == 16_000 * 1024
+
+    heir = restored(folder / "backup", folder / "heir")
+
+    with heir.running():
+        assert content(heir) == before
+        assert heir.database.writer.pragma("page_size") == page_bytes
+
+
 def streams(device: Device) -> list[tuple[Any, ...]]:
     return device.database.writer.execute("SELECT * FROM stream").fetchall()
 
@@ -340,7 +364,7 @@ def test_the_trailer_is_as_described(file: Path) -> None:
     """Pages, magic, keyed hash of the pages, hash of all that: docs/backup.md."""
     content = file.read_bytes()
     pages, trailer = content[:-TRAILER_BYTES], content[-TRAILER_BYTES:]
-    assert len(pages) % 4096 == 0
+    assert len(pages) % 1024 == 0
     sealed = hmac.digest(
         derive(person_keys(b"\x01" * 32).secret, "backup key"),
         b"fractality/1 backup seal\0" + hashlib.sha256(pages).digest(),

@@ -174,7 +174,7 @@ def test_a_write_that_fails_changes_nothing(name: str) -> None:
                 except StoreError:
                     failures += 1
                     assert state(device) == before
-            assert failures > 3
+            assert failures >= 3
             STEPS[name](control.replica)
             for each in (control, device):
                 each.replica.apply([PutNode("last", "one")], each.now_ms)

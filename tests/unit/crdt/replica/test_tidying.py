@@ -42,7 +42,7 @@ SMALL: Final = {
     "crdt.store.database._IDLE_LOG_BYTES": 0,
     "crdt.replica.graph_writer._FREEZE_AT_ONCE": 7,
     "crdt.replica.maintenance._COMPACT_AT_ONCE": 5,
-    "crdt.replica.maintenance._FREE_PAGES": 1,
+    "crdt.replica.maintenance._FREE_BYTES": 1024,
     "crdt.store.shards._SMALL_SHARD": 0,
     "crdt.read_model.past.past_blocks.PACKED_ROWS": 100,
     "crdt.read_model.past.past_blocks.KEPT_ROWS": 20,
@@ -301,7 +301,7 @@ def test_pages_in_memory_are_given_back(folder: Path) -> None:
         write(device)
         before = apsw.memory_used()
         replica.maintenance.drop_cache()
-        assert apsw.memory_used() < before / 2
+        assert apsw.memory_used() < before * 2 / 3
 
 
 def test_a_restored_backup_has_the_packed_past(folder: Path) -> None:

@@ -158,12 +158,25 @@ def test_a_missing_database_is_not_made_anew(
 def test_a_file_cut_anywhere_is_damaged(homes: dict[str, Path]) -> None:
     """A database that lost its end, within a page or between two, is refused."""
     size = (homes["closed"] / DATABASE_NAME).stat().st_size
-    for length in (0, 1, 4095, 4096, 8192, size // 2 // 4096 * 4096, size - 4096):
+    for length in (0, 1, 1023, 1024, 8192, size // 2 // 1024 * 1024, size - 1024):
         with copied(homes["closed"]) as device:
             with (device.home / DATABASE_NAME).open("r+b") as file:
                 file.truncate(length)
             with pytest.raises(StoreError):
                 opened(device)
+
+
+def test_a_file_cut_within_a_larger_page_is_damaged(tmp_path, monkeypatch):
+    """The length of a file is checked against its own page size."""
+    with monkeypatch.context() as patch:
+        patch.setattr("crdt.store.database._PAGE_BYTES", 4096)
+        with Database(tmp_path, STORE_KEY) as database:
+            database.writer.execute("CREATE TABLE last AS SELECT zeroblob(9000)")
+    path = tmp_path / DATABASE_NAME
+    path.write_bytes(path.read_bytes()[:-1024])
+
+    with pytest.raises(DamagedError, match="cut short"), Database(tmp_path, STORE_KEY):
+        pass
 
 
 def test_a_flipped_bit_is_never_read_over(homes: dict[str, Path]) -> None:

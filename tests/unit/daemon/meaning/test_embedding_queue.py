@@ -48,7 +48,7 @@ async def test_writes_without_end_do_not_stop_embedding(monkeypatch):
 
 
 async def test_the_newest_come_early_and_the_pages_are_full():
-    """In falling order, the vectors would take 200 pages or more."""
+    """In falling order, the vectors would take 1,000 pages or more."""
     with scratch_folder() as place:
         async with desk(place / "home", model_folder(place)) as it:
             batches = []
@@ -67,7 +67,7 @@ async def test_the_newest_come_early_and_the_pages_are_full():
             )
 
     assert 1_000 in [*batches[0], *batches[1]]  # one may have begun before the write
-    assert pages < 135
+    assert pages < 540
 
 
 async def test_a_long_backlog_waits_for_mains_power(monkeypatch):

@@ -218,7 +218,7 @@ async def test_a_full_disk_ends_the_import() -> None:
     """An error of the store comes out as it is; what was reported is there."""
     async with importing() as importer:
         writer = importer.replica._connection  # noqa: SLF001  # to bound its file
-        writer.pragma("max_page_count", writer.pragma("page_count") + 150)
+        writer.pragma("max_page_count", writer.pragma("page_count") + 600)
         with pytest.raises(DiskFullError):
             await importer.take_in(chunked(lines(20_000)))
         writer.pragma("max_page_count", 1 << 30)
