@@ -26,6 +26,7 @@ from consensus.embedding.worker_messages import (
     LENGTH,
     MAX_TEXT_CHARACTERS,
     MAX_TEXTS,
+    ApproximateTexts,
     EmbeddingFailed,
     EmbedTexts,
     ModelOpened,
@@ -191,7 +192,8 @@ class Embedder:
         process = self._process or await self._start()
         self._number += 1
         may_approximate = not batch.is_exact and self._can_approximate is not False
-        request = EmbedTexts(self._number, batch.texts, may_approximate)
+        kind = ApproximateTexts if may_approximate else EmbedTexts
+        request = kind(self._number, batch.texts)
         is_trial = may_approximate and self._can_approximate is None
         try:
             response = await self._request(process, request, BATCH_MS)

@@ -18,6 +18,7 @@ from consensus.embedding.published_models import PUBLISHED
 from consensus.embedding.vector_check import similarity
 from consensus.embedding.worker_messages import (
     LENGTH,
+    ApproximateTexts,
     EmbeddingFailed,
     EmbedTexts,
     ModelOpened,
@@ -68,7 +69,7 @@ def main() -> int:
         while (request := _read(sys.stdin.buffer)) is not None:
             if not isinstance(request, EmbedTexts):
                 return 2
-            chosen = fastest() if request.may_approximate else encoder
+            chosen = fastest() if isinstance(request, ApproximateTexts) else encoder
             _write(responses, _embed(request, chosen))
     except (MalformedError, BrokenPipeError):
         return 2

@@ -34,9 +34,7 @@ class OpenModel(msgspec.Struct, frozen=True, array_like=True, tag="open"):
     threads: Annotated[int, msgspec.Meta(ge=1, le=64)]
 
 
-class EmbedTexts(
-    msgspec.Struct, frozen=True, array_like=True, omit_defaults=True, tag="embed"
-):
+class EmbedTexts(msgspec.Struct, frozen=True, array_like=True, tag="embed"):
     """Turn these texts into vectors."""
 
     number: int
@@ -44,8 +42,10 @@ class EmbedTexts(
         list[Annotated[str, msgspec.Meta(max_length=MAX_TEXT_CHARACTERS)]],
         msgspec.Meta(min_length=1, max_length=MAX_TEXTS),
     ]
-    may_approximate: bool = False
-    """Whether a faster encoder may be used, whose vectors are close to the exact."""
+
+
+class ApproximateTexts(EmbedTexts, frozen=True, tag="approximate"):
+    """The same, but a faster encoder may be used, whose vectors are close to these."""
 
 
 class ModelOpened(msgspec.Struct, frozen=True, array_like=True, tag="opened"):
@@ -77,7 +77,7 @@ class EmbeddingFailed(msgspec.Struct, frozen=True, array_like=True, tag="failed"
     number: int
 
 
-WorkerRequest: TypeAlias = OpenModel | EmbedTexts
+WorkerRequest: TypeAlias = OpenModel | EmbedTexts | ApproximateTexts
 WorkerResponse: TypeAlias = (
     ModelOpened | ModelUnusable | TextsEmbedded | EmbeddingFailed
 )
