@@ -212,7 +212,7 @@ def _recall(exact: Tensor) -> float:
 def _search(
     daemon: DaemonProcess, question: str, mode: str, limit: int
 ) -> list[dict[str, Any]]:
-    asked = f"q={quote(question[:1000])}&mode={mode}&limit={limit}&threshold=0&wait=60"
+    asked = f"q={quote(question[:1000])}&mode={mode}&limit={limit}&threshold=0&wait=30"
     path = f"/v1/search?{asked}"
     hits: list[dict[str, Any]] = daemon.ask("GET", path)["items"]
     return hits

@@ -193,7 +193,7 @@ class SearchQuery(Request, frozen=True):
     all_words: bool = False
     """With the mode `text`: only nodes that have every word."""
     cursor: str | None = None
-    wait: Annotated[float, msgspec.Meta(gt=0, le=60)] | None = None
+    wait: Annotated[float, msgspec.Meta(gt=0, le=30)] | None = None
     """The longest wait for the model, in seconds. By default `hybrid` waits 0.3 and
     then uses words alone; `vector` waits 60 and then fails."""
 

@@ -91,7 +91,7 @@ def test_vector_search_finds_meaning_without_words(api: Api) -> None:
 def test_a_long_body_is_found_by_its_passage(api: Api) -> None:
     """What it says late is found by meaning, and the hit names where it stands."""
     for mode in ("vector", "hybrid"):
-        hit, *_ = api.get("/v1/search", q="how zebras rest", mode=mode, wait=60)[
+        hit, *_ = api.get("/v1/search", q="how zebras rest", mode=mode, wait=30)[
             "items"
         ]
         passage = hit["passage"]
@@ -125,7 +125,7 @@ def test_hybrid_search_has_words_and_meaning(api: Api) -> None:
 def test_nothing_found_is_told(api: Api) -> None:
     """What is far from the question is left out, unless it is asked for."""
     for mode in ("vector", "hybrid"):
-        question = {"q": "the tax on imported gravel", "mode": mode, "wait": 60}
+        question = {"q": "the tax on imported gravel", "mode": mode, "wait": 30}
         assert api.get("/v1/search", **question)["items"] == []
         far = api.get("/v1/search", **question, threshold=0)["items"]
         assert {hit["found_by"] for hit in far} == {"meaning"}
