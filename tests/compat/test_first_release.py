@@ -242,7 +242,7 @@ def test_a_full_disk_leaves_the_old_store(tmp_path):
         home = disk.root / "laptop"
         copied(FIRST, "laptop", disk.seen(home))
         daemon, filler = Daemon(home, disk=disk), disk.seen(disk.root / "filler")
-        for room in (100_000, 300_000, 600_000):
+        for room in (50_000, 150_000, 300_000):
             filler.write_bytes(b"")
             filler.write_bytes(bytes(shutil.disk_usage(filler).free - room))
             with pytest.raises(NotServingError, match="no room on the disk to upgrade"):
