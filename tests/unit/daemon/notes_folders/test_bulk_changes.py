@@ -124,6 +124,7 @@ def test_a_property_follows_the_name_of_a_renamed_note(two):
     assert "[[chai]]" in laptop.read()["pot.md"]
 
 
+@pytest.mark.posix("a disk with fine times")
 def test_changed_files_share_a_transaction_and_are_read_once(two, monkeypatch):
     """The number of commits does not grow with the number of files."""
     laptop, _ = two
