@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.compat.programs import TODAY, WITH_MODEL, ask
+from tests.page.writing import choose_action
 from tests.support.daemons.browser import barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.relay.running import relays
@@ -101,7 +102,7 @@ def test_it_is_asked_in_the_page(browser: Browser, town) -> None:
     _, (_, ben, _) = town
     with signed_in(browser, ben.api, color_scheme="dark") as page:
         page.goto(f"http://127.0.0.1:{ben.api.port}/#/thought/path")
-        page.get_by_role("button", name="Ask a map").click()
+        choose_action(page, "Ask a map…")
         expect(page.get_by_text("The relay sees your address")).to_be_visible()
         page.get_by_role("button", name="Fetch and compare").click()
         expect(page.get_by_role("dialog")).to_contain_text(

@@ -5,6 +5,7 @@ from io import BytesIO
 import segno
 from playwright.sync_api import expect
 
+from tests.page.writing import choose_action
 from tests.support.daemons.browser import barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.device_groups import devices, wait_in_step
@@ -36,12 +37,12 @@ def test_a_thought_is_erased_only_after_a_yes(browser, api):
     with signed_in(browser, api, locale="de-DE") as page:
         show(page, "#/thought/bank")
         dialog = page.locator("dialog")
-        press(page, "Endgültig löschen…")
+        choose_action(page, "Endgültig löschen…")
         expect(dialog.get_by_role("listitem")).to_have_text(["Bank"])
         press(dialog, "Abbrechen")
         assert api.request("GET", node_path("bank")).status == 200
 
-        press(page, "Endgültig löschen…")
+        choose_action(page, "Endgültig löschen…")
         press(dialog, "Endgültig löschen")
 
         expect(dialog).to_contain_text("ändere es trotzdem")
@@ -67,7 +68,7 @@ def test_an_open_editor_cannot_undo_into_an_erased_version(browser, api):
         )
         former = text.element_handle()
 
-        press(page, "Erase earlier versions…")
+        choose_action(page, "Erase earlier versions…")
         press(page.locator("dialog"), "Erase")
         press(page.locator("dialog"), "Close")
 

@@ -32,7 +32,10 @@ def test_a_name_on_the_land_leads_to_its_thought(
         name.click()
 
         expect(page.get_by_role("heading", name="Who pays for")).to_be_visible()
-        expect(land.locator("path")).to_have_count(3)
+        if size == WIDE:
+            expect(land.locator("path")).to_have_count(3)
+        else:
+            expect(land).to_be_hidden()  # on a phone, the note has the whole window
         keep_picture(page, f"land-thought-dark-{size[0]}")
 
 

@@ -2,6 +2,7 @@
 
 from playwright.sync_api import Browser, Locator, Page, expect
 
+from tests.page.writing import choose_action
 from tests.support.daemons.browser import barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import Api, node_path, wait_until
 
@@ -115,7 +116,7 @@ def test_the_cross_takes_the_link_from_the_text(browser: Browser, api: Api) -> N
             set(),
         )
         expect(page.get_by_role("button", name="Link a thought")).to_be_focused()
-        page.get_by_role("button", name="Delete").press("Enter")
+        choose_action(page, "Delete")
         expect(page.get_by_role("main")).to_be_focused()
 
 

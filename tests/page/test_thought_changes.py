@@ -2,6 +2,7 @@
 
 from playwright.sync_api import Browser, Locator, Page, expect
 
+from tests.page.writing import choose_action
 from tests.support.daemons.browser import keep_picture, signed_in
 from tests.support.daemons.daemons import Api, node_path
 
@@ -122,7 +123,7 @@ def test_a_deleted_thought_comes_back(browser: Browser, mill: Api) -> None:
     """Its sheet closes, and opens again after an undo."""
     with signed_in(browser, mill) as page:
         sheet = opened(page, mill, "train")
-        sheet.get_by_role("button", name="Delete").click()
+        choose_action(page, "Delete")
         expect(sheet).to_be_hidden()
         assert mill.request("GET", node_path("train")).status == 404
 
@@ -141,7 +142,7 @@ def test_an_earlier_version_comes_back(browser: Browser, mill: Api) -> None:
     mill.request("PUT", node_path("rye", "/body"), content=b"Who knows?")
     with signed_in(browser, mill, color_scheme="dark") as page:
         sheet = opened(page, mill, "rye")
-        sheet.get_by_role("button", name="Earlier versions", exact=True).click()
+        choose_action(page, "Earlier versions")
         dialog = page.get_by_role("dialog")
         dialog.get_by_role("button", name="Text changed").first.click()
         expect(dialog).to_contain_text("in the cellar")

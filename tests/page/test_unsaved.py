@@ -81,6 +81,7 @@ def test_all_is_saved_when_the_daemon_is_back(browser: Browser, daemon: Daemon) 
 
         page.keyboard.press("Backspace")
         page.keyboard.type(", new roof")
+        page.get_by_role("button", name="Properties").press("Enter")
         page.get_by_role("textbox", name="status").fill("done")
         page.get_by_role("button", name="Rename").press("Enter")
         page.keyboard.type("Our mill\n")

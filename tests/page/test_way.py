@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from crdt.ids import key_hash
+from tests.page.writing import choose_action
 from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import Api, node_path, wait_until
 from tests.system.test_api_tree import imported, zipped
@@ -137,7 +138,7 @@ def test_what_one_edits_comes_alive(browser: Browser, vault: Api) -> None:
                 b"Salt." in vault.request("GET", node_path("Bread", "/body")).content
             )
         )
-        page.get_by_role("button", name="Pin", exact=True).click()
+        choose_action(page, "Pin")
         page.get_by_role("link", name="Close").click()
 
         expect(

@@ -144,6 +144,7 @@ def test_pasted_web_text_keeps_its_links(browser: Browser, api: Api) -> None:
 
 def edit_properties(page: Page) -> None:
     """Change three properties, remove two and add one."""
+    page.get_by_role("button", name="Properties (6)").click()
     page.get_by_role("textbox", name="status").fill("ordered")
     page.get_by_role("textbox", name="tags").fill("roof, slate")
     page.get_by_role("checkbox", name="done").click()

@@ -21,6 +21,12 @@ def open_note(page: Page, api: Api, key: str, at: str = "") -> Locator:
     return text
 
 
+def choose_action(page: Page, name: str) -> None:
+    """Choose an entry of the open note's menu."""
+    page.locator(".sheet-bar [aria-haspopup=menu]").click()
+    page.get_by_role("menu").get_by_label(name, exact=True).click()
+
+
 def body_of(api: Api, key: str) -> str:
     """Return the stored text of a thought."""
     return str(api.request("GET", node_path(key, "/body")).content, "utf-8")

@@ -3,20 +3,37 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { NodeDocument } from "../api/schema.ts";
 import { isComposing } from "../shell/composing.ts";
+import { FoldButton } from "../shell/fold.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { remembered } from "../shell/remembered.ts";
 import { save } from "../shell/saving.tsx";
 import { tellUndoable } from "../shell/undo.ts";
 import { changeProperty } from "./property_changes.ts";
-import { valueOf, writtenOf } from "./property_values.ts";
+import { propertiesOf, valueOf, writtenOf } from "./property_values.ts";
 import { words } from "./texts.ts";
 
 type Change = (name: string, value: unknown) => Promise<void>;
 
-export function Properties({ node: { key, label, type, metadata } }: { node: NodeDocument }) {
+const isUnfolded = remembered("properties");
+
+export function Properties({ node }: { node: NodeDocument }) {
+  const count = propertiesOf(node).length;
+  return (
+    <div class="properties" role="group" aria-label={words.properties}>
+      <FoldButton isOpen={isUnfolded.value} onToggle={() => (isUnfolded.value = !isUnfolded.value)}>
+        {count === 0 ? words.properties : `${words.properties} (${count})`}
+      </FoldButton>
+      {isUnfolded.value && <PropertyList node={node} />}
+    </div>
+  );
+}
+
+function PropertyList({ node }: { node: NodeDocument }) {
+  const { key, label, metadata } = node;
   const [isAdding, setAdding] = useState(false);
   const adding = useRef<HTMLDivElement>(null);
-  const shown = Object.entries(metadata).filter(([name]) => type !== "file" || name !== "file");
+  const shown = propertiesOf(node);
   const change: Change = (name, value) =>
     save({ title: label, text: `${name}: ${writtenOf(value)}` }, () => changeProperty(key, name, value));
   const remove = async (name: string) => {
@@ -37,7 +54,7 @@ export function Properties({ node: { key, label, type, metadata } }: { node: Nod
     }
   };
   return (
-    <div class="properties" role="group" aria-label={words.properties}>
+    <div class="property-list">
       {shown.map(([name, value]) => (
         <div class="property" key={name}>
           <label>

@@ -35,3 +35,8 @@ export function namesIn(name: string, value: unknown): string {
   const tags = () => written.match(/[^,\s#]+/g)?.map((tag) => `#${tag}`);
   return ((/^tags?$/i.test(name) ? tags() : written.match(/\[\[.+?\]\]/g)) ?? []).join(" ");
 }
+
+/** Returns the names and values that a person sees. What describes a file is the program's. */
+export function propertiesOf({ type, metadata }: { type: string; metadata: object }): [string, unknown][] {
+  return Object.entries(metadata).filter(([name]) => type !== "file" || name !== "file");
+}

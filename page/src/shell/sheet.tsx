@@ -24,25 +24,39 @@ interface SheetProps {
   onRename?: (title: string) => unknown;
   /** Whether it can have the whole window. */
   canGrow?: boolean;
+  /** Buttons in its upper bar, for a sheet that can grow. */
+  tools?: ComponentChildren;
   /** Stands at the lower edge while the rest scrolls. */
   foot?: ComponentChildren;
   children: ComponentChildren;
 }
 
 /** Takes the focus when it opens; Escape and the cross lead back to the land. */
-export function Sheet({ kind, title, subject = title, version = 0, onRename, canGrow, foot, children }: SheetProps) {
+export function Sheet({ kind, title, subject = title, version = 0, onRename, canGrow, tools, foot, children }: SheetProps) {
   const id = useId();
   const trouble = hasUnsaved.value ? words.unsaved : isReachable.value || abilities.canWorkOffline ? "" : words.away;
+  const kindLine = kind && <p class="kind">{kind}</p>;
+  const close = (
+    <a class="sheet-close sheet-tool" href={addressTo("land")} aria-label={texts.common.close}>
+      <svg viewBox="0 0 16 16" aria-hidden="true">
+        <path d="M4 4l8 8M12 4l-8 8" />
+      </svg>
+    </a>
+  );
   return (
-    <section class={canGrow && isWhole.value ? "sheet is-whole" : "sheet"} aria-labelledby={id}>
-      {canGrow && <Grow />}
-      <a class="sheet-close" href={addressTo("land")} aria-label={texts.common.close}>
-        <svg viewBox="0 0 16 16" aria-hidden="true">
-          <path d="M4 4l8 8M12 4l-8 8" />
-        </svg>
-      </a>
+    <section class={canGrow ? `sheet can-grow${isWhole.value ? " is-whole" : ""}` : "sheet"} aria-labelledby={id}>
+      {canGrow ? (
+        <div class="sheet-bar">
+          {kindLine}
+          {tools}
+          <Grow />
+          {close}
+        </div>
+      ) : (
+        close
+      )}
       <div class="sheet-content">
-        {kind && <p class="kind">{kind}</p>}
+        {!canGrow && kindLine}
         <Title id={id} title={title} subject={subject} version={version} onRename={onRename} />
         {children}
       </div>
@@ -71,7 +85,7 @@ function Grow() {
   return (
     <button
       type="button"
-      class="sheet-grow"
+      class="sheet-grow sheet-tool"
       aria-label={words.whole}
       aria-pressed={isWhole.value}
       aria-keyshortcuts="Alt+W"

@@ -7,7 +7,7 @@ import { readable } from "./reading.ts";
 import { save } from "./saving.tsx";
 
 /** Characters of a title from which on it is set smaller. */
-const LONG = 120;
+const LONG = 60;
 
 interface TitleProps {
   id: string;

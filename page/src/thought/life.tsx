@@ -1,4 +1,4 @@
-// How alive a thought is now, how often somebody came back to it, and its pin.
+// How alive a thought is now, and how often somebody came back to it.
 
 import { useEffect } from "preact/hooks";
 import { ask } from "../api/client.ts";
@@ -9,7 +9,6 @@ import { knowsEnergy, opened } from "../shell/beside.ts";
 import { Ember } from "../shell/ember.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { figure, texts } from "../texts/texts.ts";
-import { setPinned, usePins } from "../tree/pins.ts";
 import { beginOfWeeks, pulsesByWeek } from "./weeks.ts";
 
 const STEP = 11; // from bar to bar, in pixels
@@ -21,7 +20,6 @@ const pulsed = new Map<string, number>();
 
 export function Life({ node }: { node: NodeDocument }) {
   const { key, energy } = node;
-  const isPinned = usePins().some((each) => each.key === key);
   useOpened(node);
   usePulseByEdits(node);
   return (
@@ -33,9 +31,6 @@ export function Life({ node }: { node: NodeDocument }) {
         </button>
         <Weeks of={key} />
         <Button onClick={() => pulse(key)}>{texts.thought.pulse}</Button>
-        <Button isPressed={isPinned} onClick={() => setPinned(key, !isPinned)}>
-          {texts.thought.pin}
-        </Button>
       </div>
       {knowsEnergy.value || (
         <p class="life-hint">
@@ -54,7 +49,7 @@ function explain(): void {
   document.querySelector<HTMLElement>(".life-energy")?.focus();
 }
 
-function pulse(key: string): Promise<unknown> {
+export function pulse(key: string): Promise<unknown> {
   return ask("POST /v1/nodes/{key}/pulse", { path: { key }, body: {} });
 }
 

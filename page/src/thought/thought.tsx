@@ -1,31 +1,25 @@
-// One thought: its light, its text and what is around it, on a sheet over the land.
+// One thought: its text, its light and what is around it, on a sheet over the land.
 
-import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
-import { type Problem, ask } from "../api/client.ts";
+import type { Problem } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
-import type { CircleDocument, DeviceDocument, NodeDocument } from "../api/schema.ts";
+import type { DeviceDocument, NodeDocument } from "../api/schema.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
-import { AskingMap } from "../circles/asking_map.tsx";
-import { words } from "../circles/map_texts.ts";
-import { Tell } from "../circles/tell.tsx";
-import { erasing } from "../erasing/erasing.ts";
-import { words as erasingWords } from "../erasing/texts.ts";
 import { Backlinks } from "../links/backlinks.tsx";
 import { useRenaming } from "../links/renaming.tsx";
 import { networkOf } from "../lists/network.ts";
 import type { ScreenProps } from "../screens.ts";
-import { Button, FromScript } from "../shell/pieces.tsx";
-import { addressTo, go } from "../shell/route.ts";
+import { FromScript } from "../shell/pieces.tsx";
+import { addressTo } from "../shell/route.ts";
 import { Sheet } from "../shell/sheet.tsx";
-import { tellUndoable } from "../shell/undo.ts";
 import { ago, texts } from "../texts/texts.ts";
+import { Actions } from "./actions.tsx";
 import { Around } from "./around.tsx";
 import { Echoes } from "./echoes.tsx";
 import { Files, Large } from "./files.tsx";
 import { Life } from "./life.tsx";
 import { Meaning } from "./meaning.tsx";
-import { Past, whereOf } from "./past.tsx";
+import { whereOf } from "./past.tsx";
 import { Text } from "../editor/text.tsx";
 
 export function Thought({ names: [key = ""] }: ScreenProps) {
@@ -48,15 +42,15 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
       version={node.version}
       onRename={(label) => rename(node, label)}
       canGrow
+      tools={<Actions key={key} node={node} devices={devices} circles={circles} />}
       foot={abilities.outbox?.isOnlyHere(key) ? abilities.outbox.onlyHereText : safetyOf(node, devices)}
     >
+      <Text key={key} node={node} />
       <Life node={node} />
       <Backlinks key={`backlinks of ${key}`} of={key} />
-      <Text key={key} node={node} />
       <Files key={`files of ${key}`} node={node} />
       <Around key={key} of={key} />
       <Echoes node={node} circles={circles} />
-      <Ways node={node} devices={devices} circles={circles} />
       {question}
       <Meaning />
       <Large />
@@ -77,51 +71,6 @@ function Gone({ problem: { status, message } }: { problem: Problem }) {
   ) : (
     <Sheet title={message}>{null}</Sheet>
   );
-}
-
-interface WaysProps {
-  node: NodeDocument;
-  devices: readonly DeviceDocument[];
-  circles: readonly CircleDocument[];
-}
-
-/** What else can be done with a thought. */
-function Ways({ node, devices, circles }: WaysProps) {
-  const [open, setOpen] = useState<CircleDocument | "past" | "map" | null>(null);
-  const close = () => setOpen(null);
-  const remove = async () => {
-    await ask("DELETE /v1/nodes/{key}", { path: { key: node.key } });
-    go("land");
-    requestAnimationFrame(focusLand);
-    await tellUndoable(texts.several.deleted(1), () => go("thought", node.key));
-  };
-  const erase = () => (erasing.value = { what: "thoughts", keys: [node.key], afterwards: () => go("land") });
-  const eraseVersions = () => (erasing.value = { what: "versions", keys: [node.key] });
-  return (
-    <div class="thought-ways">
-      {circles.map((circle) => (
-        <Button key={circle.id} kind="others" onClick={() => setOpen(circle)}>
-          {texts.thought.tell(circle.name)}
-        </Button>
-      ))}
-      {abilities.canAdminister && <Button onClick={() => setOpen("map")}>{words.ask}</Button>}
-      <Button onClick={() => setOpen("past")}>{texts.past.title}</Button>
-      <Button onClick={remove}>{texts.several.delete}</Button>
-      {abilities.canAdminister && <Button onClick={erase}>{erasingWords.buttons.thoughts}</Button>}
-      {abilities.canAdminister && <Button onClick={eraseVersions}>{erasingWords.buttons.versions}</Button>}
-      {open === "past" && <Past node={node} devices={devices} onClose={close} />}
-      {open === "map" && <AskingMap of={node.key} circles={circles} onClose={close} />}
-      {open !== null && typeof open !== "string" && <Tell node={node} circle={open} onClose={close} />}
-    </div>
-  );
-}
-
-/** The button that had the focus has gone with its sheet, and the link to the thought goes, too. */
-function focusLand(): void {
-  const main = document.querySelector("main");
-  main?.setAttribute("tabindex", "-1");
-  main?.addEventListener("blur", () => main.removeAttribute("tabindex"), { once: true });
-  main?.focus({ preventScroll: true });
 }
 
 function safetyOf({ sync, updated_at, changed_by }: NodeDocument, devices: readonly DeviceDocument[]): string {

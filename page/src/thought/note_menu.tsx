@@ -1,0 +1,80 @@
+// The actions of a note, in the order of its menu.
+
+import type { VNode } from "preact";
+import { abilities } from "../api/abilities.ts";
+import { ask } from "../api/client.ts";
+import type { CircleDocument, DeviceDocument, NodeDocument } from "../api/schema.ts";
+import { AskingMap } from "../circles/asking_map.tsx";
+import { words as mapWords } from "../circles/map_texts.ts";
+import { Tell } from "../circles/tell.tsx";
+import { erasing } from "../erasing/erasing.ts";
+import { words as erasingWords } from "../erasing/texts.ts";
+import type { MenuEntry } from "../shell/menu.tsx";
+import { go } from "../shell/route.ts";
+import { tellUndoable } from "../shell/undo.ts";
+import { texts } from "../texts/texts.ts";
+import { setPinned } from "../tree/pins.ts";
+import { pulse } from "./life.tsx";
+import { Past } from "./past.tsx";
+
+export interface NoteMenuContext {
+  node: NodeDocument;
+  isPinned: boolean;
+  devices: readonly DeviceDocument[];
+  circles: readonly CircleDocument[];
+  /** Renders a dialog until it calls `close`. */
+  show: (dialog: (close: () => void, now: NoteMenuContext) => VNode) => void;
+}
+
+export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): MenuEntry[] {
+  const { key } = node;
+  const { canAdminister } = abilities;
+  return [
+    { name: texts.thought.pin, isChecked: isPinned, run: () => setPinned(key, !isPinned) },
+    { name: texts.thought.pulse, run: () => pulse(key) },
+    {
+      name: texts.past.title,
+      run: () =>
+        show((close, now) => <Past node={now.node} devices={now.devices} onClose={close} />),
+    },
+    "separator",
+    ...circles.map((circle) => ({
+      name: texts.thought.tell(circle.name),
+      kind: "others" as const,
+      run: () => show((close, now) => <Tell node={now.node} circle={circle} onClose={close} />),
+    })),
+    canAdminister && {
+      name: mapWords.ask,
+      run: () => show((close, now) => <AskingMap of={key} circles={now.circles} onClose={close} />),
+    },
+    "separator",
+    { name: texts.several.delete, run: () => remove(key) },
+    canAdminister && {
+      name: erasingWords.buttons.thoughts,
+      run: () => {
+        erasing.value = { what: "thoughts", keys: [key], afterwards: () => go("land") };
+      },
+    },
+    canAdminister && {
+      name: erasingWords.buttons.versions,
+      run: () => {
+        erasing.value = { what: "versions", keys: [key] };
+      },
+    },
+  ];
+}
+
+async function remove(key: string): Promise<void> {
+  await ask("DELETE /v1/nodes/{key}", { path: { key } });
+  go("land");
+  requestAnimationFrame(focusLand);
+  await tellUndoable(texts.several.deleted(1), () => go("thought", key));
+}
+
+/** The button that had the focus has gone with its sheet, and the link to the thought goes, too. */
+function focusLand(): void {
+  const main = document.querySelector("main");
+  main?.setAttribute("tabindex", "-1");
+  main?.addEventListener("blur", () => main.removeAttribute("tabindex"), { once: true });
+  main?.focus({ preventScroll: true });
+}
