@@ -14,6 +14,8 @@ import msgspec
 from crdt.graph.items import LinkPlace
 from crdt.graph.origin import Origin
 from crdt.graph.records import DEFAULT_EDGE_TYPE, DEFAULT_NETWORK, DEFAULT_NODE_TYPE
+from crdt.graph.scope import NodeScope
+from crdt.graph.tree_edits import TreeEdit
 from crdt.ids import NodeKey
 
 _TAG_CHARACTERS: Final = 32
@@ -107,6 +109,22 @@ class DeleteEdge(Command, frozen=True, tag="delete_edge"):
     id: str
 
 
+class MoveNodes(Command, frozen=True, tag="move_nodes"):
+    """Make nodes the last children of `parent`, and of no other node."""
+
+    keys: list[str]
+    parent: str
+
+
+class EditTree(Command, frozen=True, tag="edit_tree", kw_only=True):
+    """Apply all edits of a mind map or none. This command never comes from JSON."""
+
+    root: str
+    edits: Sequence[TreeEdit]
+    scope: NodeScope = NodeScope()
+    """The nodes that the edits may name and delete."""
+
+
 class Pulse(Command, frozen=True, tag="pulse"):
     """Add `energy` (in ATP, not negative) to a node."""
 
@@ -181,7 +199,7 @@ class Once(Command, frozen=True, tag="once", kw_only=True):
 
     receipt: bytes
     request: bytes
-    command: "AnyCommand"
+    command: "AnyCommand | EditTree"
 
 
 class EditBody(Command, frozen=True, tag="edit_body", kw_only=True):
@@ -371,6 +389,7 @@ AnyCommand: TypeAlias = (
     | MergeNode
     | PutEdge
     | DeleteEdge
+    | MoveNodes
     | Pulse
     | PutBody
     | ImportNode
@@ -380,6 +399,7 @@ AnyCommand: TypeAlias = (
 PlainCommand: TypeAlias = (
     AnyCommand
     | EditBody
+    | EditTree
     | MergeBody
     | PutUnlisted
     | Undo

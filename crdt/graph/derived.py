@@ -8,6 +8,7 @@ when a key is renamed.
 
 from typing import Final
 
+from crdt.graph.placements import without_claims
 from crdt.graph.records import Edge, Metadata
 
 DERIVED_MARK: Final = "fractality.derived"
@@ -22,4 +23,9 @@ def is_derived(edge: Edge) -> bool:
 
 def without_mark(metadata: Metadata) -> Metadata:
     """Return the metadata of an edge that a person gave it."""
+    return without_claims(as_deliberate(metadata))
+
+
+def as_deliberate(metadata: Metadata) -> Metadata:
+    """Return the metadata of an edge that no longer follows from a text."""
     return {name: value for name, value in metadata.items() if name != DERIVED_MARK}

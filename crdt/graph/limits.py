@@ -13,6 +13,7 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import (
     AddNode,
     Command,
+    EditTree,
     ImportNode,
     PatchNode,
     PutEdge,
@@ -22,6 +23,7 @@ from crdt.graph.energy import HALF_LIFE, MAX_HALF_LIFE, MAX_LANDMARK, MAX_PULSE
 from crdt.graph.origin import PROGRAM, is_program_name
 from crdt.graph.records import MAX_NESTING, is_shallow
 from crdt.graph.schema import MAX_TIME_MS, MAX_VERSION
+from crdt.graph.tree_edits import AddTopic, RenameTopic
 from crdt.ids import (
     MAX_BODY_BYTES,
     MAX_KEY_BYTES,
@@ -51,6 +53,10 @@ def check_asked(command: Command) -> None:
                     "label",
                     Message("value.blank", "must not consist only of whitespace"),
                 )
+        case EditTree(edits=edits):
+            for edit in edits:
+                if isinstance(edit, AddTopic | RenameTopic):
+                    check_asked(PatchNode(edit.key, edit.label))
         case PutEdge(weight=weight) if not 0 <= weight <= MAX_WEIGHT:
             raise InvalidError(
                 "weight",

@@ -90,6 +90,13 @@ def origin_of(node: Node) -> Origin | None:
         return None
 
 
+def has_file(node: Node) -> bool:
+    """Whether a node stands for a note's file or an attachment."""
+    origin = origin_of(node)
+    is_note = origin is not None and origin.item.lower().endswith(".md")
+    return is_note or node.type == "file"
+
+
 def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
     """Return the metadata with another origin; None removes it."""
     rest = {name: value for name, value in metadata.items() if name != ORIGIN}

@@ -16,6 +16,8 @@ Metadata: TypeAlias = dict[str, Any]
 """A JSON object; names hold no control characters."""
 
 DEFAULT_NODE_TYPE = "thought"
+TOPIC_TYPE: Final = "topic"
+"""The type of the nodes that are made in a mind map."""
 DEFAULT_NETWORK = "default"
 OTHER_VERSION = "other-version"
 """The type of a node with what could not be merged into another one."""

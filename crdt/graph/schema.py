@@ -99,6 +99,16 @@ class _Tombstone(msgspec.Struct, array_like=True, frozen=True):
     begun at the node."""
 
 
+class EdgeTimes(msgspec.Struct, frozen=True):
+    """When an edge was made and deleted, by the clocks of the devices that did it."""
+
+    made_ms: int
+    """When it was made last."""
+    revived_ms: int | None
+    """The same, if that was after a deletion."""
+    deleted_ms: frozenset[int]
+
+
 _encode = msgspec.json.Encoder().encode
 _decode_node = msgspec.json.Decoder(_NodeBase, strict=True).decode
 _decode_edge = msgspec.json.Decoder(_EdgeBase, strict=True).decode
@@ -369,6 +379,21 @@ def fold_edge(
         identity, source, target, base.type, weight, base.metadata, base.created_ms, 1
     )
     return lone if len(entries) == 1 else _changed_edge(lone, entries)
+
+
+def edge_times(edge: Edge, entries: Mapping[str, str]) -> EdgeTimes:
+    """Return the times in the overlays of an edge."""
+    tombstones = [
+        overlay
+        for suffix, value in entries.items()
+        if suffix.startswith(TOMBSTONE) and (overlay := _overlay(value)) is not None
+    ]
+    revived_ms = next((o.time_ms for o in tombstones if o.value is False), None)
+    return EdgeTimes(
+        edge.created_ms if revived_ms is None else revived_ms,
+        revived_ms,
+        frozenset(each.time_ms for each in tombstones if each.value is True),
+    )
 
 
 def _changed_edge(base: Edge, entries: Mapping[str, str]) -> Edge:

@@ -23,6 +23,7 @@ from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
 from crdt.index.nearness import NearbyNode, NearbyQuery, most_energetic
 from crdt.read_model import tree
+from crdt.read_model.mind_map import MAX_TOPICS, MindMap, read_mind_map
 from crdt.read_model.networks import (
     Network,
     check_network,
@@ -184,6 +185,12 @@ class GraphReader(StoreReader):
         """Return what is right below a place of the tree, in the order of names."""
         with store_errors():
             return tree.read_branches(self._connection, self._index, place)
+
+    def mind_map(self, key: str, limit: int | None = MAX_TOPICS) -> MindMap:
+        """Return the tree below a visible node, or raise `NotFoundError`."""
+        with store_errors(), self._connection:
+            found = read_mind_map(self._connection, self._index, self.node(key), limit)
+        return found  # noqa: RET504  # mypy assumes that a transaction hides errors
 
     def pins(self) -> Pins:
         """Return which nodes the person has pinned, and the template of a day."""

@@ -13,6 +13,7 @@ from crdt.errors import ConflictError, NotFoundError
 from crdt.graph.commands import (
     DeleteEdge,
     DeleteNode,
+    EditTree,
     Executable,
     Once,
     PatchNode,
@@ -22,8 +23,9 @@ from crdt.graph.commands import (
     PutNode,
 )
 from crdt.graph.events import Event
-from crdt.graph.records import Node
+from crdt.graph.records import TOPIC_TYPE, Node
 from crdt.graph.scope import NodeScope
+from crdt.graph.tree_edits import AddTopic
 from crdt.ids import parse_edge_id
 from crdt.read_model.meaning.passages import Passage
 from crdt.read_model.meaning.vector_search import SimilarNode
@@ -52,7 +54,17 @@ class ProgramWriter:
         Raises `NotGrantedError`, or the `RefusedError` of the command itself.
         """
         self._check(command)
-        return await self._owner.write(command)
+        return await self._owner.write(self._scoped(command))
+
+    def _scoped(self, command: Executable) -> Executable:
+        """Return edits of a tree with the scope: only the writer knows their reach."""
+        match command:
+            case EditTree():
+                return msgspec.structs.replace(command, scope=self._reader.scope)
+            case Once(command=inner):
+                return msgspec.structs.replace(command, command=self._scoped(inner))
+            case _:
+                return command
 
     def _check(self, command: Executable) -> None:
         """Raise a `RefusedError` unless a program may do this."""
@@ -87,6 +99,10 @@ class ProgramWriter:
             case PutEdge():
                 reader.node(command.source)
                 reader.node(command.target)
+            case EditTree():
+                network = reader.node(command.root).network
+                if any(isinstance(edit, AddTopic) for edit in command.edits):
+                    check_scope(reader.scope, TOPIC_TYPE, network)
             case DeleteEdge():
                 if not reader.has_edge(parse_edge_id(command.id)):
                     message = Message(

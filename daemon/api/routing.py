@@ -79,6 +79,7 @@ class Route(msgspec.Struct, frozen=True):
     is_idempotent: bool = False
     """Whether a request with an `Idempotency-Key` is carried out only once. Others run
     in parts, or do something new each time."""
+    max_body_bytes: int = MAX_BODY_BYTES
 
 
 def route(
@@ -92,6 +93,7 @@ def route(
     programs: ProgramRight | None = None,
     phones: bool = False,
     is_idempotent: bool = False,
+    max_body_bytes: int = MAX_BODY_BYTES,
 ) -> Callable[[Handler], Route]:
     """Make a handler the route for `request`, which is a method and a path.
 
@@ -115,6 +117,7 @@ def route(
             programs=programs,
             phones=phones,
             is_idempotent=is_idempotent,
+            max_body_bytes=max_body_bytes,
         )
 
     return declare
@@ -164,7 +167,7 @@ def aiohttp_handler(
         _check_space(service, query)
         given = {"query": query} if takes_query else {}
         if decode is not None:
-            given["body"] = await _decoded_body(request, decode)
+            given["body"] = await _decoded_body(request, decode, route.max_body_bytes)
         call = Call(seen, request, request.match_info, holder, shown)
         return await route.handler(call, **given)
 
@@ -395,8 +398,10 @@ def _decoded_query(request: web.Request, kind: type[msgspec.Struct]) -> msgspec.
         raise decoding_fault(error) from None
 
 
-async def _decoded_body(request: web.Request, decode: Callable[[bytes], Any]) -> Any:
-    body = await read_limited(request, MAX_BODY_BYTES)
+async def _decoded_body(
+    request: web.Request, decode: Callable[[bytes], Any], limit: int
+) -> Any:
+    body = await read_limited(request, limit)
     try:
         return decode(body)
     except (msgspec.MsgspecError, UnicodeError, RecursionError) as error:

@@ -285,6 +285,12 @@ def first_new_node(connection: apsw.Connection, request: bytes) -> int | None:
     return first
 
 
+def last_step(connection: apsw.Connection) -> int | None:
+    """Return the step that was written last."""
+    row = connection.execute("SELECT max(id) FROM step").fetchone()
+    return None if row is None or row[0] is None else int(row[0])
+
+
 def write_step(
     connection: apsw.Connection,
     time_ms: int,

@@ -11,7 +11,7 @@ from crdt.graph.commands import (
     ImportEdge,
     PutEdge,
 )
-from crdt.graph.derived import is_derived, without_mark
+from crdt.graph.derived import as_deliberate, is_derived
 from crdt.graph.records import (
     Edge,
     Metadata,
@@ -81,7 +81,7 @@ def delete_edge(batch: WriteBatch, command: DeleteEdge) -> Outcome:
     if before is None or before.is_deleted or not _is_edge_visible(batch, before):
         message = Message("edge.not_found", "There is no edge '{id}'.", id=command.id)
         raise NotFoundError(message)
-    remove_edge(batch, number, before, without_mark(before.metadata))
+    remove_edge(batch, number, before, as_deliberate(before.metadata))
     return Outcome(identity)
 
 
@@ -98,7 +98,7 @@ def keep_edges(batch: WriteBatch, source: int) -> None:
     for number in batch.index.edges.outgoing(source):
         edge = batch.edge(number)
         if edge is not None and not edge.is_deleted and is_derived(edge):
-            metadata, version = without_mark(edge.metadata), next_version(edge.version)
+            metadata, version = as_deliberate(edge.metadata), next_version(edge.version)
             after = msgspec.structs.replace(edge, metadata=metadata, version=version)
             batch.change_edge(number, edge, after)
 

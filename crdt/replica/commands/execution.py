@@ -17,10 +17,12 @@ from crdt.graph.commands import (
     DeleteNode,
     DeriveEdges,
     EditBody,
+    EditTree,
     ImportEdge,
     ImportNode,
     MergeBody,
     MergeNode,
+    MoveNodes,
     Once,
     PatchNode,
     PlainCommand,
@@ -60,6 +62,7 @@ from crdt.replica.commands.nodes import (
 )
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.renames import merge_node, rename_node
+from crdt.replica.commands.tree_edits import edit_tree, move_nodes
 from crdt.replica.commands.undo import bring_back, undo
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.sources.given_items import undo_reading
@@ -93,6 +96,10 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return merge_node(batch, command)
         case DeleteEdge():
             return delete_edge(batch, command)
+        case EditTree():
+            return edit_tree(batch, command)
+        case MoveNodes():
+            return move_nodes(batch, command)
         case Pulse():
             return pulse(batch, command)
         case PutBody() | MergeBody():

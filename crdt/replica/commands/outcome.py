@@ -14,3 +14,5 @@ class Outcome(msgspec.Struct, frozen=True):
     """Whether an item of a source met changes of its node that were made here."""
     unlinked: tuple[str, ...] = ()
     """Keys of nodes to which an item of a source links no longer."""
+    step: int | None = None
+    """The step that undoes it, for commands that tell."""

@@ -142,9 +142,7 @@ class WriteBatch:
     def handovers(self) -> Handovers:
         """Which nodes have taken others over, with the changes of the batch."""
         return Handovers(
-            lambda key: self._present_entries(
-                self._shard(key), NODES, node_prefix(key)
-            ),
+            self.node_entries,
             lambda key: self.node(self.index.keys.number(key)),
         )
 
@@ -557,6 +555,15 @@ class WriteBatch:
     def held_entries(self, shard: ShardNumber) -> AllEntries:
         """Return all entries of a shard."""
         return self.shards.thaw(shard).entries()
+
+    def node_entries(self, key: NodeKey) -> Entries:
+        """Return the entries of a node, with the changes of the batch."""
+        return self._present_entries(self._shard(key), NODES, node_prefix(key))
+
+    def edge_entries(self, edge: Edge) -> Entries:
+        """Return the overlays of an edge, with the changes of the batch."""
+        prefix = edge_prefix(edge.source, edge.id) + SEPARATOR
+        return self._present_entries(self._shard(edge.source), EDGES, prefix)
 
     def _present_entries(self, shard: ShardNumber, name: str, prefix: str) -> Entries:
         """Return the entries under a prefix: the shard's and the staged ones."""

@@ -15,6 +15,7 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import (
     AnyCommand,
     DeleteNode,
+    EditTree,
     Once,
     PatchNode,
     Pulse,
@@ -50,12 +51,12 @@ _MAX_DIGITS: Final = 10
 _MOMENT: Final = re.compile(r"([0-9]{1,15}) ([0-9]{1,15})", re.ASCII)
 
 
-async def write(call: Call, command: AnyCommand) -> Outcome:
+async def write(call: Call, command: AnyCommand | EditTree) -> Outcome:
     """Execute a command durably, only once for each idempotency key."""
     return await call.service.owner.write(asked(call, command))
 
 
-def asked(call: Call, command: AnyCommand) -> AnyCommand | Once:
+def asked(call: Call, command: AnyCommand | EditTree) -> AnyCommand | EditTree | Once:
     """Return what carries out a command only once for each idempotency key.
 
     Each program has keys of its own: it cannot use up those of others.

@@ -17,7 +17,7 @@ from crdt.graph.origin import (
     origin_of,
     shown_metadata,
 )
-from crdt.graph.records import Edge, Node
+from crdt.graph.records import TOPIC_TYPE, Edge, Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
 from crdt.read_model.graph_view import any_node, body_text, visible_node
@@ -110,7 +110,8 @@ class ShownNotes:
 
     def _place_of(self, node: Node) -> Origin | None:
         """Return where a thought gets a note that has none."""
-        if not self._has_new_thoughts:
+        is_bare_topic = node.type == TOPIC_TYPE and not node.has_body
+        if not self._has_new_thoughts or is_bare_topic:
             return None
         path = note_paths([ExportedNode(node)]).get(node.key)
         return None if path is None else Origin(self._source, f"{path}{SUFFIX}")

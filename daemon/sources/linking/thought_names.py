@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from crdt.graph.origin import origin_of
-from crdt.graph.records import Node
+from crdt.graph.records import TOPIC_TYPE, Node
 from crdt.read_model.graph_view import GraphView
 from crdt.read_model.words.names import labelled_like
 from daemon.interchange.days import read_day
@@ -37,12 +37,15 @@ def thoughts_named(
 ) -> list[Node]:
     """Return the thoughts with a name as their label, or as that of their future file.
 
-    With `with_files`, also those that have a file.
+    With `with_files`, also those that have a file. A topic of a mind map counts only if
+    it has a text, and nothing else has the name.
     """
     read = partial(labelled_like, name=name, with_files=with_files)
     wanted = folded(name)
-    return [
+    found = [
         node
         for node in graph.read_store(read)
         if wanted in (folded(node.label), folded(file_name_of(node)))
     ]
+    others = [node for node in found if node.type != TOPIC_TYPE or origin_of(node)]
+    return others or [node for node in found if node.has_body]

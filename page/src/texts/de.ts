@@ -1444,6 +1444,8 @@ export const messages: MessageTable = {
   "meaning.turned_off": "Die Einstellung „embeddings“ schaltet den Vergleich nach Sinn ab.",
   "metadata.invalid_name": "Namen dürfen nicht leer sein und keine Steuerzeichen enthalten.",
   "metadata.reserved_name": "Namen, die mit „{prefix}“ beginnen, sind reserviert.",
+  "mind_map.cycle": "„{parent}“ ist „{key}“ selbst oder liegt darunter. Nichts wurde geändert.",
+  "mind_map.moved_meanwhile": "„{key}“ liegt nicht mehr unter „{parent}“. Nichts wurde geändert.",
   "model.download_failed": "Das Modell „{name}“ konnte nicht von {hub} geladen werden: {reason}. Die Suche nach Sinn braucht es; alles andere geht. {advice}: fractality model --download {name}",
   "model.download_mismatch": "{name} ist nicht die veröffentlichte Datei",
   "model.download_offline": "Versuch es wieder, wenn dieser Rechner online ist",

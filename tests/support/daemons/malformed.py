@@ -14,7 +14,6 @@ from urllib.parse import quote, urlencode
 import msgspec
 
 from crdt.ids import MAX_BODY_BYTES
-from daemon.api.routing import MAX_BODY_BYTES as MAX_JSON_BYTES
 from daemon.api.routing import Route
 
 ABSENT_EDGE: Final = "A" * 24
@@ -327,6 +326,12 @@ EXAMPLES: Final = {
     "GET /v1/backup/schedule": Example(),
     "PUT /v1/backup/schedule": Example(document={"folder": None}),
     "GET /v1/tree": Example(),
+    "GET /v1/mind-maps/{key}": Example("a"),
+    "POST /v1/mind-maps/{key}/edits": Example(
+        "a",
+        document={"edits": []},
+        broken={"edits": (1, None, "add")},
+    ),
     "GET /v1/pins": Example(),
     "PUT /v1/pins/{key}": Example("a"),
     "DELETE /v1/pins/{key}": Example("a"),
@@ -477,7 +482,7 @@ def malformed(route: Route, edge: str) -> Iterator[Malformed]:
         yield from _broken_name(route, request)
     if isinstance(route.body, type):
         broken = {**BROKEN_FIELDS, **EXAMPLES[name_of(route)].broken}
-        yield from _broken_document(route.body, request, broken)
+        yield from _broken_document(route.body, request, broken, route.max_body_bytes)
         for key in ("", "k" * 256) if route.is_idempotent else ():
             spoilt = replace(request, headers=(("Idempotency-Key", key),))
             yield Malformed(f"idempotency key {key!r}", spoilt, 400)
@@ -552,7 +557,10 @@ def _broken_name(route: Route, request: Request) -> Iterator[Malformed]:
 
 
 def _broken_document(
-    body: type[msgspec.Struct], request: Request, broken: Mapping[str, Sequence[Any]]
+    body: type[msgspec.Struct],
+    request: Request,
+    broken: Mapping[str, Sequence[Any]],
+    max_bytes: int,
 ) -> Iterator[Malformed]:
     content = request.content or b""
     given = json.loads(content)
@@ -568,7 +576,7 @@ def _broken_document(
     for raw in (b"[]", b"1", b"null", b'"text"'):
         spoilt = with_content(raw)
         yield Malformed(f"no object {raw!r}", spoilt, 422, "document")
-    large = content + b" " * MAX_JSON_BYTES
+    large = content + b" " * max_bytes
     yield Malformed("too large", with_content(large), 413)
     yield Malformed("unknown field", spoil({**given, "colour": 1}), 422, "colour")
     for each in msgspec.structs.fields(body):

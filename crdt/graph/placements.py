@@ -1,0 +1,84 @@
+"""The metadata by which `child` edges merge as moves in a tree.
+
+A node has one *placement* for each parent that it got on purpose. A move takes the
+placement to another edge, so two edges that claim the same placement are in conflict.
+Specification: docs/protocol/shard.md. Rules of this file:
+
+1. Each move writes its claim under a new name. So a concurrent deletion of the edge
+   does not count, and the latest move always has a present edge.
+2. A claim with stamp 0 only names the placement, and loses to every move.
+3. What another device wrote may be anything. An invalid claim counts as none.
+"""
+
+import hashlib
+from base64 import urlsafe_b64encode
+from collections.abc import Iterable
+from contextlib import suppress
+from typing import Annotated, Final
+
+import msgspec
+
+from crdt.graph.records import Metadata
+
+CLAIM: Final = "fractality.placement."
+"""The names of claims begin with it."""
+ATTACHED: Final = "attached"
+"""Set on the edge to a node that was there before it came into a mind map."""
+MAX_STAMP: Final = 2**53 - 1
+_ID_BYTES: Final = 6
+
+
+class PlacementClaim(msgspec.Struct, frozen=True, array_like=True):
+    """Says that an edge holds a placement of its target."""
+
+    placement: Annotated[str, msgspec.Meta(pattern=r"\A[A-Za-z0-9_-]{8}\Z")]
+    stamp: Annotated[int, msgspec.Meta(ge=0, le=MAX_STAMP)]
+    """The time of the move in milliseconds, raised above those that it follows."""
+    is_move: bool
+    """False if the edge began the placement."""
+    nonce: str = ""
+    """Tells apart claims that are otherwise equal."""
+
+
+def short_id(*parts: object) -> str:
+    """Return an id of 8 characters that follows from some values."""
+    digest = hashlib.sha256(msgspec.json.encode(parts)).digest()
+    return urlsafe_b64encode(digest[:_ID_BYTES]).decode()
+
+
+def claims_in(metadata: Metadata) -> list[PlacementClaim]:
+    """Return the valid claims in the metadata of an edge."""
+    claims: list[PlacementClaim] = []
+    for name, value in metadata.items():
+        if name.startswith(CLAIM):
+            with suppress(msgspec.ValidationError):
+                claims.append(msgspec.convert(value, PlacementClaim))
+    return claims
+
+
+def with_claims(metadata: Metadata, claims: Iterable[PlacementClaim]) -> Metadata:
+    """Return the metadata of an edge with these claims in place of its own."""
+    return without_claims(metadata) | {
+        CLAIM + (short_id(claim) if claim.stamp else claim.placement): [
+            *msgspec.structs.astuple(claim)
+        ]
+        for claim in claims
+    }
+
+
+def without_claims(metadata: Metadata) -> Metadata:
+    """Return the metadata of an edge without its claims."""
+    return {name: each for name, each in metadata.items() if not name.startswith(CLAIM)}
+
+
+def naming_claims(placements: Iterable[str], nonce: str = "") -> list[PlacementClaim]:
+    """Return claims that only name placements."""
+    return [
+        PlacementClaim(each, 0, is_move=False, nonce=nonce)
+        for each in sorted(placements)
+    ]
+
+
+def next_stamp(stamps: Iterable[int], at_least: int = 1) -> int:
+    """Return a stamp above all of these."""
+    return min(max(max(stamps, default=0) + 1, at_least), MAX_STAMP)

@@ -1,0 +1,69 @@
+"""Defines the order of the children of a node, from replicated data only.
+
+A `child` edge has a number in its metadata `order`. Edges without a valid one come
+after the others. Ties are broken by creation time, then by the key of the child.
+"""
+
+import math
+from collections.abc import Sequence
+from typing import Final, TypeAlias
+
+from crdt.graph.records import Metadata
+
+ORDER: Final = "order"
+SiblingRank: TypeAlias = tuple[float, int, str]
+_MAX_ORDER: Final = 2**53
+_MIN_GAP: Final = 2**-20
+
+
+def order_of(metadata: Metadata) -> float | None:
+    """Return the `order` of an edge, or None if it has no valid one."""
+    order = metadata.get(ORDER)
+    if isinstance(order, bool) or not isinstance(order, int | float):
+        return None
+    return order if abs(order) <= _MAX_ORDER else None
+
+
+def sibling_rank(metadata: Metadata, created_ms: int, child: str) -> SiblingRank:
+    """Return the sort key of an edge among those with the same source."""
+    order = order_of(metadata)
+    return math.inf if order is None else order, created_ms, child
+
+
+def filled_orders(orders: Sequence[float | None]) -> list[float]:
+    """Replace each None by a number between its neighbours.
+
+    The given numbers must not decrease. Where there is no room between two of them,
+    the following ones are renumbered until there is.
+    """
+    filled: list[float] = []
+    while len(filled) < len(orders):
+        start = len(filled)
+        if (order := orders[start]) is not None:
+            filled.append(order)
+            continue
+        low = filled[-1] if filled else None
+        for end in range(start + 1, len(orders) + 1):
+            high = orders[end] if end < len(orders) else None
+            if high is None and end < len(orders):
+                continue
+            if numbers := _between(low, high, end - start):
+                filled += numbers
+                break
+        else:
+            return [*range(1, len(orders) + 1)]
+    return filled
+
+
+def _between(low: float | None, high: float | None, count: int) -> list[float]:
+    """Return increasing numbers between two bounds, or none if they do not fit."""
+    if low is None or high is None:
+        first = 1 if low is None else math.floor(low) + 1
+        if high is not None:
+            first = math.ceil(high) - count
+        fits = first >= -_MAX_ORDER and first + count <= _MAX_ORDER
+        return [*range(first, first + count)] if fits else []
+    gap = (high - low) / (count + 1)
+    if gap < max(_MIN_GAP, 4 * math.ulp(max(abs(low), abs(high)))):
+        return []
+    return [low + gap * step for step in range(1, count + 1)]
