@@ -195,7 +195,7 @@ soak: $(DEVELOPING) ## Run four devices under crashes and packet loss; MINUTES=6
 
 .PHONY: thorough
 thorough: $(DEVELOPING) ## Run property tests and simulations with at least 100 times as many examples.
-	SWARM_SCHEDULES=20000 KILLS=250 timeout 8h $(PYTHON_HERE) -m pytest --hypothesis-profile=thorough \
+	SWARM_SCHEDULES=20000 TREE_SEEDS=5000 KILLS=250 timeout 8h $(PYTHON_HERE) -m pytest --hypothesis-profile=thorough \
 		--timeout=18000 tests/unit tests/system/test_durability.py \
 		tests/system/test_notes_folders.py
 

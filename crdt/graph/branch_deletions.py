@@ -42,6 +42,11 @@ def branch_deletions(node: Node, entries: Entries) -> dict[str, str]:
     return found
 
 
+def has_branch_entry(suffixes: Iterable[str]) -> bool:
+    """Whether one of the suffixes of a node is that of such an entry."""
+    return any(suffix.startswith(_PREFIX) for suffix in suffixes)
+
+
 def is_deletion_pending(
     deletions: dict[str, str], edge: EdgeId, child_entries: Entries
 ) -> bool:

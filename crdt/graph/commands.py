@@ -234,7 +234,10 @@ class PutUnlisted(Command, frozen=True, tag="put_unlisted", kw_only=True):
 
 
 class Undo(Command, frozen=True, tag="undo", kw_only=True):
-    """Undo a step, if it is still the last one. This command never comes from JSON."""
+    """Undo a step, if it is still the last one, or take an undo back.
+
+    This command never comes from JSON.
+    """
 
     step: int
 

@@ -25,6 +25,7 @@ CLAIM: Final = "fractality.placement."
 ATTACHED: Final = "attached"
 """Set on the edge to a node that was there before it came into a mind map."""
 MAX_STAMP: Final = 2**53 - 1
+DEVICE_CHARACTERS: Final = 4
 _ID_BYTES: Final = 6
 
 
@@ -36,8 +37,8 @@ class PlacementClaim(msgspec.Struct, frozen=True, array_like=True):
     """The time of the move in milliseconds, raised above those that it follows."""
     is_move: bool
     """False if the edge began the placement."""
-    nonce: str = ""
-    """Tells apart claims that are otherwise equal."""
+    nonce: Annotated[str, msgspec.Meta(pattern=r"\A[A-Za-z0-9_-]{0,16}\Z")] = ""
+    """Tells apart claims that are otherwise equal. It begins with a tag of a device."""
 
 
 def short_id(*parts: object) -> str:
@@ -57,13 +58,22 @@ def claims_in(metadata: Metadata) -> list[PlacementClaim]:
 
 
 def with_claims(metadata: Metadata, claims: Iterable[PlacementClaim]) -> Metadata:
-    """Return the metadata of an edge with these claims in place of its own."""
+    """Return the metadata of an edge with these claims in place of its own.
+
+    Each placement is also named, so that the edge keeps it whichever move is removed.
+    """
+    given = [*claims]
+    named = naming_claims({claim.placement for claim in given})
     return without_claims(metadata) | {
-        CLAIM + (short_id(claim) if claim.stamp else claim.placement): [
-            *msgspec.structs.astuple(claim)
-        ]
-        for claim in claims
+        _name(claim): [*msgspec.structs.astuple(claim)] for claim in (*named, *given)
     }
+
+
+def _name(claim: PlacementClaim) -> str:
+    """Return a new name for each move; for other claims, one for each device."""
+    if claim.stamp:
+        return CLAIM + short_id(claim)
+    return CLAIM + claim.placement + claim.nonce[:DEVICE_CHARACTERS]
 
 
 def without_claims(metadata: Metadata) -> Metadata:

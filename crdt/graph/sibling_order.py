@@ -5,10 +5,10 @@ after the others. Ties are broken by creation time, then by the key of the child
 """
 
 import math
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Final, TypeAlias
 
-from crdt.graph.records import Metadata
+from crdt.graph.records import DEFAULT_EDGE_TYPE, Edge, Metadata
 
 ORDER: Final = "order"
 SiblingRank: TypeAlias = tuple[float, int, str]
@@ -28,6 +28,18 @@ def sibling_rank(metadata: Metadata, created_ms: int, child: str) -> SiblingRank
     """Return the sort key of an edge among those with the same source."""
     order = order_of(metadata)
     return math.inf if order is None else order, created_ms, child
+
+
+def edge_rank(edge: Edge) -> SiblingRank:
+    """Return the `sibling_rank` of an edge."""
+    return sibling_rank(edge.metadata, edge.created_ms, edge.target)
+
+
+def with_ordered_children(edges: Sequence[Edge]) -> Iterator[Edge]:
+    """Yield the edges from one node; only `child` edges change their places."""
+    children = (edge for edge in edges if edge.type == DEFAULT_EDGE_TYPE)
+    ordered = iter(sorted(children, key=edge_rank))
+    return (next(ordered) if e.type == DEFAULT_EDGE_TYPE else e for e in edges)
 
 
 def filled_orders(orders: Sequence[float | None]) -> list[float]:

@@ -53,7 +53,7 @@ from crdt.read_model.past.history import (
 )
 from crdt.read_model.past.node_past import FieldsBefore
 from crdt.read_model.past.trash import trash_start_ms
-from crdt.read_model.past.undo_plan import StoredGraph, UndoPlan, plan_undo
+from crdt.read_model.past.undo_plan import StoredGraph, UndoPlan, plan_redo, plan_undo
 from crdt.read_model.past_energy import ActiveDay, active_days, energies_at
 from crdt.read_model.rows import (
     NODE_COLUMNS,
@@ -252,13 +252,15 @@ class GraphReader(StoreReader):
                 for number, each in all_pending(self._connection).items()
             )
 
-    def undo_plan(self) -> tuple[UndoPlan, Mapping[int, Node]] | None:
+    def undo_plan(self, redo: int = 0) -> tuple[UndoPlan, Mapping[int, Node]] | None:
         """Return what an undo would do, with the first of its nodes by number.
 
-        Returns None if there is nothing to undo.
+        If `redo` is an undo that can be taken back, it is the plan for that. Returns
+        None if there is nothing to undo.
         """
         with store_errors():
-            plan = plan_undo(StoredGraph(self._connection, self._index))
+            graph = StoredGraph(self._connection, self._index)
+            plan = plan_redo(graph, redo) or plan_undo(graph)
             if plan is None:
                 return None
             found = {

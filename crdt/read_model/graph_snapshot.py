@@ -7,6 +7,7 @@ from typing import Any, Final, Self, TypeAlias, cast
 
 from crdt.graph.derived import is_derived
 from crdt.graph.records import LAND_KEY, Edge, Metadata, Node
+from crdt.graph.sibling_order import with_ordered_children
 from crdt.ids import DeviceId, NodeKey
 from crdt.index.adjacency import PRESENT, REMOVED
 from crdt.index.graph_index import TRASHED, GraphIndex
@@ -80,7 +81,10 @@ class GraphSnapshot:
                 yield to_edge(row, self._index)
 
     def edges_from(self, key: NodeKey) -> Iterator[Edge]:
-        """Yield the visible edges that start at a node."""
+        """Yield the visible edges that start at a node, with its children in order."""
+        return with_ordered_children([*self._edges_from(key)])
+
+    def _edges_from(self, key: NodeKey) -> Iterator[Edge]:
         numbers = self._index.edges.outgoing(self._index.keys.number(key))
         with store_errors():
             for number in numbers:

@@ -13,6 +13,7 @@ from crdt.graph.records import DEFAULT_EDGE_TYPE, MINOR_TYPES
 from crdt.ids import KEY_END, NodeKey
 from crdt.index.edges_of_type import EdgesOfType
 from crdt.index.graph_index import VISIBLE, GraphIndex
+from crdt.read_model.mind_map import ordered_children
 from crdt.read_model.origins import read_files
 
 TreeKind: TypeAlias = Literal["folder", "parent", "tag"]
@@ -45,11 +46,17 @@ class TreeBranch(msgspec.Struct, frozen=True):
 def read_branches(
     connection: apsw.Connection, index: GraphIndex, place: TreePlace
 ) -> list[TreeBranch]:
-    """Return what is right below a place: first what has more below it, files last."""
+    """Return what is right below a place: first what has more below it, files last.
+
+    The children of a node are in their own order.
+    """
+    if place.kind == "parent" and place.below:
+        return _children(connection, index, place.below)
     if place.kind == "folder":
         found = _in_folder(connection, place.below)
     elif place.kind == "parent":
-        found = _children(connection, index, place.below)
+        edges = EdgesOfType(index, DEFAULT_EDGE_TYPE, leads_up=False)
+        found = _nodes(connection, edges.tops(), edges)
     else:
         found = _tagged(connection, index, place.below)
     return sorted(found, key=_order)
@@ -84,8 +91,12 @@ def _children(
     connection: apsw.Connection, index: GraphIndex, key: str
 ) -> list[TreeBranch]:
     edges = EdgesOfType(index, DEFAULT_EDGE_TYPE, leads_up=False)
-    numbers = edges.below(index.keys.number(key)) if key else edges.tops()
-    return _nodes(connection, numbers, edges)
+    parents = [index.keys.number(key)] if index.is_visible(key) else []
+    return [
+        TreeBranch(node.label, node.key, node.key, edges.count(edge.target))
+        for edge, node, _ in ordered_children(connection, index, parents)
+        if node.key != key
+    ]
 
 
 def _tagged(

@@ -14,6 +14,7 @@ from crdt.replica.checkpoint_reader import CheckpointInstaller
 from crdt.replica.commands.bringing_back import emptied_text, trash_lost_node
 from crdt.replica.commands.crossed_renames import has_crossed, join_crossed
 from crdt.replica.commands.plain_runs import carry_out_all
+from crdt.replica.commands.tree_repair import repair_trees
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.inbox import Inbox
 from crdt.replica.merging_versions import merge_versions
@@ -23,8 +24,10 @@ from crdt.store.database import store_errors
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.erasures import read_lost
 from crdt.store.text_versions import unmerged_nodes
+from crdt.store.unchecked_trees import forget_unchecked, read_unchecked
 
 _LOST_AT_ONCE: Final = 100
+_CHECKED_AT_ONCE: Final = 10_000
 
 
 class FollowUps(msgspec.Struct, frozen=True):
@@ -77,7 +80,10 @@ class FollowUps(msgspec.Struct, frozen=True):
             deletions.saved(())
 
     def merge_versions(self, now_ms: int, *, may_write: bool) -> None:
-        """Write the merges of texts whose versions have met, then those of nodes."""
+        """Write the merges of texts whose versions have met, then those of nodes.
+
+        Trees are repaired last.
+        """
         if self.installer.present is not None:
             return  # more of a text may come
         self.trash_lost(now_ms, may_write=may_write)
@@ -91,6 +97,15 @@ class FollowUps(msgspec.Struct, frozen=True):
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:
                     batch.past.begin(b"joined %d" % now_ms)
                     join_crossed(batch)
+            if may_write:
+                self._repair_trees(now_ms)
+
+    def _repair_trees(self, now_ms: int) -> None:
+        while keys := read_unchecked(self.writer.connection, _CHECKED_AT_ONCE):
+            with self.writer.batch(OWN_DEVICE, now_ms) as batch:
+                batch.past.begin(UNDO_REQUEST)
+                forget_unchecked(batch.connection, keys)
+                repair_trees(batch, keys)
 
     def _apply(
         self, commands: Sequence[Executable], now_ms: int, request: bytes

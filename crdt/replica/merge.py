@@ -26,9 +26,11 @@ from crdt.envelopes.payload import (
     ShardChange,
 )
 from crdt.errors import UnfoundedError
+from crdt.graph.branch_deletions import has_branch_entry
 from crdt.graph.events import Event
 from crdt.graph.origin import ORIGIN, is_program_name, origin_of
-from crdt.graph.records import Edge, Node, is_same
+from crdt.graph.placements import without_claims
+from crdt.graph.records import DEFAULT_EDGE_TYPE, Edge, Node, is_same
 from crdt.graph.schema import SEPARATOR, TOMBSTONE, Entries, fold_edge, fold_node
 from crdt.graph.shard_content import (
     AllEntries,
@@ -363,6 +365,7 @@ def _stage_new(batch: WriteBatch, number: ShardNumber, creations: Creations) -> 
     for edge in edges:
         if edge is not None:
             ends = batch.ensure_number(edge.source), batch.ensure_number(edge.target)
+            _note_child_edge(batch, edge)
             batch.add_edge(edge, ends)
     return True
 
@@ -443,6 +446,9 @@ def _stage_node(
         note_merged_node(batch, (before, after), entries, written)
         created = [each for each in written if written[each] == _Written.NEW]
         note_erasure(batch, (before, after), entries, created)
+        was_in_trash = before is not None and before.deleted_ms is not None
+        if has_branch_entry(entries if was_in_trash else written):
+            batch.unchecked.add(key)
         batch.set_node(number, before, after)
     elif before is not None:
         note_lost_node(batch, number, before)
@@ -520,6 +526,7 @@ def _stage_edge(
             gone = msgspec.structs.replace(before, is_deleted=True)
             batch.set_edge(number, before, gone)
         return
+    _note_child_edge(batch, after)
     ends = batch.ensure_number(source), batch.ensure_number(after.target)
     number = batch.index.find_edge(ends[0], after.type, ends[1])
     before = batch.edge(number)
@@ -535,13 +542,19 @@ def _stage_edge(
     batch.set_edge(number, before, after)
 
 
+def _note_child_edge(batch: WriteBatch, edge: Edge) -> None:
+    """Note an edge that may be part of a move; one that was only made is not."""
+    if edge.version > 1 and edge.type == DEFAULT_EDGE_TYPE:
+        batch.unchecked.add(edge.target)
+
+
 def _is_edit_lost(before: Edge, after: Edge, written: Entries) -> bool:
     """Whether what an edge had is replaced by somebody who did not know it."""
     is_unseen = any(
         known == _Written.UNSEEN and not suffix.startswith(TOMBSTONE)
         for suffix, known in written.items()
     )
-    fields = (before.weight, before.metadata), (after.weight, after.metadata)
+    fields = [(each.weight, without_claims(each.metadata)) for each in (before, after)]
     return is_unseen and not before.is_deleted and not is_same(*fields)
 
 

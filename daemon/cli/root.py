@@ -46,7 +46,7 @@ SECTIONS: Final = {
         "search": "thoughts.reading.search",
         "resonant": "thoughts.reading.resonant",
         "neighbours": "thoughts.reading.neighbours",
-        "tree": "thoughts.reading.tree",
+        "tree": "thoughts.tree.tree",
         "path": "thoughts.reading.path",
         "networks": "thoughts.networks.networks",
     },

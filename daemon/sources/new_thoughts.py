@@ -1,8 +1,7 @@
 """Creates a thought with its text and its parent, as one step for undo."""
 
 from crdt.errors import ConflictError, RefusedError
-from crdt.graph.commands import Executable, PutBody, PutEdge
-from crdt.graph.records import DEFAULT_EDGE_TYPE
+from crdt.graph.commands import Executable, MoveNodes, PutBody
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
 from crdt.replica.replica import Replica
@@ -23,7 +22,8 @@ def create_thought(
     # A repeated request, or a key in use, must not replace the text of a node.
     exists = replica.index.states[replica.index.keys.number(key)] == VISIBLE
     text = [PutBody(key, body)] if body and not exists else []
-    outcome, *_ = replica.apply([add_node, *text], now_ms, request)
+    place = [MoveNodes([key], parent)] if parent is not None and not exists else []
+    outcome, *_ = replica.apply([add_node, *text, *place], now_ms, request)
     if isinstance(outcome, RefusedError):
         raise outcome
     if not outcome.is_created:
@@ -33,5 +33,3 @@ def create_thought(
             key=key,
         )
         raise ConflictError(message)
-    edges = [] if parent is None else [PutEdge(parent, key, DEFAULT_EDGE_TYPE)]
-    replica.apply(edges, now_ms, request)

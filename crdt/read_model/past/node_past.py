@@ -15,7 +15,7 @@ Rules of this file:
 import sys
 import zlib
 from collections.abc import Iterator, Sequence
-from typing import Final
+from typing import Any, Final
 
 import apsw
 import msgspec
@@ -63,6 +63,8 @@ TYPING_MS: Final = 10 * 60 * 1000
 """Letters that a device types within this time are one change."""
 UNDO_REQUEST: Final = b"undo"
 """The request of steps that undo others: they are not undone themselves."""
+_REDOABLE: Final = b"redoable"
+"""The request of an undo by a person, until it is redone."""
 _THINNED_AT_ONCE: Final = 500
 _FORGET_STEPS: Final = "UPDATE step SET is_undone = 1 WHERE NOT is_undone AND id <="
 """Nobody can undo a step any more when a later one is forgotten: steps are undone in
@@ -249,6 +251,21 @@ def undoable_steps(connection: apsw.Connection) -> Iterator[list[Step]]:
         yield steps
 
 
+def redoable_step(connection: apsw.Connection, step: int) -> Step | None:
+    """Return a step if it is an undo that can be redone."""
+    rows = connection.execute(
+        f"SELECT {_STEP_COLUMNS} FROM step WHERE id = ? AND request = ?",
+        (step if 0 < step <= sys.maxsize else 0, _REDOABLE),
+    )
+    return next(map(_step, rows.fetchall()), None)
+
+
+def write_redoable(connection: apsw.Connection, step: int, *, can_redo: bool) -> None:
+    """Store whether an undo can be redone, in the caller's transaction."""
+    request = _REDOABLE if can_redo else UNDO_REQUEST
+    connection.execute("UPDATE step SET request = ? WHERE id = ?", (request, step))
+
+
 def _steps_with(
     connection: apsw.Connection, step: tuple[int, bytes | None]
 ) -> list[Step]:
@@ -260,10 +277,12 @@ def _steps_with(
         " AND NOT is_undone ORDER BY id DESC",
         step,
     )
-    return [
-        Step(number, time_ms, range(*places[:2]), range(*places[2:]))
-        for number, time_ms, *places in rows
-    ]
+    return [*map(_step, rows)]
+
+
+def _step(row: Sequence[Any]) -> Step:
+    number, time_ms, *places = row
+    return Step(number, time_ms, range(*places[:2]), range(*places[2:]))
 
 
 def changed_in(
@@ -379,6 +398,10 @@ def thin(connection: apsw.Connection, now_ms: int, most_bytes: int = MAX_BYTES) 
     connection.execute(
         f"{_FORGET_STEPS} (SELECT max(id) FROM step WHERE time_ms < ?)",
         (now_ms - WEEK_MS,),
+    )
+    connection.execute(
+        "UPDATE step SET request = ? WHERE request = ? AND time_ms < ?",
+        (UNDO_REQUEST, _REDOABLE, now_ms - WEEK_MS),
     )
     due = _due(connection, now_ms)
     for earlier, later in due:

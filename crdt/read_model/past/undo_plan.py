@@ -12,7 +12,7 @@ Rules of this file:
 """
 
 import sys
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from itertools import islice
 from typing import Final, Literal, Protocol, TypeAlias
@@ -27,7 +27,16 @@ from crdt.graph.origin import (
     program_metadata,
     shown_metadata,
 )
-from crdt.graph.records import Edge, Metadata, Node, has_same, is_same
+from crdt.graph.placements import without_claims
+from crdt.graph.records import (
+    DEFAULT_EDGE_TYPE,
+    TOPIC_TYPE,
+    Edge,
+    Metadata,
+    Node,
+    has_same,
+    is_same,
+)
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.past.node_past import (
@@ -39,8 +48,10 @@ from crdt.read_model.past.node_past import (
     changes_in,
     changes_of,
     fields_of,
+    redoable_step,
     undoable_steps,
 )
+from crdt.read_model.past.undo_trees import ReplacedChildEdge, kept_child_edges
 from crdt.read_model.rows import read_edge, read_node
 from crdt.store.bodies import load_body
 from crdt.yjs.text_difference import applied, difference, rebased
@@ -142,6 +153,17 @@ def plan_undo(graph: PresentGraph) -> UndoPlan | None:
     return None
 
 
+def plan_redo(graph: PresentGraph, step: int) -> UndoPlan | None:
+    """Return what takes an undo back, None if `step` is no undo that can be redone."""
+    undo = redoable_step(graph.connection, step)
+    if undo is None:
+        return None
+    later: dict[int, bool] = {}
+    for node, is_by_other in changed_in(graph.connection, step + 1, sys.maxsize):
+        later[node] = later.get(node, False) or is_by_other
+    return _plan(graph, [undo], later)
+
+
 def former_node(
     graph: PresentGraph, number: int, node: Node, before: Before, since: Before | None
 ) -> FormerNode:
@@ -195,13 +217,17 @@ def _plan(
         former = former_node(graph, number, node, before, since)
         if node.deleted_ms is None or (former.fields and not former.fields.is_deleted):
             reverted[number] = former
+    edges = _edges_as_left(graph, steps, later)
+    kept = _kept_in_trees(graph, befores, reverted, made, edges)
+    if kept:
+        edges = [number for number in edges if number not in kept]
+        reverted = {n: _without(graph, n, each, kept) for n, each in reverted.items()}
     then = _Then(graph, reverted, removed)
     effects: dict[int, UndoEffect] = {
         number: effect
         for number in reverted
         if (effect := then.effect(number)) is not None
     }
-    edges = _edges_as_left(graph, steps, later)
     return UndoPlan(
         last.id,
         last.time_ms,
@@ -211,6 +237,60 @@ def _plan(
         {**effects, **dict.fromkeys(removed, "remove")},
         sum(_is_shown(graph, number) for number in edges),
     )
+
+
+def _kept_in_trees(
+    graph: PresentGraph,
+    befores: Mapping[int, Before],
+    reverted: Mapping[int, FormerNode],
+    made: Collection[int],
+    new_edges: Iterable[int],
+) -> set[int]:
+    """Return the numbers of the `child` edges that an undo leaves alone."""
+    edges, child = graph.index.edges, graph.index.edge_type_number(DEFAULT_EDGE_TYPE)
+    topics = {
+        number
+        for number in made
+        if (node := graph.node(number)) and node.type == TOPIC_TYPE
+    }
+    # Edges from nodes that the step made have no past.
+    new = {n for n in new_edges if edges.types[n] == child and edges.sources[n] in made}
+    found = [*_replaced_child_edges(graph, befores, reverted)]
+    if not found and not topics:
+        return set()
+    replaced = {each.edge.target for each in found}
+    for number in new:
+        target = edges.targets[number]
+        is_concerned = target in topics or graph.index.keys.key(target) in replaced
+        if is_concerned and (edge := graph.edge(number)):
+            found.append(
+                ReplacedChildEdge(number, edge, was_present=False, can_revert=True)
+            )
+    return kept_child_edges(found, {*graph.index.keys.keys(topics)})
+
+
+def _replaced_child_edges(
+    graph: PresentGraph,
+    befores: Mapping[int, Before],
+    reverted: Mapping[int, FormerNode],
+) -> Iterator[ReplacedChildEdge]:
+    """Yield the `child` edges whose presence differs from that before a step."""
+    for source, before in befores.items():
+        former = reverted.get(source, FormerNode())
+        can_revert = {(each.type, each.target) for each in former.edges}
+        for each in (e for e in before.edges if e.type == DEFAULT_EDGE_TYPE):
+            number = _edge_number(graph, source, each)
+            edge = graph.edge(number)
+            if edge and (edge.is_deleted or not each.is_present):
+                is_as_left = (each.type, each.target) in can_revert
+                yield ReplacedChildEdge(number, edge, each.is_present, is_as_left)
+
+
+def _without(
+    graph: PresentGraph, source: int, former: FormerNode, kept: Container[int]
+) -> FormerNode:
+    edges = [e for e in former.edges if _edge_number(graph, source, e) not in kept]
+    return msgspec.structs.replace(former, edges=edges)
 
 
 def _replaced_in(
@@ -335,10 +415,14 @@ def _shown(fields: FieldsBefore) -> FieldsBefore:
     return msgspec.structs.replace(fields, metadata=shown_metadata(fields.metadata))
 
 
+def _edge_number(graph: PresentGraph, source: int, edge: EdgeBefore) -> int:
+    target = graph.index.keys.number(edge.target)
+    return graph.index.find_edge(source, edge.type, target)
+
+
 def _present_edge(graph: PresentGraph, source: int, edge: EdgeBefore) -> EdgeBefore:
     """Return an edge as it is now."""
-    target = graph.index.keys.number(edge.target)
-    now = graph.edge(graph.index.find_edge(source, edge.type, target))
+    now = graph.edge(_edge_number(graph, source, edge))
     if now is None:
         return msgspec.structs.replace(edge, is_present=False)
     return EdgeBefore(
@@ -347,8 +431,10 @@ def _present_edge(graph: PresentGraph, source: int, edge: EdgeBefore) -> EdgeBef
 
 
 def _is_same_edge(left: EdgeBefore, right: EdgeBefore) -> bool:
-    """Whether both are the same, or neither is there."""
-    return is_same(left, right) or not (left.is_present or right.is_present)
+    """Whether both are the same, or neither is there. Claims do not count."""
+    if not (left.is_present and right.is_present):
+        return left.is_present == right.is_present
+    return is_same(*((e.weight, without_claims(e.metadata)) for e in (left, right)))
 
 
 def _is_shown(graph: PresentGraph, number: int) -> bool:

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from crdt.graph.branch_deletions import branch_entry
 from crdt.graph.origin import as_used
 from crdt.graph.placements import (
+    DEVICE_CHARACTERS,
     PlacementClaim,
     claims_in,
     naming_claims,
@@ -58,7 +59,7 @@ def is_visible(batch: WriteBatch, key: str) -> bool:
 def new_nonce(batch: WriteBatch) -> str:
     """Return an id that no other step of any device has."""
     step = last_step(batch.connection), len(batch.events)
-    return short_id(batch.client_id, batch.now_ms, step)
+    return short_id(batch.client_id)[:DEVICE_CHARACTERS] + short_id(batch.now_ms, step)
 
 
 def times_of(batch: WriteBatch, edge: Edge) -> EdgeTimes:
@@ -98,6 +99,16 @@ def named_claims(batch: WriteBatch, edge: Edge) -> list[PlacementClaim]:
     return claims_of(batch, edge) or naming_claims(placements_of(batch, edge))
 
 
+def write_inferred_claims(batch: WriteBatch, children: Iterable[NodeKey]) -> None:
+    """Stage the claims of moves that had none, before other edges get new ones."""
+    for child in children:
+        edges = parent_edges(batch, child)
+        for edge, claims in [(edge, claims_of(batch, edge)) for edge in edges]:
+            if claims and not claims_in(edge.metadata):
+                metadata = with_claims(edge.metadata, claims)
+                put_child(batch, (edge.source, child), metadata, edge.weight)
+
+
 def put_child(
     batch: WriteBatch,
     ends: tuple[NodeKey, NodeKey],
@@ -125,12 +136,18 @@ def remove_child(batch: WriteBatch, edge: Edge, placements: Iterable[str]) -> No
 
 def trash_branch(batch: WriteBatch, keys: Collection[NodeKey]) -> None:
     """Stage that visible nodes go to the trash together, with the edges among them."""
-    deletion = new_nonce(batch)
     for key in keys:
         number = batch.index.keys.number(key)
         if (node := batch.node(number)) is not None:
             to_trash(batch, number, node, as_used(node.metadata))
-        if (node := batch.node(number)) is not None:
+    mark_branch(batch, keys)
+
+
+def mark_branch(batch: WriteBatch, keys: Collection[NodeKey]) -> None:
+    """Stage that nodes which were just deleted went as a branch."""
+    deletion = new_nonce(batch) if keys else ""
+    for key in sorted(keys):
+        if (node := batch.node(batch.index.keys.number(key))) is not None:
             present = (each for each in edges_from(batch, key) if not each.is_deleted)
             inner = (edge.id for edge in present if edge.target in keys)
             batch.write_entries(key, branch_entry(node, deletion, inner))
@@ -162,14 +179,14 @@ class _EdgeHistory:
         self, edge: Edge, deleted_ms: int, waiting: list[tuple[Edge, int]]
     ) -> Iterator[str]:
         """Yield the placements of an edge, or queue the edges that it replaced."""
+        if claims := claims_in(edge.metadata):
+            yield from (claim.placement for claim in claims)
+            return
         times = self.times[edge.id]
         revived_ms = times.revived_ms
         if revived_ms is not None and revived_ms > deleted_ms:
             # It was made again since. Only its first life can still be traced.
             revived_ms = None if deleted_ms == min(times.deleted_ms) else deleted_ms
-        elif claims := claims_in(edge.metadata):
-            yield from (claim.placement for claim in claims)
-            return
         made_ms = edge.created_ms if revived_ms is None else revived_ms
         earlier = self.replaced(edge, made_ms) if made_ms < deleted_ms else []
         waiting += ((each, made_ms) for each in earlier)

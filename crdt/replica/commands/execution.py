@@ -11,6 +11,7 @@ import msgspec
 from crdt.errors import (
     ConflictError,
 )
+from crdt.graph.branch_deletions import has_branch_entry
 from crdt.graph.commands import (
     AddNode,
     DeleteEdge,
@@ -43,10 +44,12 @@ from crdt.graph.origin import (
     origin_of,
     with_origin,
 )
-from crdt.read_model.past.node_past import UNDO_REQUEST
-from crdt.read_model.past.undo_plan import plan_undo
+from crdt.ids import NodeKey, is_key
+from crdt.read_model.past.node_past import UNDO_REQUEST, last_step, write_redoable
+from crdt.read_model.past.undo_plan import plan_redo, plan_undo
 from crdt.replica.commands.bodies import edit_body, put_body
 from crdt.replica.commands.bringing_back import restore
+from crdt.replica.commands.child_edges import is_visible
 from crdt.replica.commands.derived_edges import derive_edges
 from crdt.replica.commands.edges import delete_edge, import_edge, keep_edges, put_edge
 from crdt.replica.commands.nodes import (
@@ -63,6 +66,7 @@ from crdt.replica.commands.nodes import (
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.renames import merge_node, rename_node
 from crdt.replica.commands.tree_edits import edit_tree, move_nodes
+from crdt.replica.commands.tree_repair import repair_trees
 from crdt.replica.commands.undo import bring_back, undo
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.sources.given_items import undo_reading
@@ -87,7 +91,7 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
         case DeleteNode() | SetAside():
             return delete_node(batch, command)
         case RestoreNode():
-            return restore(batch, command)
+            return _restore(batch, command)
         case Revive():
             return restore_node(batch, command)
         case RenameNode():
@@ -116,6 +120,17 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return import_node(batch, command)
         case ImportEdge():
             return import_edge(batch, command)
+
+
+def _restore(batch: WriteBatch, command: RestoreNode) -> Outcome:
+    key = NodeKey(command.key)
+    if not is_key(key) or not has_branch_entry(batch.node_entries(key)):
+        return restore(batch, command)
+    if is_visible(batch, key):  # it may have returned with a descendant just now
+        return Outcome(key, is_changed=False)
+    outcome = restore(batch, command)
+    repair_trees(batch, [key])  # its ancestors return, as they would on other devices
+    return outcome
 
 
 def _set_origin(batch: WriteBatch, command: SetOrigin) -> Outcome:
@@ -154,17 +169,28 @@ def _once(batch: WriteBatch, command: Once) -> Outcome:
 
 def _undo(batch: WriteBatch, command: Undo) -> Outcome:
     batch.past.write()
-    plan = plan_undo(batch)
+    redo = plan_redo(batch, command.step)
+    plan = redo or plan_undo(batch)
     if plan is None or plan.step != command.step:
         message = Message(
             "undo.outdated",
             "Something else was changed meanwhile. Nothing was undone. Look again.",
         )
         raise ConflictError(message)
-    batch.past.begin(UNDO_REQUEST)
-    undo_reading(batch.connection, plan.step)
+    store, previous = batch.connection, last_step(batch.connection)
+    if redo is None:
+        batch.past.begin(UNDO_REQUEST)
+        undo_reading(store, plan.step)
+    else:
+        write_redoable(store, plan.step, can_redo=False)
     undo(batch, plan)
-    return Outcome("")
+    batch.past.write()
+    step = last_step(store)
+    if step is None or step == previous:
+        return Outcome("", is_changed=False)
+    if redo is None:
+        write_redoable(store, step, can_redo=True)
+    return Outcome("", step=step)
 
 
 def _restore_version(batch: WriteBatch, command: RestoreVersion) -> Outcome:

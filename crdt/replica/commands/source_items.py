@@ -45,6 +45,11 @@ from crdt.graph.schema import next_version
 from crdt.ids import NodeKey, edge_id
 from crdt.replica.commands.derived_edges import add_target, derive_edges
 from crdt.replica.commands.execution import execute
+from crdt.replica.commands.imported_order import (
+    follow_order,
+    is_rearranged,
+    without_renumbering,
+)
 from crdt.replica.commands.nodes import (
     checked_node,
     import_node,
@@ -292,6 +297,9 @@ def _take_links(batch: WriteBatch, command: TakeLinks) -> Outcome:
     changes = LinkChanges(new, changes.removed)
     if command.is_note:
         outcome = derive_edges(batch, _deriving(command, now, changes))
+    elif (new or left) and is_rearranged(batch, command.key, before):
+        _change_links(batch, command, without_renumbering(changes, before, now))
+        follow_order(batch, command.key, before, now)
     else:
         _change_links(batch, command, changes)
     request = batch.past.request

@@ -11,7 +11,7 @@ from crdt.graph.origin import has_file
 from crdt.graph.placements import ATTACHED
 from crdt.graph.records import TOPIC_TYPE, UNLISTED, Edge, Node
 from crdt.graph.scope import NodeScope
-from crdt.graph.sibling_order import sibling_rank
+from crdt.graph.sibling_order import edge_rank
 from crdt.graph.tree_edits import (
     AddTopic,
     AfterSibling,
@@ -121,10 +121,7 @@ class TreeDraft:
     def children(self, key: NodeKey) -> SiblingList:
         """Return the children of a node, in order."""
         if key not in self._children:
-            edges = sorted(
-                child_edges(self._batch, key),
-                key=lambda e: sibling_rank(e.metadata, e.created_ms, e.target),
-            )
+            edges = sorted(child_edges(self._batch, key), key=edge_rank)
             self._children[key] = SiblingList(edge.target for edge in edges)
         return self._children[key]
 

@@ -16,7 +16,7 @@ from crdt.graph.placements import (
     with_claims,
 )
 from crdt.graph.records import Edge, Metadata
-from crdt.graph.sibling_order import ORDER, filled_orders, order_of, sibling_rank
+from crdt.graph.sibling_order import ORDER, edge_rank, filled_orders, order_of
 from crdt.graph.tree_edits import MoveTopic
 from crdt.ids import NodeKey
 from crdt.read_model.past.node_past import last_step
@@ -30,6 +30,7 @@ from crdt.replica.commands.child_edges import (
     put_child,
     remove_child,
     trash_branch,
+    write_inferred_claims,
 )
 from crdt.replica.commands.nodes import patch_node, put_node
 from crdt.replica.commands.outcome import Outcome
@@ -45,7 +46,7 @@ class _PlannedEdge(msgspec.Struct, frozen=True):
 
 def edit_tree(batch: WriteBatch, command: EditTree) -> Outcome:
     """Stage edits as a step of their own; the outcome names it."""
-    if not _stage(batch, command):
+    if not stage_edits(batch, command):
         return Outcome(command.root, is_changed=False)
     batch.past.write()
     return Outcome(command.root, step=last_step(batch.connection))
@@ -54,11 +55,11 @@ def edit_tree(batch: WriteBatch, command: EditTree) -> Outcome:
 def move_nodes(batch: WriteBatch, command: MoveNodes) -> Outcome:
     """Stage that nodes leave all their parents, and become the last children of one."""
     edits = [MoveTopic(key, None, command.parent) for key in command.keys]
-    is_changed = _stage(batch, EditTree(root=command.parent, edits=edits))
+    is_changed = stage_edits(batch, EditTree(root=command.parent, edits=edits))
     return Outcome(command.parent, is_changed=is_changed)
 
 
-def _stage(batch: WriteBatch, command: EditTree) -> bool:
+def stage_edits(batch: WriteBatch, command: EditTree) -> bool:
     """Stage edits, and return whether they change anything."""
     draft = TreeDraft(batch, command.root, command.scope)
     for edit in command.edits:
@@ -72,6 +73,10 @@ def _stage(batch: WriteBatch, command: EditTree) -> bool:
         if (edge := find_edge(batch, parent, child)) and not edge.is_deleted
     ]
     events = len(batch.events)
+    changed = [*(each.ends[1] for each in planned), *(e.target for e, _ in removed)]
+    write_inferred_claims(
+        batch, [k for k in dict.fromkeys(changed) if k not in draft.added]
+    )
     for node in draft.added.values():
         put_node(batch, node)
     for key, label in draft.labels.items():
@@ -173,14 +178,10 @@ class _EdgePlanner:
         self, parent: NodeKey, children: Sequence[NodeKey], stored: dict[NodeKey, Edge]
     ) -> Sequence[float | None]:
         """Return the `order` of each child, with as few changes as possible."""
-        ranks = {
-            child: sibling_rank(edge.metadata, edge.created_ms, child)
-            for child, edge in stored.items()
-        }
         orders = [
             order_of(stored[c].metadata) if c in stored else None for c in children
         ]
-        kept = [ranks[child] for child in children if child in stored]
+        kept = [edge_rank(stored[child]) for child in children if child in stored]
         if kept == sorted(kept):
             if len(kept) == len(children):
                 return orders

@@ -7,6 +7,7 @@ import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
 from crdt.graph.origin import is_made_for_link, is_unused
+from crdt.graph.placements import claims_in, with_claims, without_claims
 from crdt.graph.records import Edge, Node, is_same
 from crdt.graph.schema import next_version
 from crdt.ids import NodeKey, edge_id
@@ -18,12 +19,21 @@ from crdt.read_model.past.node_past import (
 )
 from crdt.read_model.past.undo_plan import FormerNode, UndoPlan, former_node
 from crdt.replica.commands.nodes import from_trash, set_aside
+from crdt.replica.commands.undo_trees import undoing_in_trees
 from crdt.replica.staging.write_batch import WriteBatch
 from fractality_client.messages import Message
 
 
 def undo(batch: WriteBatch, plan: UndoPlan) -> None:
     """Stage what a plan says, and note its steps as undone."""
+    with undoing_in_trees(batch, plan):
+        _stage_plan(batch, plan)
+    batch.connection.executemany(
+        "UPDATE step SET is_undone = 1 WHERE id = ?", [(each,) for each in plan.passed]
+    )
+
+
+def _stage_plan(batch: WriteBatch, plan: UndoPlan) -> None:
     for number in plan.removed_edges:
         edge = batch.edge(number)
         if edge is not None:
@@ -37,10 +47,7 @@ def undo(batch: WriteBatch, plan: UndoPlan) -> None:
         else:
             _set_node(batch, number, node, deleted_ms=batch.now_ms)
     for number, former in plan.reverted.items():
-        revert(batch, number, former)
-    batch.connection.executemany(
-        "UPDATE step SET is_undone = 1 WHERE id = ?", [(each,) for each in plan.passed]
-    )
+        revert(batch, number, former, is_undo=True)
 
 
 def bring_back(batch: WriteBatch, number: int, change: int) -> None:
@@ -65,7 +72,9 @@ def bring_back(batch: WriteBatch, number: int, change: int) -> None:
     revert(batch, number, former_node(batch, number, node, before, None))
 
 
-def revert(batch: WriteBatch, number: int, former: FormerNode) -> None:
+def revert(
+    batch: WriteBatch, number: int, former: FormerNode, *, is_undo: bool = False
+) -> None:
     """Turn a node back to what it was."""
     node = batch.node(number)
     if node is None:
@@ -80,7 +89,7 @@ def revert(batch: WriteBatch, number: int, former: FormerNode) -> None:
     if not is_in_trash:
         _revert_fields(batch, number, former)
     for edge in former.edges:
-        _revert_edge(batch, node.key, edge)
+        _revert_edge(batch, node.key, edge, is_undo=is_undo)
 
 
 def _revert_fields(batch: WriteBatch, number: int, former: FormerNode) -> None:
@@ -110,7 +119,9 @@ def _set_node(batch: WriteBatch, number: int, node: Node, **changes: object) -> 
         batch.change_node(number, node, stamped)
 
 
-def _revert_edge(batch: WriteBatch, source: NodeKey, before: EdgeBefore) -> None:
+def _revert_edge(
+    batch: WriteBatch, source: NodeKey, before: EdgeBefore, *, is_undo: bool
+) -> None:
     target = NodeKey(before.target)
     ends = batch.index.keys.number(source), batch.index.keys.number(target)
     number = batch.index.find_edge(ends[0], before.type, ends[1])
@@ -118,13 +129,15 @@ def _revert_edge(batch: WriteBatch, source: NodeKey, before: EdgeBefore) -> None
     if before.is_present and end and is_unused(end) and batch.is_visible(ends[0]):
         from_trash(batch, ends[1], end)
     if edge is not None:
+        # Outside of an undo, a `child` edge that comes back is a further parent.
+        claims = claims_in(edge.metadata) if is_undo or not edge.is_deleted else []
         _set_edge(
             batch,
             number,
             edge,
             is_present=before.is_present,
             weight=before.weight,
-            metadata=before.metadata,
+            metadata=with_claims(before.metadata, claims),
         )
     elif before.is_present:
         edge = Edge(
@@ -133,7 +146,7 @@ def _revert_edge(batch: WriteBatch, source: NodeKey, before: EdgeBefore) -> None
             target,
             before.type,
             before.weight,
-            before.metadata,
+            without_claims(before.metadata),
             batch.now_ms,
             1,
         )

@@ -18,6 +18,7 @@ import msgspec
 from crdt.envelope_log.authorship import Beginning
 from crdt.envelopes.payload import BodyChange, Change, ShardChange, energy_change
 from crdt.graph import digest, energy
+from crdt.graph.branch_deletions import has_branch_entry
 from crdt.graph.events import Event, with_origin
 from crdt.graph.handovers import Handovers, generation_entry
 from crdt.graph.origin import as_unused, became, is_erased, is_marked, is_unused
@@ -61,6 +62,7 @@ from crdt.store.journal import TotalsChange
 from crdt.store.shards import EntryKey, Shards
 from crdt.store.sources.given_items import HANDED_OVER, forget_given
 from crdt.store.text_versions import TextVersions
+from crdt.store.unchecked_trees import note_unchecked
 from crdt.yjs.derived_clients import first_update
 from crdt.yjs.profile import EDGES, NODES
 from crdt.yjs.versions import VersionKind
@@ -121,6 +123,8 @@ class WriteBatch:
     """Texts in which words or lines met that belong apart."""
     joined_characters: int = 0
     """How many characters these texts have together."""
+    unchecked: set[NodeKey] = field(default_factory=set)
+    """Nodes whose place in a tree the merged changes may have spoilt."""
     counts: StagedCounts = field(init=False)
     energy: StagedEnergy = field(init=False)
     past: StagedPast = field(init=False)
@@ -364,6 +368,8 @@ class WriteBatch:
         if after is not None and after.deleted_ms != before.deleted_ms:
             after = msgspec.structs.replace(after, has_body=before.has_body)
             self.set_node(number, before, after)
+            if has_branch_entry(held):
+                self.unchecked.add(after.key)
 
     def make_ghost(self, number: int, before: Node) -> None:
         """Stage that a node becomes a ghost again, of which only the key is left."""
@@ -545,6 +551,8 @@ class WriteBatch:
         """Write the staged rows of the read model, in the caller's transaction."""
         self.energy.refresh_networks()
         self.past.write()
+        if self.unchecked:
+            note_unchecked(self.connection, self.unchecked)
         self.rows.write(self.connection, self.index, self.client_id)
 
     def _note_change(self, number: int) -> None:

@@ -98,6 +98,8 @@ class UndoDocument(msgspec.Struct, frozen=True):
     """How many edges it removes."""
     first: list[UndoneNode]
     """The first of these nodes."""
+    redo: int | None = None
+    """After an undo: send it as `step` to take that undo back."""
 
 
 class UndoContent(shapes.Request, frozen=True):
@@ -248,15 +250,15 @@ async def get_undo(call: Call) -> web.Response:
 )
 async def post_undo(call: Call, body: UndoContent) -> web.Response:
     """Undo the last step of this device, and return what was done."""
-    plan = await _plan(call)
-    await call.service.owner.write(Undo(step=body.step))
+    plan = await _plan(call, body.step)
+    outcome = await call.service.owner.write(Undo(step=body.step))
     changed = [NodeKey(each.key) for each in plan.first if each.effect == "change"]
     await call.service.wikilinks.link_reverted(changed)
-    return json_response(plan)
+    return json_response(msgspec.structs.replace(plan, redo=outcome.step))
 
 
-async def _plan(call: Call) -> UndoDocument:
-    found = await call.service.read(lambda reader: reader.undo_plan())
+async def _plan(call: Call, redo: int = 0) -> UndoDocument:
+    found = await call.service.read(lambda reader: reader.undo_plan(redo))
     if found is None:
         raise ProblemError(
             HTTPStatus.NOT_FOUND, Message("undo.nothing", "There is nothing to undo.")

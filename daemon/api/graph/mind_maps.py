@@ -1,4 +1,4 @@
-"""Routes that read and edit the tree of `child` edges below a node."""
+"""Routes that read, edit and export the tree of `child` edges below a node."""
 
 from functools import partial
 from typing import Annotated, Final
@@ -12,6 +12,9 @@ from crdt.read_model.graph_reader import GraphReader
 from daemon.api import shapes
 from daemon.api.graph.nodes import write
 from daemon.api.routing import Call, json_response, route
+from daemon.api.streaming import send_chunks
+from daemon.interchange.map_export import MAP_FORMATS, MapFormatName
+from daemon.sources.exported_map import exported_topics
 
 _MAX_EDITS_BYTES: Final = 16 * 1024 * 1024
 
@@ -71,6 +74,13 @@ class MapEditsDocument(msgspec.Struct, frozen=True):
     """For `POST /v1/undo`; null if nothing changed."""
 
 
+class MapExportQuery(shapes.Request, frozen=True):
+    """The format of an exported mind map."""
+
+    format: MapFormatName = "opml"
+    space: str | None = None
+
+
 @route(
     "GET /v1/mind-maps/{key}",
     "Read a node and its descendants as a mind map",
@@ -100,6 +110,26 @@ async def post_map_edits(call: Call, body: MapEditsContent) -> web.Response:
     outcome = await write(call, EditTree(root=call.path["key"], edits=body.edits))
     call.shown.update(edit.key for edit in body.edits)
     return json_response(MapEditsDocument(outcome.step))
+
+
+@route(
+    "GET /v1/mind-maps/{key}/export",
+    "Export a mind map as OPML or Markdown",
+    {200: "text/*"},
+)
+async def get_map_export(call: Call, query: MapExportQuery) -> web.StreamResponse:
+    """Return the whole map with its texts as a file."""
+    topics = await call.service.read(partial(exported_topics, key=call.path["key"]))
+    file_format = MAP_FORMATS[query.format]
+    response = web.StreamResponse(
+        headers={
+            "Content-Type": file_format.media_type,
+            "Content-Disposition": f'attachment; filename="map{file_format.suffix}"',
+        }
+    )
+    await send_chunks(call.request, response, file_format.write(topics), lambda: False)
+    await response.write_eof()
+    return response
 
 
 def _document(reader: GraphReader, key: str, now_ms: int) -> MindMapDocument:

@@ -43,7 +43,10 @@ class TreeEntry(msgspec.Struct, frozen=True):
 
 
 class TreeEntries(msgspec.Struct, frozen=True):
-    """What is right below a place, by name: first what has more below it."""
+    """What is right below a place, by name: first what has more below it.
+
+    The children of a node are in the order of its mind map.
+    """
 
     items: list[TreeEntry]
     next: str | None

@@ -4,6 +4,7 @@ Rules of this file:
 1. A topic is a node, with an edge `child` to each topic below it.
 2. Freeplane's clone of a branch is the same node, below a second parent. A clone of
    one topic has its own children, so it is a copy.
+3. An OPML file that this program exported is read exactly, see `opml_extension`.
 """
 
 import html
@@ -17,8 +18,10 @@ from typing import Any, Final
 import msgspec
 
 from crdt.errors import InvalidError
-from crdt.graph.commands import PutNode
+from crdt.graph.commands import PutEdge, PutNode
+from crdt.graph.sibling_order import ORDER
 from crdt.ids import MAX_LABEL_BYTES
+from daemon.interchange import opml_extension as extension
 from daemon.interchange.foreign.inline_html import plain_text
 from daemon.interchange.foreign.rows import NO_TEXT, FileGraph
 from daemon.interchange.foreign.whole_file import ReadOptions, whole
@@ -60,6 +63,10 @@ class _Topic(msgspec.Struct):
     """The id of the topic that it is a clone of."""
     is_in_cloned_branch: bool = False
     is_bracket: bool = False
+    is_exact: bool = False
+    """Whether its text is its label, character for character."""
+    link_id: str = ""
+    links: list[extension.OutlineLink] = []
 
 
 def read(chunks: Iterable[bytes], reading: ReadOptions) -> Iterator[Imported]:
@@ -102,6 +109,9 @@ class _Parser(XmlParser):
         self._rich_kind = ""
         self._rich_depth = 0
         self._is_html = False
+        self._is_exact = False
+        self._link_keys: dict[str, str] = {}
+        self._links: list[tuple[str, extension.OutlineLink, str]] = []
 
     def ready(self) -> list[Imported]:
         """Return the commands that were not returned yet."""
@@ -123,6 +133,13 @@ class _Parser(XmlParser):
             yield from self._rows.edge(
                 start, end, {"label": label} if label else {}, place
             )
+        for key, link, place in self._links:
+            values = {"label": link.label, ORDER: link.order}
+            metadata = {name: each for name, each in values.items() if each is not None}
+            # Its target may have been deleted in another program.
+            if target := self._link_keys.get(str(link.to)):
+                edge = PutEdge(key, target, link.type, metadata=metadata)
+                yield from self._rows.edges.take(edge, place)
         yield from self._rows.edges.drain()
 
     def _start(self, name: str, attributes: dict[str, str]) -> None:
@@ -135,6 +152,7 @@ class _Parser(XmlParser):
                     )
                 )
             self._topic_tag = _TOPICS[name]
+            self._is_exact = attributes.get(extension.NAMESPACE) == extension.URI
         elif self._skipped_depth:
             pass
         elif name in _STYLES:
@@ -146,7 +164,8 @@ class _Parser(XmlParser):
                 if field in attributes:
                     self._list(name_here, attributes[field])
         elif name == self._topic_tag:
-            make = _outline if name == "outline" else _map_node
+            outline = _exact_outline if self._is_exact else _outline
+            make = outline if name == "outline" else _map_node
             self._start_topic(make(attributes, self._place()))
             if "ENCRYPTED_CONTENT" in attributes:
                 detail = Message(
@@ -169,6 +188,9 @@ class _Parser(XmlParser):
         match name:
             case "richcontent" | "text":  # FreeMind 0.8 has a note in `text`
                 self._rich_kind = attributes.get("TYPE", "NOTE")
+                self._rich_depth, self._is_html = self._depth, False
+            case extension.LABEL | extension.NOTE:
+                self._rich_kind = name
                 self._rich_depth, self._is_html = self._depth, False
             case "attribute":
                 field, value = attributes.get("NAME", ""), attributes.get("VALUE", "")
@@ -205,10 +227,7 @@ class _Parser(XmlParser):
             text = self._rich.getvalue().strip()
             if self._is_html:
                 text = _without_layout(text)
-            if self._rich_kind == "NODE":
-                self._open[-1].text = text
-            elif text:
-                self._open[-1].notes.append(text)
+            _take_rich_text(self._open[-1], self._rich_kind, text)
             self._rich, self._rich_depth = io.StringIO(), 0
         elif self._rich_depth:
             self._rich.write("\n" * (name in _LINES))
@@ -236,16 +255,32 @@ class _Parser(XmlParser):
         if self._open:
             self._open[-1].children += keys
         self._arrows += ((key, arrow, topic.place) for arrow in topic.arrows)
+        self._links += ((key, link, topic.place) for link in topic.links)
+        if topic.link_id:
+            self._link_keys.setdefault(topic.link_id, key)
 
     def _commands(self, topic: _Topic, key: str) -> Iterator[Imported]:
         label, text = label_of(topic.text), topic.text.strip()
         is_shown = "\n" not in text and len(text.encode()) <= MAX_LABEL_BYTES
+        if topic.is_exact and len(topic.text.encode()) <= MAX_LABEL_BYTES:
+            label, is_shown = topic.text, True
         body = "\n\n".join(topic.notes if is_shown else [text, *topic.notes])
         node = PutNode(key=key, label=label or NO_TEXT, metadata=topic.metadata)
         yield from self._rows.node(node, body, topic.place)
         yield from self._rows.tags(key, topic.tags)
         for order, child in enumerate(topic.children, 1):
             yield from self._rows.child(key, child, order)
+
+
+def _take_rich_text(topic: _Topic, kind: str, text: str) -> None:
+    if kind == "NODE":
+        topic.text = text
+    elif kind == extension.LABEL:
+        topic.text = extension.whole_text(topic.text, text)
+    elif kind == extension.NOTE:
+        topic.notes = [extension.whole_text(note, text) for note in topic.notes]
+    elif text:
+        topic.notes.append(text)
 
 
 def _without_layout(text: str) -> str:
@@ -269,6 +304,16 @@ def _outline(attributes: dict[str, str], place: str) -> _Topic:
     metadata = {name: each for name, each in found.items() if each} | attributes
     notes = [note.text] if note.text else []
     return _Topic(place, "", text.text, metadata, notes, written=written)
+
+
+def _exact_outline(attributes: dict[str, str], place: str) -> _Topic:
+    text, note = attributes.pop("text", ""), attributes.pop("_note", "")
+    link_id = attributes.pop(extension.ID, "")
+    links = extension.links_in(attributes.pop(extension.LINKS, "[]"))
+    notes = [note] if note else []
+    return _Topic(
+        place, "", text, attributes, notes, is_exact=True, link_id=link_id, links=links
+    )
 
 
 def _map_node(attributes: dict[str, str], place: str) -> _Topic:

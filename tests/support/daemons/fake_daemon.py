@@ -262,6 +262,15 @@ class FakeDaemon:
                     self.trash[command["key"]] = self.nodes.pop(command["key"])
                 case "restore_node":
                     self.nodes[command["key"]] = self.trash.pop(command["key"])
+                case "move_nodes":
+                    keys = command["keys"]
+                    self.edges = [
+                        e
+                        for e in self.edges
+                        if e["to"] not in keys or e["type"] != "child"
+                    ]
+                    for key in keys:
+                        self.link(command["parent"], key, type="child")
                 case "delete_edge":
                     self.edges = [e for e in self.edges if e["id"] != command["id"]]
                 case _:

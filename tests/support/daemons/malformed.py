@@ -327,6 +327,7 @@ EXAMPLES: Final = {
     "PUT /v1/backup/schedule": Example(document={"folder": None}),
     "GET /v1/tree": Example(),
     "GET /v1/mind-maps/{key}": Example("a"),
+    "GET /v1/mind-maps/{key}/export": Example("a"),
     "POST /v1/mind-maps/{key}/edits": Example(
         "a",
         document={"edits": []},

@@ -69,7 +69,7 @@ def add(
     edges = _edges(client, key, body or label, links, tags)
     if parent is not None:
         client.get(node_path(parent))  # raises a 404 before anything is written
-        edges.insert(0, {"op": "put_edge", "from": parent, "to": key, "type": "child"})
+        edges.insert(0, {"op": "move_nodes", "keys": [key], "parent": parent})
     if body:
         edges.insert(0, {"op": "put_body", "key": key, "text": body})
     if edges or "#" in label or "[" in label:

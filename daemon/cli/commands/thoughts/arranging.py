@@ -21,7 +21,6 @@ from daemon.client import Client, Document, ProblemError, Query, node_path
 
 _PAGE: Final = 1000
 _EDGES: Final = "/v1/edges"
-_BELOW: Final = "child"
 TAGGED: Final = "tagged"
 """Type of the edges to tags, the same as an import of notes makes."""
 
@@ -33,39 +32,12 @@ TAGGED: Final = "tagged"
 def move(session: Session, *, keys: tuple[str, ...], parent: str) -> None:
     """Move each node KEY, with its descendants, to another parent.
 
-    Other edges are kept. With - as KEY, the keys are read from standard input.
+    The nodes become its last children. Other edges are kept. With - as KEY, the keys
+    are read from standard input.
     """
     client = session.client()
-    check_present(client, [parent, *keys])
-    above = _above(client, parent)
-    commands: list[Document] = []
-    for key in keys:
-        if key in above:
-            raise InvalidError(
-                "parent", f"{parent} is {key} or is below it. Nothing was changed"
-            )
-        commands.append({"op": "put_edge", "from": parent, "to": key, "type": _BELOW})
-        commands += (
-            {"op": "delete_edge", "id": edge["id"]}
-            for edge in _from_parents(client, key)
-            if edge["from"] != parent
-        )
-    carry_out(client, commands)
+    carry_out(client, [{"op": "move_nodes", "keys": keys, "parent": parent}])
     _tell(session, parent, f"Moved {_named(keys)} below {safe_line(parent)}.")
-
-
-def _above(client: Client, key: str) -> set[str]:
-    """Return a node and all that it is below."""
-    found, waiting = {key}, [key]
-    while waiting:
-        parents = {edge["from"] for edge in _from_parents(client, waiting.pop())}
-        waiting += parents - found
-        found |= parents
-    return found
-
-
-def _from_parents(client: Client, key: str) -> list[Document]:
-    return items(client.get(_EDGES, {"to": key, "type": _BELOW, "limit": _PAGE}))
 
 
 @click.command(short_help="Change a node's key.")

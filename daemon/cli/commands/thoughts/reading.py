@@ -384,52 +384,6 @@ def resonant(session: Session, *, key: str, threshold: float, limit: int) -> Non
     print_nodes(client, columns, map(node_of, found), rows)
 
 
-@click.command(short_help="Show a node's descendants as a tree.")
-@click.argument("key", type=NODE_KEY)
-@click.option(
-    "--type",
-    "edge_type",
-    default="child",
-    show_default=True,
-    help="Type of the edges to follow.",
-)
-@click.option(
-    "--depth",
-    type=WholeNumber(1, 20),
-    default=3,
-    show_default=True,
-    help="Maximum number of levels.",
-)
-@pass_session
-def tree(session: Session, *, key: str, edge_type: str, depth: int) -> None:
-    """Show the descendants of KEY as a tree, following edges of one type.
-
-    A node with several parents is expanded only once.
-    """
-    client = session.client()
-    shown: set[str] = set()
-
-    def show_below(node: Document, level: int) -> Document:
-        below: list[Document] = []
-        is_new = node["key"] not in shown
-        shown.add(node["key"])
-        if not session.as_json:
-            rest = "" if is_new else "  …"
-            key = click.style(safe_line(node["key"]), dim=True)
-            click.echo(f"{'  ' * level}{label_of(node)}  {key}{rest}")
-        if is_new and level < depth:
-            query = {"from": node["key"], "type": edge_type, "limit": _PAGE}
-            below = [
-                show_below(client.get(node_path(edge["to"])), level + 1)
-                for edge in items(client.get("/v1/edges", query))
-            ]
-        return {"node": node, "below": below}
-
-    found = show_below(client.get(node_path(key)), 0)
-    if session.as_json:
-        print_json(found)
-
-
 @click.command(short_help="List a node's neighbours.")
 @click.argument("key", type=NODE_KEY)
 @click.option(
