@@ -102,9 +102,8 @@ def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
     rest = {name: value for name, value in metadata.items() if name != ORIGIN}
     if origin is None:
         return rest
-    before = metadata.get(ORIGIN)
-    item = before.get("item") if isinstance(before, dict) else None
-    if isinstance(item, str) and item != origin.item:
+    item = item_in(metadata)
+    if item is not None and item != origin.item:
         rest[_FORMER] = [item_tag(item), *former_items(metadata)][:_MOST_FORMER]
     made = _makers(metadata)
     keys = {tag[:_DIGITS] for tag in made.values()}
@@ -113,6 +112,25 @@ def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
     elif len(keys) == 1 and len({*made.values()}) > 1:
         rest[_APART] = keys.pop()
     return {**rest, ORIGIN: msgspec.to_builtins(origin)}
+
+
+def item_in(metadata: Metadata) -> str | None:
+    """Return the item of the origin in some metadata."""
+    origin = metadata.get(ORIGIN)
+    item = origin.get("item") if isinstance(origin, dict) else None
+    return item if isinstance(item, str) else None
+
+
+def as_moved_back(metadata: Metadata, present: Metadata) -> Metadata:
+    """Return earlier metadata, with the `present` item among the former ones.
+
+    Else a notes folder would take the undo for a name that lost against another one.
+    """
+    item = item_in(present)
+    if item is None or item_in(metadata) in (None, item):
+        return metadata
+    former = [item_tag(item), *former_items(present)][:_MOST_FORMER]
+    return {**metadata, _FORMER: former}
 
 
 def item_tag(item: str) -> str:

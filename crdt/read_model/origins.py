@@ -7,11 +7,13 @@ import apsw
 import msgspec
 
 from crdt.graph.derived import DERIVED_MARK
+from crdt.graph.empty_folders import decode_empty_folders
 from crdt.graph.origin import Origin, origin_of
-from crdt.graph.records import Node
+from crdt.graph.records import LAND_KEY, Node
 from crdt.ids import NodeKey
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.sources.notes_folders import read_notes_folders
 
 _HAS_ORIGIN: Final = """instr(metadata, '".fractality/origin"') > 0"""
 _SOURCE: Final = """json_extract(metadata, '$.".fractality/origin".source')"""
@@ -132,3 +134,17 @@ def read_files(connection: apsw.Connection, prefix: str) -> list[tuple[str, Node
         (source,),
     )
     return [(path, NodeKey(key)) for path, key in rows if path.startswith(prefix)]
+
+
+def read_empty_folders(connection: apsw.Connection) -> list[str]:
+    """Return the folders that exist also without a file, as `read_files` names them.
+
+    These are the notes folders of this device, and those that a person has made.
+    """
+    rows = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE key = ?", (LAND_KEY,)
+    )
+    made = [
+        e for land in map(to_node, rows) for e in decode_empty_folders(land.metadata)
+    ]
+    return sorted({*made, *(e.source for e in read_notes_folders(connection).values())})

@@ -14,7 +14,7 @@ from crdt.ids import KEY_END, NodeKey
 from crdt.index.edges_of_type import EdgesOfType
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.mind_map import ordered_children
-from crdt.read_model.origins import read_files
+from crdt.read_model.origins import read_empty_folders, read_files
 
 TreeKind: TypeAlias = Literal["folder", "parent", "tag"]
 _TAG: Final = "tag:"
@@ -41,6 +41,8 @@ class TreeBranch(msgspec.Struct, frozen=True):
     count: int
     """How many notes a folder has in all; how many nodes are right below a node."""
     is_minor: bool = False
+    is_empty: bool = False
+    """Whether it is a folder without any file."""
 
 
 def read_branches(
@@ -82,8 +84,11 @@ def _in_folder(connection: apsw.Connection, folder: str) -> list[TreeBranch]:
         else:
             shown = name[: -len(_NOTE)] if is_note else name
             files.append(TreeBranch(shown, key, path, 0, is_minor=not is_note))
+    made = (e for e in read_empty_folders(connection) if e.startswith(prefix))
+    empty = {e.removeprefix(prefix).partition("/")[0] for e in made} - folders.keys()
     return [
-        TreeBranch(name, None, prefix + name, n) for name, n in folders.items()
+        TreeBranch(name, None, prefix + name, folders[name], is_empty=name in empty)
+        for name in (*folders, *empty)
     ] + files
 
 

@@ -2,6 +2,7 @@
 
 import os
 import re
+from functools import partial
 from http import HTTPStatus
 from typing import Final
 
@@ -11,6 +12,7 @@ from aiohttp import hdrs, web
 from crdt.errors import InvalidError, NotFoundError
 from crdt.graph.commands import AddNode, PutEdge
 from crdt.graph.limits import check_label
+from crdt.graph.origin import origin_of
 from crdt.graph.records import Node
 from crdt.store.programs import Program
 from daemon.api import shapes
@@ -202,7 +204,15 @@ async def post_attached(call: Call, query: AttachQuery) -> web.Response:
     metadata = file_metadata(added, kind)
     node = AddNode(key, name, FILE_TYPE, metadata, thought.network)
     edge = PutEdge(thought.key, key, ATTACHED)
-    is_new = await call.service.files.attach(node, edge, os.urandom(REQUEST_BYTES))
+    attach = partial(call.service.files.attach, node, edge, os.urandom(REQUEST_BYTES))
+    if origin_of(thought) is None or isinstance(call.holder, Program):
+        is_new = await attach()
+    else:
+        from daemon.notes_folders.graph.attached_files import placing_new_file
+
+        is_new = await attach(
+            lambda each: placing_new_file(each, key, name, thought.key)
+        )
     call.shown.add(key)
     described = describe(added, kind)
     document = shapes.AttachedFile(

@@ -10,6 +10,7 @@ from aiohttp import web
 
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
+from daemon.notes_folders.browsing import DirectoryListing, list_directories
 from daemon.notes_folders.report import NotesFolderReport
 from fractality_client.shapes import WithMessages
 
@@ -73,6 +74,13 @@ class NotesFolderResumption(shapes.Request, frozen=True):
     """Whether files that are gone were deleted on purpose; null if none are."""
 
 
+class DirectoryQuery(shapes.Request, frozen=True):
+    """A directory on this machine."""
+
+    path: str = "~"
+    """Its absolute path; `~` is the person's home."""
+
+
 def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderDocument:
     """Return a folder as a document."""
     return NotesFolderDocument(
@@ -102,6 +110,16 @@ async def list_notes_folders(call: Call) -> web.Response:
     return json_response(
         NotesFolderList([notes_folder_document(call, e) for e in reports])
     )
+
+
+@route(
+    "GET /v1/directories",
+    "List the directories in one of this machine",
+    {200: DirectoryListing},
+)
+async def get_directories(_: Call, query: DirectoryQuery) -> web.Response:
+    """Return the names of directories, so that a person can choose a folder."""
+    return json_response(await asyncio.to_thread(list_directories, query.path))
 
 
 @route(

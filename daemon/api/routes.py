@@ -21,6 +21,7 @@ from daemon.api.devices import (
     relays,
 )
 from daemon.api.graph import (
+    arranging,
     batch,
     bodies,
     daily_notes,
@@ -54,6 +55,7 @@ ROUTES: Final = (
     *_declared(nodes, named, bodies, history, numbers, networks, land, edges),
     *_declared(batch, thoughts, links, search, transfer, files, notes_folders),
     *_declared(tree, mind_maps, daily_notes, packed_notes, backups, erasures),
+    *_declared(arranging),
     *_declared(phones),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_declared(circles, contributions, consensus, opinions, collective),

@@ -6,7 +6,14 @@ Everything here runs on the event loop; the disk and the graph are read in the t
 
 import asyncio
 import logging
-from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Iterable
+from collections.abc import (
+    AsyncIterator,
+    Awaitable,
+    Callable,
+    Collection,
+    Iterable,
+    Sequence,
+)
 from contextlib import AsyncExitStack, suppress
 from functools import partial
 from pathlib import Path
@@ -15,12 +22,13 @@ from typing import Final
 import msgspec
 
 from crdt.errors import RefusedError, StoreError
-from crdt.graph.commands import AddNode, DeleteNode, PutEdge
+from crdt.graph.commands import AddNode, DeleteNode, Executable, PutEdge
 from crdt.graph.records import Node
 from crdt.ids import DeviceId, NodeKey
 from crdt.keys.crypto import KEY_BYTES, Randomness
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.past.node_past import TRASH_MS
+from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.erasures import read_erased_files, write_erased_files
 from crdt.store.settings import (
@@ -194,15 +202,22 @@ class Attachments(RunningPart):
         self.note_added(file)
         return file
 
-    async def attach(self, file: AddNode, to: PutEdge, request: bytes) -> bool:
+    async def attach(
+        self,
+        file: AddNode,
+        to: PutEdge,
+        request: bytes,
+        placing: Callable[[Replica], Sequence[Executable]] = lambda _: (),
+    ) -> bool:
         """Add the node of a file and its edge, unless they are there.
 
-        `request` is a new name, so that both are undone together. Returns whether the
-        edge is new. Raises the `RefusedError`.
+        `request` is a new name, so that both are undone together. `placing` returns
+        what gives the file a path. Returns whether the edge is new. Raises the
+        `RefusedError`.
         """
-        added, linked = await self._deps.owner.run(
+        added, linked, *_ = await self._deps.owner.run(
             lambda replica: replica.apply(
-                (file, to), self._deps.clocks.wall_ms(), request
+                (file, to, *placing(replica)), self._deps.clocks.wall_ms(), request
             )
         )
         if isinstance(added, RefusedError):

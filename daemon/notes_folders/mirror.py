@@ -174,6 +174,7 @@ class Mirror:
 
     def _look_at_all(self) -> None:
         self._must_look = False
+        self._follow_settings()
         found = self._scan()
         for path, mark in found.items():
             key = self._agreed.paths.get(path)
@@ -189,6 +190,7 @@ class Mirror:
         """Learn what was agreed, and compare everything with it."""
         self._agreed.clear()
         self._question.gone = None
+        self._follow_settings()
         self._graph.join(self._disk)
         for each in self._graph.agreed():
             known = self._writes.after_kill(each)
@@ -218,6 +220,9 @@ class Mirror:
         self._files.seen.clear()
         self._must_look = False
         self._files.add_settled({path: found.get(path) for path in paths})
+
+    def _follow_settings(self) -> None:
+        self._disk.settings.follow(self._graph.share_settings)
 
     def _scan(self) -> dict[str, FileMark]:
         """Return the marks of all notes; name second versions of other programs."""

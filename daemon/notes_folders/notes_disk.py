@@ -52,6 +52,7 @@ from daemon.notes_folders.disk.errors import (
 from daemon.notes_folders.disk.flush_group import FlushGroup
 from daemon.notes_folders.disk.ignore_file import IgnoreFile
 from daemon.notes_folders.disk.modes import PERMISSIONS, first_mode
+from daemon.notes_folders.disk.settings_files import SettingsFiles
 from daemon.notes_folders.disk.walk import files_below, has_vanished
 from daemon.notes_folders.note_paths import folded, item_at, second_version
 from daemon.sources import foreign_files
@@ -83,6 +84,7 @@ class NotesDisk:
         self._mount = folder.mount
         self._prefix = f".fractality-{folder.mark}-"
         self.ignore: Final = IgnoreFile(self._root)
+        self.settings: Final = SettingsFiles(self._root)
 
     @property
     def name(self) -> str:

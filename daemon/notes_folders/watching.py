@@ -26,6 +26,7 @@ from daemon.interchange.ignore_rules import (
     read_rules,
 )
 from daemon.notes_folders.disk.ignore_file import ignore_stamp
+from daemon.notes_folders.disk.settings_files import settings_stamp
 from daemon.sources.foreign_files import stands_for
 from fractality_client import platform
 
@@ -69,6 +70,7 @@ class Watcher:
         self._repeats = deque[tuple[float, Collection[str] | None]]()
         self._rules = IgnoreRules()
         self._rules_stamp: bytes | str = b""
+        self._settings_stamp: object = None
         self._folders: dict[str, tuple[int, int]] = {}
         self._have_mounts_changed: Callable[[], bool] = bool
         self._asked = self._checked = 0.0
@@ -117,6 +119,9 @@ class Watcher:
         if self._asked - self._checked < _CHECK_SECONDS:
             return False
         self._checked = self._asked
+        if (stamp := settings_stamp(self._folder)) != self._settings_stamp:
+            self._settings_stamp = stamp
+            self._tell(None)
         is_same = _identity(self._root) == self._folders.get(self._root)
         is_same = is_same and ignore_stamp(Path(self._root)) == self._rules_stamp
         return not is_same or self._have_mounts_changed()
@@ -129,6 +134,7 @@ class Watcher:
                 self._is_polling = _is_polled(self._folder)
                 self._repeats.clear()
                 self._rules_stamp = ignore_stamp(Path(self._root))
+                self._settings_stamp = settings_stamp(self._folder)
                 with suppress(IgnoreFileError):  # the mirrors say so
                     self._rules = read_rules(Path(self._root))
                 self._folders = dict(_folders(self._root, self._rules))

@@ -1,18 +1,53 @@
-"""Makes the note of a day, where the person's other daily notes are."""
+"""Makes the note of a day, in the folder for daily notes or beside the last one."""
 
 import posixpath
 from collections.abc import Container
 from functools import partial
 
+import msgspec
+
 from crdt.errors import RefusedError
 from crdt.graph.commands import Executable, PutBody, PutNode, SetOrigin
 from crdt.graph.origin import Origin, origin_of
-from crdt.graph.records import Metadata
+from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
-from crdt.read_model.days import read_last_note, read_note_of
-from crdt.read_model.graph_view import any_node
+from crdt.read_model.days import read_last_note, read_likely_template, read_note_of
+from crdt.read_model.graph_view import GraphView, any_node, visible_node
+from crdt.read_model.origins import read_files
 from crdt.replica.replica import Replica
+from daemon.interchange.markdown.note_names import folded
+from daemon.interchange.markdown.notes import SUFFIX
+from daemon.sources.arranging.file_names import inner_path, name_fault
+from daemon.sources.arranging.obsidian import VaultSettings
+from daemon.sources.arranging.places import NewFilePlaces, known_sources
 from daemon.sources.naming import free_key
+
+
+class DailyPlace(msgspec.Struct, frozen=True):
+    """Where daily notes go by the person's choice, or by the settings of a vault."""
+
+    source: str
+    folder: str
+    settings: VaultSettings
+
+
+def daily_place(graph: GraphView) -> DailyPlace | None:
+    """Return the place of daily notes, None if nobody has named one."""
+    places, sources = NewFilePlaces(graph), known_sources(graph)
+    chosen = [each for each in sources if each == places.chosen_source("daily")]
+    with_settings = [each for each in sources if places.vault(each).daily is not None]
+    for source in (*chosen, *with_settings):
+        return DailyPlace(source, places.folder("daily", source), places.vault(source))
+    return None
+
+
+def default_template(graph: GraphView, place: DailyPlace | None) -> Node | None:
+    """Return the template that the vault names, or else a note that is called so."""
+    if place and place.settings.daily_template:
+        path = place.settings.daily_template + SUFFIX
+        if found := _note_at(graph, place.source, path, anywhere=True):
+            return found
+    return graph.read_store(read_likely_template)
 
 
 def find_or_create(
@@ -24,43 +59,63 @@ def find_or_create(
     synced: Container[str],
     now_ms: int,
     request: bytes,
+    name: str | None = None,
 ) -> tuple[NodeKey, bool]:
     """Return the key of a day's note, and whether it was created now.
 
-    `synced` names the sources that have a notes folder on this device.
+    `synced` names the sources that have a notes folder on this device. `name` is the
+    day in the format of the vault; the day itself is used if no file can have it.
     """
-    if found := replica.read_store(partial(read_note_of, day=day)):
+    name = inner_path(name) or day
+    name = day if any(map(name_fault, name.split("/"))) else name
+    origin = _origin(replica, day, name, synced)
+    found = origin and _note_at(replica, origin.source, origin.item)
+    if found := found or replica.read_store(partial(read_note_of, day=day)):
         return found.key, False
-    key, commands = _new_note(replica, day, text, metadata, synced)
+    # The key follows from the day, so devices that are apart make the same note.
+    source, path = (
+        (origin.source, origin.item[: -len(SUFFIX)]) if origin else ("daily", day)
+    )
+    key = free_key(source, path, partial(_is_free, replica))
+    commands: list[Executable] = [
+        PutNode(key, posixpath.basename(path), "note", metadata),
+        PutBody(key, text),
+    ]
+    if origin is not None:
+        commands.append(SetOrigin(key=key, origin=origin))
     for outcome in replica.apply(commands, now_ms, request):
         if isinstance(outcome, RefusedError):
             raise outcome
     return key, True
 
 
-def _new_note(
-    replica: Replica, day: str, text: str, metadata: Metadata, synced: Container[str]
-) -> tuple[NodeKey, list[Executable]]:
-    """Return the key for the note of a day, and the commands that make it.
-
-    It gets a file beside the last daily note, if that is in a notes folder.
-    The key follows from the day, so devices that are apart make the same note.
-    """
+def _origin(
+    replica: Replica, day: str, name: str, synced: Container[str]
+) -> Origin | None:
+    """Return where the note of a day has its file, None if it gets none."""
+    if place := daily_place(replica):
+        return Origin(place.source, posixpath.join(place.folder, name + SUFFIX))
     last = replica.read_store(read_last_note)
     origin = None if last is None else origin_of(last)
     if origin is None or origin.source not in synced:
-        key, origin = free_key("daily", day, lambda each: _is_free(replica, each)), None
-    else:
-        name = posixpath.join(posixpath.dirname(origin.item), day)
-        key = free_key(origin.source, name, lambda each: _is_free(replica, each))
-        origin = Origin(origin.source, f"{name}.md")
-    commands: list[Executable] = [
-        PutNode(key, day, "note", metadata),
-        PutBody(key, text),
-    ]
-    if origin is not None:
-        commands.append(SetOrigin(key=key, origin=origin))
-    return key, commands
+        return None
+    folder = posixpath.dirname(origin.item)
+    return Origin(origin.source, posixpath.join(folder, day + SUFFIX))
+
+
+def _note_at(
+    graph: GraphView, source: str, item: str, *, anywhere: bool = False
+) -> Node | None:
+    """Return the note with an item; with `anywhere`, also in any other folder."""
+    files = graph.read_store(partial(read_files, prefix=f"{source}/"))
+    whole, end = folded(f"{source}/{item}"), folded(f"/{item}")
+    fitting = (
+        (len(path), key)
+        for path, key in files
+        if folded(path) == whole or (anywhere and folded(path).endswith(end))
+    )
+    found = min(fitting, default=None)
+    return None if found is None else visible_node(graph, found[1])
 
 
 def _is_free(replica: Replica, key: NodeKey) -> bool:

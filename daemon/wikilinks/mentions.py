@@ -73,7 +73,8 @@ def unlink(request: LinkRequest, writer: Node, key: NodeKey) -> bool:
         yield *place.whole, text[start:end]
 
     names, replica = request.names, request.linker.replica
-    commands = rewritten(replica, writer, meaning(names, writer, key), as_words)
+    is_match = meaning(names, writer, key)
+    commands = rewritten(replica, writer, is_match, as_words, with_definitions=False)
     edges = [
         DeleteEdge(edge_id(writer.key, kind, target))
         for kind, target in sorted(replica.index.targets(writer.key))

@@ -69,7 +69,9 @@ _THINNED_AT_ONCE: Final = 500
 _FORGET_STEPS: Final = "UPDATE step SET is_undone = 1 WHERE NOT is_undone AND id <="
 """Nobody can undo a step any more when a later one is forgotten: steps are undone in
 order, also if the clock was wrong for a while."""
-_STEP_COLUMNS: Final = "id, time_ms, first_node, end_node, first_edge, end_edge"
+_STEP_COLUMNS: Final = (
+    "id, time_ms, request IS NOT NULL, first_node, end_node, first_edge, end_edge"
+)
 _TYPED: Final = 2
 """In column `has_text`."""
 
@@ -147,6 +149,7 @@ class Step(msgspec.Struct, frozen=True):
     nodes: range
     """Numbers of new nodes."""
     edges: range
+    has_request: bool = False
 
 
 def fields_of(node: Node) -> FieldsBefore:
@@ -281,8 +284,10 @@ def _steps_with(
 
 
 def _step(row: Sequence[Any]) -> Step:
-    number, time_ms, *places = row
-    return Step(number, time_ms, range(*places[:2]), range(*places[2:]))
+    number, time_ms, has_request, *places = row
+    return Step(
+        number, time_ms, range(*places[:2]), range(*places[2:]), bool(has_request)
+    )
 
 
 def changed_in(

@@ -24,6 +24,7 @@ from crdt.graph.origin import (
     as_unused,
     is_erased,
     is_unused,
+    item_in,
     program_metadata,
     shown_metadata,
 )
@@ -222,7 +223,7 @@ def _plan(
     if kept:
         edges = [number for number in edges if number not in kept]
         reverted = {n: _without(graph, n, each, kept) for n, each in reverted.items()}
-    then = _Then(graph, reverted, removed)
+    then = _Then(graph, reverted, removed, shows_moves=last.has_request)
     effects: dict[int, UndoEffect] = {
         number: effect
         for number in reverted
@@ -367,6 +368,8 @@ class _Then(msgspec.Struct, frozen=True):
     graph: PresentGraph
     reverted: Mapping[int, FormerNode]
     removed: Container[int]
+    shows_moves: bool
+    """Whether another path counts. One that a notes folder gave by itself does not."""
 
     def effect(self, number: int) -> UndoEffect | None:
         """Return what somebody sees when a node of `reverted` becomes what it was."""
@@ -383,6 +386,10 @@ class _Then(msgspec.Struct, frozen=True):
             return "restore"
         is_changed = (
             not is_same(_shown(present), _shown(fields))
+            or (
+                self.shows_moves
+                and item_in(present.metadata) != item_in(fields.metadata)
+            )
             or (former.text is not None and former.text != self.graph.text(number))
             or any(self._is_edge_changed(number, edge) for edge in former.edges)
         )

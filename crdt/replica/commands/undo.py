@@ -6,7 +6,7 @@ Rule: both are new changes. Other devices get them like any others.
 import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
-from crdt.graph.origin import is_made_for_link, is_unused
+from crdt.graph.origin import as_moved_back, is_made_for_link, is_unused
 from crdt.graph.placements import claims_in, with_claims, without_claims
 from crdt.graph.records import Edge, Node, is_same
 from crdt.graph.schema import next_version
@@ -103,7 +103,7 @@ def _revert_fields(batch: WriteBatch, number: int, former: FormerNode) -> None:
         label=fields.label,
         type=fields.type,
         network=fields.network,
-        metadata=fields.metadata,
+        metadata=as_moved_back(fields.metadata, node.metadata),
         deleted_ms=(node.deleted_ms or batch.now_ms) if fields.is_deleted else None,
     )
 

@@ -4,7 +4,7 @@ import secrets
 from datetime import date
 from functools import partial
 from http import HTTPStatus
-from typing import Any
+from typing import Annotated, Any
 
 import msgspec
 from aiohttp import web
@@ -13,7 +13,7 @@ from crdt.graph.commands import PutUnlisted
 from crdt.graph.limits import check_metadata
 from crdt.graph.pins import encode_template
 from crdt.graph.records import LAND_KEY
-from crdt.read_model.days import read_likely_template
+from crdt.replica.replica import Replica
 from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import document
@@ -26,6 +26,8 @@ class DailyNoteContent(shapes.Request, frozen=True):
     day: date
     body: str = ""
     metadata: dict[str, Any] = msgspec.field(default_factory=dict)
+    name: Annotated[str, msgspec.Meta(max_length=1000, pattern=r"\S")] | None = None
+    """The day in the `format` of `GET /v1/daily-notes/template`."""
 
 
 class DailyTemplate(shapes.Request, frozen=True):
@@ -33,6 +35,13 @@ class DailyTemplate(shapes.Request, frozen=True):
 
     key: str | None
     """Null for none. Then a note `templates/daily…` is taken, if there is one."""
+
+
+class DailyTemplateDocument(DailyTemplate, frozen=True, omit_defaults=True):
+    """The template, and how daily notes are named."""
+
+    format: str | None = None
+    """The vault's format of their names, in the notation of Moment.js."""
 
 
 @route(
@@ -56,6 +65,7 @@ async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
             synced={each.source for each in service.notes_folders.reports()},
             now_ms=service.wall_ms(),
             request=request,
+            name=body.name,
         )
     )
     node = service.reader.node(key)
@@ -68,20 +78,24 @@ async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
 @route(
     "GET /v1/daily-notes/template",
     "Get the template of daily notes",
-    {200: DailyTemplate},
+    {200: DailyTemplateDocument},
     phones=True,
 )
 async def get_template(call: Call) -> web.Response:
-    """Return the thought that the person has chosen, or one that is called so."""
+    """Return the thought that the person has chosen, or the vault's own template."""
+    from daemon.sources.daily_notes import daily_place, default_template  # slow to load
+
     reader = call.service.reader
     hashed = reader.pins().template
     chosen = [] if hashed is None else reader.numbered((), (), [hashed])
-    if chosen:
-        return json_response(DailyTemplate(chosen[0][1].key))
-    node = await call.service.owner.run(
-        lambda each: each.read_store(read_likely_template)
-    )
-    return json_response(DailyTemplate(None if node is None else node.key))
+
+    def read(replica: Replica) -> DailyTemplateDocument:
+        place = daily_place(replica)
+        node = chosen[0][1] if chosen else default_template(replica, place)
+        form = place.settings.daily_format if place else ""
+        return DailyTemplateDocument(None if node is None else node.key, form or None)
+
+    return json_response(await call.service.owner.run(read))
 
 
 @route(

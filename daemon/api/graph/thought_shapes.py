@@ -7,6 +7,13 @@ import msgspec
 from daemon.api.shapes import NodeDocument, Request
 
 
+class NotePlacing(Request, frozen=True):
+    """Where the person is who makes a new note."""
+
+    beside: str | None = None
+    """Key of the note that is open."""
+
+
 class ThoughtContent(Request, frozen=True):
     """A new thought, and optionally its parent and its circle."""
 
@@ -19,6 +26,9 @@ class ThoughtContent(Request, frozen=True):
     publish: bool | Literal["always"] = False
     body: str = ""
     """The body of the new node, in Markdown."""
+    place: NotePlacing | None = None
+    """If it is given, the node gets a file where new notes go, and a text such as
+    `Projects/Shed` names the folder and the label."""
 
 
 class WisdomDocument(msgspec.Struct, frozen=True):

@@ -6,9 +6,10 @@ The first answer comes as soon as the node is stored; the resonance is computed 
 import hashlib
 import os
 import secrets
+from collections.abc import Callable
 from functools import partial
 from http import HTTPStatus
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from aiohttp import web
 
@@ -16,6 +17,9 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import AddNode
 from crdt.graph.limits import check_body, check_label
 from crdt.ids import NodeKey, check_key
+from crdt.read_model.origins import has_notes
+from crdt.replica.replica import Replica
+from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.api.graph import thought_shapes as shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import asked, document
@@ -26,6 +30,9 @@ from daemon.circles.publishing.thoughts import Job
 from daemon.sources.new_thoughts import create_thought
 from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_thought_key
+
+if TYPE_CHECKING:
+    from daemon.wikilinks.requests import LinkRequest
 
 _ONE: Final = 10_000
 
@@ -86,11 +93,43 @@ async def _add(call: Call, key: NodeKey, thought: shapes.ThoughtContent) -> None
         now_ms=service.wall_ms(),
         request=request,
     )
+    if thought.place is not None and await service.owner.run(_has_folders):
+        await service.wikilinks.run(
+            partial(_add_placed, call, key, thought, create), request
+        )
+        return
     await service.owner.run(create)
     text = f"{thought.text}\n{thought.body}"
     await service.wikilinks.link_new(
         key, text, request, placeholders=bool(thought.body)
     )
+
+
+def _has_folders(replica: Replica) -> bool:
+    return replica.read_store(has_notes) or bool(replica.read_store(read_notes_folders))
+
+
+def _add_placed(
+    call: Call,
+    key: NodeKey,
+    thought: shapes.ThoughtContent,
+    create: Callable[..., None],
+    request: "LinkRequest",
+) -> None:
+    """Add a thought and give it its path, before a notes folder gives it another."""
+    from daemon.sources.arranging.new_notes import NewNotePlace, placing  # slow to load
+
+    replica = request.linker.replica
+    place = NewNotePlace(replica, thought.place.beside if thought.place else None)
+    former = request.names.node(key)  # a request may be repeated
+    named = None if former else place.named(thought.text)
+    label = named[0] if named else former.label if former else thought.text
+    create(replica, add_node=asked(call, AddNode(key, label)))
+    request.derive([key], placeholders=bool(thought.body))
+    node = request.names.node(key)
+    if node and not former and (path := named[1] if named else place.usual(node)):
+        request.apply([placing(key, path)])
+    request.follow_name(key)
 
 
 @route(

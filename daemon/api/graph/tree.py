@@ -40,6 +40,8 @@ class TreeEntry(msgspec.Struct, frozen=True):
     """By this you ask what is below it."""
     count: int
     """How many notes a folder has in all; how many nodes are right below a node."""
+    is_empty: bool = False
+    """Whether it is a folder without any file."""
 
 
 class TreeEntries(msgspec.Struct, frozen=True):
@@ -63,7 +65,10 @@ async def list_branches(call: Call, query: BranchQuery) -> web.Response:
     first, place = decode_number(query.cursor), TreePlace(query.tree, query.below)
     branches = await call.service.read(lambda reader: reader.branches(place))
     end = first + query.limit
-    items = [TreeEntry(b.name, b.key, b.below, b.count) for b in branches[first:end]]
+    items = [
+        TreeEntry(b.name, b.key, b.below, b.count, b.is_empty)
+        for b in branches[first:end]
+    ]
     following = encode_cursor(str(end)) if end < len(branches) else None
     return json_response(TreeEntries(items, following))
 

@@ -8,6 +8,7 @@ import click
 
 from crdt.errors import NotFoundError
 from daemon.cli.asking import confirm, with_source
+from daemon.cli.commands.moving_files import move, rename
 from daemon.cli.output import (
     Column,
     pasteable,
@@ -36,6 +37,10 @@ def folder() -> None:
     You can edit the notes with any editor, on any of your devices. The files are not
     encrypted: anyone who can read the folder can read them.
     """
+
+
+folder.add_command(move)
+folder.add_command(rename)
 
 
 @folder.command("add", short_help="Start syncing a notes folder.")

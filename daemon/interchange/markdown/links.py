@@ -9,6 +9,7 @@ from bisect import bisect_right
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from enum import Enum, auto
+from itertools import chain
 from typing import Final
 from urllib.parse import unquote
 
@@ -42,6 +43,8 @@ _TARGET: Final = re.compile(
 )
 """What follows the text of a Markdown link; a target may hold balanced brackets."""
 _LINKED: Final = re.compile(rf"\]{_TARGET.pattern}")
+_DEFINED: Final = re.compile(r"\]:[ \t]*+(?:<([^<>\n]*+)>|(\S++))")
+"""The target of a reference definition, `[name]: target`."""
 _WIKI_END: Final = re.compile(r"\\?\||#")
 """Ends the name in a link `[[name#part|alias]]`."""
 _ESCAPED: Final = re.compile(r"\\([!-/:-@\[-`{-~])")
@@ -174,12 +177,12 @@ def possible_links(target: str, dialect: Dialect) -> list[MarkdownLink]:
 
 
 def named_places(
-    text: str, dialect: Dialect
-) -> Iterator[tuple[int, int, MarkdownLink]]:
-    """Yield (start, end, link) for the name of the file in each link.
+    text: str, dialect: Dialect, *, with_definitions: bool = False
+) -> Iterator[tuple[int, int, int, MarkdownLink]]:
+    """Yield (start of the path, start of the name, end, link) for each link.
 
-    It is the last part of a path, without `.md`. Also what only looks like a link, as
-    in code, is yielded.
+    The name is the last part of the path, without `.md`. Also what only looks like a
+    link, as in code, is yielded.
     """
     for match in _WIKI_LINKS.finditer(text):
         link = _wiki_link(match[0], text[match.start() - 1 : match.start()], dialect)
@@ -192,7 +195,8 @@ def named_places(
             link = MarkdownLink(link.target, is_relative=False)
         skipped = _dendron_name_at(inner) if dialect is Dialect.DENDRON else 0
         yield *_last_part(_WIKI_END.split(inner[skipped:], 1)[0], start + skipped), link
-    for match in _LINKED.finditer(text):
+    definitions = _DEFINED.finditer(text) if with_definitions else ()
+    for match in chain(_LINKED.finditer(text), definitions):
         group = 2 if match[1] is None else 1
         link = _markdown_link(match[group])
         if link is not None:
@@ -209,29 +213,41 @@ class PlacedLink(msgspec.Struct, frozen=True):
     whole: tuple[int, int]
     """With its brackets, and with the `!` of an embed."""
     shown: tuple[int, int] | None
-    """Its alias, or the text of a Markdown link."""
+    """Its alias, or the text of a Markdown link; empty for a reference definition."""
+    folder: tuple[int, int]
+    """The path before the name, with its last slash."""
 
 
 def link_places(
-    text: str, is_match: Callable[[MarkdownLink], bool], dialect: Dialect
+    text: str,
+    is_match: Callable[[MarkdownLink], bool],
+    dialect: Dialect,
+    *,
+    with_definitions: bool = False,
 ) -> list[PlacedLink]:
     """Return some links of a text in order, but not what only looks so, as in code."""
-    names: list[tuple[int, int, MarkdownLink]] = []
-    for each in sorted(named_places(text, dialect), key=lambda each: each[0]):
-        if (not names or names[-1][1] <= each[0]) and is_match(each[2]):
+    names: list[tuple[int, int, int, MarkdownLink]] = []
+    places = named_places(text, dialect, with_definitions=with_definitions)
+    for each in sorted(places, key=lambda each: each[1]):
+        if (not names or names[-1][2] <= each[1]) and is_match(each[3]):
             names.append(each)
     if not names:
         return []
     # Each gets a name of its own. The parser then tells which of them are links.
-    marks = [(s, e, f"{_STAMP}{at}{_STAMP}") for at, (s, e, _) in enumerate(names)]
+    marks = [(s, e, f"{_STAMP}{at}{_STAMP}") for at, (_, s, e, _) in enumerate(names)]
     found = find(replaced(text, marks), dialect).links
     real = {int(at) for e in found for at in _STAMPED.findall(e.target + e.otherwise)}
     return [_place(text, *each) for at, each in enumerate(names) if at in real]
 
 
-def _place(text: str, start: int, end: int, link: MarkdownLink) -> PlacedLink:
+def _place(
+    text: str, path: int, start: int, end: int, link: MarkdownLink
+) -> PlacedLink:
     shown: tuple[int, int] | None
-    if link.is_relative:
+    before = text[max(0, path - _NEAR) : path].rstrip("< \t")
+    if link.is_relative and before.endswith("]:"):
+        first, last, shown = path, end, (path, path)
+    elif link.is_relative:
         middle = text.rfind("](", 0, start)
         first, rest = max(0, text.rfind("[", 0, middle)), _REST.match(text, end)
         last, shown = rest.end() if rest else end, (first + 1, middle)
@@ -242,7 +258,7 @@ def _place(text: str, start: int, end: int, link: MarkdownLink) -> PlacedLink:
         if bar := _BAR.search(text, first, start):
             shown = first + 2, bar.start()
     first -= text[first - 1 : first] == "!"
-    return PlacedLink(link, (start, end), (first, last), shown)
+    return PlacedLink(link, (start, end), (first, last), shown, (path, start))
 
 
 def replaced(text: str, changes: Iterable[tuple[int, int, str]]) -> str:
@@ -255,13 +271,14 @@ def replaced(text: str, changes: Iterable[tuple[int, int, str]]) -> str:
     return "".join(parts) + text[at:]
 
 
-def _last_part(path: str, start: int) -> tuple[int, int]:
+def _last_part(path: str, start: int) -> tuple[int, int, int]:
     end = len(path.rstrip())
     if path[:end].lower().endswith(_SUFFIX):
         end -= len(_SUFFIX)
     begin = path.rfind("/", 0, end) + 1
     begin += len(path[begin:end]) - len(path[begin:end].lstrip())
-    return start + begin, start + end
+    first = min(begin, len(path) - len(path.lstrip()))
+    return start + first, start + begin, start + end
 
 
 def normal_tags(found: Iterable[str]) -> Iterator[str]:

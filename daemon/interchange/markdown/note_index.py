@@ -122,17 +122,25 @@ class NoteIndex:
         name = posixpath.basename(_folded(path))
         return len(self._by_name.get(name, ())) + (name in self._by_path) > 1
 
-    def resolve(self, link: MarkdownLink, path: str) -> NodeKey | None:
-        """Return what a link in the note at `path` means, or None."""
-        found = self._resolve(link, path)
+    def resolve(
+        self, link: MarkdownLink, path: str, *, by_key: bool = True
+    ) -> NodeKey | None:
+        """Return what a link in the note at `path` means, or None.
+
+        Without `by_key`, only names count that other programs know, too.
+        """
+        found = self._resolve(link, path, by_key=by_key)
         if found is None and link.target.lower().endswith(OTHER_SUFFIXES):
-            stem = link.target.rpartition(".")[0]
-            found = self._resolve(MarkdownLink(stem, link.is_relative), path)
+            stem = MarkdownLink(link.target.rpartition(".")[0], link.is_relative)
+            found = self._resolve(stem, path, by_key=by_key)
         if found is None and link.otherwise:
-            return self._resolve(MarkdownLink(link.otherwise, is_relative=False), path)
+            words = MarkdownLink(link.otherwise, is_relative=False)
+            return self._resolve(words, path, by_key=by_key)
         return found
 
-    def _resolve(self, link: MarkdownLink, path: str) -> NodeKey | None:
+    def _resolve(
+        self, link: MarkdownLink, path: str, *, by_key: bool
+    ) -> NodeKey | None:
         target = _folded(link.target)
         has_ending = "." in posixpath.basename(target)
         for ending in ("", _NOTE) if has_ending else (_NOTE,):
@@ -143,7 +151,7 @@ class NoteIndex:
             notes = self._by_day.get(day)
         if notes is not None:
             return notes[0][1]
-        return self._by_key.resolve(link, path) if self._by_key else None
+        return self._by_key.resolve(link, path) if by_key and self._by_key else None
 
     def _find(
         self, link: MarkdownLink, name: str, ending: str, path: str

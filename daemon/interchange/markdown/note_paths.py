@@ -129,6 +129,16 @@ def is_file_name(label: str) -> bool:
     return "/" not in label and not _UNLINKABLE.search(label) and _safe(label) == label
 
 
+def unusable_signs(name: str) -> list[str]:
+    """Return the characters of a name that some disk or a link does not allow."""
+    return sorted({*_UNLINKABLE.findall(name), *re.findall("/", name)})
+
+
+def is_reserved(name: str) -> bool:
+    """Whether Windows takes a name for a device, with any ending."""
+    return name.partition(".")[0].rstrip().casefold() in _RESERVED
+
+
 def describes_file(node: Node) -> bool:
     """Whether a node stands for a picture or another file, and describes it."""
     return node.type == FILE_TYPE and isinstance(node.metadata.get("file"), dict)
@@ -199,5 +209,4 @@ def _safe(part: str) -> str:
         name = f"_{name[1:]}"
     if not name or name[-1] in ". ":
         name = f"{name[:-1]}_"
-    is_reserved = name.partition(".")[0].rstrip().casefold() in _RESERVED
-    return f"_{name}" if is_reserved else name
+    return f"_{name}" if is_reserved(name) else name

@@ -28,6 +28,7 @@ from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.notes_folders.note_paths import marked_path
 from daemon.notes_folders.planning import GiveItem
+from daemon.sources.arranging.labels import label_at
 from daemon.sources.changed_notes import SourceNotes
 from daemon.sources.linking.upgrade import uses_legacy_rules
 
@@ -56,7 +57,7 @@ class NewNames:
                 origin = origin_of(node) or Origin(self._notes.source, item)
                 moved = msgspec.structs.replace(origin, item=item)
                 yield SetOrigin(key=key, origin=moved)
-                label = self._shown.label_at(self._replica, key, item)
+                label = label_at(self._replica, node, item)
                 if label != node.label:
                     yield PatchNode(key, label=label)
 

@@ -36,6 +36,8 @@ from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import is_kept_note, item_at
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import GiveItem, NodeNow
+from daemon.sources.arranging.obsidian import VaultSettings
+from daemon.sources.arranging.places import share_settings
 from daemon.sources.linking.linker import linker_of
 from daemon.sources.linking.placeholders import needed_again
 
@@ -87,6 +89,11 @@ class NotesGraph:
         note = partial(note_joined, number=self._source.folder)
         self._in_owner(lambda replica: replica.write_store(note))
         self._settings = msgspec.structs.replace(self._settings, is_joining=False)
+
+    def share_settings(self, settings: VaultSettings) -> None:
+        """Tell all devices where the vault wants its new files."""
+        source, now_ms = self._source.name, self._wall_ms()
+        self._in_owner(lambda each: share_settings(each, source, settings, now_ms))
 
     def own_mixtures(self, keys: Collection[NodeKey]) -> list[NodeKey]:
         """Return the notes whose files must become new nodes, see `first_meetings`."""

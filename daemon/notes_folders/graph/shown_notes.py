@@ -3,7 +3,7 @@
 import hashlib
 from collections.abc import Iterable, Iterator
 from functools import partial
-from posixpath import basename
+from posixpath import basename, join
 from typing import Final
 
 import msgspec
@@ -25,15 +25,13 @@ from crdt.read_model.origins import derived_among, read_origins
 from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
-from daemon.interchange.markdown import logseq, notes
 from daemon.interchange.markdown.note_bytes import written_note
 from daemon.interchange.markdown.note_names import NoteNames
 from daemon.interchange.markdown.note_paths import note_origin, note_paths, tag_of
 from daemon.interchange.markdown.notes import SUFFIX, TAGGED, is_note
 from daemon.interchange.records import ExportedNode
-from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.planning import NodeNow
-from daemon.sources.linking.upgrade import uses_legacy_rules
+from daemon.sources.arranging.places import new_note_folder
 
 _DIGEST_BYTES: Final = 16
 _encode: Final = msgspec.json.Encoder(order="deterministic").encode
@@ -52,7 +50,7 @@ class ShownNotes:
     def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
         """Return a node, None if it is not visible or of another source."""
         node = visible_node(replica, key)
-        origin = self._learn_item(key, node)
+        origin = self._learn_item(replica, key, node)
         if node is None or origin is None or not is_note(origin.item):
             return None
         number = replica.index.keys.number(key)
@@ -78,9 +76,13 @@ class ShownNotes:
             may_name_others=bool(edges) or origin_of(node) is None,
         )
 
-    def _learn_item(self, key: NodeKey, node: Node | None) -> Origin | None:
+    def _learn_item(
+        self, replica: Replica, key: NodeKey, node: Node | None
+    ) -> Origin | None:
         """Return where a node has its note or file, None if it has none here."""
-        origin = None if node is None else origin_of(node) or self._place_of(node)
+        origin = (
+            None if node is None else origin_of(node) or self._place_of(replica, node)
+        )
         if (
             node is None
             or not origin
@@ -108,13 +110,16 @@ class ShownNotes:
         origins = replica.read_store(partial(read_origins, source=self._source))
         return [key for key, _ in origins]
 
-    def _place_of(self, node: Node) -> Origin | None:
+    def _place_of(self, replica: Replica, node: Node) -> Origin | None:
         """Return where a thought gets a note that has none."""
         is_bare_topic = node.type == TOPIC_TYPE and not node.has_body
         if not self._has_new_thoughts or is_bare_topic:
             return None
         path = note_paths([ExportedNode(node)]).get(node.key)
-        return None if path is None else Origin(self._source, f"{path}{SUFFIX}")
+        if path is None:
+            return None
+        folder = "" if "/" in path else new_note_folder(replica, self._source)
+        return Origin(self._source, join(folder, f"{path}{SUFFIX}"))
 
     def content(self, replica: Replica, key: NodeKey) -> bytes:
         """Return the bytes of the note of a visible node."""
@@ -131,7 +136,9 @@ class ShownNotes:
         for edge in edges:
             if edge.target not in self._items:
                 # It may have come just now, and nobody has told of it yet.
-                self._learn_item(edge.target, visible_node(replica, edge.target))
+                self._learn_item(
+                    replica, edge.target, visible_node(replica, edge.target)
+                )
         if self._names is None:
             self._names = self._read_names(replica)
         return written_note(exported, edges, path, self._names, removed).content
@@ -145,23 +152,6 @@ class ShownNotes:
         text = body_text(replica, key)
         return ExportedNode(shown, body=text, origin=origin_of(node))
 
-    def label_at(self, replica: Replica, key: NodeKey, item: str) -> str:
-        """Return the label that a node has when its note gets another path.
-
-        It changes only if it is what the path says.
-        """
-        node = visible_node(replica, key)
-        if node is None:
-            return ""
-        origin = origin_of(node)
-        if origin is None or _naming(origin.item) == _naming(item):
-            return node.label
-        text = notes.text_of(((origin.front or "") + body_text(replica, key)).encode())
-        if not notes.gives_label(_path_of(origin.item), text, node.label):
-            return node.label
-        is_legacy = uses_legacy_rules(replica)
-        return notes.label_in(_path_of(item), text, is_legacy=is_legacy)
-
     def _read_names(self, replica: Replica) -> NoteNames:
         origins = replica.read_store(partial(read_origins, source=self._source))
         paths = {origin.item: key for key, origin in reversed(origins)}
@@ -169,15 +159,6 @@ class ShownNotes:
             {key: item[: -len(SUFFIX)] for item, key in paths.items() if is_note(item)},
             files={key: item for item, key in paths.items() if not is_note(item)},
         )
-
-
-def _path_of(item: str) -> str:
-    return item_at(item)[: -len(SUFFIX)]
-
-
-def _naming(item: str) -> tuple[str, bool]:
-    """Return all of a path that a label can follow from."""
-    return basename(item), logseq.is_page(_path_of(item))
 
 
 def _shows_no_links(edges: Iterable[Edge]) -> bool:

@@ -6,7 +6,8 @@ The owner's thread and the thread that reads links each have a `GraphNames`.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from functools import lru_cache, partial
 from typing import Final
 
@@ -29,6 +30,7 @@ from daemon.sources.linking.linked_nodes import LinkedNodes
 from daemon.sources.linking.source_names import SourceFile, SourceNames
 from daemon.sources.linking.thought_names import (
     file_name_of,
+    is_named,
     last_names,
     name_forms,
     thoughts_named,
@@ -78,6 +80,7 @@ class GraphNames:
         self._unread: dict[NodeKey, bool] = {}
         self._changes: dict[NodeKey, NameChange] = {}
         self._has_overflowed = False
+        self._assumed: Mapping[str, Node] = {}
 
     def note_events(self, events: Sequence[Event]) -> None:
         """Note which nodes have changed, for `take_changes` too."""
@@ -116,7 +119,25 @@ class GraphNames:
 
     def node(self, key: str) -> Node | None:
         """Return a visible node."""
-        return visible_node(self.graph, key)
+        return self._assumed.get(key) or visible_node(self.graph, key)
+
+    @contextmanager
+    def assuming(self, moved: Sequence[Node]) -> Iterator[None]:
+        """Resolve links in the block as if some nodes had these paths and labels.
+
+        The block must not commit.
+        """
+        origins = [(node, origin_of(node)) for node in moved]
+        sources = [(node, self.source(at.source)) for node, at in origins if at]
+        self._assumed = {node.key: node for node in moved}
+        try:
+            for node, source in sources:
+                source.update(node.key, node)
+            yield
+        finally:
+            self._assumed = {}
+            for node, source in sources:
+                source.update(node.key, self.node(node.key))
 
     def source(self, name: str) -> SourceNames:
         """Return the files of a source."""
@@ -163,7 +184,7 @@ class GraphNames:
         def choices() -> Iterator[Node | None]:
             yield from (node for node in keyed if origin_of(node) is None)
             yield from self._in_other_sources(name, scope)
-            namesakes = self._thoughts_named(name, with_files=not scope.source)
+            namesakes = self._namesakes(name, with_files=not scope.source)
             if scope.source:  # it gets into the folder only by its edge
                 namesakes = [node for node in namesakes if node.type != FILE_TYPE]
             if len(namesakes) == 1:
@@ -210,13 +231,22 @@ class GraphNames:
         self._thoughts_named.cache_clear()
         self._linked.cache_clear()
 
+    def _namesakes(self, name: str, *, with_files: bool) -> list[Node]:
+        found = self._thoughts_named(name, with_files=with_files)
+        if not self._assumed:
+            return found
+        moved = self._assumed.values() if with_files else ()
+        return [node for node in found if node.key not in self._assumed] + [
+            node for node in moved if is_named(node, name)
+        ]
+
     def _with_key(self, key: NodeKey) -> Node | None:
         """Return the visible node that has a key, or that got all of such a node."""
         node, passed = any_node(self.graph, key), {key}
         while node and (heir := became(node)) and heir not in passed:
             passed.add(heir)
             node = any_node(self.graph, heir)
-        return if_visible(node)
+        return (node and self._assumed.get(node.key)) or if_visible(node)
 
     def _in_other_sources(self, name: str, scope: LinkScope) -> Iterator[Node | None]:
         """Yield files by any name for a thought, by `source/path` for all."""

@@ -43,6 +43,7 @@ def rewritten(
     rewrite: Rewriting,
     *,
     may_be_merged: bool = False,
+    with_definitions: bool = True,
 ) -> list[Executable]:
     """Return what changes some links of a node, but not what only looks like one.
 
@@ -55,9 +56,13 @@ def rewritten(
             items = [changed(each) for each in value]
             is_one = len(items) == 2 and items[0] == items[1] and value[0] != value[1]
             return items[0] if may_be_merged and is_one else items
+        if isinstance(value, dict):
+            return {name: changed(each) for name, each in value.items()}
         if not isinstance(value, str) or "[" not in value:
             return value
-        places = link_places(value, is_match, dialect)
+        places = link_places(
+            value, is_match, dialect, with_definitions=with_definitions
+        )
         new = replaced(value, (e for place in places for e in rewrite(value, place)))
         return _without_doubles(value, new) if may_be_merged else new
 

@@ -41,11 +41,11 @@ def thoughts_named(
     it has a text, and nothing else has the name.
     """
     read = partial(labelled_like, name=name, with_files=with_files)
-    wanted = folded(name)
-    found = [
-        node
-        for node in graph.read_store(read)
-        if wanted in (folded(node.label), folded(file_name_of(node)))
-    ]
+    found = [node for node in graph.read_store(read) if is_named(node, name)]
     others = [node for node in found if node.type != TOPIC_TYPE or origin_of(node)]
     return others or [node for node in found if node.has_body]
+
+
+def is_named(node: Node, name: str) -> bool:
+    """Whether a name is the label of a thought, or that of its future file."""
+    return folded(name) in (folded(node.label), folded(file_name_of(node)))

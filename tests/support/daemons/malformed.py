@@ -312,7 +312,9 @@ EXAMPLES: Final = {
     "POST /v1/nodes/{key}/unlink": Example("a", document={"to": "a"}),
     "POST /v1/named": Example(content=b"[[b]] #c"),
     "POST /v1/near": Example(document={"text": "A thought"}),
-    "POST /v1/thoughts": Example(document={"text": "A thought"}),
+    "POST /v1/thoughts": Example(
+        document={"text": "A thought"}, broken={"place": (1, "x")}
+    ),
     "GET /v1/thoughts/{job}": Example("c0ffee", refusal=404),
     "GET /v1/edges": Example(query={"from": "a"}),
     "PUT /v1/edges": Example(document={"from": "a", "to": "b"}),
@@ -333,10 +335,33 @@ EXAMPLES: Final = {
         document={"edits": []},
         broken={"edits": (1, None, "add")},
     ),
+    "POST /v1/tree/move": Example(
+        document={"keys": ["a"], "to": "none/x"},
+        refusal=404,
+        broken={"keys": (1,), "paths": (1,), "to": (1, ""), "name": (1,)},
+    ),
+    "GET /v1/tree/folders": Example(),
+    "POST /v1/tree/folders": Example(
+        document={"path": "none/x"}, refusal=404, broken={"path": (1, "", None)}
+    ),
+    "DELETE /v1/tree/folders": Example(query={"path": "none/x"}, refusal=404),
+    "POST /v1/tree/notes": Example(
+        document={"folder": "none", "name": "x"},
+        refusal=404,
+        broken={"folder": (1, "", None), "name": (1, "", "a?", None)},
+    ),
+    "GET /v1/places": Example(),
+    "PUT /v1/places": Example(
+        document={"kind": "notes", "folder": None},
+        broken={"kind": (1, "other"), "folder": (1, "", "./..")},
+    ),
+    "GET /v1/directories": Example(),
     "GET /v1/pins": Example(),
     "PUT /v1/pins/{key}": Example("a"),
     "DELETE /v1/pins/{key}": Example("a"),
-    "POST /v1/daily-notes": Example(document={"day": "2026-12-26"}),
+    "POST /v1/daily-notes": Example(
+        document={"day": "2026-12-26"}, broken={"name": (1, "", " ", "n" * 1001)}
+    ),
     "GET /v1/daily-notes/template": Example(),
     "PUT /v1/daily-notes/template": Example(
         document={"key": "a"}, broken={"key": (1, [])}

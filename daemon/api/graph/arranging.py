@@ -1,0 +1,246 @@
+"""Routes that arrange notes in folders, and say where new ones go.
+
+What reads notes is slow to load, so each handler loads it.
+"""
+
+import secrets
+from http import HTTPStatus
+from typing import TYPE_CHECKING, Annotated, Literal
+
+import msgspec
+from aiohttp import web
+
+from crdt.graph.commands import PutNode
+from crdt.ids import NodeKey
+from crdt.replica.replica import Replica
+from daemon.api import shapes
+from daemon.api.graph.batch import REQUEST_BYTES
+from daemon.api.graph.nodes import document
+from daemon.api.routing import Call, json_response, route
+from fractality_client.new_keys import END_BYTES, new_thought_key
+
+if TYPE_CHECKING:
+    from daemon.sources.linking.names import GraphNames
+    from daemon.wikilinks.requests import LinkRequest
+
+TreePath = Annotated[str, msgspec.Meta(min_length=1, max_length=4000)]
+
+
+class MoveContent(shapes.Request, frozen=True):
+    """Notes, files and folders, and where they go. A path begins with its source."""
+
+    keys: tuple[str, ...] = ()
+    """Notes and files; a thought without a file gets one."""
+    paths: tuple[TreePath, ...] = ()
+    """Folders, files, and notes with or without `.md`."""
+    to: TreePath | None = None
+    """A folder, which is made if it is missing; null leaves each in its own."""
+    name: str | None = None
+    """The new name, if there is one thing to move."""
+
+
+class MoveDocument(msgspec.Struct, frozen=True):
+    """What a move has changed."""
+
+    files: int
+    """How many notes and other files have another path."""
+    texts: int
+    """How many nodes have links that were changed."""
+    empty_folders: dict[str, str]
+    """The new path of each empty folder that moved. An undo does not revert this."""
+    former_places: dict[str, str]
+    """The former value of each choice in `/v1/places` that followed its folder. An undo
+    does not revert this."""
+
+
+class TreeFolder(shapes.Request, frozen=True):
+    """A folder in the tree."""
+
+    path: TreePath
+    """It begins with the name of its source."""
+
+
+class TreeFolderList(msgspec.Struct, frozen=True):
+    """The paths of all folders, sorted."""
+
+    items: list[str]
+    next: None = None
+
+
+class NewNote(shapes.Request, frozen=True):
+    """An empty note in a folder."""
+
+    folder: TreePath
+    name: str
+    """Without `.md`; it may begin with further folders."""
+
+
+class VaultPlaces(msgspec.Struct, frozen=True):
+    """What the settings of a vault say. The top of the vault is the empty path."""
+
+    source: str
+    notes: str
+    attachments: str
+    daily: str | None
+    unusable: tuple[str, ...]
+    """Files and settings in `.obsidian` that are ignored, because they are invalid."""
+
+
+class PlacesDocument(msgspec.Struct, frozen=True):
+    """Where new files go: a folder, or `./…` beside a note; null for the default."""
+
+    notes: str | None
+    daily: str | None
+    attachments: str | None
+    vaults: list[VaultPlaces]
+    """The defaults."""
+
+
+class PlaceChoice(shapes.Request, frozen=True):
+    """Where one kind of new files goes."""
+
+    kind: Literal["notes", "daily", "attachments"]
+    folder: TreePath | None
+    """A folder, or `./…` beside a note; null for the vault's own setting."""
+
+
+@route(
+    "POST /v1/tree/move",
+    "Move or rename notes, files and folders",
+    {200: MoveDocument},
+    phones=True,
+)
+async def post_move(call: Call, body: MoveContent) -> web.Response:
+    """Change paths, and the links that would mean something else; one undo for all."""
+    step = secrets.token_bytes(REQUEST_BYTES)
+
+    def change(request: "LinkRequest") -> MoveDocument:
+        from daemon.sources.arranging.moving import WantedMove, move
+
+        wanted = WantedMove(body.keys, body.paths, body.to, body.name)
+        done = move(request.linker, wanted, request.now_ms, step)
+        return MoveDocument(
+            done.files, done.texts, {**done.empty_folders}, {**done.former_places}
+        )
+
+    return json_response(await call.service.wikilinks.run(change, step))
+
+
+@route("GET /v1/tree/folders", "List all folders", {200: TreeFolderList}, phones=True)
+async def list_tree_folders(call: Call) -> web.Response:
+    """Return the folders of all sources, at any depth."""
+
+    def read(names: "GraphNames") -> list[str]:
+        from daemon.sources.arranging.folder_tree import FolderTree
+
+        folders = FolderTree(names.graph).folders
+        return sorted(folders, key=lambda each: (each.casefold().split("/"), each))
+
+    return json_response(TreeFolderList(await call.service.link_reader.read(read)))
+
+
+@route("POST /v1/tree/folders", "Make an empty folder", {201: TreeFolder}, phones=True)
+async def post_tree_folder(call: Call, body: TreeFolder) -> web.Response:
+    """Show a folder on all devices. It is created on disk with its first file."""
+
+    def change(replica: Replica) -> str:
+        from daemon.sources.arranging.folder_tree import FolderTree
+        from daemon.sources.arranging.moving import apply_whole
+
+        path, commands = FolderTree(replica).making(body.path)
+        apply_whole(replica, commands, call.service.wall_ms())
+        return path
+
+    path = await call.service.owner.run(change)
+    return json_response(TreeFolder(path), HTTPStatus.CREATED)
+
+
+@route("DELETE /v1/tree/folders", "Remove an empty folder", {204: None}, phones=True)
+async def delete_tree_folder(call: Call, query: TreeFolder) -> web.Response:
+    """Remove a folder that has no files."""
+
+    def change(replica: Replica) -> None:
+        from daemon.sources.arranging.folder_tree import FolderTree
+        from daemon.sources.arranging.moving import apply_whole
+
+        commands = FolderTree(replica).removing(query.path)
+        apply_whole(replica, commands, call.service.wall_ms())
+
+    await call.service.owner.run(change)
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route(
+    "POST /v1/tree/notes",
+    "Make an empty note in a folder",
+    {201: shapes.NodeDocument},
+    phones=True,
+)
+async def post_tree_note(call: Call, body: NewNote) -> web.Response:
+    """Make a note with a file, unless its name is taken."""
+    step = secrets.token_bytes(REQUEST_BYTES)
+
+    def change(request: "LinkRequest") -> str:
+        from daemon.sources.arranging.folder_tree import FolderTree
+        from daemon.sources.arranging.moving import apply_whole
+        from daemon.sources.arranging.new_notes import checked_note_path, placing
+
+        replica = request.linker.replica
+        label, path = checked_note_path(FolderTree(replica), body.folder, body.name)
+        key = new_thought_key(label, secrets.token_bytes(END_BYTES))
+        commands = PutNode(key, label, "note"), placing(key, path)
+        apply_whole(replica, commands, request.now_ms, step)
+        request.follow_name(NodeKey(key))
+        return key
+
+    node = call.service.reader.node(await call.service.wikilinks.run(change, step))
+    return json_response(document(call, node), HTTPStatus.CREATED)
+
+
+@route(
+    "GET /v1/places",
+    "Get where new notes, daily notes and attachments go",
+    {200: PlacesDocument},
+    phones=True,
+)
+async def get_places(call: Call) -> web.Response:
+    """Return the person's choices, and the settings of each vault."""
+
+    def read(names: "GraphNames") -> PlacesDocument:
+        from daemon.sources.arranging.places import NewFilePlaces, known_sources
+
+        places = NewFilePlaces(names.graph)
+        vaults = {each: places.vault(each) for each in known_sources(names.graph)}
+        return PlacesDocument(
+            places.chosen("notes"),
+            places.chosen("daily"),
+            places.chosen("attachments"),
+            [
+                VaultPlaces(
+                    name, each.notes, each.attachments, each.daily, each.unusable
+                )
+                for name, each in vaults.items()
+            ],
+        )
+
+    return json_response(await call.service.link_reader.read(read))
+
+
+@route(
+    "PUT /v1/places",
+    "Choose where new notes, daily notes or attachments go",
+    {204: None},
+    phones=True,
+)
+async def put_place(call: Call, body: PlaceChoice) -> web.Response:
+    """Choose a folder, on all devices."""
+
+    def change(replica: Replica) -> None:
+        from daemon.sources.arranging.moving import apply_whole
+        from daemon.sources.arranging.places import choosing
+
+        command = choosing(replica, body.kind, body.folder)
+        apply_whole(replica, [command], call.service.wall_ms())
+
+    await call.service.owner.run(change)
+    return web.Response(status=HTTPStatus.NO_CONTENT)

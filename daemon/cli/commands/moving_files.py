@@ -1,0 +1,97 @@
+"""Commands that move and rename notes, files and folders, with the links to them."""
+
+from collections.abc import Sequence
+from http import HTTPStatus
+from pathlib import Path
+
+import click
+
+from daemon.cli.output import hint, print_json
+from daemon.cli.session import Session, pass_session
+from daemon.cli.shapes import items
+from daemon.cli.text import many
+from daemon.client import Client, Document, ProblemError, node_path
+
+
+@click.command("move", short_help="Move notes, files or folders, and update links.")
+@click.argument("paths", metavar="PATH...", nargs=-1, required=True)
+@click.option(
+    "--to",
+    metavar="FOLDER",
+    required=True,
+    help="The new folder. It is created if it is missing.",
+)
+@pass_session
+def move(session: Session, *, paths: tuple[str, ...], to: str) -> None:
+    """Move each PATH into another folder, on all devices, and update links.
+
+    PATH and FOLDER are paths on this computer, or paths that begin with the source,
+    such as notes/Farm/Mill.md. PATH may also be a node's key. Nothing is overwritten,
+    and 'fractality undo' reverts the move.
+    """
+    client = session.client()
+    folders = items(client.get("/v1/notes-folders"))
+    asked = {"to": _in_source(to, folders) or to}
+    _send(session, "Moved", asked | _chosen(client, paths, folders))
+
+
+@click.command("rename", short_help="Rename a note, file or folder, and update links.")
+@click.argument("path")
+@click.argument("name")
+@pass_session
+def rename(session: Session, *, path: str, name: str) -> None:
+    """Give PATH another NAME in its folder, on all devices, and update links.
+
+    PATH is as in 'fractality folder move'. The name of a note needs no .md.
+    """
+    client = session.client()
+    folders = items(client.get("/v1/notes-folders"))
+    _send(session, "Renamed", {"name": name} | _chosen(client, [path], folders))
+
+
+def _chosen(
+    client: Client, given: Sequence[str], folders: Sequence[Document]
+) -> Document:
+    """Tell paths from keys. What exists on the disk comes first."""
+    keys, paths = list[str](), list[str]()
+    for each in given:
+        path = _in_source(each, folders) if Path(each).expanduser().exists() else None
+        if path is None and _is_key(client, each):
+            keys.append(each)
+        else:
+            paths.append(path or each)
+    return {"keys": keys, "paths": paths}
+
+
+def _in_source(text: str, folders: Sequence[Document]) -> str | None:
+    """Return a path on this computer as one in its source, None if it is in none."""
+    path = Path(text).expanduser().resolve()
+    for each in folders:
+        if path.is_relative_to(each["path"]):
+            return "/".join((each["source"], *path.relative_to(each["path"]).parts))
+    return None
+
+
+def _is_key(client: Client, text: str) -> bool:
+    try:
+        client.get(node_path(text))
+    except ProblemError as error:
+        if error.status >= HTTPStatus.INTERNAL_SERVER_ERROR:
+            raise
+        return False
+    return True
+
+
+def _send(session: Session, verb: str, asked: Document) -> None:
+    done = session.client().call("POST", "/v1/tree/move", asked)
+    if session.as_json:
+        print_json(done)
+    elif done["files"]:
+        texts = many(done["texts"], "note")
+        links = f" Updated links in {texts}." if done["texts"] else ""
+        click.echo(f"{verb} {many(done['files'], 'file')}.{links}")
+        hint("To revert it: fractality undo")
+    elif done["empty_folders"]:
+        click.echo(f"{verb} {many(len(done['empty_folders']), 'empty folder')}.")
+    else:
+        click.echo("Nothing was changed.")

@@ -1,0 +1,261 @@
+"""Changes the links that would mean something else after a move, and no others.
+
+Each link is resolved before the move and after it. It is changed if
+1. it would mean another node, or none;
+2. only Fractality would still resolve it, by a key; or
+3. it is a Markdown link with the exact path of its file, and would no longer be one:
+   many programs resolve nothing else.
+
+Of a link that has no target, only a path that begins with `./` or `../` is changed, so
+that it names the same place.
+"""
+
+import re
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
+from typing import Any, Final
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.errors import ConflictError, InvalidError
+from crdt.graph.commands import Executable, PatchNode, SetOrigin
+from crdt.graph.origin import origin_of, shown_metadata
+from crdt.graph.records import Node, is_same
+from crdt.ids import NodeKey
+from crdt.read_model.graph_view import body_text
+from crdt.read_model.words.names import labels_with_links, mentioning
+from daemon.interchange.markdown import link_paths, logseq
+from daemon.interchange.markdown.links import MarkdownLink, PlacedLink, named_places
+from daemon.interchange.markdown.notes import SUFFIX, is_note
+from daemon.interchange.markdown.property_lines import fields_of
+from daemon.sources.linking.names import GraphNames, scope_of
+from daemon.sources.linking.rewriting import dialect_in, rewritten
+from daemon.sources.linking.thought_names import last_names, thoughts_named
+from fractality_client.messages import Message
+
+_MOST_SOUGHT: Final = 500
+"""With more names it takes less time to look at each note."""
+
+
+class Relinked(msgspec.Struct, frozen=True):
+    """What changes the links of one node."""
+
+    commands: list[Executable]
+    front: str | None
+    """The front matter of its origin afterwards."""
+
+
+class _Meaning(msgspec.Struct, frozen=True):
+    """How a link resolves."""
+
+    key: NodeKey | None
+    path: str = ""
+    """Of a file in the source of the link; that of a note is without `.md`."""
+    is_portable: bool = False
+    """Whether Obsidian finds this file, too."""
+    is_exact: bool = False
+    """Whether it is a Markdown link that is just the relative path of the file."""
+
+    def is_kept_by(self, after: "_Meaning") -> bool:
+        return (
+            self.key == after.key
+            and self.is_portable <= after.is_portable
+            and self.is_exact <= after.is_exact
+        )
+
+
+def relink(
+    names: GraphNames, moved: Sequence[Node], follow: Callable[[str], str]
+) -> dict[NodeKey, Relinked]:
+    """Return what keeps the meaning of all links if nodes become as in `moved`.
+
+    `follow` gives the new place of any path that begins with its source. Raises
+    `ConflictError` if a link cannot keep its meaning.
+    """
+    keys = sorted(_possible_writers(names, moved))
+    texts = [_Text(names, node, follow) for node in filter(None, map(names.node, keys))]
+    with names.assuming(moved):
+        found = {each.node.key: each.relinked() for each in texts}
+    return {key: each for key, each in found.items() if each is not None}
+
+
+def _possible_writers(names: GraphNames, moved: Sequence[Node]) -> set[NodeKey]:
+    """Return the nodes whose links may be concerned: by their edges, and by words."""
+    graph, keys = names.graph, {node.key for node in moved}
+    nodes = [*moved, *filter(None, map(names.node, keys))]
+    sources = {origin.source for node in nodes if (origin := origin_of(node))}
+    sought = {name for node in nodes for name in last_names(node)}
+    targets = {*keys}
+    for name in sought:
+        targets.update(
+            key for each in sources for key in names.source(each).called(name)
+        )
+    if len(sought) > _MOST_SOUGHT:
+        keys.update(note.key for each in sources for note in names.source(each).notes())
+    else:
+        for name in sought:
+            targets.update(node.key for node in thoughts_named(graph, name))
+            # A text that is being typed, or that a program wrote, may lack its edges.
+            for form in {name, link_paths.encoded(name)}:
+                keys.update(graph.read_store(partial(mentioning, name=form)))
+            labelled = graph.read_store(partial(labels_with_links, name=name))
+            keys.update(node.key for node in labelled)
+    return keys | {key for each in targets for _, key in graph.index.sources(each)}
+
+
+class _Text:
+    """The links of one node, and what they mean before the move."""
+
+    def __init__(
+        self, names: GraphNames, node: Node, follow: Callable[[str], str]
+    ) -> None:
+        self._names, self.node, self._follow = names, node, follow
+        self._former = self._scope = scope_of(node)
+        body = body_text(names.graph, node.key)
+        texts = (body, node.label, *_strings(shown_metadata(node.metadata)))
+        dialect = dialect_in(node)
+        links = {
+            place[-1]
+            for text in texts
+            if "[" in text
+            for place in named_places(text, dialect, with_definitions=True)
+        }
+        self._before = {link: self._meaning(link) for link in links}
+        blocks = (
+            logseq.block_references(body) if logseq.is_page(self._scope.path) else ()
+        )
+        references = (MarkdownLink(each, is_relative=False) for each in blocks)
+        self._blocks = {link: names.resolve(link, self._scope) for link in references}
+
+    def relinked(self) -> Relinked | None:
+        """Return what changes; the names must be those after the move."""
+        self._scope = scope_of(self._names.node(self.node.key))
+        for link, key in self._blocks.items():
+            if key is not None and self._names.resolve(link, self._scope) != key:
+                raise self._lost()
+        broken = {link for link in self._before if not self._is_kept(link)}
+        graph, is_match = self._names.graph, broken.__contains__
+        commands = (
+            rewritten(graph, self.node, is_match, self._rewrite) if broken else []
+        )
+        if not commands:
+            return None
+        origin, front = origin_of(self.node), _front_after(self.node, commands)
+        if origin and front != origin.front:
+            commands.append(
+                SetOrigin(key=self.node.key, origin=replace(origin, front=front))
+            )
+        return Relinked(commands, front)
+
+    def _meaning(self, link: MarkdownLink) -> _Meaning:
+        scope = self._scope
+        key = self._names.resolve(link, scope)
+        source = self._names.source(scope.source) if scope.source else None
+        if key is None or source is None or key not in source.files:
+            return _Meaning(key)
+        path = _link_path(source.files[key].item)
+        return _Meaning(
+            key,
+            path,
+            source.index.resolve(link, scope.path, by_key=False) == key,
+            link.is_relative and link_paths.joined(link.target, scope.path) == path,
+        )
+
+    def _is_kept(self, link: MarkdownLink) -> bool:
+        before = self._before[link]
+        if before.key is not None:
+            return before.is_kept_by(self._meaning(link))
+        place = self._place_of(link)
+        return place in (None, link_paths.joined(link.target, self._scope.path))
+
+    def _place_of(self, link: MarkdownLink) -> str | None:
+        """Return where a relative path leads that has no file, None for other links."""
+        source = self._former.source
+        if not source or not link_paths.is_dotted(link.target):
+            return None
+        path = f"{source}/{link_paths.joined(link.target, self._former.path)}"
+        return self._follow(path).removeprefix(f"{source}/")
+
+    def _rewrite(self, text: str, place: PlacedLink) -> Iterator[tuple[int, int, str]]:
+        link, before = place.link, self._before[place.link]
+        for target in self._targets(link, before):
+            new = replace(link, target=target, is_tentative=False)
+            is_right = before.key is None or before.is_kept_by(self._meaning(new))
+            if is_right and (change := link_paths.retargeted(text, place, target)):
+                yield change
+                return
+        if before.key is not None:
+            raise self._lost()
+
+    def _targets(self, link: MarkdownLink, before: _Meaning) -> Iterator[str]:
+        """Yield what a link may say instead, what is most like it first."""
+        scope = self._scope
+        node = None if before.key is None else self._names.node(before.key)
+        if node is None:
+            if (place := self._place_of(link)) is not None:
+                yield link_paths.relative(place, scope.path, is_dotted=True)
+            return
+        origin = origin_of(node)
+        if origin and origin.source == scope.source:
+            is_unique = not self._names.source(scope.source).index.has_namesakes(
+                origin.item
+            )
+            yield from link_paths.forms(
+                link,
+                _link_path(origin.item),
+                scope.path,
+                is_exact=before.is_exact,
+                is_unique=is_unique,
+            )
+        if name := self._names.link_to(node, scope):
+            yield name
+            yield f"/{name}"
+
+    def _lost(self) -> ConflictError:
+        message = Message(
+            "tree.link_lost",
+            "A link in '{key}' could not keep its meaning. Nothing was changed.",
+            key=self.node.key,
+        )
+        return ConflictError(message)
+
+
+def _link_path(item: str) -> str:
+    return item[: -len(SUFFIX)] if is_note(item) else item
+
+
+def _strings(value: Any) -> Iterator[str]:
+    """Yield the texts in a property, at any depth."""
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, list | dict):
+        for each in value.values() if isinstance(value, dict) else value:
+            yield from _strings(each)
+
+
+def _front_after(node: Node, commands: Sequence[Executable]) -> str | None:
+    """Return the front matter with the new links, in its own quotes and layout.
+
+    If that fails it stays, and the changed properties are written anew.
+    """
+    origin = origin_of(node)
+    front = None if origin is None else origin.front
+    fields: Mapping[str, Any] = {
+        name: value
+        for each in commands
+        if isinstance(each, PatchNode) and each.metadata
+        for name, value in each.metadata.items()
+    }
+    if not front or not fields:
+        return front
+    before = _strings([node.metadata[name] for name in fields])
+    pairs = zip(before, _strings(dict(fields)), strict=True)
+    changed = {old: new for old, new in pairs if old != new}
+    pattern = "|".join(map(re.escape, sorted(changed, key=len, reverse=True)))
+    patched = re.sub(pattern, lambda found: changed[found[0]], front)
+    try:
+        is_right = is_same(fields_of(patched), {**fields_of(front), **fields})
+    except InvalidError:
+        return front
+    return patched if is_right else front
