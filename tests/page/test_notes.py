@@ -63,7 +63,7 @@ def test_a_folder_is_imported_and_exported(
     folder = written(tmp_path / "Mill notes", files | others)
     with signed_in(browser, api) as page:
         page.get_by_role("link", name="Or bring your notes").click()
-        choose(page, "Choose a folder", folder)
+        choose(page, "Import a copy of a folder", folder)
         expect(report(page, "Mill notes")).to_contain_text("4 new.3 files left out")
         assert barriers(page) == []
         keep_picture(page, "import")
@@ -148,9 +148,9 @@ def test_the_page_asks_where_notes_belong(
     ]
     with signed_in(browser, api) as page:
         open_notes(page, api)
-        choose(page, "Choose a folder", folders[0])
+        choose(page, "Import a copy of a folder", folders[0])
         expect(report(page, "bees")).to_contain_text("2 new.")
-        choose(page, "Choose a folder", folders[1])
+        choose(page, "Import a copy of a folder", folders[1])
         part = page.get_by_role("region", name="Notes folders")
         expect(report(page, "honey")).to_contain_text("Nothing was changed yet.")
         part.get_by_role("checkbox").uncheck()

@@ -13,6 +13,8 @@ import { Finder, ThoughtChoice } from "../shell/finder.tsx";
 import { useFinding } from "../shell/finding.ts";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
+import { askToMove } from "../tree/arranging.ts";
+import { arrange } from "../tree/texts.ts";
 import { nameOfNetwork, networkCalled } from "./network.ts";
 import { type Command, carryOut, moving, tagCalled, tagging } from "./steps.ts";
 
@@ -50,6 +52,7 @@ export function Marked({ nodes, isTrash, onDone }: MarkedProps) {
         <>
           <Button onClick={() => setQuestion("tag")}>{several.tag}</Button>
           <Button onClick={() => setQuestion("move")}>{several.move}</Button>
+          <Button onClick={() => askToMove(nodes, onDone)}>{arrange.move}</Button>
           {keys.length > 1 && <Button onClick={() => setQuestion("merge")}>{several.merge}</Button>}
           <Button onClick={each("delete_node", several.deleted(keys.length))}>{several.delete}</Button>
         </>

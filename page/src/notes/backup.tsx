@@ -8,10 +8,10 @@ import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { messageOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
+import { Browse, unquoted } from "./browse.tsx";
 import { download } from "./export.tsx";
-import { unquoted } from "./folders.tsx";
 import { usePolling } from "./polling.ts";
-import { words } from "./texts.ts";
+import { browse, words } from "./texts.ts";
 
 export function Backup() {
   const { backup } = texts.devices;
@@ -49,6 +49,7 @@ export function Backup() {
           </Entry>
         </ul>
       )}
+      {value?.folder === null && <Browse name={browse.backups} action={words.backups.add} onChoose={schedule} />}
       {value?.folder === null && (
         <AddField name={words.backups.field} like={words.backups.like} action={words.backups.add} onAdd={(path) => schedule(unquoted(path))} />
       )}

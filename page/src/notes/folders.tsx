@@ -9,9 +9,10 @@ import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { entriesOf, sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
+import { Browse, unquoted } from "./browse.tsx";
 import { usePolling } from "./polling.ts";
 import { Reasons } from "./reasons.tsx";
-import { words } from "./texts.ts";
+import { browse, words } from "./texts.ts";
 import { WhichSource } from "./which_source.tsx";
 
 export function NotesFolders() {
@@ -31,6 +32,12 @@ export function NotesFolders() {
     }
     refresh();
   };
+  const choice = (
+    <label class="notes-choice">
+      <input type="checkbox" checked={takesNew} onChange={({ currentTarget }) => setTakesNew(currentTarget.checked)} />
+      {words.folders.takesNew}
+    </label>
+  );
   return (
     <Part title={words.folders.title} about={words.folders.about}>
       <ul>
@@ -43,18 +50,13 @@ export function NotesFolders() {
           </Entry>
         )}
       </ul>
+      <Browse kind="main" name={browse.notes} action={words.folders.add} onChoose={add}>
+        {choice}
+      </Browse>
       <AddField name={words.folders.field} like={words.folders.like} action={words.folders.add} onAdd={add} />
-      <label class="notes-choice">
-        <input type="checkbox" checked={takesNew} onChange={({ currentTarget }) => setTakesNew(currentTarget.checked)} />
-        {words.folders.takesNew}
-      </label>
+      {choice}
     </Part>
   );
-}
-
-/** Windows copies a path with quotation marks. */
-export function unquoted(path: string): string {
-  return path.replace(/^"(.*)"$/, "$1");
 }
 
 function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: () => void }) {

@@ -45,9 +45,7 @@ function Chooser({ name, isFolder = false }: { name: string; isFolder?: boolean 
   };
   return (
     <>
-      <Button kind={isFolder ? "main" : "quiet"} onClick={choose}>
-        {name}
-      </Button>
+      <Button onClick={choose}>{name}</Button>
       <input ref={input} type="file" multiple hidden onChange={({ currentTarget }) => importChosen([...(currentTarget.files ?? [])])} />
     </>
   );

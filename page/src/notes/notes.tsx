@@ -6,6 +6,7 @@ import { Backup } from "./backup.tsx";
 import { Export } from "./export.tsx";
 import { NotesFolders } from "./folders.tsx";
 import { Import } from "./import.tsx";
+import { Places } from "./places.tsx";
 import { words } from "./texts.ts";
 
 const COMMANDS = "fractality import …\nfractality folder add …\nfractality export …\nfractality backup …";
@@ -15,8 +16,9 @@ export function Notes(_: ScreenProps) {
     <>
       <Headline more={words.more}>{words.title}</Headline>
       <div class="notes-parts">
-        <Import />
         <NotesFolders />
+        <Import />
+        <Places />
         <Export />
         <Backup />
       </div>

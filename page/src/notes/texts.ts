@@ -3,3 +3,4 @@
 import { laterTexts } from "../texts/texts.ts";
 
 export const words = laterTexts().notes;
+export const { browse, places } = laterTexts().arrange;

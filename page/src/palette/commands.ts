@@ -8,7 +8,9 @@ import { go } from "../shell/route.ts";
 import { undoByKey } from "../shell/undo.ts";
 import { isWhole } from "../shell/whole.ts";
 import { texts } from "../texts/texts.ts";
+import { arranging, askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
+import { arrange } from "../tree/texts.ts";
 import { words } from "./texts.ts";
 
 export interface Command {
@@ -25,8 +27,9 @@ export function commands(pinned: readonly string[]): Command[] {
     { name: texts.say.name, keys: "/", run: () => go("say") },
     { name: does.today, keys: "Alt+T", run: openToday },
     ...(opened.value === null ? [] : ofThought(opened.value.key, pinned)),
+    ...ofFolders(),
     { name: hasTree.value ? does.hideTree : does.showTree, keys: "Alt+B", run: toggleTree },
-    ...[does.import, does.folders, does.export, does.backups].map((name) => ({ name, run: () => go("notes") })),
+    ...[does.import, does.folders, arrange.places.command, does.export, does.backups].map((name) => ({ name, run: () => go("notes") })),
     { name: does.undo, keys: `${words.control}+Z`, run: undoByKey },
     { name: does.goTo(texts.shell.land), keys: "Escape", run: () => go("land") },
     ...Object.entries(kinds).map(([kind, { name }]) => ({ name: does.goTo(name), run: () => go("alive", kind) })),
@@ -35,6 +38,15 @@ export function commands(pinned: readonly string[]): Command[] {
     { name: does.goTo(texts.shell.devices), run: () => go("devices") },
     { name: hidesTitles.value ? does.showTitles : does.hideTitles, run: () => (hidesTitles.value = !hidesTitles.value) },
     { name: does.keys, keys: "?", run: () => (dialog.value = "keys") },
+  ];
+}
+
+function ofFolders(): Command[] {
+  const node = opened.value;
+  return [
+    ...(node === null ? [] : [{ name: arrange.move, run: () => askToMove([node]) }]),
+    { name: arrange.newNoteIn, run: () => (arranging.value = { what: "note", folder: null }) },
+    { name: arrange.newFolder, run: () => (arranging.value = { what: "folder", folder: null }) },
   ];
 }
 

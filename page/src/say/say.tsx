@@ -16,6 +16,7 @@ import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { type Place, go } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
+import { placeOfNew } from "../tree/arranging.ts";
 import { keepDraft, keptDraft } from "./draft.ts";
 import { FilterFields } from "./filters.tsx";
 import { HitList, idOfHit, isUnwritten, placeOfHit } from "./hit_list.tsx";
@@ -69,7 +70,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       setPicked(NEW);
       return null;
     }
-    const { node } = await ask("POST /v1/thoughts", { body: newThought(words) });
+    const { node } = await ask("POST /v1/thoughts", { body: { ...newThought(words), place: placeOfNew() } });
     keepDraft("");
     return node;
   };

@@ -16,6 +16,7 @@ import { FolderCards } from "../notes/cards.tsx";
 import { followDrops } from "../notes/dropping.ts";
 import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
 import { Strip } from "../time/strip.tsx";
+import { arranging } from "../tree/arranging.ts";
 import { dialog, followTitle, hasTree } from "./beside.ts";
 import { EmbeddingProgress } from "./embedding_progress.tsx";
 import { followKeys } from "./keys.ts";
@@ -86,6 +87,7 @@ function SignedIn() {
       {dialog.value === "palette" && <Later load={async () => (await loadPalette()).Palette} />}
       {dialog.value === "keys" && <Later load={async () => (await loadPalette()).Keys} />}
       {erasing.value && <Later needs={loadMessages} load={async () => (await import("../erasing/erase.tsx")).Erase} />}
+      {arranging.value && <Later load={async () => (await import("../tree/dialogs.tsx")).ArrangingDialog} />}
       {phone && <phone.Standing />}
       <NoticeLine />
       <Tabs current={name} />

@@ -18,6 +18,11 @@ export function takeTypedAhead(): string {
   return typed;
 }
 
+/** Whether letters belong to a field that is about to appear. */
+export function isTypingAhead(): boolean {
+  return ahead !== null;
+}
+
 /** Begins to listen for the keys; returns how to end this. */
 export function followKeys(): () => void {
   addEventListener("keydown", onKey);

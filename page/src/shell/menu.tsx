@@ -155,7 +155,7 @@ function Item({ item, onChoose }: { item: MenuItem; onChoose: () => void }) {
       onPointerMove={({ currentTarget }) => currentTarget.focus({ preventScroll: true })}
     >
       <span dir="auto">{name}</span>
-      {keys && abilities.hasKeyboard && <kbd>{keys}</kbd>}
+      {keys && abilities.hasKeyboard && <kbd data-keys={keys} />}
     </button>
   );
 }

@@ -35,7 +35,7 @@ export async function linkNamed(from: string, { key, type }: Pick<NodeDocument, 
 
 /** Makes a thought that a text names, and links it. */
 export async function makeNamed(from: string, name: string): Promise<NodeDocument> {
-  const { node } = await ask("POST /v1/thoughts", { body: { text: name } });
+  const { node } = await ask("POST /v1/thoughts", { body: { text: name, place: { beside: from } } });
   await linkNamed(from, node);
   return node;
 }

@@ -13,7 +13,9 @@ import type { MenuEntry } from "../shell/menu.tsx";
 import { go } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { texts } from "../texts/texts.ts";
+import { askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
+import { arrange } from "../tree/texts.ts";
 import { pulse } from "./life.tsx";
 import { Past } from "./past.tsx";
 
@@ -31,6 +33,7 @@ export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): Me
   const { canAdminister } = abilities;
   return [
     { name: texts.thought.pin, isChecked: isPinned, run: () => setPinned(key, !isPinned) },
+    { name: arrange.move, run: () => askToMove([node]) },
     { name: texts.thought.pulse, run: () => pulse(key) },
     {
       name: texts.past.title,

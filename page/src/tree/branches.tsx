@@ -1,7 +1,7 @@
 // One of the trees: each level is asked for when it is opened.
 
-import { signal } from "@preact/signals";
-import { useState } from "preact/hooks";
+import { useComputed } from "@preact/signals";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { TreeEntry, TreeEntries } from "../api/schema.ts";
 import { useReading } from "../api/use_answer.ts";
@@ -9,22 +9,13 @@ import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { addressTo, place } from "../shell/route.ts";
 import { figure } from "../texts/texts.ts";
-import { words } from "./texts.ts";
+import { dropFolder, focusedNext, open, selected } from "./state.ts";
+import { arrange, words } from "./texts.ts";
 
 export type Kind = "folder" | "parent" | "tag";
 
 const FIRST = 200;
 const MOST_AT_ONCE = 1000;
-
-/** The open branches. Each is named by the way to it: parents can form a ring. */
-const open = signal<ReadonlySet<string>>(new Set());
-
-/** Opens all folders down to a file. */
-export function reveal(path: string): void {
-  const names = path.split("/").slice(0, -1);
-  const folders = names.map((_, at) => names.slice(0, at + 1).join("/"));
-  open.value = new Set([...open.peek(), ...folders.map((_, at) => ["folder", ...folders.slice(0, at + 1)].join("\n"))]);
-}
 
 /** Returns what is right below a place, and a function that reads more of it, or null. */
 export function useBranches(tree: Kind, below: string): [readonly TreeEntry[], (() => void) | null] {
@@ -38,7 +29,7 @@ export function useBranches(tree: Kind, below: string): [readonly TreeEntry[], (
     } while (all.next !== null && all.items.length < count);
     return all;
   };
-  const { value, refresh } = useReading(`${tree} ${below}`, read, ({ type }) => /^(?:node|edge)\./.test(type));
+  const { value, refresh } = useReading(`${tree} ${below}`, read, ({ type }) => /^(?:node|edge)\./.test(type) || (tree === "folder" && type === "land.changed"));
   const more = () => {
     setCount(2 * count);
     refresh();
@@ -57,7 +48,7 @@ export function Level({ tree, way, branches: [branches, more] }: LevelProps) {
   return (
     <ul>
       {branches.map((branch) => (
-        <Branch key={branch.key ?? branch.below} tree={tree} way={`${way}\n${branch.below}`} branch={branch} />
+        <Branch key={`${branch.key} ${branch.below}`} tree={tree} way={`${way}\n${branch.below}`} branch={branch} />
       ))}
       {more && (
         <li class="tree-row">
@@ -77,30 +68,66 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: TreeEn
   const toggle = () => (open.value = isOpen ? new Set([...open.value].filter((each) => each !== way)) : new Set([...open.value, way]));
   // A folder and a tag only hold others; a parent is a thought that one reads, too.
   const isHolder = key === null || (tree === "tag" && key.startsWith("tag:") && count > 0);
+  const path = tree === "folder" ? branch.below : undefined;
+  const { row, isSelected, takesDrop } = useArranged(path);
+  const state = isSelected ? arrange.isSelected : undefined;
   return (
-    <li>
-      <div class="tree-row">
+    <li class={takesDrop ? "tree-drop" : undefined}>
+      <div
+        ref={row}
+        class={isSelected ? "tree-row tree-selected" : "tree-row"}
+        data-path={path}
+        data-key={path && (key ?? undefined)}
+        data-empty={branch.is_empty ? "" : undefined}
+        draggable={path?.includes("/")}
+      >
         {(isHolder || count > 0) && (
-          <button type="button" aria-expanded={isOpen} aria-label={isHolder ? undefined : words.below(name)} onClick={toggle}>
+          <button type="button" aria-expanded={isOpen} aria-label={isHolder ? undefined : words.below(name)} aria-description={state} onClick={toggle}>
             {isHolder && <span dir="auto">{name}</span>}
             {isHolder && count > 0 && <small>{figure(count)}</small>}
           </button>
         )}
-        {!isHolder && <Leaf of={key} name={name} />}
+        {!isHolder && <Leaf of={key} name={name} state={state} />}
       </div>
+      {path && (
+        // The keyboard has the menu key and Shift+F10.
+        <button type="button" class="menu-button tree-more" tabIndex={-1} aria-haspopup="menu" aria-label={arrange.menu} aria-description={name}>
+          <svg class="menu-dots" viewBox="0 0 16 16" aria-hidden="true">
+            <path d="M3 8h.01M8 8h.01M13 8h.01" />
+          </svg>
+        </button>
+      )}
       {isOpen && <Below tree={tree} way={way} below={branch.below} />}
     </li>
   );
+}
+
+/** Returns the state of a row of the folders. It is drawn anew only if its own changes. */
+function useArranged(path: string | undefined) {
+  const row = useRef<HTMLDivElement>(null);
+  const isSelected = useComputed(() => path !== undefined && selected.value.has(path)).value;
+  const takesDrop = useComputed(() => dropFolder.value === path).value;
+  const isNext = useComputed(() => focusedNext.value === path).value;
+  useEffect(() => {
+    if (isNext) {
+      focusedNext.value = null;
+      row.current?.scrollIntoView({ block: "nearest" });
+      if (document.activeElement?.matches("body, .tree *, dialog *")) {
+        row.current?.querySelector<HTMLElement>("a, button")?.focus();
+      }
+    }
+  }, [isNext]);
+  return { row, isSelected, takesDrop };
 }
 
 function Below({ tree, way, below }: { tree: Kind; way: string; below: string }) {
   return <Level tree={tree} way={way} branches={useBranches(tree, below)} />;
 }
 
-export function Leaf({ of: key, name }: { of: string; name: string }) {
+export function Leaf({ of: key, name, state }: { of: string; name: string; state?: string | undefined }) {
   const [screen, shown] = place.value;
   return (
-    <a href={addressTo("thought", key)} aria-current={screen === "thought" && shown === key ? "page" : undefined} title={name} dir="auto">
+    <a href={addressTo("thought", key)} aria-current={screen === "thought" && shown === key ? "page" : undefined} aria-description={state} title={name} dir="auto">
       {name}
     </a>
   );

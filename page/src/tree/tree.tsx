@@ -10,8 +10,10 @@ import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { addressTo } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
-import { type Kind, Leaf, Level, reveal, useBranches } from "./branches.tsx";
+import { type Kind, Leaf, Level, useBranches } from "./branches.tsx";
+import { Arrangeable, Selection } from "./folders.tsx";
 import { usePins } from "./pins.ts";
+import { reveal } from "./state.ts";
 import { words } from "./texts.ts";
 
 const RECENT = 5;
@@ -34,10 +36,13 @@ export function Tree() {
         </div>
         <Some title={texts.lists.pinned} nodes={usePins()} />
         <Some title={words.recent} nodes={recent.value?.items ?? []} />
-        <Whole tree="folder" />
+        <Arrangeable>
+          <Whole tree="folder" />
+        </Arrangeable>
         <Whole tree="parent" />
         <Whole tree="tag" />
       </div>
+      <Selection />
       <div class="tree-foot">
         <a href={addressTo("notes")}>{texts.shell.inAndOut}</a>
         <Button kind="text" onClick={() => (dialog.value = "palette")}>

@@ -1,0 +1,135 @@
+// Lets somebody choose a folder on the daemon's machine, which a browser's own dialog cannot name.
+
+import type { ComponentChildren } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { useAnswer, useLast } from "../api/use_answer.ts";
+import { isComposing } from "../shell/composing.ts";
+import { Dialog } from "../shell/dialogs.tsx";
+import { PRIVATE } from "../shell/field.tsx";
+import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { texts } from "../texts/texts.ts";
+import { browse } from "./texts.ts";
+
+interface BrowseProps {
+  /** Of the button, and of the dialog that it opens. */
+  name: string;
+  action: string;
+  kind?: "main" | "quiet";
+  /** If the daemon refuses, the dialog stays, and a notice says why. */
+  onChoose: (path: string) => Promise<unknown>;
+  /** Further choices in the dialog. */
+  children?: ComponentChildren;
+}
+
+/** Windows copies a path with quotation marks. */
+export function unquoted(path: string): string {
+  return path.replace(/^"(.*)"$/, "$1");
+}
+
+export function Browse({ kind = "quiet", ...given }: BrowseProps) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <div class="notes-browse">
+      <Button kind={kind} onClick={() => setOpen(true)}>
+        {`${given.name}…`}
+      </Button>
+      {isOpen && <Directories {...given} onClose={() => setOpen(false)} />}
+    </div>
+  );
+}
+
+function Directories({
+  name,
+  action,
+  onChoose,
+  onClose,
+  children,
+}: BrowseProps & { onClose: () => void }) {
+  const [path, setPath] = useState("~");
+  /** Null while the field shows the listed directory. */
+  const [typed, setTyped] = useState<string | null>(null);
+  const { value, problem } = useAnswer("GET /v1/directories", { query: { path } });
+  const listing = useLast(value);
+  const list = useRef<HTMLUListElement>(null);
+  const text = typed ?? listing?.directory.path ?? "";
+  const enter = (to: string) => {
+    setPath(to);
+    setTyped(null);
+  };
+  useEffect(() => {
+    if (!(document.activeElement instanceof HTMLInputElement)) {
+      list.current?.querySelector("button")?.focus(); // the pressed one is gone
+    }
+  }, [listing?.directory.path]);
+  const choose = async () => {
+    await onChoose(unquoted(text.trim()));
+    onClose();
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === "Enter" && !isComposing(event)) {
+      setPath(unquoted(text.trim()));
+    }
+  };
+  return (
+    <Dialog title={name} onClose={onClose}>
+      <label class="small-field">
+        {browse.path}
+        <input
+          {...PRIVATE}
+          value={text}
+          onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+          onKeyDown={onKeyDown}
+        />
+      </label>
+      <ErrorLine problem={problem} />
+      <ul
+        ref={list}
+        class="notes-directories"
+        aria-label={browse.folders}
+        aria-busy={value === null && problem === null}
+        onKeyDown={followArrows}
+      >
+        {listing?.parent && (
+          <li key="..">
+            <button type="button" class="notes-up" onClick={() => enter(listing.parent ?? "")}>
+              {browse.up}
+            </button>
+          </li>
+        )}
+        {listing?.items.map((each) => (
+          <li key={each.path}>
+            <button type="button" onClick={() => enter(each.path)}>
+              <span dir="auto">{each.name}</span> {each.is_vault && <small>{browse.vault}</small>}
+            </button>
+          </li>
+        ))}
+      </ul>
+      <p class="faint notes-browse-hint" role="status">
+        {listing &&
+          (listing.directory.is_vault
+            ? browse.isVault
+            : listing.is_complete
+              ? browse.how
+              : browse.tooMany)}
+      </p>
+      {children}
+      <div class="dialog-ways">
+        <Button onClick={onClose}>{texts.common.cancel}</Button>
+        <Button kind="main" disabled={text.trim() === ""} onClick={choose}>
+          {action}
+        </Button>
+      </div>
+    </Dialog>
+  );
+}
+
+function followArrows(event: KeyboardEvent): void {
+  const here = (event.target as Element).closest("li");
+  const next = { ArrowDown: here?.nextElementSibling, ArrowUp: here?.previousElementSibling }[
+    event.key
+  ];
+  if (next) {
+    event.preventDefault();
+    next.querySelector("button")?.focus();
+  }
+}

@@ -1,0 +1,40 @@
+// What the person is asked when notes are arranged. The dialogs are loaded when they are needed.
+
+import { effect, signal } from "@preact/signals";
+import type { NodeDocument } from "../api/schema.ts";
+import { opened } from "../shell/beside.ts";
+
+/** A folder, a file, or a thought without a file. A path begins with its source. */
+export interface Arranged {
+  /** Null for a folder. */
+  key: string | null;
+  /** Empty for a thought without a file. */
+  path: string;
+}
+
+export type Arranging =
+  | { what: "move"; items: readonly Arranged[]; afterwards?: () => void }
+  | { what: "rename"; item: Arranged }
+  /** Without a folder, the person chooses one first. */
+  | { what: "folder" | "note"; folder: string | null };
+
+export const arranging = signal<Arranging | null>(null);
+
+let lastOpened: string | null = null;
+effect(() => {
+  lastOpened = opened.value?.key ?? lastOpened;
+});
+
+/** Returns the `place` of a new thought: a vault may want it beside the last open note. */
+export function placeOfNew(): { beside: string | null } {
+  return { beside: lastOpened };
+}
+
+/** Asks for the folder into which some nodes go. */
+export function askToMove(nodes: readonly NodeDocument[], afterwards?: () => void): void {
+  const items = nodes.map(({ key, source }) => ({
+    key,
+    path: source ? `${source.name}/${source.item}` : "",
+  }));
+  arranging.value = { what: "move", items, ...(afterwards && { afterwards }) };
+}

@@ -1,0 +1,28 @@
+// What is open, selected and focused in the tree.
+
+import { signal } from "@preact/signals";
+import type { Arranged } from "./arranging.ts";
+
+/** The open branches. Each is named by the way to it: parents can form a ring. */
+export const open = signal<ReadonlySet<string>>(new Set());
+
+/** The selected rows of the folders, by their paths. */
+export const selected = signal<ReadonlyMap<string, Arranged>>(new Map());
+
+/** The folder over which something is dragged that it can take. */
+export const dropFolder = signal<string | null>(null);
+
+/** The path of a row that gets the focus as soon as it is shown. */
+export const focusedNext = signal<string | null>(null);
+
+/** Opens all folders down to a file. */
+export function reveal(path: string): void {
+  const names = path.split("/").slice(0, -1);
+  const folders = names.map((_, at) => names.slice(0, at + 1).join("/"));
+  const ways = folders.map((_, at) => ["folder", ...folders.slice(0, at + 1)].join("\n"));
+  open.value = new Set([...open.peek(), ...ways]);
+}
+
+export function unselect(): void {
+  selected.value = new Map();
+}
