@@ -54,13 +54,19 @@ _OPEN: Final = """async (key) => {
   do await painted(); while (!isThere());
   return performance.now() - begun;
 }"""
-_NOTE_KEYS: Final = """() => {
+_NOTE_KEYS: Final = """(text) => {
+  let pressed = [];
   window.delays = [];
-  addEventListener("keydown", ({ timeStamp }) =>
-    addEventListener("input", () =>
-      requestAnimationFrame(() =>
-        setTimeout(() => window.delays.push(performance.now() - timeStamp))),
-      { once: true }));
+  // Keys that only move the cursor change no text, so they are not measured.
+  text.addEventListener("keydown", ({ key, ctrlKey, timeStamp }) => {
+    if (!ctrlKey && /^(?:.|Enter|Backspace)$/.test(key)) pressed.push(timeStamp);
+  }, true);
+  new MutationObserver(() => {
+    const drawn = pressed;
+    pressed = [];
+    requestAnimationFrame(() => setTimeout(() =>
+      window.delays.push(...drawn.map((begun) => performance.now() - begun))));
+  }).observe(text, { subtree: true, childList: true, characterData: true });
 }"""
 
 
