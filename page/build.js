@@ -108,6 +108,25 @@ const oneStart = (main) => ({
 });
 
 /**
+ * CodeMirror 6.44 drops the line break after a block widget when it reads the DOM back, as it does after
+ * an insertion of several lines. `test_an_insertion_changes_no_other_character` tells whether this is still needed.
+ * @type {esbuild.Plugin}
+ */
+const breakAfterWidgets = {
+  name: "break after widgets",
+  setup(build) {
+    const afterWidget = /(this\.append\(i\.value\);\s*\})(\s*\}\s*else if \(isText\(cur\)\))/;
+    build.onLoad({ filter: /@codemirror.view.dist.index\.js$/ }, async ({ path }) => {
+      const source = await readFile(path, "utf8");
+      if (!afterWidget.test(source)) {
+        throw new Error("CodeMirror's DOMReader has changed. Remove or adapt `breakAfterWidgets` in build.js.");
+      }
+      return { contents: source.replace(afterWidget, "$1 if (tile.breakAfter) this.lineBreak(); $2") };
+    });
+  },
+};
+
+/**
  * Writes what belongs to the scripts: the document, the licences; removes old files.
  * @param {string} folder
  * @param {string} entry
@@ -255,7 +274,7 @@ async function buildPage(folder, entry) {
     minify: !isWatching,
     sourcemap: isWatching ? "inline" : false,
     metafile: true,
-    plugins: [workers, languages, document(folder, entry), ...(folder === APP ? [oneStart(mainOf(entry))] : [])],
+    plugins: [workers, languages, breakAfterWidgets, document(folder, entry), ...(folder === APP ? [oneStart(mainOf(entry))] : [])],
   });
   if (isWatching) {
     await context.watch();
