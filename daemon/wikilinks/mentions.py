@@ -9,7 +9,7 @@ from crdt.graph.commands import DeleteEdge
 from crdt.graph.records import Node
 from crdt.ids import NodeKey, edge_id
 from crdt.read_model.graph_view import body_text
-from crdt.read_model.words.plain_text import lines_around, plain_text
+from crdt.read_model.words.plain_text import lines_around, plain_text, without_pictures
 from daemon.interchange.markdown.attachments import ATTACHED
 from daemon.interchange.markdown.links import MarkdownLink, PlacedLink, link_places
 from daemon.interchange.markdown.notes import LINK, TAGGED
@@ -50,7 +50,7 @@ def first_mention(names: GraphNames, writer: Node, key: NodeKey) -> list[str] | 
         return None
     start, end = places[0].whole
     first, last = lines_around(text, start, end, _REACH)
-    line = plain_text(text[first:start] + _HERE + text[end:last])
+    line = plain_text(without_pictures(text[first:start] + _HERE + text[end:last]))
     before, _, after = line.partition(_HERE)
     before = _BETWEEN.split(f"{before}A")[-1][:-1]
     after = _BETWEEN.split(after)[0]

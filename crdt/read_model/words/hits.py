@@ -11,7 +11,7 @@ import msgspec
 from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.plain_text import lines_around, plain_text
+from crdt.read_model.words.plain_text import lines_around, plain_text, without_pictures
 from crdt.read_model.words.text_index import file_name, properties
 from crdt.read_model.words.text_search import (
     Fit,
@@ -104,7 +104,8 @@ def _text_excerpt(text: str, wanted: Sequence[SoughtWord]) -> str | None:
     start, end = lines_around(text, at, at + _REACH // 2, _REACH)
     piece = text[start:end]
     # The words may stand where no reader sees them, as in the address of a link.
-    for shown in map(plain_text, (piece, _BRACKETS.sub(" ", piece))):
+    forms = without_pictures(piece), piece, _BRACKETS.sub(" ", piece)
+    for shown in map(plain_text, forms):
         if (begin := first_place(shown, wanted)) is not None:
             return highlight(shown, wanted, begin) or highlight(shown, wanted)
     return None

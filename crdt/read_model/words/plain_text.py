@@ -25,6 +25,11 @@ _CHANGES: Final = [
         (r"\\([!-/:-@\[-`{-~])", r"\1"),
     )
 ]
+_PICTURE: Final = re.compile(
+    r"!\[\[[^\[\]|#\n]{1,500}\.(?:png|jpe?g|gif|webp|avif|bmp|svg)"
+    r"(?:\\?[|#][^\[\]\n]{0,500})?\]\]",
+    re.IGNORECASE,
+)
 
 
 def plain_text(markdown: str) -> str:
@@ -33,6 +38,11 @@ def plain_text(markdown: str) -> str:
     for pattern, new in _CHANGES:
         text = pattern.sub(new, text)
     return " ".join(text.split())
+
+
+def without_pictures(markdown: str) -> str:
+    """Return a text without the pictures that it embeds by name, for an excerpt."""
+    return _PICTURE.sub("", markdown)
 
 
 def lines_around(text: str, start: int, end: int, reach: int) -> tuple[int, int]:

@@ -17,7 +17,7 @@ from crdt.read_model.meaning.vector_search import SimilarNode
 from crdt.read_model.node_lists import ChangedNodes, ChosenNodes, NodesInFolder
 from crdt.read_model.stream_history import Trend
 from crdt.read_model.words.hits import Hit
-from crdt.read_model.words.plain_text import plain_text
+from crdt.read_model.words.plain_text import plain_text, without_pictures
 from crdt.read_model.words.text_search import Fit, fuse_rankings
 from crdt.unicode_forms import normalized
 from daemon.api import shapes
@@ -284,7 +284,7 @@ async def _passages(
     passages = await call.service.meaning.passages(question, found)
     return {
         key: shapes.PassageDocument(
-            each.start, each.end, each.text, plain_text(each.text)
+            each.start, each.end, each.text, plain_text(without_pictures(each.text))
         )
         for key, each in passages.items()
     }

@@ -338,6 +338,19 @@ def test_a_word_is_found_wherever_it_stands(query: str, found: str) -> None:
         assert all("<mark>" in (hit.highlight or "") for hit in hits)
 
 
+def test_an_excerpt_names_a_picture_only_if_it_was_sought() -> None:
+    """Embedded notes keep their names."""
+    with running() as home:
+        text = "Press ![[lucide-more.svg#icon]] or ![[a.PNG|20]] in ![[Menus]]."
+        home.write(PutNode("help", "Help"), PutBody("help", text))
+
+        (pressed,) = home.reader.search("press", limit=9, now_ms=0)
+        (named,) = home.reader.search("lucide", limit=9, now_ms=0)
+
+        assert pressed.highlight == "<mark>Press</mark> or in Menus."
+        assert "<mark>lucide</mark>" in (named.highlight or "")
+
+
 def test_what_does_not_show_is_not_found() -> None:
     """Absent, hidden and deleted things are refused by every read."""
     with running() as home:
