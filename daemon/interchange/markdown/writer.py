@@ -30,6 +30,7 @@ from daemon.interchange.markdown.note_bytes import (
 from daemon.interchange.markdown.note_names import NoteNames
 from daemon.interchange.markdown.note_paths import (
     attachment_paths,
+    label_name,
     note_origin,
     note_paths,
 )
@@ -83,9 +84,7 @@ def notes(
     `files` has the paths of the files that nodes describe.
     """
     files = files or {}
-    others: dict[NodeKey, list[str]] = {}
-    paths = note_paths(_noting_names(graph.nodes(with_bodies=False), others))
-    names = NoteNames(paths, others, files)
+    paths, names = _paths_and_names(graph, files)
     frames = HeldRecords(msgspec.json.Decoder(list[_Frame]))
     lines: list[NoteLine | FileLine] = [FileLine(path, k) for k, path in files.items()]
     for exported in graph.nodes(with_bodies=True):
@@ -104,6 +103,27 @@ def notes(
         content = content_of(frame.form, shown_text(exported, frame.path))
         modified_ms = exported.node.updated_ms
         yield ArchivedFile(frame.path + SUFFIX, content, modified_ms)
+
+
+def one_note(graph: ExportedGraph, exported: ExportedNode) -> ArchivedFile:
+    """Return the note of one node of `graph`, as `write` has it.
+
+    A node that gets no note there, such as a tag, gets one here.
+    """
+    node = exported.node
+    files = attachment_paths(graph.nodes(with_bodies=False))
+    paths, names = _paths_and_names(graph, files)
+    path = paths.get(node.key) or label_name(node.label) or "note"
+    written = written_note(exported, graph.edges_from(node.key), path, names)
+    return ArchivedFile(path + SUFFIX, written.content, node.updated_ms)
+
+
+def _paths_and_names(
+    graph: ExportedGraph, files: Mapping[NodeKey, str]
+) -> tuple[dict[NodeKey, str], NoteNames]:
+    others: dict[NodeKey, list[str]] = {}
+    paths = note_paths(_noting_names(graph.nodes(with_bodies=False), others))
+    return paths, NoteNames(paths, others, files)
 
 
 def _noting_names(

@@ -303,6 +303,7 @@ EXAMPLES: Final = {
     "GET /v1/energy": Example(query={"at": "2026-01-01T00:00:00Z"}),
     "GET /v1/activity": Example(),
     "POST /v1/nodes/read": Example(document={"keys": ["a"]}),
+    "GET /v1/nodes/{key}/markdown": Example("a"),
     "GET /v1/nodes/{key}/meant": Example("a", query={"name": "b"}),
     "GET /v1/nodes/{key}/completions": Example("a", query={"q": "b"}),
     "GET /v1/nodes/{key}/backlinks": Example("a"),
