@@ -1,12 +1,14 @@
 """Measures a long note in the page: `python -m bench.page_note`.
 
 It tells how soon a note of 200 KB can be read and written, and how soon a typed letter
-is seen. The note has headings, lists, links, tables and code all through it.
+is seen. The note has headings, lists, links, tables and code all through it. Keys are
+also measured in a note that is one long list, and in the notes that `--note` names.
 """
 
+import argparse
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
@@ -21,7 +23,15 @@ from tests.support.daemons.daemons import Api, node_path
 
 _BYTES: Final = 200_000
 _OPENINGS: Final = 10
-_LETTERS: Final = "The beams must dry for a whole winter before we can saw them. "
+_KEYS: Final = (
+    *"The beams must dry for a whole wintr",
+    "Backspace",
+    *"er.",
+    "Enter",
+    *"Then we can saw them. ",
+)
+_KEY_MS: Final = 80
+_ITEM: Final = "- [[week-{number}|Week {number}]]: what the roofers *said* and did\n"
 _SECTION: Final = """\
 ## Week {number}
 
@@ -54,6 +64,13 @@ _OPEN: Final = """async (key) => {
   do await painted(); while (!isThere());
   return performance.now() - begun;
 }"""
+_GO_TO: Final = """(text, share) => {
+  const { view } = text.cmTile.root;
+  const { doc } = view.state;
+  const anchor = doc.lineAt(Math.floor(share * doc.length)).to;
+  view.focus();
+  view.dispatch({ selection: { anchor }, scrollIntoView: true });
+}"""
 _NOTE_KEYS: Final = """(text) => {
   let pressed = [];
   window.delays = [];
@@ -72,6 +89,11 @@ _NOTE_KEYS: Final = """(text) => {
 
 def main() -> None:
     """Measure and print the figures."""
+    parser = argparse.ArgumentParser(prog="python -m bench.page_note")
+    parser.add_argument(
+        "--note", type=Path, action="append", default=[], help="cut to 200 KB"
+    )
+    notes = parser.parse_args().note
     sys.stdout.write(machine() + "\n")
     with (
         TemporaryDirectory(prefix="fractality-bench-") as folder,
@@ -81,11 +103,13 @@ def main() -> None:
         initialise(home, "laptop", "key-file", None)
         with DaemonProcess(home) as daemon:
             api = Api(daemon.port, (home / "token").read_text(encoding="utf-8"))
-            for figure in measure_note(browser, api):
+            for figure in measure_note(browser, api, notes):
                 sys.stdout.write(figure.line() + "\n")
 
 
-def measure_note(browser: Browser, api: Api) -> Iterator[Figure]:
+def measure_note(
+    browser: Browser, api: Api, notes: Sequence[Path] = ()
+) -> Iterator[Figure]:
     """Store a long note; yield the times to open it and from a key to its picture."""
     count = _BYTES // len(_SECTION.format(number=100)) + 2
     text = "".join(_SECTION.format(number=number) for number in range(count))
@@ -101,6 +125,16 @@ def measure_note(browser: Browser, api: Api) -> Iterator[Figure]:
         yield spread("200 KB note opened", 0, "ms", again)
         page.evaluate(_OPEN, "long-note")
         yield spread("200 KB note, from a key to its picture", 0, "ms", _typed(page))
+        items = "".join(_ITEM.format(number=each) for each in range(_BYTES // 50))
+        others = {"one list": items.encode()} | {n.name: n.read_bytes() for n in notes}
+        for number, (name, content) in enumerate(others.items()):
+            key = f"long-note-{number}"
+            api.put_node(key, name)
+            whole_lines = content[:_BYTES].rpartition(b"\n")[0]
+            api.request("PUT", node_path(key, "/body"), content=whole_lines)
+            page.evaluate(f"location.hash = '#/thought/{key}'")
+            expect(page.locator(".sheet h1")).to_have_text(name)
+            yield spread(f"the same in {name}", 0, "ms", _typed(page))
 
 
 def _opened(page: Page) -> float:
@@ -114,13 +148,14 @@ def _opened(page: Page) -> float:
 
 
 def _typed(page: Page) -> list[float]:
-    """Type at the end and at the start; return the ms from each key to its frame."""
-    text = page.get_by_role("textbox", name="Text")
-    page.evaluate(_NOTE_KEYS)
-    for place in ("Control+End", "Control+Home"):
-        text.press(place)
+    """Type at the end, middle and start; return the ms from each key to its frame."""
+    text = page.get_by_role("textbox", name="Text", exact=True)
+    text.evaluate(_NOTE_KEYS)
+    for share in (1, 0.5, 0):
+        text.evaluate(_GO_TO, share)
         time.sleep(0.5)
-        page.keyboard.type(_LETTERS, delay=80)
+        for key in _KEYS:
+            page.keyboard.press(key, delay=_KEY_MS)
     return [float(each) for each in page.evaluate("window.delays")]
 
 
