@@ -322,6 +322,10 @@ def test_a_note_is_found_offline_and_edited_on_both_sides(home: PhoneHome) -> No
     for _ in "10:00.":
         page.keyboard.press("Backspace")
     page.keyboard.type("12:00.")
+    for bullets in (1, 0):
+        page.get_by_role("toolbar").get_by_role("button", name="List").tap()
+        expect(text.locator(".entry")).to_have_count(bullets)
+    keep_picture(page, "phone-writing")
     page.get_by_role("button", name="Rename").click()
     page.keyboard.type("Rye bread\n")
     phone.wait_stored("outbox", lambda entries: entries[-1]["kind"] == "label")

@@ -14,10 +14,14 @@ due: 2027-03-01
 ---
 Two roofers have looked at it. Both say that [[The beams|the beams]] can stay. #house
 
+## Offers
+
 | Roofer | Slate | Ready by |
 |---|--:|---|
 | From the valley | 41,000 | May |
 | From the town | 38,500 | August |
+
+## Next steps
 
 - [x] Ask for two offers
 - [ ] Apply for [[The grant]]
@@ -52,13 +56,16 @@ def test_a_day_by_keys(browser: Browser, notes: Api) -> None:
         page.keyboard.press("Enter")
         page.get_by_role("button", name="I see").press("Enter")
         page.emulate_media(color_scheme="light")
-        page.set_viewport_size({"width": SIZE[0], "height": 900})
+        page.set_viewport_size({"width": 1280, "height": 860})
         page.keyboard.press("Alt+w")
         page.keyboard.press("Alt+b")
         expect(page.get_by_role("cell", name="38,500")).to_be_visible()
         expect(
             page.get_by_role("region", name="Folders").locator("[aria-current]")
         ).to_be_visible()
+        page.get_by_role("button", name="Outline").click()
+        expect(page.get_by_role("button", name="Next steps")).to_be_visible()
+        page.mouse.move(0, 0)
         assert barriers(page) == []
         page.get_by_role("heading", level=1).first.focus()
         keep_picture(page, "note")

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from crdt.ids import key_hash
-from tests.page.writing import choose_action
+from tests.page.writing import body_of, choose_action, open_note, put_note
 from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import Api, node_path, wait_until
 from tests.system.test_api_tree import imported, zipped
@@ -175,6 +175,28 @@ def test_todays_note_is_written_in_again(browser: Browser, vault: Api) -> None:
             page.keyboard.type(words)
             expect(text).to_contain_text(words)
             expect(text).to_be_focused()
+
+
+def test_what_is_dictated_waits_for_todays_note(browser: Browser, vault: Api) -> None:
+    """While that is slow to open, nothing goes into the note that had the focus."""
+    held = []
+
+    def hold(route) -> None:
+        held.append(route)
+
+    put_note(vault, "former", "Old")
+    with signed_in(browser, vault) as page:
+        text = open_note(page, vault, "former", "!")
+        expect(text).to_be_focused()
+        page.route("**/v1/daily-notes", hold)
+        with page.expect_request("**/v1/daily-notes"):
+            page.keyboard.press("Alt+t")
+        page.keyboard.insert_text("Dictated, ")
+        page.keyboard.type("typed.")
+        held[0].continue_()
+
+        expect(text).to_contain_text("Dictated, typed.")
+    assert body_of(vault, "former") == "Old"
 
 
 def test_commands_and_keys_are_listed(browser: Browser, vault: Api) -> None:

@@ -191,3 +191,32 @@ def test_a_note_of_a_folder(browser: Browser, api: Api, tmp_path: Path) -> None:
         assert {(tmp_path / n).read_bytes() for n in (dropped, pasted)} == {picture()}
         page.reload()
         expect(text.get_by_role("img", name="Pasted image")).to_have_count(2)
+
+
+BLOCKS: Final = (
+    "# Blocks\n\nTop\n\n| a | b |\n|---|---|\n| 1 | 2 |\n\n**Bold** [[x|y]]\n\n"
+    "$$\na\n$$\n\n\n$$\nb\n$$\nClose\n\n---\n\n- [ ] task\n\n| a |\n|---|\n\nLast"
+)
+RESET: Final = """(text, [insert, anchor]) => {
+  const { view } = text.cmTile.root;
+  const changes = { from: 0, to: view.state.doc.length, insert };
+  view.dispatch({ changes, selection: { anchor } });
+}"""
+
+
+def test_an_insertion_changes_no_other_character(browser: Browser, api: Api) -> None:
+    """Lines are dictated or composed at each line end, among all block widgets."""
+    put_note(api, "blocks", BLOCKS)
+    with signed_in(browser, api) as page:
+        text = open_note(page, api, "blocks", "!")
+        devtools = page.context.new_cdp_session(page)
+        composition = {"text": "k", "selectionStart": 1, "selectionEnd": 1}
+        for end in re.finditer(r"(?m)$", BLOCKS):
+            at = end.start()
+            for is_composed, inserted in ((False, "\nnew"), (True, "a\nb")):
+                text.evaluate(RESET, [BLOCKS, at])
+                if is_composed:
+                    devtools.send("Input.imeSetComposition", composition)
+                page.keyboard.insert_text(inserted)
+
+                expect_body(api, "blocks", BLOCKS[:at] + inserted + BLOCKS[at:])

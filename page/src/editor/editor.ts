@@ -3,22 +3,28 @@
 // It lives in a shadow root: the page's policy refuses the `<style>` with which
 // CodeMirror styles a document, but not the style sheets that it makes for a root.
 
+import { startCompletion } from "@codemirror/autocomplete";
 import { EditorState } from "@codemirror/state";
-import { EditorView, drawSelection, dropCursor, placeholder, tooltips } from "@codemirror/view";
+import { type Command, EditorView, drawSelection, dropCursor, placeholder, tooltips } from "@codemirror/view";
 import { yCollab } from "y-codemirror.next";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
+import type { NodeDocument } from "../api/schema.ts";
 import { texts } from "../texts/texts.ts";
 import { completions } from "../thought/complete.ts";
 import { cursors } from "./cursors.ts";
 import { openKeptText } from "./kept_text.ts";
 import { type LiveText, type Opening, openText } from "./live_text.ts";
 import { adopt, sheetOf } from "./look.ts";
+import { type OutlineEntry, followOutline } from "./outline.ts";
+import { followers } from "./parsed.ts";
 import { showPlace } from "./preview/following.ts";
 import styles from "./preview/preview.css" with { type: "text" };
 import { preview } from "./preview/preview.ts";
 import { note } from "./preview/state.ts";
+import { type Printer, printerOf } from "./rendering/printing.ts";
 import { wholeCharacters } from "./whole_characters.ts";
+import { makeNoteLink, moveEntries, toggleList, toggleTask } from "./writing/commands.ts";
 import { keys } from "./writing/keys.ts";
 import { lineEnds } from "./writing/line_ends.ts";
 import { pasting } from "./writing/pasting.ts";
@@ -30,7 +36,24 @@ export interface OpenEditor {
   show(at: string): void;
   /** Writes at the caret. */
   type(letters: string): void;
+  run(command: TouchCommand): void;
+  hasFocus(): boolean;
+  showCaret(): void;
+  /** Tells of the headings, until `signal` ends. */
+  followOutline(listener: (entries: OutlineEntry[]) => void, signal: AbortSignal): void;
+  /** Makes the browser print this text in place of the page, until `signal` ends. */
+  printer(node: () => NodeDocument, signal: AbortSignal): Printer;
 }
+
+const TOUCH_COMMANDS = {
+  task: toggleTask,
+  list: toggleList,
+  link: (view) => makeNoteLink(view) && startCompletion(view),
+  outdent: moveEntries(false),
+  indent: moveEntries(true),
+} satisfies Record<string, Command>;
+
+export type TouchCommand = keyof typeof TOUCH_COMMANDS;
 
 const sheet = sheetOf(styles);
 
@@ -51,6 +74,11 @@ export async function openEditor(host: HTMLElement, opening: Opening): Promise<O
   return {
     show: (at) => showPlace(view, at),
     type: (letters) => view.dispatch(view.state.replaceSelection(letters), { userEvent: "input.type" }),
+    run: (command) => void TOUCH_COMMANDS[command](view),
+    hasFocus: () => root.activeElement === view.contentDOM,
+    showCaret: () => view.dispatch({ scrollIntoView: true }),
+    followOutline: (listener, until) => followOutline(view, host.closest(".sheet-content") ?? host, listener, until),
+    printer: (node, until) => printerOf(view, node, until),
   };
 }
 
@@ -61,6 +89,7 @@ function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Openi
       note.of({ key, title, within: [], isDendron }),
       preview(),
       keys,
+      followers,
       EditorView.contentAttributes.of({ "aria-label": texts.thought.text, spellcheck: "true", dir: "auto" }),
       drawSelection(),
       dropCursor(),
@@ -76,8 +105,9 @@ function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Openi
   });
 }
 
-/** Returns where lists may open: as wide as the text, so that they do not hang over the sheet. */
+/** Returns where lists may open: as wide as the text, so that they do not hang over the sheet, and above a keyboard. */
 function spaceOf({ dom }: EditorView) {
   const { left, right } = dom.getBoundingClientRect();
-  return { left, right, top: 0, bottom: innerHeight };
+  const bottom = document.querySelector(".touch-bar")?.getBoundingClientRect().top ?? innerHeight;
+  return { left, right, top: 0, bottom };
 }

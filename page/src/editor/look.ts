@@ -20,7 +20,7 @@ export const look = EditorView.theme({
   "&.cm-focused": { outline: "none" },
   ".cm-scroller": { fontFamily: "inherit", lineHeight: "inherit", overflow: "visible" },
   ".cm-content": { padding: "0", caretColor: "var(--ember)", overflowWrap: "anywhere" },
-  ".cm-line": { padding: "0", unicodeBidi: "plaintext" },
+  ".cm-line": { padding: "0" },
   ".cm-cursor": { borderLeft: "2px solid var(--ember)" },
   ".cm-placeholder": { color: "var(--faint)" },
   ".cm-selectionBackground, &.cm-focused > .cm-scroller > .cm-selectionLayer .cm-selectionBackground": {

@@ -1,6 +1,7 @@
 // Finds places in a text: `#Heading`, `#A#B`, `#^block`, `#[^footnote]` and `?words`.
 
 import type { SyntaxNode } from "@lezer/common";
+import { headingAt, headingsIn, sectionEnd } from "./headings.ts";
 import { parser } from "./markdown_language.ts";
 
 export interface Span {
@@ -12,8 +13,6 @@ export interface TextPlace extends Span {
   /** Where the section of a heading ends. For other places it is `to`. */
   end: number;
 }
-
-const HEADING = /^(?:ATX|Setext)Heading(\d)$/;
 
 /** Returns the place that `at` names, or null. */
 export function placeIn(text: string, at: string): TextPlace | null {
@@ -65,32 +64,7 @@ function blockIn(text: string, name: string): TextPlace | null {
 }
 
 function headingIn(text: string, names: readonly string[]): TextPlace | null {
-  const headings: (Span & { level: number; name: string })[] = [];
-  parser.parse(text).iterate({
-    enter({ name, from, to, type }) {
-      const level = HEADING.exec(name)?.[1];
-      if (level !== undefined) {
-        const said = text.slice(from, to).replace(/\]\([^)]*\)/g, "");
-        headings.push({ from, to, level: Number(level), name: bare(said) });
-      }
-      return !type.is("LeafBlock");
-    },
-  });
-  let found: TextPlace | null = null;
-  for (const wanted of names.map(bare)) {
-    const after: number = found?.to ?? 0;
-    const end: number = found?.end ?? text.length;
-    const heading = headings.find(({ from, name }) => from >= after && from < end && name === wanted);
-    if (heading === undefined) {
-      return null;
-    }
-    const next = headings.find(({ from, level }) => from > heading.from && level <= heading.level);
-    found = { from: heading.from, to: heading.to, end: next?.from ?? text.length };
-  }
-  return found;
-}
-
-/** Obsidian leaves signs out of a link to a heading, and GitHub writes `-` for a blank. */
-function bare(heading: string): string {
-  return heading.normalize("NFC").toLowerCase().replace(/[^\p{L}\p{N}\p{Extended_Pictographic}]/gu, "");
+  const headings = headingsIn(parser.parse(text), (from, to) => text.slice(from, to));
+  const found = headingAt(headings, names);
+  return found && { from: found.from, to: found.to, end: sectionEnd(headings, found) ?? text.length };
 }

@@ -3,6 +3,7 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { NodeDocument } from "../api/schema.ts";
 import { isComposing } from "../shell/composing.ts";
+import { fitHeight } from "../shell/field_height.ts";
 import { FoldButton } from "../shell/fold.tsx";
 import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
@@ -82,6 +83,7 @@ function Value({ name, value, onChange }: { name: string; value: unknown; onChan
       field.current.value = stored;
       before.current = field.current.value;
     }
+    fitHeight(field.current);
   }, [stored]);
   if (typeof value === "boolean") {
     return <input type="checkbox" checked={value} onChange={({ currentTarget }) => onChange(name, currentTarget.checked)} />;
@@ -102,7 +104,7 @@ function Value({ name, value, onChange }: { name: string; value: unknown; onChan
     }
   };
   return (
-    <textarea ref={field} rows={1} dir="auto" spellcheck={false} onBlur={({ currentTarget }) => finish(currentTarget)} onKeyDown={(event) => onKey(event, event.currentTarget)} />
+    <textarea ref={field} rows={1} dir="auto" spellcheck={false} onInput={({ currentTarget }) => fitHeight(currentTarget)} onBlur={({ currentTarget }) => finish(currentTarget)} onKeyDown={(event) => onKey(event, event.currentTarget)} />
   );
 }
 

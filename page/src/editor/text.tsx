@@ -14,6 +14,7 @@ import { texts } from "../texts/texts.ts";
 import { isDendron } from "./dendron.ts";
 import type { OpenEditor } from "./editor.ts";
 import { Properties } from "./properties.tsx";
+import { TouchBar } from "./touch_bar.tsx";
 
 const WAITING_MS = 600;
 
@@ -21,7 +22,13 @@ const WAITING_MS = 600;
 const loadingEditor = loadPart(() => import("./editor.ts"));
 loadingEditor.catch(() => undefined);
 
-export function Text({ node }: { node: NodeDocument }) {
+interface TextProps {
+  node: NodeDocument;
+  /** Gets the editor when it is there, and null when it has gone. */
+  onEditor?: (editor: OpenEditor | null) => void;
+}
+
+export function Text({ node, onEditor }: TextProps) {
   const host = useRef<HTMLDivElement>(null);
   const { editor, problem, retry } = useEditor(host, node);
   const [isLate, setLate] = useState(false);
@@ -29,6 +36,10 @@ export function Text({ node }: { node: NodeDocument }) {
     const timer = setTimeout(() => setLate(true), WAITING_MS);
     return () => clearTimeout(timer);
   }, []);
+  useLayoutEffect(() => {
+    onEditor?.(editor);
+    return () => onEditor?.(null);
+  }, [editor]);
   useLayoutEffect(() => {
     const [, key, at] = place.value;
     if (editor !== null && key === node.key && at) {
@@ -47,6 +58,7 @@ export function Text({ node }: { node: NodeDocument }) {
         {editor === null && isLate && <Waiting of={node.key} />}
         <ErrorLine problem={problem} onRetry={retry} />
       </div>
+      {editor && host.current && <TouchBar editor={editor} host={host.current} />}
     </>
   );
 }

@@ -8,6 +8,9 @@ import { go } from "../shell/route.ts";
 import { undoByKey } from "../shell/undo.ts";
 import { isWhole } from "../shell/whole.ts";
 import { texts } from "../texts/texts.ts";
+import { outputCommands } from "../thought/open_note.ts";
+import { toggleOutline } from "../thought/outline_state.ts";
+import { words as noteWords } from "../thought/texts.ts";
 import { arranging, askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
 import { arrange } from "../tree/texts.ts";
@@ -27,6 +30,7 @@ export function commands(pinned: readonly string[]): Command[] {
     { name: texts.say.name, keys: "/", run: () => go("say") },
     { name: does.today, keys: "Alt+T", run: openToday },
     ...(opened.value === null ? [] : ofThought(opened.value.key, pinned)),
+    ...(opened.value === null ? [] : [{ name: noteWords.outline, run: toggleOutline }, ...outputCommands(opened.value)]),
     ...ofFolders(),
     { name: hasTree.value ? does.hideTree : does.showTree, keys: "Alt+B", run: toggleTree },
     ...[does.import, does.folders, arrange.places.command, does.export, does.backups].map((name) => ({ name, run: () => go("notes") })),

@@ -24,6 +24,9 @@ interface PairingAttempt {
 
 /** Returns why it has failed, or an empty text. */
 export async function pair({ secret, addresses }: Code, attempt: PairingAttempt): Promise<string> {
+  if (typeof RTCPeerConnection === "undefined") {
+    return words.noWebRtc;
+  }
   const keys = await newKeys(secret).catch(() => null);
   if (keys === null) {
     return words.oldBrowser;

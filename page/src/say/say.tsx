@@ -9,6 +9,7 @@ import { useAnswer } from "../api/use_answer.ts";
 import { Tell } from "../circles/tell.tsx";
 import type { ScreenProps } from "../screens.ts";
 import { isComposing } from "../shell/composing.ts";
+import { fitHeight } from "../shell/field_height.ts";
 import { takeTypedAhead } from "../shell/keys.ts";
 import { ModelOffer } from "../shell/model_offer.tsx";
 import { useAttempt } from "../shell/notice.tsx";
@@ -136,6 +137,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       history.replaceState(allHits, ""); // so that "back" leads to the same hits
     }
   }, [shown]);
+  useLayoutEffect(() => fitHeight(field.current), [text]);
 
   return (
     <section class={isAll ? "say is-all" : "say"} aria-label={texts.say.name}>

@@ -15,6 +15,7 @@ import { type Unsaved, unsaved } from "./unsaved.ts";
 /** Saving takes a few milliseconds, as a rule. A daemon that hangs is known only by its silence. */
 const PATIENCE_MS = 1500;
 const RETRY_MS = 1000;
+const CHECK_MS = 50;
 const MOST_SHOWN = 20_000; // letters; the buttons take all
 
 const words = laterTexts().saving;
@@ -59,6 +60,14 @@ export function save(what: Unsaved, request: () => unknown): Promise<void> {
   const saved = last.then(() => insist(what, request));
   last = saved.catch(() => undefined);
   return saved;
+}
+
+/** Waits for what is on its way to the daemon. Returns false if something takes longer than usual. */
+export async function allStored(): Promise<boolean> {
+  while (kept.size > unsaved.value.size) {
+    await new Promise((resolve) => setTimeout(resolve, CHECK_MS));
+  }
+  return [...unsaved.value.values()].every(({ refusal }) => refusal);
 }
 
 async function insist(what: Unsaved, request: () => unknown): Promise<void> {

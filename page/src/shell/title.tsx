@@ -5,6 +5,7 @@ import { texts } from "../texts/texts.ts";
 import { isComposing } from "./composing.ts";
 import { readable } from "./reading.ts";
 import { save } from "./saving.tsx";
+import { isWritingAhead } from "./written_ahead.ts";
 
 /** Characters of a title from which on it is set smaller. */
 const LONG = 60;
@@ -27,7 +28,9 @@ export function Title({ id, title, subject, version, onRename }: TitleProps) {
     }
   }, [title, version]);
   useLayoutEffect(() => {
-    heading.current?.focus({ preventScroll: true });
+    if (!isWritingAhead()) {
+      heading.current?.focus({ preventScroll: true });
+    }
     heading.current?.closest(".sheet-content")?.scrollTo(0, 0);
   }, [subject]);
 

@@ -1,43 +1,48 @@
-// Keeps what is typed for a new thought while its editor is not there yet.
+// Keeps what is written for a new thought while its editor is not there yet.
+//
+// A hidden field has the focus meanwhile. So it also gets what is dictated, composed or pasted.
 
+import { texts } from "../texts/texts.ts";
 import { place } from "./route.ts";
 
 /** Null unless the editor is awaited. */
-let ahead: string | null = null;
+let field: HTMLTextAreaElement | null = null;
 
-/** Returns what was typed. From now on the editor gets all keys. */
+export function isWritingAhead(): boolean {
+  return field !== null;
+}
+
+/** Returns what was written, and removes the field. */
 export function takeWrittenAhead(): string {
-  const written = ahead ?? "";
-  ahead = null;
+  const written = field?.value ?? "";
+  field?.remove();
+  field = null;
   return written;
 }
 
-/** Keeps what is typed from now on, while `open` finds a thought and goes to its end. */
+/** Keeps what is written from now on, while `open` finds a thought and goes to its end. */
 export async function writingAhead(open: () => Promise<void>): Promise<void> {
   const before = place.value;
-  (document.activeElement as HTMLElement | null)?.blur(); // else the letters would go into the open text
-  ahead = "";
+  begin();
   try {
     await open();
   } finally {
-    ahead = place.value === before ? null : ahead;
+    if (place.value === before) {
+      takeWrittenAhead();
+    }
   }
 }
 
-place.subscribe(([screen, , at]) => {
-  ahead = screen === "thought" && at === "!" ? (ahead ?? "") : null;
-});
+function begin(): void {
+  field ??= document.body.appendChild(document.createElement("textarea"));
+  Object.assign(field, { className: "written-ahead", ariaLabel: texts.thought.writtenAhead });
+  field.focus({ preventScroll: true });
+}
 
-addEventListener(
-  "keydown",
-  (event) => {
-    const { key, target } = event;
-    const isOurs = ahead !== null && !(target instanceof Element && target.closest("a, button, input, textarea, dialog, [contenteditable]"));
-    const isShortcut = (event.ctrlKey || event.metaKey || event.altKey) && !event.getModifierState("AltGraph");
-    if (isOurs && !isShortcut && /^(?:.|Enter|Backspace)$/u.test(key)) {
-      event.preventDefault();
-      ahead = key === "Backspace" ? (ahead ?? "").replace(/.$/su, "") : ahead + (key === "Enter" ? "\n" : key);
-    }
-  },
-  true,
-);
+place.subscribe(([screen, , at]) => {
+  if (screen === "thought" && at === "!") {
+    begin();
+  } else {
+    takeWrittenAhead();
+  }
+});

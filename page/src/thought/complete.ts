@@ -1,4 +1,4 @@
-// After `[[` the editor offers thoughts, and after `#` tags. The daemon makes their edges.
+// After `[[` the editor offers thoughts and their headings, and after `#` tags. The daemon makes their edges.
 
 import {
   type Completion,
@@ -20,6 +20,7 @@ import { isSameTitle } from "../say/marks.ts";
 import { attempt } from "../shell/notice.tsx";
 import { readable } from "../shell/reading.ts";
 import { texts } from "../texts/texts.ts";
+import { headingCompletions } from "./complete_headings.ts";
 
 const MOST = 7;
 const MOST_LETTERS = 90; // of a label in a text
@@ -37,6 +38,7 @@ const keys: KeyBinding[] = [
 export function completions(key: string, isDendron: boolean) {
   const override = [
     (context: CompletionContext) => thoughts(context, key, isDendron),
+    (context: CompletionContext) => headingCompletions(context, key, isDendron),
     tagNames,
   ];
   return [autocompletion({ icons: false, defaultKeymap: false, override }), Prec.highest(keymap.of(keys))];
@@ -75,8 +77,8 @@ async function thoughts(context: CompletionContext, key: string, isDendron: bool
 
 async function tagNames(context: CompletionContext): Promise<CompletionResult | null> {
   const written = context.matchBefore(/(?<![\p{L}\p{N}_&/])#[\p{L}_][\p{L}\p{N}_/-]*$/u);
-  if (written === null) {
-    return null;
+  if (written === null || context.matchBefore(/\[\[[^[\]\n]*$/)) {
+    return null; // in a link it begins a heading
   }
   const wanted = written.text.slice(1).toLowerCase();
   const { items } = await ask("GET /v1/nodes", { query: { prefix: TAG + wanted, limit: MOST } });

@@ -17,6 +17,7 @@ import { askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
 import { arrange } from "../tree/texts.ts";
 import { pulse } from "./life.tsx";
+import { outputCommands } from "./open_note.ts";
 import { Past } from "./past.tsx";
 
 export interface NoteMenuContext {
@@ -40,6 +41,8 @@ export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): Me
       run: () =>
         show((close, now) => <Past node={now.node} devices={now.devices} onClose={close} />),
     },
+    "separator",
+    ...outputCommands(node),
     "separator",
     ...circles.map((circle) => ({
       name: texts.thought.tell(circle.name),

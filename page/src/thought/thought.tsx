@@ -1,10 +1,12 @@
 // One thought: its text, its light and what is around it, on a sheet over the land.
 
+import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { DeviceDocument, NodeDocument } from "../api/schema.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import type { OpenEditor } from "../editor/editor.ts";
 import { Backlinks } from "../links/backlinks.tsx";
 import { useRenaming } from "../links/renaming.tsx";
 import { networkOf } from "../lists/network.ts";
@@ -19,6 +21,8 @@ import { Echoes } from "./echoes.tsx";
 import { Files, Large } from "./files.tsx";
 import { Life } from "./life.tsx";
 import { Meaning } from "./meaning.tsx";
+import { usePrinter } from "./open_note.ts";
+import { Outline } from "./outline.tsx";
 import { whereOf } from "./past.tsx";
 import { Text } from "../editor/text.tsx";
 
@@ -30,6 +34,8 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
   const devices = useAnswer("GET /v1/devices", {}).value?.items ?? [];
   const circles = (useAnswer("GET /v1/circles", {}).value?.items ?? []).filter(({ state }) => state === "active");
   const [rename, question] = useRenaming();
+  const [editor, setEditor] = useState<OpenEditor | null>(null);
+  usePrinter(editor, node);
   if (node === null || problem?.status === 404) {
     const isAway = problem === null || problem.status === 0; // `NoticeLine` says so
     return isAway ? null : <Gone problem={problem} />;
@@ -42,10 +48,15 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
       version={node.version}
       onRename={(label) => rename(node, label)}
       canGrow
-      tools={<Actions key={key} node={node} devices={devices} circles={circles} />}
+      tools={
+        <>
+          <Outline key={`outline of ${key}`} editor={editor} />
+          <Actions key={key} node={node} devices={devices} circles={circles} />
+        </>
+      }
       foot={abilities.outbox?.isOnlyHere(key) ? abilities.outbox.onlyHereText : safetyOf(node, devices)}
     >
-      <Text key={key} node={node} />
+      <Text key={key} node={node} onEditor={setEditor} />
       <Life node={node} />
       <Backlinks key={`backlinks of ${key}`} of={key} />
       <Files key={`files of ${key}`} node={node} />

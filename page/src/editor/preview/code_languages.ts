@@ -1,7 +1,7 @@
 // The languages of code that gets colours. Each is loaded when a text has it.
 
 import { LanguageDescription, LanguageSupport, ParseContext, StreamLanguage, type StreamParser } from "@codemirror/language";
-import type { ParseWrapper } from "@lezer/common";
+import type { ParseWrapper, Parser } from "@lezer/common";
 import { type MarkdownConfig, parseCode } from "@lezer/markdown";
 import { tellNotLoaded } from "../../shell/notice.tsx";
 
@@ -59,6 +59,19 @@ const LANGUAGES = Object.entries(MODES).map(([name, mode]) =>
   }),
 );
 
+function languageOf(info: string): LanguageDescription | null {
+  return LanguageDescription.matchLanguageName(LANGUAGES, /^[\w+#]*/.exec(info)?.[0] ?? "", false);
+}
+
+export async function loadLanguage(info: string): Promise<void> {
+  await languageOf(info)?.load();
+}
+
+/** Returns the parser for what follows the three backticks, if it is loaded. */
+export function loadedParser(info: string): Parser | undefined {
+  return languageOf(info)?.support?.language.parser;
+}
+
 /**
  * Parses blocks of code. One whose language is not loaded yet is left out, and CodeMirror parses it when that arrives.
  * It forgets to do so if it has paused since it left the block out, so such a parse ends without a pause.
@@ -66,7 +79,7 @@ const LANGUAGES = Object.entries(MODES).map(([name, mode]) =>
 export const code: ParseWrapper = (text, ...rest) => {
   let hasLeftOut = false;
   const codeParser = (info: string) => {
-    const found = LanguageDescription.matchLanguageName(LANGUAGES, /^[\w+#]*/.exec(info)?.[0] ?? "", false);
+    const found = languageOf(info);
     hasLeftOut ||= found !== null && found.support === undefined;
     return found && (found.support?.language.parser ?? ParseContext.getSkippingParser(found.load()));
   };

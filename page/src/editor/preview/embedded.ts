@@ -11,6 +11,7 @@ import { decoded } from "../../shell/route.ts";
 import { ATTACHMENT, addressOfFile, fileCalled, fileOf, large, pictureOf, shownInText, waysToShow } from "../../thought/file.ts";
 import { meantBy } from "../../thought/linking.ts";
 import { isDendron } from "../dendron.ts";
+import { directionOf } from "../direction.ts";
 import { placeIn } from "../places.ts";
 import { words } from "../texts.ts";
 import { note } from "./state.ts";
@@ -18,7 +19,7 @@ import { leadingTo, partsOf } from "./targets.ts";
 import { element, withAttributes } from "./widgets.ts";
 
 const MOST_FILES = 200;
-const DEEPEST = 2;
+export const DEEPEST = 2;
 
 /** How an embedded text is shown: as the text around it. */
 export const embeddedLook = Facet.define<() => Extension>();
@@ -107,26 +108,32 @@ export class Embedded extends WidgetType {
     if (before.includes(node.key + at) || before.length > DEEPEST) {
       return null;
     }
-    const text = await ask("GET /v1/nodes/{key}/body", { path: { key: node.key }, signal });
-    const part = at === "" ? { from: 0, end: text.length } : placeIn(text, at);
-    if (part === null || signal.aborted) {
+    const text = await embeddedText(node, at, signal);
+    if (text === null || signal.aborted) {
       return null;
     }
-    const parent = element("div", "embedded-note", element("div", "embedded-name", this.#link(nameOf(node))));
+    const parent = element("div", "embedded-note", withAttributes(element("div", "embedded-name", this.#link(nameOf(node))), { dir: "auto" }));
     const extensions = [
       note.of({ key: node.key, title: () => node.label, within: [...before, node.key + at], isDendron: isDendron(node) }),
       EditorState.readOnly.of(true),
       EditorView.editable.of(false),
-      EditorView.contentAttributes.of({ "aria-label": words.embedded(nameOf(node)) }),
+      EditorView.contentAttributes.of({ "aria-label": words.embedded(nameOf(node)), dir: directionOf(text) ?? "ltr" }),
       view.state.facet(embeddedLook).map((look) => look()),
     ];
-    const inner = new EditorView({ doc: text.slice(part.from, part.end).trim(), extensions, parent, root: view.root as ShadowRoot });
+    const inner = new EditorView({ doc: text, extensions, parent, root: view.root as ShadowRoot });
     signal.addEventListener("abort", () => inner.destroy());
     return parent;
   }
 }
 
-async function nodeCalled(name: string, from: string, signal: AbortSignal): Promise<NodeDocument | null> {
+/** Returns the text of a note, or that of a place in it; null if it has no such place. */
+export async function embeddedText({ key }: NodeDocument, at: string, signal: AbortSignal): Promise<string | null> {
+  const text = await ask("GET /v1/nodes/{key}/body", { path: { key }, signal });
+  const part = at === "" ? { from: 0, end: text.length } : placeIn(text, at);
+  return part && text.slice(part.from, part.end).trim();
+}
+
+export async function nodeCalled(name: string, from: string, signal: AbortSignal): Promise<NodeDocument | null> {
   const query = { type: ATTACHMENT, direction: "out", limit: MOST_FILES } as const;
   const { items } = await ask("GET /v1/nodes/{key}/neighbours", { path: { key: from }, query, signal });
   const attached = name === "" ? undefined : fileCalled(decoded(name), items.map((each) => each.node));

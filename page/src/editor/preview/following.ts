@@ -1,13 +1,14 @@
 // Follows the links of a text, by mouse and by keyboard.
 
-import { forceParsing, syntaxTree } from "@codemirror/language";
+import { forceParsing } from "@codemirror/language";
 import { EditorView, ViewPlugin, keymap } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
 import { attempt, tell } from "../../shell/notice.tsx";
 import { decoded, go } from "../../shell/route.ts";
 import { linkName, meantBy, unclear } from "../../thought/linking.ts";
 import { withKey } from "../markdown_language.ts";
-import { placeIn } from "../places.ts";
+import { treeAtSelection } from "../parsed.ts";
+import { type Span, placeIn } from "../places.ts";
 import { words } from "../texts.ts";
 import { note, setFound } from "./state.ts";
 import { type TextLink, linkOf, partsOf } from "./targets.ts";
@@ -25,12 +26,16 @@ export function showPlace(view: EditorView, at: string): void {
   }
   const place = placeIn(view.state.doc.toString(), at);
   if (place !== null) {
-    forceParsing(view, Math.min(place.to + BELOW, view.state.doc.length), PARSING_MS); // else the lines change their heights later
-    const scroll = EditorView.scrollIntoView(place.from, { y: "start", yMargin: ABOVE });
-    view.dispatch({ selection: { anchor: place.from }, effects: [setFound.of(place), scroll] });
+    showSpan(view, place);
   } else if (at.startsWith("#")) {
     tell(words.noPlace(at.slice(1))); // words that were sought may stand in the title alone
   }
+}
+
+export function showSpan(view: EditorView, { from, to }: Span): void {
+  forceParsing(view, Math.min(to + BELOW, view.state.doc.length), PARSING_MS); // else the lines change their heights later
+  const scroll = EditorView.scrollIntoView(from, { y: "start", yMargin: ABOVE });
+  view.dispatch({ selection: { anchor: from }, effects: [setFound.of({ from, to }), scroll] });
 }
 
 async function follow(view: EditorView, { target, isWeb }: Pick<TextLink, "target" | "isWeb">): Promise<void> {
@@ -67,7 +72,7 @@ async function follow(view: EditorView, { target, isWeb }: Pick<TextLink, "targe
 function followAtCaret(view: EditorView): boolean {
   const { doc, selection } = view.state;
   for (const side of [1, -1] as const) {
-    for (let node: SyntaxNode | null = syntaxTree(view.state).resolve(selection.main.head, side); node; node = node.parent) {
+    for (let node: SyntaxNode | null = treeAtSelection(view.state).resolve(selection.main.head, side); node; node = node.parent) {
       const link = linkOf(node, doc, view.state.facet(note).isDendron);
       if (link !== null) {
         void attempt(() => follow(view, link));

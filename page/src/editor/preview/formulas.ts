@@ -1,8 +1,8 @@
 // Turns TeX into MathML, which the browser draws. It is loaded when a text has a formula.
 
 import temml from "temml";
-import styles from "temml/dist/Temml-Local.css" with { type: "text" };
-import { adopt, sheetOf } from "../look.ts";
+import allStyles from "temml/dist/Temml-Local.css" with { type: "text" };
+import { sheetOf } from "../look.ts";
 
 interface Part {
   attributes?: Record<string, string>;
@@ -11,12 +11,12 @@ interface Part {
   toNode(): Element;
 }
 
-const sheet = sheetOf(styles.replace(/@font-face\s*{[^}]*}/g, "")); // a shadow root takes no fonts
+export const styles = allStyles.replace(/@font-face\s*{[^}]*}/g, ""); // a shadow root takes no fonts
+export const sheet = sheetOf(styles);
 const { __renderToMathMLTree: partsOf } = temml as unknown as { __renderToMathMLTree(tex: string, options: object): Part };
 
-/** Returns a formula for a root; throws if it is no TeX. */
-export function formulaOf(tex: string, displayMode: boolean, root: DocumentOrShadowRoot): Node {
-  adopt(root, sheet);
+/** Returns a formula, whose root needs `sheet`; throws if it is no TeX. */
+export function formulaOf(tex: string, displayMode: boolean): Node {
   const whole = partsOf(tex, { displayMode, throwOnError: true, maxSize: [20, 200] });
   tame(whole);
   const made = whole.toNode();

@@ -3,6 +3,7 @@
 import type { Text } from "@codemirror/state";
 import type { WidgetType } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
+import { characterOf } from "../entities.ts";
 import { EMBEDDED } from "../markdown_language.ts";
 import type { Span } from "../places.ts";
 import { words } from "../texts.ts";
@@ -26,7 +27,6 @@ const ENCLOSED: Record<string, Styled["tagName"]> = {
   Autolink: "span",
 };
 const QUIET = /^(?:Aside|BlockName|Comment|HTMLTag)$/;
-const ENTITIES: Record<string, string> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'", nbsp: "\u00a0", mdash: "—", ndash: "–" };
 
 /** Returns the element that a part is read in, or null for plain text. */
 export function styleOf(node: SyntaxNode, doc: Text, isDendron: boolean): Styled | null {
@@ -58,23 +58,36 @@ export function styleOf(node: SyntaxNode, doc: Text, isDendron: boolean): Styled
   return link && { tagName: "span", class: "link", ...read, attributes: leadingTo(link) };
 }
 
-/** Returns what stands in place of a part, or null. Pictures of the web stay links: nothing is fetched. */
+export interface Embed {
+  target: string;
+  /** In pixels; null for as wide as there is room. */
+  width: number | null;
+}
+
+/** Returns the file or note that a part shows, or null. Pictures of the web stay links: nothing is fetched. */
+export function embedOf(node: SyntaxNode, doc: Text): Embed | null {
+  const link = node.name === "Embedded" || node.name === "Image" ? linkOf(node, doc) : null;
+  if (link === null || link.isWeb) {
+    return null;
+  }
+  const written = doc.sliceString(node.from, node.to);
+  const width = EMBEDDED.exec(written)?.[2] ?? /^!\[[^\]]*\|(\d+)(?:x\d+)?\]/.exec(written)?.[1];
+  return { target: link.target, width: Number(width) || null };
+}
+
+/** Returns what stands in place of a part, or null. */
 export function widgetOf(node: SyntaxNode, doc: Text): WidgetType | null {
   const written = () => doc.sliceString(node.from, node.to);
   switch (node.name) {
     case "Formula":
       return new Formula(written());
     case "Entity": {
-      const sign = ENTITIES[written().slice(1, -1)];
-      return sign === undefined ? null : new Sign("span", "", sign);
+      const sign = characterOf(written());
+      return sign === null ? null : new Sign("span", "", sign);
     }
-    case "Embedded":
-    case "Image": {
-      const link = linkOf(node, doc);
-      const width = EMBEDDED.exec(written())?.[2] ?? /^!\[[^\]]*\|(\d+)(?:x\d+)?\]/.exec(written())?.[1];
-      return link === null || link.isWeb ? null : new Embedded(link.target, Number(width) || null);
+    default: {
+      const embed = embedOf(node, doc);
+      return embed && new Embedded(embed.target, embed.width);
     }
-    default:
-      return null;
   }
 }

@@ -4,17 +4,15 @@ import { syntaxTree } from "@codemirror/language";
 import type { EditorState, Line, Range } from "@codemirror/state";
 import { Decoration, type DecorationSet, type EditorView, ViewPlugin, type WidgetType } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
+import { DIRECTION_REACH, type Direction, directionOf } from "../direction.ts";
 import type { Span } from "../places.ts";
+import { calloutOf } from "./callouts.ts";
 import { styleOf, widgetOf } from "./inline.ts";
 import { isActive, isWritten, note } from "./state.ts";
 import { Sign, TaskBox } from "./widgets.ts";
 
-const CALLOUT = /^(>\s*)(\[!([\w-]+)\][+-]?[ \t]*)(\S?)/;
-const MOODS: [mood: string, kinds: RegExp][] = [
-  ["good", /^(?:tip|hint|success|check|done)$/i],
-  ["careful", /^(?:warning|caution|attention|important|question|help|faq)$/i],
-  ["bad", /^(?:failure|fail|missing|danger|error|bug)$/i],
-];
+const LEFT_TO_RIGHT = /^(?:CodeBlock|FencedCode|FormulaBlock)$/;
+const HAS_SIDE = /^(?:Blockquote|BulletList|OrderedList|ListItem|Table)$/;
 const QUOTED = /^(?:[ \t]*> ?)*/;
 const LINE_CLASSES: Record<string, string> = {
   Table: "source table-source",
@@ -56,6 +54,10 @@ class Painter {
   readonly #depths = new Map<number, number>();
   /** The starts of the lines of code. */
   readonly #code = new Set<number>();
+  /** The starts of the lines of quotes. */
+  readonly #quoted = new Set<number>();
+  /** The direction that its block gives to a line, by its start. */
+  readonly #directions = new Map<number, Direction>();
 
   constructor(
     private readonly state: EditorState,
@@ -72,12 +74,17 @@ class Painter {
         this.#line(line, "gap");
       }
       this.#indent(line);
+      const dir = this.#directions.get(line.from) ?? directionOf(line.text);
+      if (dir !== null) {
+        this.#ranges.push(Decoration.line({ attributes: { dir } }).range(line.from));
+      }
     }
     return this.#ranges;
   }
 
   #block(node: SyntaxNode): boolean {
     const { name } = node;
+    this.#direct(node);
     const level = /Heading(\d)$/.exec(name)?.[1];
     const className = level === undefined ? LINE_CLASSES[name] : `heading h${level}`;
     if (className !== undefined) {
@@ -99,15 +106,28 @@ class Painter {
 
   #quote(node: SyntaxNode): void {
     const first = this.state.doc.lineAt(node.from);
-    const [, before = "", name = "", kind, title] = CALLOUT.exec(first.text.slice(node.from - first.from)) ?? [];
-    const mood = MOODS.find(([, kinds]) => kinds.test(kind ?? ""))?.[0] ?? "";
+    const callout = calloutOf(first.text.slice(node.from - first.from));
     for (const line of this.#linesOf(node)) {
       const edges = `${line.from === first.from ? " opens" : ""}${line.to >= node.to ? " closes" : ""}`;
-      this.#line(line, kind === undefined ? (node.parent?.name === "Blockquote" ? "quote inner" : "quote") : `callout ${mood}${edges}`);
+      this.#line(line, callout === null ? (node.parent?.name === "Blockquote" ? "quote inner" : "quote") : `callout ${callout.mood}${edges}`);
     }
-    if (kind !== undefined && first.to >= this.seen.from && !isWritten(this.state, first)) {
-      const from = node.from + before.length;
-      this.#replace({ from, to: from + name.length }, new Sign("span", title ? "callout-kind titled" : "callout-kind", kind));
+    if (callout !== null && first.to >= this.seen.from && !isWritten(this.state, first)) {
+      const sign = new Sign("span", callout.hasTitle ? "callout-kind titled" : "callout-kind", callout.kind);
+      this.#replace({ from: node.from + callout.from, to: node.from + callout.to }, sign);
+    }
+  }
+
+  /** Code runs from the left. All lines of a quote or a list item have its bar or its margin on one side. */
+  #direct(node: SyntaxNode): void {
+    const start = () => this.state.sliceDoc(node.from, Math.min(node.to, node.from + DIRECTION_REACH));
+    const direction = LEFT_TO_RIGHT.test(node.name) ? "ltr" : HAS_SIDE.test(node.name) ? directionOf(start()) : null;
+    for (const { from } of direction === null ? [] : this.#linesOf(node)) {
+      if (!this.#quoted.has(from)) {
+        this.#directions.set(from, direction as Direction);
+      }
+      if (node.name === "Blockquote") {
+        this.#quoted.add(from);
+      }
     }
   }
 
@@ -177,7 +197,7 @@ class Painter {
       const quoted = QUOTED.exec(line.text)?.[0].length ?? 0;
       const isCode = this.#code.has(line.from);
       const hanging = isCode ? 0 : (/^[ \t]*(?:(?:[-*+](?: \[[ xX]\])?|\d+[.)])(?:[ \t]|$))?/.exec(line.text.slice(quoted))?.[0].length ?? 0);
-      const attributes = { style: `--depth: ${depth}`, dir: "auto" };
+      const attributes = { style: `--depth: ${depth}` };
       this.#ranges.push(Decoration.line({ class: hanging > 0 ? "entry hangs" : "entry", attributes }).range(line.from));
       this.#mark({ from: line.from + quoted, to: line.from + quoted + hanging }, HANGING);
     }

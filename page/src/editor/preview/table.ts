@@ -3,6 +3,7 @@
 import { Text } from "@codemirror/state";
 import { type EditorView, WidgetType } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
+import { directionOf } from "../direction.ts";
 import { parser } from "../markdown_language.ts";
 import type { Span } from "../places.ts";
 import { words } from "../texts.ts";
@@ -25,6 +26,11 @@ export function cellsOf(row: string): Span[] {
     }
   }
   return cells;
+}
+
+/** Returns the class that aligns each column, from the rule below the head. */
+export function sidesOf(rule: string): string[] {
+  return cellsOf(rule).map(({ from, to }) => (rule[to - 1] !== ":" ? "" : rule[from] === ":" ? "center" : "end"));
 }
 
 /** A long name or path may wrap at its signs, so that it does not push other columns out of sight. */
@@ -53,8 +59,9 @@ export class Table extends WidgetType {
   toDOM(view: EditorView): HTMLElement {
     const lines = this.written.split("\n");
     const [, rule = ""] = lines;
-    const sides = cellsOf(rule).map(({ from, to }) => (rule[to - 1] !== ":" ? "" : rule[from] === ":" ? "center" : "end"));
-    const frame = withAttributes(element("div", "table"), { tabindex: "0", role: "group", "aria-label": words.table });
+    const sides = sidesOf(rule);
+    const dir = directionOf(this.written) ?? "ltr";
+    const frame = withAttributes(element("div", "table"), { dir, tabindex: "0", role: "group", "aria-label": words.table });
     endings.set(frame, []);
     let next = 0;
     const [head = "", , ...body] = lines.map((line, number) => {
@@ -64,7 +71,7 @@ export class Table extends WidgetType {
       const made = sides.map((side, column) => {
         const { from, to } = cells[column] ?? { from: line.length, to: line.length };
         const cell = element(number === 0 && from < to ? "th" : "td", side);
-        cell.append(...this.#content(line.slice(from, to), start + from, view, frame));
+        cell.append(element("bdi", "", ...this.#content(line.slice(from, to), start + from, view, frame)));
         cell.onmousedown = (event) => writeAt(view, event, view.posAtDOM(frame) + start + to);
         return cell;
       });

@@ -2,7 +2,10 @@
 
 import { type EditorView, WidgetType } from "@codemirror/view";
 import { tellNotLoaded } from "../../shell/notice.tsx";
+import { adopt } from "../look.ts";
 import { words } from "../texts.ts";
+
+export const loadFormulas = () => import("./formulas.ts");
 
 export function element<K extends keyof HTMLElementTagNameMap>(tag: K, className = "", ...content: (Node | string)[]) {
   const made = document.createElement(tag);
@@ -93,8 +96,11 @@ export class Formula extends WidgetType {
   toDOM(view: EditorView): HTMLElement {
     const shown = element(this.isBlock ? "div" : "span", "formula", this.written);
     const tex = this.written.replace(/^\$\$?|\$\$?$/g, "");
-    import("./formulas.ts")
-      .then(({ formulaOf }) => shown.replaceChildren(formulaOf(tex, this.written.startsWith("$$"), view.root)), tellNotLoaded)
+    loadFormulas()
+      .then(({ formulaOf, sheet }) => {
+        adopt(view.root, sheet);
+        shown.replaceChildren(formulaOf(tex, this.written.startsWith("$$")));
+      }, tellNotLoaded)
       .catch((error: Error) => Object.assign(shown, { className: "formula is-wrong", title: error.message }))
       .finally(() => view.requestMeasure());
     shown.onmousedown = (event) => writeAt(view, event, view.posAtDOM(shown) + (this.written.length - tex.length) / 2);

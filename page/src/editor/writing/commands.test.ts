@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { EditorState, type StateCommand } from "@codemirror/state";
 import { language } from "../markdown_language.ts";
-import { makeLink, moveEntries, moveToCell, toggle, toggleTask } from "./commands.ts";
+import { makeLink, makeNoteLink, moveEntries, moveToCell, toggle, toggleList, toggleTask } from "./commands.ts";
 import { lineEnds } from "./line_ends.ts";
 
 /** Returns a text after a command. `‹` and `›` hold the selection; `‹` alone is the caret. */
@@ -31,6 +31,30 @@ test("a link has the caret where something is missing", () => {
 
 test("a line becomes a task, and a task is ticked", () => {
   assert.deepEqual(["‹", "> - a‹", "1. [ ] a‹"].map((each) => after(toggleTask, each)), ["- [ ] ‹", "> - [ ] a‹", "1. [x] a‹"]);
+});
+
+test("lines become a list, and plain lines again", () => {
+  assert.equal(after(toggleList, "‹a\n\n- b\n> c›"), "- ‹a\n\n- b\n> - c›");
+  assert.equal(after(toggleList, "  - [x] a‹"), "  a‹");
+  assert.equal(after(toggleList, "‹"), "- ‹");
+});
+
+test("a link to a note has the caret before its end", () => {
+  assert.equal(after(makeNoteLink, "the ‹mill›"), "the [[mill‹]]");
+  assert.equal(after(makeNoteLink, "‹https://a.example›"), "[‹](https://a.example)");
+});
+
+test("commands do the same where the parser has not been yet", () => {
+  const far = "Some *text*.\n\n".repeat(2000);
+  const cases = [
+    [moveEntries(true), "- a\n- b‹"],
+    [moveEntries(false), "- a\n  - b‹"],
+    [moveToCell(true), "|a‹|b|\n|-|-|"],
+    [toggle("StrongEmphasis", "**"), "**r‹ed**"],
+  ];
+  for (const [command, text] of cases) {
+    assert.equal(after(command, far + text).slice(far.length), after(command, text));
+  }
 });
 
 test("an entry moves with those below it, indented as its list is", () => {

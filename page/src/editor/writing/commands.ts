@@ -1,8 +1,8 @@
 // What the keys of a text do: bold, links, tasks, lists and tables.
 
-import { syntaxTree } from "@codemirror/language";
 import type { ChangeSpec, EditorState, Line, StateCommand } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
+import { treeAtSelection } from "../parsed.ts";
 import { cellsOf } from "../preview/table.ts";
 
 const BEFORE_ENTRY = /^(?:[ \t]*> ?)*/;
@@ -11,7 +11,7 @@ const BEFORE_ENTRY = /^(?:[ \t]*> ?)*/;
 export function around(state: EditorState, names: RegExp): SyntaxNode | null {
   const { from, to } = state.selection.main;
   for (const side of [-1, 1] as const) {
-    for (let node: SyntaxNode | null = syntaxTree(state).resolve(from, side); node !== null; node = node.parent) {
+    for (let node: SyntaxNode | null = treeAtSelection(state).resolve(from, side); node !== null; node = node.parent) {
       if (names.test(node.name) && node.to >= to) {
         return node;
       }
@@ -69,6 +69,33 @@ export const toggleTask: StateCommand = ({ state, dispatch }) => {
   return true;
 };
 
+/** Makes an entry of a list of each selected line. If all are entries already, it takes their marks away. */
+export const toggleList: StateCommand = ({ state, dispatch }) => {
+  const lines = linesOf(state, state.selection.main);
+  const marks = lines
+    .filter(({ text }) => lines.length === 1 || text.trim() !== "")
+    .map(({ from, text }) => {
+      const [, start = "", mark = ""] = /^([ \t>]*)((?:[-*+]|\d+[.)]) +(?:\[[ xX]\] ?)?)?/.exec(text) ?? [];
+      return { from: from + start.length, to: from + start.length + mark.length };
+    });
+  const plain = marks.filter(({ from, to }) => from === to);
+  const changes = state.changes(plain.length === 0 ? marks : plain.map(({ from }) => ({ from, insert: "- " })));
+  dispatch(state.update({ changes, selection: state.selection.map(changes, 1), userEvent: "input" }));
+  return true;
+};
+
+/** Puts `[[` and `]]` around the selection. An address of the web becomes a link of Markdown. */
+export const makeNoteLink: StateCommand = (target) => {
+  const { state, dispatch } = target;
+  const { from, to } = state.selection.main;
+  if (/^https?:\/\/|\n/.test(state.sliceDoc(from, to))) {
+    return makeLink(target);
+  }
+  const changes = [{ from, insert: "[[" }, { from: to, insert: "]]" }];
+  dispatch(state.update({ changes, selection: { anchor: to + 2 }, userEvent: "input" }));
+  return true;
+};
+
 function linesOf({ doc }: EditorState, { from, to }: { from: number; to: number }): Line[] {
   const first = doc.lineAt(from).number;
   return Array.from({ length: doc.lineAt(to).number - first + 1 }, (_, index) => doc.line(first + index));
@@ -78,7 +105,7 @@ function linesOf({ doc }: EditorState, { from, to }: { from: number; to: number 
 function entriesOf(state: EditorState): SyntaxNode[] {
   const { from, to } = state.selection.main;
   const line = state.doc.lineAt(from);
-  let entry: SyntaxNode | null = syntaxTree(state).resolve(line.from + (/^[\s>]*/.exec(line.text)?.[0].length ?? 0), 1);
+  let entry: SyntaxNode | null = treeAtSelection(state).resolve(line.from + (/^[\s>]*/.exec(line.text)?.[0].length ?? 0), 1);
   while (entry !== null && entry.name !== "ListItem") {
     entry = entry.parent;
   }

@@ -13,7 +13,6 @@ import { around, makeLink, moveEntries, moveToCell, toggle, toggleTask } from ".
 
 const PANEL = "editor search-panel";
 const TAKES_TAB = /^(?:ListItem|Table)$/;
-const PARSING_MS = 1000;
 
 const freeTab = StateEffect.define();
 
@@ -55,16 +54,17 @@ const findKeys = ViewPlugin.define((view) => {
   return { destroy: () => removeEventListener("keydown", onKey) };
 });
 
-/** Commands read the syntax tree, and on a busy device the parser is behind what was typed. */
+/** CodeMirror's own commands read the tree as it is, and on a busy device the parser is behind what was typed. */
+function catchUp(view: EditorView): false {
+  const { doc, selection } = view.state; // after a paste, the caret is beyond the viewport
+  forceParsing(view, doc.lineAt(selection.main.to).to, Number.MAX_SAFE_INTEGER);
+  return false;
+}
+
 const parsedFirst = Prec.highest(
   EditorView.domEventHandlers({
-    keydown({ key, ctrlKey, metaKey }, view) {
-      if (key === "Enter" || key === "Tab" || key === "Backspace" || ctrlKey || metaKey) {
-        const { doc, selection } = view.state; // after a paste, the caret is beyond the viewport
-        forceParsing(view, Math.max(view.viewport.to, doc.lineAt(selection.main.to).to), PARSING_MS);
-      }
-      return false;
-    },
+    keydown: ({ key, ctrlKey, metaKey }, view) => (key === "Enter" || key === "Backspace" || ctrlKey || metaKey) && catchUp(view),
+    paste: (_, view) => catchUp(view),
   }),
 );
 

@@ -1,0 +1,34 @@
+// A quote that begins with `[!kind]`.
+
+const CALLOUT = /^(>\s*)(\[!([\w-]+)\][+-]?[ \t]*)(\S?)/;
+const MOODS: [mood: string, kinds: RegExp][] = [
+  ["good", /^(?:tip|hint|success|check|done)$/i],
+  ["careful", /^(?:warning|caution|attention|important|question|help|faq)$/i],
+  ["bad", /^(?:failure|fail|missing|danger|error|bug)$/i],
+];
+
+export interface Callout {
+  kind: string;
+  /** The class of its colour; empty for the usual one. */
+  mood: string;
+  /** Where `[!kind]` stands in the line, with the blanks after it. */
+  from: number;
+  to: number;
+  hasTitle: boolean;
+}
+
+/** `line` is the first one of a quote, from its `>` on. */
+export function calloutOf(line: string): Callout | null {
+  const [, before = "", name = "", kind, title] = CALLOUT.exec(line) ?? [];
+  if (kind === undefined) {
+    return null;
+  }
+  const mood = MOODS.find(([, kinds]) => kinds.test(kind))?.[0] ?? "";
+  return {
+    kind,
+    mood,
+    from: before.length,
+    to: before.length + name.length,
+    hasTitle: Boolean(title),
+  };
+}

@@ -1,0 +1,102 @@
+// A whole note as one element: title, properties, text and what it embeds.
+
+import type { NodeDocument } from "../../api/schema.ts";
+import { nameOf } from "../../shell/reading.ts";
+import { decoded } from "../../shell/route.ts";
+import { isDendron } from "../dendron.ts";
+import { DEEPEST } from "../preview/embedded.ts";
+import type { Embed } from "../preview/inline.ts";
+import { element, withAttributes } from "../preview/widgets.ts";
+import { propertiesOf, writtenOf } from "../property_values.ts";
+import type { Embeds } from "./embeds.ts";
+import { type Part, partsOfText } from "./parts.ts";
+
+interface Context {
+  key: string;
+  /** What is embedded on the way to this text, each as `KEY#place`. */
+  within: readonly string[];
+  embeds: Embeds;
+}
+
+const AUTO = { dir: "auto" };
+
+/** What `embeds` lacks is shown by its name, and a formula as its source. */
+export function articleOf(node: NodeDocument, text: string, embeds: Embeds): HTMLElement {
+  const properties = propertiesOf(node).flatMap(([name, value]) => [
+    element("dt", "", element("bdi", "", name)),
+    element("dd", "", element("bdi", "", writtenOf(value))),
+  ]);
+  return element(
+    "article",
+    "note",
+    withAttributes(element("h1", "title", nameOf(node)), AUTO),
+    properties.length > 0 ? element("dl", "", ...properties) : "",
+    textOf(node, text, { key: node.key, within: [node.key], embeds }),
+  );
+}
+
+function textOf(node: NodeDocument, text: string, context: Context): Node {
+  return filled(new DocumentFragment(), partsOfText(text, node.label, isDendron(node)), context);
+}
+
+function filled<T extends ParentNode>(parent: T, parts: readonly Part[], context: Context): T {
+  for (const part of parts) {
+    parent.append(nodeOf(part, context));
+  }
+  return parent;
+}
+
+function nodeOf(part: Part, context: Context): Node | string {
+  if (typeof part === "string") {
+    return part;
+  }
+  if ("formula" in part) {
+    return formulaOf(part.formula, context.embeds);
+  }
+  if ("embed" in part) {
+    return embedded(part.embed, context);
+  }
+  // A paragraph can hold no blocks, and a browser would end it there when it reads the HTML file.
+  const tag = part.tag === "p" && holdsNote(part, context) ? "div" : part.tag;
+  return filled(
+    withAttributes(document.createElement(tag), part.attributes),
+    part.children,
+    context,
+  );
+}
+
+function holdsNote(part: Part, context: Context): boolean {
+  if (typeof part === "string" || "formula" in part) {
+    return false;
+  }
+  return "embed" in part
+    ? "text" in (context.embeds.get(context.key, part.embed.target) ?? {})
+    : part.children.some((child) => holdsNote(child, context));
+}
+
+function formulaOf(written: string, { formulas }: Embeds): Node {
+  const source = withAttributes(element("code", "", written), { dir: "ltr" });
+  try {
+    const tex = written.replace(/^\$\$?|\$\$?$/g, "");
+    return formulas?.formulaOf(tex, written.startsWith("$$")) ?? source;
+  } catch {
+    return source; // it is no TeX
+  }
+}
+
+function embedded({ target, width }: Embed, { key, within, embeds }: Context): Node {
+  const found = embeds.get(key, target);
+  if (found !== null && "image" in found) {
+    return Object.assign(found.image.cloneNode(), width === null ? {} : { width });
+  }
+  if (found === null || within.includes(found.place) || within.length > DEEPEST) {
+    return element("span", "link", decoded(target));
+  }
+  const { node, place, text } = found;
+  return element(
+    "div",
+    "embedded-note",
+    withAttributes(element("div", "embedded-name", nameOf(node)), AUTO),
+    textOf(node, text, { key: node.key, within: [...within, place], embeds }),
+  );
+}

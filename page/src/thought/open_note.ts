@@ -1,0 +1,59 @@
+// The editor of the note that is open, and what the menu and the palette do with it.
+
+import { signal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { ask } from "../api/client.ts";
+import type { NodeDocument } from "../api/schema.ts";
+import type { OpenEditor } from "../editor/editor.ts";
+import type { Printer } from "../editor/rendering/printing.ts";
+import { download } from "../shell/download.ts";
+import { loadPart } from "../shell/loading.ts";
+import { tell } from "../shell/notice.tsx";
+import { nameOf } from "../shell/reading.ts";
+import { allStored } from "../shell/saving.tsx";
+import { words } from "./texts.ts";
+
+const MOST_LETTERS = 60; // of the name of a file
+
+/** Null until the editor of the open note is there. */
+const printer = signal<Printer | null>(null);
+
+/** Lets the browser print this note, as long as it is open. */
+export function usePrinter(editor: OpenEditor | null, node: NodeDocument | null): void {
+  const newest = useRef(node);
+  newest.current = node ?? newest.current;
+  useLayoutEffect(() => {
+    const ending = new AbortController();
+    printer.value = editor?.printer(() => newest.current as NodeDocument, ending.signal) ?? null;
+    return () => {
+      ending.abort();
+      printer.value = null;
+    };
+  }, [editor]);
+}
+
+/** Returns the commands that print or save the open note. */
+export function outputCommands(node: NodeDocument) {
+  const ready = printer.value;
+  return [
+    { name: words.print, isDisabled: ready === null, run: () => ready?.print() },
+    { name: words.saveMarkdown, run: () => saveMarkdown(node) },
+    { name: words.saveHtml, isDisabled: ready === null, run: () => ready && saveHtml(node, ready) },
+  ];
+}
+
+async function saveMarkdown({ key }: NodeDocument): Promise<void> {
+  if (await allStored()) {
+    const { name, text } = await ask("GET /v1/nodes/{key}/markdown", { path: { key } });
+    download(new Blob([text], { type: "text/markdown" }), name);
+  } else {
+    tell(words.notStored);
+  }
+}
+
+async function saveHtml(node: NodeDocument, ready: Printer): Promise<void> {
+  const { htmlFileOf } = await loadPart(() => import("./html_file.ts"));
+  const title = nameOf(node);
+  const name = [...title].slice(0, MOST_LETTERS).join("").trim();
+  download(await htmlFileOf(await ready.render(), title), `${name}.html`);
+}
