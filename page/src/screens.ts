@@ -27,6 +27,9 @@ export const SCREENS: Record<string, Screen> = {
   notes: { where: "whole", hasMessages: true, load: async () => (await import("./notes/notes.tsx")).Notes },
   devices: { where: "whole", hasMessages: true, load: async () => (await import("./devices/devices.tsx")).Devices },
   circles: { where: "whole", hasMessages: true, load: async () => (await import("./circles/circles.tsx")).Circles },
+  "mind-map": { where: "whole", load: async () => (await import("./mind_map/mind_map.tsx")).MindMap },
+  neighbourhood: { where: "whole", load: async () => (await import("./mind_map/neighbourhood.tsx")).Neighbourhood },
+  consensus: { where: "whole", load: async () => (await import("./mind_map/consensus_map.tsx")).ConsensusMap },
   time: { where: "whole", load: async () => (await import("./time/time.tsx")).Time },
 };
 

@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
+from consensus.opinions.facets import LARGE_FROM
+from tests.page.mind_maps import outline_of, press, topic
 from tests.support.daemons.browser import (
     NARROW,
     WIDE,
@@ -148,3 +150,43 @@ def test_sides_and_facets_are_shown(browser, circle):
             assert barriers(page) == []
             page.get_by_text(seen).first.scroll_into_view_if_needed()
             keep_picture(page, f"opinions-large-{len(part)}")
+
+
+def test_the_consensus_opens_as_a_mind_map(browser, circle):
+    """Each text is below its topic or facet, with its own votes. Keys edit nothing."""
+    (node,) = circle.get(0, "consensus")["items"]
+    texts = circle.get(0, "contributions", mine="false")["items"]
+    with signed_in(browser, circle.members[0].api, color_scheme="dark") as page:
+        go(page, circle, "all")
+        page.get_by_role("link", name="Mind map").click()
+        expect(page.get_by_role("tree")).to_be_focused()
+        press(page, "ArrowRight", "Delete", "x", "Tab")
+        page.get_by_role("button", name="Outline").click()
+        items = page.locator("[role=treeitem][aria-level='3']")
+        expect(items).to_have_count(len(texts))
+        for each in texts:
+            votes = "{affirm} for, {dissent} against, {passed} passed."
+            item = items.and_(topic(page, each["text"]))
+            expect(item).to_have_attribute(
+                "aria-description", votes.format(**each["votes"])
+            )
+        assert f"  Texts in no topic\n    {BUS}" in outline_of(page).replace(
+            f"    {HOSTILE}\n", ""
+        )
+        page.get_by_role("button", name="Outline").click()
+
+        # Three people have no facets, so the answers are those of the golden case.
+        detail = circle.get(0, f"consensus/{node['key']}")
+        facet = json.loads(GOLDEN.read_text())["report"]["topics"][0]["facets"][0]
+        member = detail["members"][0]
+        detail["facets"] = [{**facet, "vote": None, "members": [member["id"]]}]
+        large = {"items": [{**node, "member_count": LARGE_FROM}], "next": None}
+        page.route("**/consensus?*", lambda route: route.fulfill(json=large))
+        page.route(f"**/consensus/{node['key']}", lambda x: x.fulfill(json=detail))
+        page.reload()
+        expect(page.locator("[role=treeitem][aria-level='4']")).to_have_count(1)
+        assert f"    {facet['label']['text']}\n      {member['text']}\n" in outline_of(
+            page
+        )
+        assert barriers(page) == []
+        keep_picture(page, "mind-map-consensus")

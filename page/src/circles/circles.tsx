@@ -12,7 +12,7 @@ import { ErrorLine, FromScript } from "../shell/pieces.tsx";
 import { Parts } from "../shell/parts.tsx";
 import { addressTo } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
-import { texts } from "../texts/texts.ts";
+import { laterTexts, texts } from "../texts/texts.ts";
 import { changesCircles } from "./changes.ts";
 import { Enter } from "./enter.tsx";
 import { HealthLine } from "./health.tsx";
@@ -104,6 +104,7 @@ function CircleParts({ circle, part }: { circle: CircleDocument; part: string | 
   const { id, name, state } = circle;
   const parts = [
     { title: texts.circles.resonance, href: addressTo("circles", id), isOpen: !PARTS.has(part ?? "") },
+    { title: laterTexts().mindMap.mindMap, href: addressTo("consensus", id), isOpen: false },
     ...[...PARTS]
       .filter(([each]) => each !== "round" || state === "active")
       .map(([each, { title }]) => ({ title: title(circle), href: addressTo("circles", id, each), isOpen: part === each })),

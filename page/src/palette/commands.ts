@@ -1,6 +1,8 @@
 // What the palette offers.
 
 import { ask } from "../api/client.ts";
+import { newMap } from "../mind_map/new_map.ts";
+import { words as mapWords } from "../mind_map/texts.ts";
 import { dialog, hasTree, hidesTitles, opened } from "../shell/beside.ts";
 import { openToday, toggleTree } from "../shell/keys.ts";
 import { tell } from "../shell/notice.tsx";
@@ -29,6 +31,7 @@ export function commands(pinned: readonly string[]): Command[] {
   return [
     { name: texts.say.name, keys: "/", run: () => go("say") },
     { name: does.today, keys: "Alt+T", run: openToday },
+    { name: mapWords.newMap, run: newMap },
     ...(opened.value === null ? [] : ofThought(opened.value.key, pinned)),
     ...(opened.value === null ? [] : [{ name: noteWords.outline, run: toggleOutline }, ...outputCommands(opened.value)]),
     ...ofFolders(),
@@ -64,6 +67,8 @@ function ofThought(key: string, pinned: readonly string[]): Command[] {
   return [
     { name: isWhole.value ? does.beside : does.whole, keys: "Alt+W", run: () => (isWhole.value = !isWhole.value) },
     { name: isPinned ? does.unpin : does.pin, run: () => setPinned(key, !isPinned) },
+    { name: mapWords.openMap, run: () => go("mind-map", key) },
+    { name: mapWords.openNeighbourhood, run: () => go("neighbourhood", key) },
     { name: does.template, run: makeTemplate },
   ];
 }

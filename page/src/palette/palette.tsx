@@ -1,6 +1,7 @@
 // Every command by its name, and the list of all keys.
 
 import { useEffect, useId, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { words as mapWords } from "../mind_map/texts.ts";
 import { KEYS } from "../editor/keys_list.ts";
 import { dialog } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
@@ -18,7 +19,8 @@ const close = () => (dialog.value = null);
 
 export function Palette() {
   const id = useId();
-  const [text, setText] = useState(takeTypedAhead);
+  const [[typed = "", afterEnter]] = useState(() => takeTypedAhead().split("\r"));
+  const [text, setText] = useState(typed);
   const [chosen, setChosen] = useState(0);
   const field = useRef<HTMLInputElement>(null);
   const wanted = text.toLowerCase().split(/\s+/);
@@ -30,6 +32,7 @@ export function Palette() {
     close();
     setTimeout(() => void attempt(command.run)); // when the dialog has given the focus back
   };
+  useEffect(() => void (afterEnter !== undefined && found[0] && run(found[0])), []); // Enter was typed ahead
   const onKeyDown = (event: KeyboardEvent) => {
     const command = found[chosen];
     if (event.key === "ArrowDown" || event.key === "ArrowUp") {
@@ -82,6 +85,7 @@ export function Keys() {
       <div class="keys" tabIndex={0} role="group" aria-label={words.keys}>
         <KeyList title={words.everywhere} keys={words.all} />
         <KeyList title={words.inText} keys={KEYS} />
+        <KeyList title={mapWords.keysTitle} keys={mapWords.keys} />
       </div>
       <p class="faint">{words.onMac}</p>
       <div class="dialog-ways">

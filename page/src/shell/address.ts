@@ -17,6 +17,9 @@ const TAB = Math.random().toString(36).slice(2, 6);
 /** Screens whose further names are words of the program. */
 const PLAIN = new Set(["alive", BY_HASH]);
 
+/** Other screens that show one thought. Their names follow its hash. */
+const VIEWS = new Set(["mind-map", "neighbourhood"]);
+
 const tokens = new Map<string, string>();
 /** The name behind each token, and the key behind each hash. */
 const meant = new Map<string, string>();
@@ -29,10 +32,10 @@ export function hashOf(key: string): string {
 /** Returns the address of a place, for links. */
 export function addressTo(...[screen, ...names]: Place): string {
   const [key, ...others] = names;
-  if (screen === "thought" && key !== undefined) {
+  if ((screen === "thought" || VIEWS.has(screen)) && key !== undefined) {
     const hash = hashOf(key);
     meant.set(hash, key);
-    return `#/${[BY_HASH, hash, ...others.map(tokenOf)].join("/")}`;
+    return `#/${[BY_HASH, hash, ...(VIEWS.has(screen) ? [screen] : others.map(tokenOf))].join("/")}`;
   }
   return `#/${[screen, ...names.map(PLAIN.has(screen) ? encodeURIComponent : tokenOf)].join("/")}`;
 }
@@ -47,7 +50,13 @@ export function placeOf(hash: string): Place {
   const [, screen = "", ...parts] = hash.startsWith("#/") ? hash.split("/") : [];
   const names = parts.flatMap((part) => (isToken(part) ? (meant.get(part) ?? []) : decoded(part)));
   const key = screen === BY_HASH ? meant.get(names[0] ?? "") : undefined;
-  return key === undefined ? [screen || "land", ...names] : ["thought", key, ...names.slice(1)];
+  return key === undefined ? [screen || "land", ...names] : placeOfThought(key, names.slice(1));
+}
+
+/** Returns the place of a thought, given the names behind its hash. */
+export function placeOfThought(key: string, names: readonly string[]): Place {
+  const [view = ""] = names;
+  return VIEWS.has(view) ? [view, key] : ["thought", key, ...names];
 }
 
 /** Returns a percent-encoded name as it is read. */

@@ -20,6 +20,8 @@ export const hidesTitles = remembered("no-titles");
 export const knowsEnergy = remembered("knows-energy");
 /** The thought that is open. */
 export const opened = signal<NodeDocument | null>(null);
+/** The name of the map that is open. */
+export const mapTitle = signal<string | null>(null);
 
 const title = computed(() => {
   const names: Record<string, string> = {
@@ -33,6 +35,9 @@ const title = computed(() => {
   const [screen] = place.value;
   if (screen === "thought" && opened.value !== null && !hidesTitles.value) {
     return shortened(nameOf(opened.value), LONGEST_TITLE);
+  }
+  if (mapTitle.value !== null && !hidesTitles.value) {
+    return shortened(mapTitle.value, LONGEST_TITLE);
   }
   return Object.hasOwn(names, screen) ? names[screen] : undefined;
 });

@@ -4,15 +4,16 @@ import { useEffect } from "preact/hooks";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import type { ScreenProps } from "../screens.ts";
 import { texts } from "../texts/texts.ts";
+import { placeOfThought } from "./address.ts";
 import { addressTo, goInstead } from "./route.ts";
 import { Sheet } from "./sheet.tsx";
 
-export function ByHash({ names: [hash = ""] }: ScreenProps) {
+export function ByHash({ names: [hash = "", ...names] }: ScreenProps) {
   const { value, problem } = useAnswer("POST /v1/nodes/read", { body: { hashes: [hash] } }, changesNodes());
   const key = value?.items[0]?.key;
   useEffect(() => {
     if (key !== undefined) {
-      goInstead("thought", key);
+      goInstead(...placeOfThought(key, names));
     }
   }, [key]);
   const isGone = value?.items.length === 0 || (problem !== null && problem.status !== 0);

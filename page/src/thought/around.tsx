@@ -5,9 +5,11 @@ import { ask } from "../api/client.ts";
 import type { Neighbour } from "../api/schema.ts";
 import { changesEdges, useAnswer, useLast } from "../api/use_answer.ts";
 import { linkTexts } from "../links/texts.ts";
+import { words as mapWords } from "../mind_map/texts.ts";
 import { Finder } from "../shell/finder.tsx";
 import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
+import { addressTo } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { texts } from "../texts/texts.ts";
 import { ATTACHMENT } from "./file.ts";
@@ -94,6 +96,11 @@ function Linked({ from, links, taken, isCut, isWhole, onWhole }: LinkedProps) {
         <h2 class="kind">{texts.thought.linked}</h2>
         <Button onClick={() => setAdding(!isAdding)}>{isAdding ? texts.common.cancel : texts.thought.addLink}</Button>
       </div>
+      {links.some(({ edge, isOutgoing }) => isOutgoing && edge.type === "child") && (
+        <p>
+          <a href={addressTo("mind-map", from)}>{mapWords.openMap}</a>
+        </p>
+      )}
       {isAdding && <Linking from={from} taken={taken} onEnd={() => setAdding(false)} />}
       <ul>
         {shown.map((each) => (

@@ -9,6 +9,7 @@ import { words as mapWords } from "../circles/map_texts.ts";
 import { Tell } from "../circles/tell.tsx";
 import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
+import { words as mindMapWords } from "../mind_map/texts.ts";
 import type { MenuEntry } from "../shell/menu.tsx";
 import { go } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
@@ -33,6 +34,9 @@ export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): Me
   const { key } = node;
   const { canAdminister } = abilities;
   return [
+    { name: mindMapWords.openMap, run: () => go("mind-map", key) },
+    { name: mindMapWords.openNeighbourhood, run: () => go("neighbourhood", key) },
+    "separator",
     { name: texts.thought.pin, isChecked: isPinned, run: () => setPinned(key, !isPinned) },
     { name: arrange.move, run: () => askToMove([node]) },
     { name: texts.thought.pulse, run: () => pulse(key) },

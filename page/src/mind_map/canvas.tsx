@@ -1,0 +1,188 @@
+// The tree as a map that can be panned and zoomed. Only what is near the window is drawn.
+
+import type { RefObject } from "preact";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import type { Box, Point } from "../land/view.ts";
+import { extentOf } from "./curves.ts";
+import { DragMarks, useDragging } from "./dragging.tsx";
+import { Drawing, labelStart } from "./drawing.tsx";
+import { Field } from "./field.tsx";
+import { followGestures } from "./gestures.ts";
+import { itemAttributes, keyAt, type TreeProps } from "./items.ts";
+import { type Layout, middleOf, type Placed } from "./layout.ts";
+import { PADDING } from "./sizes.ts";
+import { isNarrow } from "./view.ts";
+import {
+  contains,
+  type Frame,
+  fitted,
+  panned,
+  READABLE_SCALE,
+  revealing,
+  type Viewport,
+  visible,
+  zoomed,
+} from "./viewport.ts";
+
+/** Below this scale, labels cannot be read. */
+const FAR_SCALE = 0.36;
+/** How many frames are drawn beyond each edge, so that panning seldom draws. */
+const OVERSCAN = 0.5;
+const FIELD = { leastWidth: 130, slack: 22 };
+
+export interface Zooming {
+  by: (factor: number) => void;
+  fit: () => void;
+}
+
+interface CanvasProps extends TreeProps {
+  layout: Layout;
+  zooming: RefObject<Zooming | null>;
+}
+
+export function Canvas({ view, layout, treeAttributes, field, cut, onDrop, zooming }: CanvasProps) {
+  const { state, tree, selected } = view;
+  const frame = useRef<HTMLDivElement>(null);
+  const layer = useRef<HTMLDivElement>(null);
+  const [drawn, setDrawn] = useState<{ within: Box; scale: number } | null>(null);
+  const current = layout.topics.get(selected.key) as Placed;
+  const root = layout.topics.get(tree.root) as Placed;
+  const latest = useRef({ current, drawn });
+  latest.current = { current, drawn };
+
+  const size = useRef<Frame>({ width: 0, height: 0 });
+  const viewport = () => state.viewport as Viewport;
+  const show = (next: Viewport) => {
+    state.viewport = next;
+    // The compositor moves the picture. Scaling it there would blur the text.
+    const { style } = layer.current as HTMLDivElement;
+    style.transform = `translate(${Math.round(next.x)}px, ${Math.round(next.y)}px)`;
+    const { drawn } = latest.current;
+    if (drawn?.scale !== next.scale || !contains(drawn.within, visible(next, size.current))) {
+      latest.current.drawn = { within: visible(next, size.current, OVERSCAN), scale: next.scale };
+      setDrawn(latest.current.drawn);
+    }
+  };
+  const pan = (across: number, down: number) => show(panned(viewport(), across, down));
+  const zoom = ({ x, y }: Point, factor: number) => {
+    const { left, top } = (frame.current as HTMLDivElement).getBoundingClientRect();
+    show(zoomed(viewport(), { x: x - left, y: y - top }, factor));
+  };
+  const reveal = () => show(revealing(viewport(), latest.current.current, size.current));
+  const dragging = useDragging(frame, view, (across, down) => pan(-across, -down), onDrop);
+  zooming.current = {
+    by: (factor) => {
+      const { width, height } = size.current;
+      show(zoomed(viewport(), { x: width / 2, y: height / 2 }, factor));
+    },
+    fit: () => show(fitted(extentOf(layout, tree.links), root, size.current)),
+  };
+
+  useLayoutEffect(() => {
+    const element = frame.current as HTMLDivElement;
+    size.current = uncovered(element);
+    state.viewport ??= fitted(extentOf(layout, tree.links), root, size.current, READABLE_SCALE);
+    const onResize = () => {
+      size.current = uncovered(element);
+      reveal();
+    };
+    const observer = new ResizeObserver(onResize);
+    observer.observe(element);
+    visualViewport?.addEventListener("resize", onResize);
+    return () => {
+      observer.disconnect();
+      visualViewport?.removeEventListener("resize", onResize);
+    };
+  }, []);
+  useEffect(() => {
+    const ending = new AbortController();
+    const movable = { pan, zoom, isTaken: dragging.isTaken };
+    followGestures(frame.current as HTMLDivElement, movable, ending.signal);
+    return () => ending.abort();
+  }, []);
+
+  const before = useRef(layout);
+  useLayoutEffect(() => {
+    const [was, is] = [before.current, layout].map(({ topics }) => topics.get(state.anchor ?? ""));
+    if (was && is) {
+      pan(0, (middleOf(was) - middleOf(is)) * viewport().scale);
+    }
+    before.current = layout;
+    state.anchor = null;
+  }, [layout]);
+  // A change by another device does not move the view back to the selection.
+  const { parent, label } = selected;
+  useLayoutEffect(reveal, [
+    selected.key,
+    parent,
+    current.row.index,
+    field && label,
+    state.reveals.value,
+  ]);
+  useLayoutEffect(() => {
+    // iOS would zoom the whole page into a field with smaller text.
+    if (field !== null && viewport().scale < (isNarrow.value ? 1 : READABLE_SCALE)) {
+      show(revealing({ ...viewport(), scale: 1 }, current, size.current));
+    }
+  }, [field?.id]);
+
+  const isFar = drawn !== null && drawn.scale < FAR_SCALE;
+  const zoomIn = (event: MouseEvent) => {
+    if (isFar && keyAt(event) === undefined) {
+      zoom({ x: event.clientX, y: event.clientY }, READABLE_SCALE / viewport().scale);
+    }
+  };
+  return (
+    // biome-ignore lint/a11y: the keys for zooming do the same
+    <div ref={frame} class="mind-map-canvas" onClick={zoomIn}>
+      <div ref={layer} class="mind-map-layer">
+        {/* biome-ignore lint/a11y/noSvgWithoutTitle: `treeAttributes` has its name */}
+        <svg {...treeAttributes}>
+          {drawn && (
+            <g transform={`scale(${drawn.scale})`}>
+              <Drawing
+                layout={layout}
+                links={tree.links}
+                within={drawn.within}
+                mode={isFar ? "far" : "near"}
+                selected={selected.key}
+                attributesOf={(row) =>
+                  itemAttributes(row, row.topic.key === selected.key, row.topic.key === cut)
+                }
+              />
+            </g>
+          )}
+        </svg>
+        {field && drawn && (
+          <Field key={field.id} field={field} style={fieldStyle(current, drawn.scale)} />
+        )}
+      </div>
+      <DragMarks drag={dragging.drag} />
+    </div>
+  );
+}
+
+/** Returns the size of an element, without what an on-screen keyboard covers. */
+function uncovered(element: HTMLElement): Frame {
+  const { width, height, top } = element.getBoundingClientRect();
+  const { offsetTop = 0, height: seen = innerHeight, scale = 1 } = visualViewport ?? {};
+  return { width, height: Math.min(height, offsetTop + seen * scale - top) };
+}
+
+/** Lays the field over the label. It is wider, so that the next letter begins no new line. */
+function fieldStyle(placed: Placed, scale: number) {
+  const { size, side, left, top } = placed;
+  const labelWidth = Math.max(...size.lines.map(({ width }) => width));
+  const width = Math.max(labelWidth + FIELD.slack, FIELD.leastWidth);
+  const start = side === "right" ? left + labelStart(placed) : placed.right - PADDING.inner - width;
+  const pixels = (value: number) => `${value * scale}px`;
+  return {
+    left: pixels(start),
+    top: pixels(top + size.padding + PADDING.vertical),
+    width: pixels(width),
+    height: pixels(size.lines.length * size.lineHeight),
+    fontSize: pixels(size.fontSize),
+    lineHeight: pixels(size.lineHeight),
+    textAlign: side === "right" ? "left" : "right",
+  };
+}

@@ -1,0 +1,116 @@
+// The actions that change a mind map, with the keys of XMind and Freeplane.
+
+import { useEffect, useRef } from "preact/hooks";
+import { tell } from "../shell/notice.tsx";
+import type { Action } from "./actions.ts";
+import type { Editing } from "./editing.ts";
+import { moveBy, type Step } from "./edits.ts";
+import { words } from "./texts.ts";
+import type { View } from "./view.ts";
+import { hasTreeFocus } from "./viewer.tsx";
+
+export function editActions(editing: Editing, { tree, selected, layout }: View) {
+  const { key } = selected;
+  const isRoot = key === tree.root;
+  // On the left of the root, the way out leads to the right.
+  const isLeft = layout?.topics.get(key)?.side === "left";
+  const [inward, outward] = isLeft ? ["ArrowLeft", "ArrowRight"] : ["ArrowRight", "ArrowLeft"];
+  const move = (step: Step, arrow: string): Action => {
+    const edit = moveBy(tree, key, step);
+    const keys = [`Ctrl+${arrow}`, `Alt+${arrow}`];
+    return { name: words.moves[step], keys, isDisabled: !edit, run: () => editing.move(edit) };
+  };
+  const add = (where: "child" | "before" | "after", ...keys: string[]): Action => ({
+    name: words.add[where],
+    keys,
+    run: () => editing.add(where, key),
+  });
+  const copy = (isCut: boolean) => () =>
+    // A cut works without the clipboard, too.
+    navigator.clipboard
+      .writeText(editing.copy(key, isCut))
+      .catch(() => isCut || tell(words.noClipboard));
+  const paste = () => {
+    const cut = editing.cut.peek();
+    const reading = cut === null ? navigator.clipboard.readText() : Promise.resolve(cut.text);
+    return reading.then(
+      (text) => editing.paste(text, key),
+      () => tell(words.noClipboard),
+    );
+  };
+  return {
+    child: add("child", "Tab", "Insert"),
+    sibling: add("after", "Enter"),
+    before: add("before", "Shift+Enter"),
+    rename: { name: words.rename, keys: ["F2"], run: () => editing.rename(selected) },
+    moves: [
+      move("up", "ArrowUp"),
+      move("down", "ArrowDown"),
+      move("in", inward),
+      move("out", outward),
+    ],
+    clipboard: [
+      { name: words.cut, keys: ["Ctrl+X"], isNative: true, isDisabled: isRoot, run: copy(true) },
+      { name: words.copy, keys: ["Ctrl+C"], isNative: true, run: copy(false) },
+      { name: words.paste, keys: ["Ctrl+V"], isNative: true, run: paste },
+    ],
+    delete: {
+      name: selected.isNote ? words.detach : words.delete,
+      keys: ["Delete", "Backspace"],
+      isDisabled: isRoot,
+      run: () => editing.delete(selected),
+    },
+    undo: { name: words.undo, keys: ["Ctrl+Z"], run: () => editing.undo() },
+    redo: {
+      name: words.redo,
+      keys: ["Ctrl+Y", "Ctrl+Shift+Z"],
+      isDisabled: editing.map.undone.value.length === 0,
+      run: () => editing.redo(),
+    },
+  } satisfies Record<string, Action | Action[]>;
+}
+
+/** A letter replaces the label. Not that of a note: a stray key must not rename a file. */
+export function typeOver(editing: Editing, { selected }: View, event: KeyboardEvent): void {
+  const { key, ctrlKey, metaKey, altKey } = event;
+  const isShortcut = (ctrlKey || metaKey || altKey) && !event.getModifierState("AltGraph");
+  if (key === "Escape" && editing.cut.peek() !== null) {
+    event.preventDefault();
+    editing.cut.value = null;
+  } else if (isShortcut || selected.isNote || key === "/" || key === "?") {
+    return;
+  } else if (key === "Dead" || key === "Process") {
+    editing.rename(selected, ""); // the field gets what is composed
+  } else if (/^\S$/u.test(key)) {
+    event.preventDefault();
+    editing.rename(selected, key);
+  }
+}
+
+/** Lets the browser's own cut, copy and paste act on the selected branch. */
+export function useClipboard(editing: Editing, selected: string): void {
+  const key = useRef(selected);
+  key.current = selected;
+  useEffect(() => {
+    const onEvent = (event: ClipboardEvent) => {
+      if (!hasTreeFocus()) {
+        return;
+      }
+      event.preventDefault();
+      if (event.type === "paste") {
+        editing.paste(event.clipboardData?.getData("text/plain") ?? "", key.current);
+      } else {
+        event.clipboardData?.setData("text/plain", editing.copy(key.current, event.type === "cut"));
+      }
+    };
+    // Without a selected text, Safari offers these commands only if it is asked to.
+    const allow = (event: Event) => hasTreeFocus() && event.preventDefault();
+    const ending = new AbortController();
+    const { signal } = ending;
+    for (const type of ["cut", "copy", "paste"] as const) {
+      document.addEventListener(type, onEvent, { signal });
+      document.addEventListener(`before${type}`, allow, { signal });
+    }
+    return () => ending.abort();
+  }, [editing]);
+}

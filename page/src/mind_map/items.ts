@@ -1,0 +1,54 @@
+// What the map and the outline share: the roles of their items, and their handlers.
+
+import type { Position } from "./edits.ts";
+import type { FieldProps } from "./field.tsx";
+import { words } from "./texts.ts";
+import type { Row } from "./tree.ts";
+import type { View } from "./view.ts";
+
+/** Only the selected item has an id. It changes with the item, or screen readers say nothing. */
+const ids = new Map<string, string>();
+
+export interface TreeProps {
+  view: View;
+  /** For the element that has the focus. */
+  treeAttributes: Record<string, unknown>;
+  /** Set while the selected topic is being typed. */
+  field: FieldProps | null;
+  /** The branch that the next paste moves. */
+  cut: string | null;
+  onDrop: ((key: string, to: Position) => void) | undefined;
+}
+
+export function idOf(key: string): string {
+  const id = ids.get(key) ?? `mind-map-topic-${ids.size}`;
+  ids.set(key, id);
+  return id;
+}
+
+/** The items are a flat list, so each states its place in the tree. */
+export function itemAttributes(row: Row, isSelected: boolean, isCut: boolean) {
+  const { topic, depth, index, siblings, isFolded } = row;
+  const facts = [topic.arrow && words.arrows[topic.arrow], topic.detail];
+  const description = [...facts, topic.hasText && words.hasText].filter(Boolean).join(", ");
+  return {
+    role: "treeitem",
+    id: isSelected ? idOf(topic.key) : undefined,
+    "aria-description": description || undefined,
+    "aria-level": depth + 1,
+    "aria-posinset": index + 1,
+    "aria-setsize": siblings,
+    "aria-selected": isSelected,
+    "aria-expanded": topic.children.length > 0 ? !isFolded : undefined,
+    "data-key": topic.key,
+    "data-cut": isCut || undefined,
+  } as const;
+}
+
+export function keyAt({ target }: Event): string | undefined {
+  return (target as Element).closest<HTMLElement>("[data-key]")?.dataset.key;
+}
+
+export function isOnFoldButton({ target }: Event): boolean {
+  return (target as Element).closest("[data-fold]") !== null;
+}

@@ -1,0 +1,108 @@
+// Places the topics of a tree on both sides of its root.
+
+import { flextree } from "d3-flextree";
+import type { Box } from "../land/view.ts";
+import type { Row, Side, Topic } from "./tree.ts";
+import type { Line } from "./wrapping.ts";
+
+export interface Size {
+  width: number;
+  height: number;
+  /** Additional room on all sides. */
+  padding: number;
+  fontSize: number;
+  lineHeight: number;
+  lines: readonly Line[];
+  details: readonly Line[];
+}
+
+export type SizeOf = (topic: Topic, depth: number) => Size;
+
+/** A topic with its rectangle. The middle of the root is at 0, 0. */
+export interface Placed extends Box {
+  row: Row;
+  size: Size;
+  side: Side;
+  parent: Placed | null;
+  children: Placed[];
+}
+
+export interface Layout {
+  /** In reading order. */
+  topics: ReadonlyMap<string, Placed>;
+  bounds: Box;
+}
+
+/** Between a topic and its children. */
+const LEVEL_GAP = 42;
+const SIBLING_GAP = 5;
+const BRANCH_GAP = 16;
+/** So few branches all stay on the right. */
+const MOST_ON_ONE_SIDE = 3;
+
+/** Lays out the rows of a tree. On a narrow screen, one side is easier to read. */
+export function layOut(rows: readonly Row[], sizeOf: SizeOf, isBalanced: boolean): Layout {
+  const topics = new Map<string, Placed>();
+  for (const row of rows) {
+    const parent = row.depth === 0 ? null : (topics.get(row.topic.parent as string) as Placed);
+    const side = row.depth === 1 ? sideOf(row, isBalanced) : (parent?.side ?? "right");
+    const size = sizeOf(row.topic, row.depth);
+    const placed = { row, size, side, parent, children: [], left: 0, top: 0, right: 0, bottom: 0 };
+    parent?.children.push(placed);
+    topics.set(row.topic.key, placed);
+  }
+  const [root] = topics.values();
+  placeSide(root as Placed, "left");
+  placeSide(root as Placed, "right");
+  return { topics, bounds: boundsOf(topics.values()) };
+}
+
+/** Sides follow from the number of branches, not their size: folding one moves none across. */
+function sideOf({ topic, index, siblings }: Row, isBalanced: boolean): Side {
+  const isLeft = isBalanced && siblings > MOST_ON_ONE_SIDE && index >= siblings / 2;
+  return topic.side ?? (isLeft ? "left" : "right");
+}
+
+function placeSide(root: Placed, side: Side): void {
+  // The library's trees grow downwards, so its x is our y.
+  const layout = flextree<Placed>({
+    children: (each) =>
+      each === root ? root.children.filter((c) => c.side === side) : each.children,
+    nodeSize: ({ data }) => [data.size.height, data.size.width + gapAfter(data)],
+    spacing: (one, other) =>
+      one.parent === other.parent && one.depth > 1 ? SIBLING_GAP : BRANCH_GAP,
+  });
+  layout(layout.hierarchy(root)).eachBefore(({ data, x, y }) => {
+    const { width, height } = data.size;
+    const inner = y - root.size.width / 2;
+    data.left = side === "right" ? inner : -inner - width;
+    data.right = data.left + width;
+    data.top = x - height / 2;
+    data.bottom = data.top + height;
+  });
+}
+
+/** Lines to many children need more room to stay apart. */
+function gapAfter({ row, children }: Placed): number {
+  return LEVEL_GAP + (row.depth === 0 ? Math.min(4 * children.length, 2 * LEVEL_GAP) : 0);
+}
+
+export function boundsOf(boxes: Iterable<Box>): Box {
+  const bounds = { left: Infinity, top: Infinity, right: -Infinity, bottom: -Infinity };
+  for (const { left, top, right, bottom } of boxes) {
+    bounds.left = Math.min(bounds.left, left);
+    bounds.top = Math.min(bounds.top, top);
+    bounds.right = Math.max(bounds.right, right);
+    bounds.bottom = Math.max(bounds.bottom, bottom);
+  }
+  return bounds;
+}
+
+export function overlaps(one: Box, other: Box): boolean {
+  const across = one.left < other.right && other.left < one.right;
+  return across && one.top < other.bottom && other.top < one.bottom;
+}
+
+export function middleOf({ top, bottom }: Box): number {
+  return (top + bottom) / 2;
+}

@@ -1,0 +1,22 @@
+// Makes keys for topics, and begins a mind map.
+
+import { ask } from "../api/client.ts";
+import { go } from "../shell/route.ts";
+import { words } from "./texts.ts";
+
+const KEY_BYTES = 8;
+
+export function newKey(): string {
+  const bytes = crypto.getRandomValues(new Uint8Array(KEY_BYTES));
+  return `topic-${[...bytes].map((each) => each.toString(16).padStart(2, "0")).join("")}`;
+}
+
+/** Its central topic is selected, so typing names it. */
+export async function newMap(): Promise<void> {
+  const key = newKey();
+  await ask("PUT /v1/nodes/{key}", {
+    path: { key },
+    body: { label: words.central, type: "topic" },
+  });
+  go("mind-map", key);
+}

@@ -1,0 +1,97 @@
+// The tree as an indented list. It is also the form for screen readers.
+
+import { Component } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { readable } from "../shell/reading.ts";
+import { DragMarks, useDragging } from "./dragging.tsx";
+import { Field } from "./field.tsx";
+import { idOf, itemAttributes, type TreeProps } from "./items.ts";
+import type { Row } from "./tree.ts";
+
+const ARROWS = { in: "←", out: "→", both: "↔" };
+
+export function Outline({ view, treeAttributes, field, cut, onDrop }: TreeProps) {
+  const { rows, selected, state } = view;
+  const frame = useRef<HTMLDivElement>(null);
+  const [fieldStyle, setFieldStyle] = useState({});
+  const { drag } = useDragging(frame, view, (_, down) => frame.current?.scrollBy(0, down), onDrop);
+  const index = rows.findIndex(({ topic }) => topic === selected);
+  const item = () => document.getElementById(idOf(selected.key)) as HTMLElement;
+  useLayoutEffect(() => {
+    item().scrollIntoView({ block: "nearest" });
+  }, [selected.key, selected.parent, rows[index]?.index, state.reveals.value]);
+  useLayoutEffect(() => {
+    if (field !== null) {
+      const label = item().querySelector(".mind-map-row-label") as HTMLElement;
+      const { offsetLeft, offsetTop, offsetHeight } = label;
+      const { font } = getComputedStyle(label);
+      const width = item().offsetLeft + item().offsetWidth - offsetLeft;
+      const [left, top, height] = [offsetLeft, offsetTop, offsetHeight].map((each) => `${each}px`);
+      setFieldStyle({ left, top, height, font, width: `${width}px` });
+    }
+  }, [field?.id, field && selected.label, field && index]);
+  return (
+    <div ref={frame} class="mind-map-outline">
+      <div {...treeAttributes}>
+        {rows.map((row) => (
+          <Item
+            key={row.topic.key}
+            row={row}
+            isSelected={row.topic === selected}
+            isCut={row.topic.key === cut}
+          />
+        ))}
+      </div>
+      {field && <Field key={field.id} field={field} style={fieldStyle} />}
+      <DragMarks drag={drag} />
+    </div>
+  );
+}
+
+interface ItemProps {
+  row: Row;
+  isSelected: boolean;
+  isCut: boolean;
+}
+
+/** A class, so that a key renders two of some thousand rows. */
+class Item extends Component<ItemProps> {
+  override shouldComponentUpdate({ row, isSelected, isCut }: ItemProps): boolean {
+    const before = this.props;
+    const hasChanged = (name: string) => row[name as keyof Row] !== before.row[name as keyof Row];
+    return (
+      isSelected !== before.isSelected ||
+      isCut !== before.isCut ||
+      Object.keys(row).some(hasChanged)
+    );
+  }
+
+  override render({ row, isSelected, isCut }: ItemProps) {
+    const { label, detail, light, hasText, arrow, children } = row.topic;
+    const canFold = row.depth > 0 && children.length > 0;
+    return (
+      <div
+        class="mind-map-row"
+        style={{ "--depth": row.depth }}
+        {...itemAttributes(row, isSelected, isCut)}
+      >
+        <span class="mind-map-row-fold" data-fold={canFold || undefined} />
+        <span class="mind-map-row-box" data-side="right">
+          <span class="ember" style={{ "--light": light.toFixed(3) }} />
+          {arrow && (
+            <span class="faint" aria-hidden="true">
+              {ARROWS[arrow]}
+            </span>
+          )}
+          <span>
+            <span class="mind-map-row-label" dir="auto">
+              {readable(label) || "\u00a0"}
+            </span>
+            {detail && <small aria-hidden="true">{detail}</small>}
+          </span>
+          {hasText && <span class="mind-map-row-sign" />}
+        </span>
+      </div>
+    );
+  }
+}

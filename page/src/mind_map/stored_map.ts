@@ -1,0 +1,195 @@
+// A mind map in the daemon. Edits show at once, and are stored in the background.
+
+import { batch, computed, signal } from "@preact/signals";
+import { type Answer, ask, Problem } from "../api/client.ts";
+import type { DaemonEvent } from "../api/event_stream.ts";
+import { atEvents } from "../api/events.ts";
+import { paced } from "../api/pace.ts";
+import { brightness } from "../shell/ember.tsx";
+import { tell } from "../shell/notice.tsx";
+import { save } from "../shell/saving.tsx";
+import { applied, type Edit } from "./edits.ts";
+import { type Tree, treeOf } from "./tree.ts";
+
+const CONFLICT = 409;
+
+type MapDocument = Answer<"GET /v1/mind-maps/{key}">;
+
+/** Edits that are stored and undone together. */
+export interface Change {
+  edits: readonly Edit[];
+  /** Resolves to its undo step; to null if it changed nothing, or was refused. */
+  step: Promise<number | null>;
+  isStored: boolean;
+}
+
+export class StoredMap {
+  readonly document = signal<MapDocument | null>(null);
+  readonly problem = signal<Problem | null>(null);
+  /** What `document` may not have yet. */
+  readonly #pending = signal<readonly Change[]>([]);
+  readonly #loaded = computed(() => this.document.value && treeFrom(this.document.value));
+  readonly tree = computed(() => {
+    const edits = this.#pending.value.flatMap((change) => change.edits);
+    return this.#loaded.value && applied(this.#loaded.value, edits);
+  });
+  /** The changes that can be undone, and the steps that redo others; the newest last. */
+  readonly done = signal<readonly Change[]>([]);
+  readonly undone = signal<readonly Change[]>([]);
+  readonly #pace = paced(() => this.reload());
+  #loading = new AbortController();
+  /** An edit must not overtake an undo. */
+  #undoing: Promise<unknown> = Promise.resolve();
+
+  constructor(readonly key: string) {}
+
+  /** Loads the map, and again after changes to it. Returns how to end this. */
+  follow(): () => void {
+    const end = atEvents((event) => this.#concerns(event) && this.#pace.want());
+    void this.reload();
+    return () => {
+      end();
+      this.#pace.end();
+      this.#loading.abort();
+    };
+  }
+
+  #concerns({ type, key, from, to }: DaemonEvent): boolean {
+    const topics = this.tree.peek()?.topics;
+    const has = (each: string | undefined) => each === this.key || topics?.has(each ?? "");
+    if (type.startsWith("edge.")) {
+      return Boolean(has(from) || has(to));
+    }
+    // A node that returns from the trash is in no map yet.
+    return type === "lost" || type.startsWith("node.") || (type === "pulse" && Boolean(has(key)));
+  }
+
+  async reload(): Promise<void> {
+    this.#loading.abort();
+    this.#loading = new AbortController();
+    const { signal } = this.#loading;
+    const included = new Set(this.#pending.peek().filter(({ isStored }) => isStored));
+    try {
+      const document = await ask("GET /v1/mind-maps/{key}", { path: { key: this.key }, signal });
+      batch(() => {
+        this.document.value = document;
+        this.problem.value = null;
+        this.#pending.value = this.#pending.peek().filter((change) => !included.has(change));
+      });
+    } catch (error) {
+      if (error instanceof Problem) {
+        this.problem.value = error;
+      } else if (!signal.aborted) {
+        throw error;
+      }
+    }
+  }
+
+  /** Shows and stores edits. `typed` is what the person would lose if they were refused. */
+  change(edits: readonly Edit[], title: string, typed = ""): Change {
+    const request = this.#requestFor(edits);
+    const undoing = this.#undoing;
+    let step: number | null = null;
+    const store = async () => {
+      await undoing;
+      try {
+        step = await request();
+        change.isStored = true;
+      } catch (error) {
+        if (typed !== "" || !(error instanceof Problem) || error.status === 0) {
+          throw error;
+        }
+        tell(error.message);
+      }
+    };
+    const stored = save({ title, text: typed }, store).then(() => {
+      if (!change.isStored) {
+        this.#pending.value = this.#pending.peek().filter((each) => each !== change);
+      }
+      this.#pace.want();
+      return step;
+    });
+    const change: Change = { edits, step: stored, isStored: false };
+    batch(() => {
+      this.#pending.value = [...this.#pending.peek(), change];
+      this.done.value = [...this.done.peek(), change];
+      this.undone.value = [];
+    });
+    return change;
+  }
+
+  #requestFor(edits: readonly Edit[]): () => Promise<number | null> {
+    const [first] = edits;
+    if (first?.op === "rename" && this.tree.peek()?.topics.get(first.key)?.isNote) {
+      // Its file, and the links to it, follow.
+      const given = { path: { key: first.key }, body: { label: first.label, links: true } };
+      return async () => {
+        await ask("POST /v1/nodes/{key}/relabel", given);
+        return (await ask("GET /v1/undo", {})).step;
+      };
+    }
+    const given = {
+      path: { key: this.key },
+      body: { edits: edits.map(withoutShownLabel) },
+      headers: { "Idempotency-Key": crypto.randomUUID() },
+    };
+    return async () => (await ask("POST /v1/mind-maps/{key}/edits", given)).step;
+  }
+
+  /** Resolves when the daemon has all changes so far. */
+  async stored(): Promise<void> {
+    await Promise.all([this.#undoing, ...this.#pending.peek().map(({ step }) => step)]);
+  }
+
+  /** Returns false if something else, such as a topic's text, was changed after it. */
+  async undo(change: Change): Promise<boolean> {
+    try {
+      await this.#revert(change, this.done, this.undone);
+      return true;
+    } catch (error) {
+      if (error instanceof Problem && error.status === CONFLICT) {
+        this.done.value = this.undone.value = [];
+        return false;
+      }
+      throw error;
+    }
+  }
+
+  redo(change: Change): Promise<void> {
+    return this.#revert(change, this.undone, this.done);
+  }
+
+  /** Undoes a step. That is a step itself, whose undo is a redo. */
+  async #revert(change: Change, from: typeof this.done, to: typeof this.done): Promise<void> {
+    if (!from.peek().includes(change)) {
+      return;
+    }
+    const reverting = Promise.all([change.step, this.#undoing]).then(async ([step]) =>
+      step === null ? null : ((await ask("POST /v1/undo", { body: { step } })).redo ?? null),
+    );
+    const step = reverting.catch(() => null);
+    this.#undoing = step;
+    from.value = from.peek().filter((each) => each !== change);
+    to.value = [...to.peek(), { ...change, step }];
+    await reverting;
+    await this.reload();
+  }
+}
+
+function withoutShownLabel(edit: Edit) {
+  return edit.op === "attach"
+    ? { op: edit.op, key: edit.key, parent: edit.parent, after: edit.after }
+    : edit;
+}
+
+function treeFrom({ topics, links }: MapDocument): Tree {
+  const listed = topics.map(({ key, label, parent, energy, has_body, is_note }) => ({
+    key,
+    label,
+    parent,
+    light: brightness(energy),
+    hasText: has_body,
+    isNote: is_note,
+  }));
+  return treeOf(listed, links);
+}

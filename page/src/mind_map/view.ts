@@ -1,0 +1,104 @@
+// What is selected and folded in a map, and what follows from that.
+
+import { signal } from "@preact/signals";
+import { useMemo } from "preact/hooks";
+import { remembered } from "../shell/remembered.ts";
+import { type Layout, layOut } from "./layout.ts";
+import { topicSizes } from "./sizes.ts";
+import {
+  ancestorsOf,
+  type Folded,
+  initialFolds,
+  type Row,
+  rowsOf,
+  type Topic,
+  type Tree,
+  topicOf,
+} from "./tree.ts";
+import type { Viewport } from "./viewport.ts";
+
+const MOST_LINES = 6;
+
+export const isOutline = remembered("map-outline");
+
+const narrow = matchMedia("(max-width: 760px)");
+export const isNarrow = signal(narrow.matches);
+narrow.addEventListener("change", () => {
+  isNarrow.value = narrow.matches;
+});
+
+/** It stays in memory until the page is reloaded: a browser's storage is not encrypted. */
+export class MapState {
+  readonly selected = signal<string | null>(null);
+  readonly folded = signal<Folded>(new Set());
+  readonly hasPanel = signal(false);
+  /** Grows whenever the selection must come into view, also if it has not changed. */
+  readonly reveals = signal(0);
+  /** The first time, the map is fitted into the window. */
+  viewport: Viewport | null = null;
+  /** The topic that keeps its place on the screen in the next layout. */
+  anchor: string | null = null;
+}
+
+const states = new Map<string, MapState>();
+const sizeOf = topicSizes(MOST_LINES);
+
+export interface View {
+  state: MapState;
+  tree: Tree;
+  rows: readonly Row[];
+  /** Null in the outline. */
+  layout: Layout | null;
+  /** Always one that is shown. */
+  selected: Topic;
+  /** Unfolds what hides the topic. A topic that is about to be added is revealed by its `parent`. */
+  select: (key: string, parent?: string) => void;
+  setFolded: (key: string, isFolded: boolean) => void;
+}
+
+/** `id` names the map among all that this tab has shown. */
+export function useView(id: string, tree: Tree, foldsAtFirst = initialFolds): View {
+  const state = useMemo(() => stateOf(id, () => foldsAtFirst(tree)), [id]);
+  const folded = state.folded.value;
+  const rows = useMemo(() => rowsOf(tree, folded), [tree, folded]);
+  const layout = useMemo(
+    () => (isOutline.value ? null : layOut(rows, sizeOf, !isNarrow.value)),
+    [rows, isOutline.value, isNarrow.value],
+  );
+  const shown = useMemo(() => new Set(rows.map(({ topic }) => topic.key)), [rows]);
+  const wanted = state.selected.value ?? tree.root;
+  const selected = [wanted, ...ancestorsOf(tree, wanted)].find((key) => shown.has(key));
+
+  const select = (key: string, parent?: string) => {
+    const above = parent === undefined ? [] : [parent];
+    const hiding = new Set([...above, ...ancestorsOf(tree, parent ?? key)]);
+    const now = state.folded.peek();
+    if ([...hiding].some((each) => now.has(each))) {
+      state.anchor = selected ?? null;
+      state.folded.value = new Set([...now].filter((each) => !hiding.has(each)));
+    }
+    state.selected.value = key;
+  };
+  const setFolded = (key: string, isFolded: boolean) => {
+    const next = new Set(state.folded.peek());
+    if (isFolded && key !== tree.root) {
+      next.add(key);
+    } else {
+      next.delete(key);
+    }
+    state.anchor = key;
+    state.folded.value = next;
+  };
+  const topic = topicOf(tree, selected ?? tree.root);
+  return { state, tree, rows, layout, selected: topic, select, setFolded };
+}
+
+function stateOf(id: string, folds: () => Folded): MapState {
+  let state = states.get(id);
+  if (state === undefined) {
+    state = new MapState();
+    state.folded.value = folds();
+    states.set(id, state);
+  }
+  return state;
+}

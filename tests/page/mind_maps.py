@@ -1,0 +1,68 @@
+"""What the tests of mind maps, outlines and neighbourhoods share."""
+
+from playwright.sync_api import Locator, Page, expect
+
+from tests.support.daemons.daemons import Api, wait_until
+
+_SHOWN = """items => items.map((item) => {
+  const lines = item.querySelectorAll(".mind-map-label, .mind-map-row-label");
+  const label = [...lines].map((line) => line.textContent).join(" ");
+  return "  ".repeat(item.ariaLevel - 1) + label + "\\n";
+}).join("")"""
+
+
+def open_map(page: Page, api: Api, key: str, screen: str = "mind-map") -> None:
+    """Open a map by the address that scripts use."""
+    page.goto(f"http://127.0.0.1:{api.port}/#/{screen}/{key}")
+    expect(page.get_by_role("tree")).to_be_focused()
+
+
+def topic(page: Page, label: str) -> Locator:
+    """Return the item with a label."""
+    return page.get_by_role("treeitem", name=label, exact=True)
+
+
+def outline_of(page: Page) -> str:
+    """Return the labels on the page as an indented list."""
+    return page.get_by_role("treeitem").evaluate_all(_SHOWN)
+
+
+def stored(api: Api, key: str) -> str:
+    """Return the labels in the daemon as an indented list."""
+    depths, lines = {None: -1}, []
+    for each in api.get(f"/v1/mind-maps/{key}")["topics"]:
+        depths[each["key"]] = depths[each["parent"]] + 1
+        lines.append(f"{'  ' * depths[each['key']]}{each['label']}\n")
+    return "".join(lines)
+
+
+def expect_tree(page: Page, api: Api, key: str, wanted: str) -> None:
+    """Wait until the daemon and the page have this tree."""
+    try:
+        wait_until(lambda: stored(api, key) == wanted == outline_of(page))
+    finally:
+        assert (stored(api, key), outline_of(page)) == (wanted, wanted)
+
+
+def press(page: Page, *keys: str) -> None:
+    """Press some keys in order."""
+    for key in keys:
+        page.keyboard.press(key)
+
+
+def paste(page: Page, text: str) -> None:
+    """Paste a text through the real clipboard; the context needs the permission."""
+    page.evaluate("text => navigator.clipboard.writeText(text)", text)
+    page.keyboard.press("Control+v")
+
+
+def point_in(page: Page, label: str, share: float = 0.5) -> tuple[float, float]:
+    """Return a point in the middle of a topic, at a share of its height."""
+    box = topic(page, label).locator("[data-side]").bounding_box()
+    return box["x"] + box["width"] / 2, box["y"] + share * box["height"]
+
+
+def choose(page: Page, menu: str, entry: str) -> None:
+    """Choose an entry of one of the two menus."""
+    page.get_by_role("button", name=f"Actions for the {menu}").click()
+    page.get_by_role("menuitem", name=entry, exact=True).click()
