@@ -123,6 +123,15 @@ def test_a_key_that_cannot_be_stored_is_reported(home: PhoneHome) -> None:
     assert phone.stored("pairing") == []
 
 
+def test_a_browser_without_webrtc_is_told_so(home: PhoneHome) -> None:
+    """Neither the code nor a firewall is blamed."""
+    phone = phone_with(home, "delete window.RTCPeerConnection")
+
+    phone.type_code(new_code(home))
+
+    expect(phone.page.get_by_role("alert")).to_contain_text("has no WebRTC")
+
+
 def test_no_secret_is_taken_before_digits_were_shown(home: PhoneHome) -> None:
     """The first state that the phone reads is `paired`, with a secret."""
     phone = phone_with(home, PAIRED_AT_ONCE)

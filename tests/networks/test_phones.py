@@ -16,6 +16,7 @@ from playwright.sync_api import Playwright, expect, sync_playwright
 
 from tests.networks.lab import Lab
 from tests.networks.phones import APP, PhoneHome, chromium_on, phone_home
+from tests.page.writing import choose_action
 from tests.support.daemons.browser import FLAGS, barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import PROGRAM, Api, node_path, wait_until
 from tests.support.relay.running import Relay
@@ -374,6 +375,10 @@ def test_an_open_note_follows_the_desk_and_gets_its_links(home: PhoneHome) -> No
     text.get_by_text("Salt").click()
     phone.page.keyboard.press("End")
     phone.page.keyboard.type(" for [[Sunday]]")
+    for action in ("Save as Markdown", "Save as HTML"):
+        with phone.page.expect_download() as download:
+            choose_action(phone.page, action)
+        assert b"Salt for " in download.value.path().read_bytes()
     wait_until(lambda: desk.api.get("/v1/edges", **{"from": "bread"})["items"], 60)
     assert (
         home.text("bread")
