@@ -37,5 +37,9 @@ def test_a_note_has_the_bytes_of_its_file_and_of_the_export(daemon, tmp_path):
         assert archive.extractfile(name).read() == content
     assert name != "Plain.md"
     assert b"[[Tagged]]" in content
+    api.put_edge("Mill/Tagged", "Plain", type="answers")
+    file = tmp_path / "Mill/Tagged.md"
+    wait_until(lambda: b"answers" in file.read_bytes())
+    assert saved("Mill/Tagged")[1] == file.read_bytes()
     assert saved("tag:roof")[0].endswith("roof.md")
     assert api.request("GET", node_path("nobody", "/markdown")).status == 404

@@ -6,11 +6,10 @@ import posixpath
 import msgspec
 from aiohttp import web
 
-from crdt.errors import NotFoundError
-from crdt.ids import NodeKey
+from crdt.graph.origin import origin_of, shown_metadata
+from crdt.graph.records import Node
 from crdt.read_model.graph_snapshot import GraphSnapshot
 from daemon.api.routing import Call, json_response, route
-from fractality_client.messages import Message
 
 
 class MarkdownDocument(msgspec.Struct, frozen=True):
@@ -29,25 +28,24 @@ class MarkdownDocument(msgspec.Struct, frozen=True):
     phones=True,
 )
 async def get_markdown(call: Call) -> web.Response:
-    """Return the note. Its links depend on the names of all nodes, so all are read."""
+    """Return the note of a node."""
     service = call.service
-    key = service.reader.node(call.path["key"]).key
+    node = service.reader.node(call.path["key"])
     async with service.exports.taken(call.request):
         with service.snapshot() as snapshot:
-            return json_response(await asyncio.to_thread(_note_of, snapshot, key))
+            return json_response(await asyncio.to_thread(_note_of, snapshot, node))
 
 
-def _note_of(snapshot: GraphSnapshot, key: NodeKey) -> MarkdownDocument:
+def _note_of(snapshot: GraphSnapshot, node: Node) -> MarkdownDocument:
     # The formats are slow to import.
     from daemon.interchange.markdown.writer import one_note
+    from daemon.interchange.records import ExportedNode
     from daemon.sources.exported_graph import SnapshotToExport
 
-    graph = SnapshotToExport(snapshot, lambda _: None)
-    for each in graph.nodes(with_bodies=False):
-        if each.node.key == key:
-            body = snapshot.body(key) if each.node.has_body else None
-            note = one_note(graph, msgspec.structs.replace(each, body=body))
-            return MarkdownDocument(
-                posixpath.basename(note.path), note.content.decode()
-            )
-    raise NotFoundError(Message("node.not_found", "There is no node '{key}'.", key=key))
+    exported = ExportedNode(
+        msgspec.structs.replace(node, metadata=shown_metadata(node.metadata)),
+        body=snapshot.body(node.key) if node.has_body else None,
+        origin=origin_of(node),
+    )
+    note = one_note(SnapshotToExport(snapshot, lambda _: None), exported)
+    return MarkdownDocument(posixpath.basename(note.path), note.content.decode())

@@ -10,6 +10,7 @@ from itertools import chain
 import msgspec
 
 from crdt.graph.commands import text_tag
+from crdt.graph.derived import is_derived
 from crdt.graph.records import is_same
 from crdt.ids import NodeKey
 from daemon.interchange import tar
@@ -33,6 +34,7 @@ from daemon.interchange.markdown.note_paths import (
     label_name,
     note_origin,
     note_paths,
+    tag_of,
 )
 from daemon.interchange.markdown.note_text import NoteForm, content_of, part
 from daemon.interchange.markdown.notes import SUFFIX
@@ -108,13 +110,19 @@ def notes(
 def one_note(graph: ExportedGraph, exported: ExportedNode) -> ArchivedFile:
     """Return the note of one node of `graph`, as `write` has it.
 
-    A node that gets no note there, such as a tag, gets one here.
+    A node that gets no note there, such as a tag, gets one here. All nodes are read for
+    their names, unless the note has a path already and its text has all its links.
     """
-    node = exported.node
-    files = attachment_paths(graph.nodes(with_bodies=False))
-    paths, names = _paths_and_names(graph, files)
-    path = paths.get(node.key) or label_name(node.label) or "note"
-    written = written_note(exported, graph.edges_from(node.key), path, names)
+    node, origin = exported.node, note_origin(exported)
+    edges = [*graph.edges_from(node.key)]
+    if origin and all(is_derived(each) or tag_of(each.target) for each in edges):
+        edges = [each for each in edges if tag_of(each.target)]
+        path, names = origin.item[: -len(SUFFIX)], NoteNames({})
+    else:
+        files = attachment_paths(graph.nodes(with_bodies=False)) if edges else {}
+        paths, names = _paths_and_names(graph, files)
+        path = paths.get(node.key) or label_name(node.label) or "note"
+    written = written_note(exported, edges, path, names)
     return ArchivedFile(path + SUFFIX, written.content, node.updated_ms)
 
 
