@@ -72,7 +72,9 @@ def move(
     replica, tree = linker.replica, FolderTree(linker.replica)
     plan = _MovePlan(linker, tree, wanted)
     moved = [_at(replica, node, path) for node, path in plan.files.values()]
-    relinked = relinking.relink(linker.names, moved, plan.follow)
+    while linker.settle(now_ms):  # links are found by their edges
+        pass
+    relinked = relinking.relink(linker, moved, plan.follow)
     commands = [command for each in relinked.values() for command in each.commands]
     for node in moved:
         before, path = plan.files[node.key]

@@ -29,13 +29,15 @@ from daemon.interchange.markdown import link_paths, logseq
 from daemon.interchange.markdown.links import MarkdownLink, PlacedLink, named_places
 from daemon.interchange.markdown.notes import SUFFIX, is_note
 from daemon.interchange.markdown.property_lines import fields_of
+from daemon.sources.linking.linker import Linker
 from daemon.sources.linking.names import GraphNames, scope_of
 from daemon.sources.linking.rewriting import dialect_in, rewritten
 from daemon.sources.linking.thought_names import last_names, thoughts_named
+from daemon.sources.linking.upgrade import has_legacy_rules
 from fractality_client.messages import Message
 
 _MOST_SOUGHT: Final = 500
-"""With more names it takes less time to look at each note."""
+"""With more names, no words are sought."""
 
 
 class Relinked(msgspec.Struct, frozen=True):
@@ -66,42 +68,55 @@ class _Meaning(msgspec.Struct, frozen=True):
 
 
 def relink(
-    names: GraphNames, moved: Sequence[Node], follow: Callable[[str], str]
+    linker: Linker, moved: Sequence[Node], follow: Callable[[str], str]
 ) -> dict[NodeKey, Relinked]:
     """Return what keeps the meaning of all links if nodes become as in `moved`.
 
     `follow` gives the new place of any path that begins with its source. Raises
     `ConflictError` if a link cannot keep its meaning.
     """
-    keys = sorted(_possible_writers(names, moved))
+    names, keys = linker.names, sorted(_possible_writers(linker, moved))
     texts = [_Text(names, node, follow) for node in filter(None, map(names.node, keys))]
     with names.assuming(moved):
         found = {each.node.key: each.relinked() for each in texts}
     return {key: each for key, each in found.items() if each is not None}
 
 
-def _possible_writers(names: GraphNames, moved: Sequence[Node]) -> set[NodeKey]:
-    """Return the nodes whose links may be concerned: by their edges, and by words."""
-    graph, keys = names.graph, {node.key for node in moved}
-    nodes = [*moved, *filter(None, map(names.node, keys))]
-    sources = {origin.source for node in nodes if (origin := origin_of(node))}
+def _possible_writers(linker: Linker, moved: Sequence[Node]) -> set[NodeKey]:
+    """Return the nodes whose links may be concerned.
+
+    Notes are found by their edges. Texts that may lack edges are found by their words:
+    thoughts, what is being typed, and all notes during an import or an upgrade.
+    """
+    names, graph = linker.names, linker.replica
+    nodes = [*moved, *filter(None, (names.node(each.key) for each in moved))]
+    origins = filter(None, map(origin_of, moved))
+    sources = [names.source(name) for name in {each.source for each in origins}]
     sought = {name for node in nodes for name in last_names(node)}
-    targets = {*keys}
-    for name in sought:
-        targets.update(
-            key for each in sources for key in names.source(each).called(name)
-        )
+    targets = {node.key for node in moved}
+    targets.update(
+        key for each in sources for name in sought for key in each.called(name)
+    )
+    mentions: set[NodeKey] = set()
     if len(sought) > _MOST_SOUGHT:
-        keys.update(note.key for each in sources for note in names.source(each).notes())
+        mentions.update(note.key for each in sources for note in each.notes())
     else:
         for name in sought:
             targets.update(node.key for node in thoughts_named(graph, name))
-            # A text that is being typed, or that a program wrote, may lack its edges.
             for form in {name, link_paths.encoded(name)}:
-                keys.update(graph.read_store(partial(mentioning, name=form)))
+                mentions.update(graph.read_store(partial(mentioning, name=form)))
             labelled = graph.read_store(partial(labels_with_links, name=name))
-            keys.update(node.key for node in labelled)
-    return keys | {key for each in targets for _, key in graph.index.sources(each)}
+            mentions.update(node.key for node in labelled)
+    if not linker.is_paused and not has_legacy_rules(graph):
+        mentions = {
+            key
+            for key in mentions
+            if key in linker.typing or all(key not in each.files for each in sources)
+        }
+    # A link of a note to itself has no edge.
+    return (
+        targets | mentions | {e for key in targets for _, e in graph.index.sources(key)}
+    )
 
 
 class _Text:

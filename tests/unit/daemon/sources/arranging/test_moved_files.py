@@ -138,6 +138,16 @@ def test_thoughts_keep_their_links_and_can_get_files(one):
     assert one.labels()["t2"] == "Plan"
 
 
+@pytest.mark.parametrize("typing", [(), ("a",)])
+def test_a_link_that_was_just_written_follows(one, typing):
+    """It has no edge yet."""
+    fill(one, {"a.md": "", "b.md": "1"})
+    linker_of(one.replica).typing = typing
+    one.do(PutBody("a", "[[b]]"))
+    ask(one, keys=["b"], name="c")
+    assert one.texts()["a"] == "[[c]]"
+
+
 def test_an_undo_leaves_links_that_the_new_name_had_met(one):
     """A notes folder does not take it for a rename that lost against another one."""
     files = {"a.md": "[[New]] [[Old]]", "Old.md": "1"}
