@@ -14,6 +14,10 @@ ORDER: Final = "order"
 SiblingRank: TypeAlias = tuple[float, int, str]
 _MAX_ORDER: Final = 2**53
 _MIN_GAP: Final = 2**-20
+_RENUMBERED_GAP: Final = 2**-4
+"""Leaves room for the next insertions."""
+_MAX_PRECISE: Final = 2**30
+"""Up to here, floats can tell numbers apart that differ by `_MIN_GAP`."""
 
 
 def order_of(metadata: Metadata) -> float | None:
@@ -54,28 +58,30 @@ def filled_orders(orders: Sequence[float | None]) -> list[float]:
         if (order := orders[start]) is not None:
             filled.append(order)
             continue
-        low = filled[-1] if filled else None
+        low, gap = filled[-1] if filled else None, _MIN_GAP
         for end in range(start + 1, len(orders) + 1):
             high = orders[end] if end < len(orders) else None
             if high is None and end < len(orders):
                 continue
-            if numbers := _between(low, high, end - start):
+            if numbers := _between(low, high, end - start, gap):
                 filled += numbers
                 break
+            gap = _RENUMBERED_GAP
         else:
             return [*range(1, len(orders) + 1)]
     return filled
 
 
-def _between(low: float | None, high: float | None, count: int) -> list[float]:
+def _between(
+    low: float | None, high: float | None, count: int, min_gap: float
+) -> list[float]:
     """Return increasing numbers between two bounds, or none if they do not fit."""
+    if max(abs(low or 0), abs(high or 0)) > _MAX_PRECISE:
+        return []
     if low is None or high is None:
         first = 1 if low is None else math.floor(low) + 1
         if high is not None:
             first = math.ceil(high) - count
-        fits = first >= -_MAX_ORDER and first + count <= _MAX_ORDER
-        return [*range(first, first + count)] if fits else []
+        return [*range(first, first + count)]
     gap = (high - low) / (count + 1)
-    if gap < max(_MIN_GAP, 4 * math.ulp(max(abs(low), abs(high)))):
-        return []
-    return [low + gap * step for step in range(1, count + 1)]
+    return [low + gap * step for step in range(1, count + 1)] if gap >= min_gap else []

@@ -29,7 +29,7 @@ from crdt.errors import UnfoundedError
 from crdt.graph.branch_deletions import has_branch_entry
 from crdt.graph.events import Event
 from crdt.graph.origin import ORIGIN, is_program_name, origin_of
-from crdt.graph.placements import without_claims
+from crdt.graph.placements import claims_in, without_claims
 from crdt.graph.records import DEFAULT_EDGE_TYPE, Edge, Node, is_same
 from crdt.graph.schema import SEPARATOR, TOMBSTONE, Entries, fold_edge, fold_node
 from crdt.graph.shard_content import (
@@ -365,7 +365,7 @@ def _stage_new(batch: WriteBatch, number: ShardNumber, creations: Creations) -> 
     for edge in edges:
         if edge is not None:
             ends = batch.ensure_number(edge.source), batch.ensure_number(edge.target)
-            _note_child_edge(batch, edge)
+            _note_child_edge(batch, edge, ())
             batch.add_edge(edge, ends)
     return True
 
@@ -526,7 +526,7 @@ def _stage_edge(
             gone = msgspec.structs.replace(before, is_deleted=True)
             batch.set_edge(number, before, gone)
         return
-    _note_child_edge(batch, after)
+    _note_child_edge(batch, after, entries)
     ends = batch.ensure_number(source), batch.ensure_number(after.target)
     number = batch.index.find_edge(ends[0], after.type, ends[1])
     before = batch.edge(number)
@@ -542,10 +542,12 @@ def _stage_edge(
     batch.set_edge(number, before, after)
 
 
-def _note_child_edge(batch: WriteBatch, edge: Edge) -> None:
-    """Note an edge that may be part of a move; one that was only made is not."""
+def _note_child_edge(batch: WriteBatch, edge: Edge, suffixes: Iterable[str]) -> None:
+    """Note an edge that may be part of a move: it has claims, or was once deleted."""
     if edge.version > 1 and edge.type == DEFAULT_EDGE_TYPE:
-        batch.unchecked.add(edge.target)
+        was_deleted = any(suffix.startswith(TOMBSTONE) for suffix in suffixes)
+        if edge.is_deleted or was_deleted or claims_in(edge.metadata):
+            batch.unchecked.add(edge.target)
 
 
 def _is_edit_lost(before: Edge, after: Edge, written: Entries) -> bool:

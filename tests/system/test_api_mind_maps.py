@@ -162,6 +162,12 @@ def test_topics_get_files_only_for_texts(tmp_path):
 
         assert outline(api, key) == "ra ae ac ab rd"
         assert {each.stem for each in notes.glob("*.md")} == {"Index", *"rdea"}
+        api.request("PUT", node_path(key("b"), "/body"), content=b"A topic.")
+        wait_until(lambda: [*notes.glob("b*.md")])
+        (notes / "Index.md").write_text("[[b]] [[c]] again")
+        wait_until(
+            lambda: b"again" in api.request("GET", "/v1/nodes/Index/body").content
+        )
         links = api.get("/v1/edges", **{"from": "Index"})["items"]
         assert {each["to"] for each in links} == {"far/b", "c"}
 

@@ -59,6 +59,11 @@ from crdt.yjs.text_difference import applied, difference, rebased
 
 UndoEffect: TypeAlias = Literal["remove", "restore", "change"]
 MAX_PASSED: Final = 200
+_TOPICS: Final = (
+    f"SELECT id FROM node WHERE type = '{TOPIC_TYPE}' AND state = {VISIBLE}"
+    " AND type != 'thought'"
+)
+"""Naming the default type lets SQLite use the partial index of types."""
 
 
 class PresentGraph(Protocol):
@@ -249,16 +254,15 @@ def _kept_in_trees(
 ) -> set[int]:
     """Return the numbers of the `child` edges that an undo leaves alone."""
     edges, child = graph.index.edges, graph.index.edge_type_number(DEFAULT_EDGE_TYPE)
-    topics = {
-        number
-        for number in made
-        if (node := graph.node(number)) and node.type == TOPIC_TYPE
-    }
-    # Edges from nodes that the step made have no past.
-    new = {n for n in new_edges if edges.types[n] == child and edges.sources[n] in made}
+    rows = graph.connection.execute(_TOPICS) if made else ()
+    topics = {number for (number,) in rows if number in made}
+    hidden = ((n, graph.node(n)) for n in made if not graph.is_visible(n))
+    topics |= {number for number, node in hidden if node and node.type == TOPIC_TYPE}
     found = [*_replaced_child_edges(graph, befores, reverted)]
     if not found and not topics:
         return set()
+    # Edges from nodes that the step made have no past.
+    new = {n for n in new_edges if edges.types[n] == child and edges.sources[n] in made}
     replaced = {each.edge.target for each in found}
     for number in new:
         target = edges.targets[number]

@@ -1,6 +1,8 @@
 """Reads and stages `child` edges with their claims, see `crdt.graph.placements`."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator
+from functools import cache, partial
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -18,10 +20,15 @@ from crdt.graph.placements import (
 )
 from crdt.graph.records import DEFAULT_EDGE_TYPE, Edge, Metadata, is_same_edge
 from crdt.graph.schema import EdgeTimes, edge_times, next_version
-from crdt.ids import NodeKey, edge_id
+from crdt.ids import EdgeId, NodeKey, edge_id
 from crdt.read_model.past.node_past import last_step
 from crdt.replica.commands.nodes import to_trash
 from crdt.replica.staging.write_batch import WriteBatch
+
+MAX_PARENTS: Final = 500
+MAX_ANCESTORS: Final = 10_000
+"""`child` is also the default type of edges, so a graph of them need not be like a
+tree. These limits bound the work for one change in it."""
 
 
 def edges_to(batch: WriteBatch, child: str) -> list[Edge]:
@@ -68,24 +75,33 @@ def times_of(batch: WriteBatch, edge: Edge) -> EdgeTimes:
     return edge_times(edge, entries)
 
 
-def claims_of(batch: WriteBatch, edge: Edge) -> list[PlacementClaim]:
-    """Return the claims of an edge, none for a plain link.
+def parent_history(batch: WriteBatch, child: str) -> list[Edge]:
+    """Return `edges_to` a node, or none if it has had too many parents for a topic."""
+    index = batch.index
+    kind = index.edge_type_number(DEFAULT_EDGE_TYPE)
+    incoming = index.edges.incoming(index.keys.number(child))
+    numbers = [number for number in incoming if index.edges.types[number] == kind]
+    return _read(batch, numbers) if len(numbers) <= MAX_PARENTS else []
+
+
+def claims_by_edge(
+    batch: WriteBatch, edges: Iterable[Edge]
+) -> dict[EdgeId, list[PlacementClaim]]:
+    """Return the claims of edges, none for a plain link.
 
     Devices up to 0.5.0 and programs move a node without claims: they make one edge
-    and delete another in the same transaction. Such a move gets the claims here.
+    and delete another in the same transaction. Such a move gets its claims here.
     """
-    if claims := claims_in(edge.metadata):
-        return claims
-    siblings = edges_to(batch, edge.target)
-    if all(each.version == 1 for each in siblings):
-        return []
-    history = _EdgeHistory(batch, siblings)
-    made_ms = history.times[edge.id].made_ms
-    replaced = history.replaced(edge, made_ms)
-    stamps = (claim.stamp for each in replaced for claim in claims_in(each.metadata))
-    stamp = next_stamp(stamps, made_ms)
-    placements = history.placements(replaced, made_ms)
-    return [PlacementClaim(each, stamp, is_move=True) for each in sorted(placements)]
+    history = cache(partial(_EdgeHistory, batch))
+    return {
+        edge.id: claims_in(edge.metadata) or history(edge.target).claims(edge)
+        for edge in edges
+    }
+
+
+def claims_of(batch: WriteBatch, edge: Edge) -> list[PlacementClaim]:
+    """Return the claims of one edge, see `claims_by_edge`."""
+    return claims_by_edge(batch, [edge])[edge.id]
 
 
 def placements_of(batch: WriteBatch, edge: Edge) -> set[str]:
@@ -103,9 +119,10 @@ def write_inferred_claims(batch: WriteBatch, children: Iterable[NodeKey]) -> Non
     """Stage the claims of moves that had none, before other edges get new ones."""
     for child in children:
         edges = parent_edges(batch, child)
-        for edge, claims in [(edge, claims_of(batch, edge)) for edge in edges]:
-            if claims and not claims_in(edge.metadata):
-                metadata = with_claims(edge.metadata, claims)
+        claims = claims_by_edge(batch, edges)
+        for edge in edges:
+            if claims[edge.id] and not claims_in(edge.metadata):
+                metadata = with_claims(edge.metadata, claims[edge.id])
                 put_child(batch, (edge.source, child), metadata, edge.weight)
 
 
@@ -156,23 +173,40 @@ def mark_branch(batch: WriteBatch, keys: Collection[NodeKey]) -> None:
 class _EdgeHistory:
     """When the `child` edges to one node were made and deleted."""
 
-    def __init__(self, batch: WriteBatch, edges: Sequence[Edge]) -> None:
-        self._edges = edges
-        self.times = {edge.id: times_of(batch, edge) for edge in edges}
+    def __init__(self, batch: WriteBatch, child: NodeKey) -> None:
+        edges = parent_history(batch, child)
+        has_changes = len(edges) > 1 and any(edge.version > 1 for edge in edges)
+        self._edges = edges if has_changes else []
+        self._times = {edge.id: times_of(batch, edge) for edge in self._edges}
 
-    def replaced(self, edge: Edge, made_ms: int) -> list[Edge]:
+    def claims(self, edge: Edge) -> list[PlacementClaim]:
+        """Return the claims of an edge that has none in its metadata."""
+        if edge.id not in self._times:
+            return []
+        made_ms = self._times[edge.id].made_ms
+        replaced = self._replaced(edge, made_ms)
+        stamps = (claim.stamp for e in replaced for claim in claims_in(e.metadata))
+        stamp = next_stamp(stamps, made_ms)
+        placements = sorted(self._placements(replaced, made_ms))
+        return [PlacementClaim(each, stamp, is_move=True) for each in placements]
+
+    def _replaced(self, edge: Edge, made_ms: int) -> list[Edge]:
         """Return the edges that were deleted when this one alone was made."""
         others = [each for each in self._edges if each.id != edge.id]
-        if any(self.times[each.id].made_ms == made_ms for each in others):
+        if any(self._times[each.id].made_ms == made_ms for each in others):
             return []
-        return [each for each in others if made_ms in self.times[each.id].deleted_ms]
+        return [each for each in others if made_ms in self._times[each.id].deleted_ms]
 
-    def placements(self, edges: Iterable[Edge], deleted_ms: int) -> set[str]:
+    def _placements(self, edges: Iterable[Edge], deleted_ms: int) -> set[str]:
         """Return the placements that edges held when they were deleted."""
         found: set[str] = set()
         waiting = [(edge, deleted_ms) for edge in edges]
+        seen: set[tuple[EdgeId, int]] = set()
         while waiting:
-            found.update(self._follow(*waiting.pop(), waiting))
+            edge, time_ms = waiting.pop()
+            if (edge.id, time_ms) not in seen:
+                seen.add((edge.id, time_ms))
+                found.update(self._follow(edge, time_ms, waiting))
         return found
 
     def _follow(
@@ -182,13 +216,13 @@ class _EdgeHistory:
         if claims := claims_in(edge.metadata):
             yield from (claim.placement for claim in claims)
             return
-        times = self.times[edge.id]
+        times = self._times[edge.id]
         revived_ms = times.revived_ms
         if revived_ms is not None and revived_ms > deleted_ms:
             # It was made again since. Only its first life can still be traced.
             revived_ms = None if deleted_ms == min(times.deleted_ms) else deleted_ms
         made_ms = edge.created_ms if revived_ms is None else revived_ms
-        earlier = self.replaced(edge, made_ms) if made_ms < deleted_ms else []
+        earlier = self._replaced(edge, made_ms) if made_ms < deleted_ms else []
         waiting += ((each, made_ms) for each in earlier)
         if not earlier:
             yield short_id(edge.id, revived_ms)

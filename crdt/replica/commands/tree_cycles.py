@@ -7,12 +7,15 @@ if it has two of them, and no plain link on it was made after the latest move.
 from collections import Counter, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache, partial
+from itertools import islice
 from typing import TypeAlias
 
 from crdt.graph.placements import PlacementClaim, claims_in, next_stamp, with_claims
 from crdt.graph.records import Edge
 from crdt.ids import NodeKey
 from crdt.replica.commands.child_edges import (
+    MAX_ANCESTORS,
+    claims_by_edge,
     claims_of,
     edges_to,
     find_edge,
@@ -30,8 +33,8 @@ _Parents: TypeAlias = Callable[[NodeKey], Sequence[Edge]]
 
 
 def break_cycles(batch: WriteBatch, keys: Iterable[NodeKey]) -> None:
-    """Stage that no accidental cycle is left above some nodes."""
-    starts = [key for key in keys if is_visible(batch, key)]
+    """Stage that no accidental cycle is left above some visible nodes."""
+    starts = [*keys]
     # A repair closes no cycle and removes an edge of one, so this ends.
     while moves := _closing_moves(batch, starts):
         for move in moves:
@@ -47,15 +50,18 @@ def break_cycles(batch: WriteBatch, keys: Iterable[NodeKey]) -> None:
         starts.append(move.source)
 
 
-def _closing_moves(batch: WriteBatch, starts: Iterable[NodeKey]) -> list[Edge]:
+def _closing_moves(batch: WriteBatch, starts: Sequence[NodeKey]) -> list[Edge]:
     """Return the moves on accidental cycles above some nodes, the latest first."""
     parents = cache(partial(parent_edges, batch))
-    edges = _cyclic_edges({key: parents(key) for key in _ancestors(starts, parents)})
-    claims = {edge.id: claims_of(batch, edge) for edge in edges}
+    above = islice(_ancestors(starts, parents), len(starts) + MAX_ANCESTORS)
+    edges = _cyclic_edges({key: parents(key) for key in above})
+    claims = claims_by_edge(batch, edges)
     stamps = {
         identity: max((claim.stamp for claim in each), default=0)
         for identity, each in claims.items()
     }
+    if sum(stamp > 0 for stamp in stamps.values()) < 2:
+        return []
     linked_ms = {e.id: times_of(batch, e).made_ms for e in edges if not stamps[e.id]}
 
     def is_closed(move: Edge, is_allowed: Callable[[Edge], bool]) -> bool:
@@ -96,7 +102,7 @@ def _cyclic_edges(parents: Mapping[NodeKey, Sequence[Edge]]) -> list[Edge]:
     children = Counter(edge.source for edges in parents.values() for edge in edges)
     leaves = [key for key in parents if not children[key]]
     while leaves:
-        for edge in parents[leaves.pop()]:
+        for edge in parents.get(leaves.pop(), ()):
             children[edge.source] -= 1
             if not children[edge.source]:
                 leaves.append(edge.source)

@@ -85,6 +85,7 @@ class TreeDraft:
         self._nodes: dict[str, Node | None] = {}
         self._parents: dict[NodeKey, dict[NodeKey, DraftEdge]] = {}
         self._children: dict[NodeKey, SiblingList] = {}
+        self._stored_children: dict[NodeKey, dict[NodeKey, Edge]] = {}
         self.added: dict[NodeKey, PutNode] = {}
         self.labels: dict[NodeKey, str] = {}
         self.trashed: dict[NodeKey, None] = {}
@@ -121,9 +122,15 @@ class TreeDraft:
     def children(self, key: NodeKey) -> SiblingList:
         """Return the children of a node, in order."""
         if key not in self._children:
-            edges = sorted(child_edges(self._batch, key), key=edge_rank)
-            self._children[key] = SiblingList(edge.target for edge in edges)
+            self._children[key] = SiblingList(self.stored_children(key))
         return self._children[key]
+
+    def stored_children(self, key: NodeKey) -> dict[NodeKey, Edge]:
+        """Return the edges from a node before the edits, in order, by child."""
+        if key not in self._stored_children:
+            edges = sorted(child_edges(self._batch, key), key=edge_rank)
+            self._stored_children[key] = {edge.target: edge for edge in edges}
+        return self._stored_children[key]
 
     def placed_edge(self, parent: NodeKey, key: NodeKey) -> DraftEdge | None:
         """Return an edge if an edit chose its place."""
@@ -161,15 +168,15 @@ class TreeDraft:
         key, parent = self._node(edit.key).key, self._node(edit.parent, "parent").key
         parents = self.parents(key)
         sources = [each for each in parents if edit.source in (None, each)]
-        if parent not in parents:
-            if edit.source is not None and not sources:
-                message = Message(
-                    "mind_map.moved_meanwhile",
-                    "'{key}' is no longer below '{parent}'. Nothing was changed.",
-                    key=key,
-                    parent=edit.source,
-                )
-                raise ConflictError(message)
+        if parent not in parents and edit.source is not None and not sources:
+            message = Message(
+                "mind_map.moved_meanwhile",
+                "'{key}' is no longer below '{parent}'. Nothing was changed.",
+                key=key,
+                parent=edit.source,
+            )
+            raise ConflictError(message)
+        if parent not in parents or any(each != parent for each in sources):
             self._refuse_cycle(key, parent)
         edges = [parents[parent]] if parent in parents else []
         edges += [self._unlink(each, key) for each in sources if each != parent]

@@ -1,6 +1,8 @@
 """Stages the edits of a tree, all of them or none."""
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import islice
+from typing import Final
 
 import msgspec
 
@@ -21,8 +23,8 @@ from crdt.graph.tree_edits import MoveTopic
 from crdt.ids import NodeKey
 from crdt.read_model.past.node_past import last_step
 from crdt.replica.commands.child_edges import (
-    child_edges,
-    claims_of,
+    MAX_ANCESTORS,
+    claims_by_edge,
     find_edge,
     named_claims,
     new_nonce,
@@ -36,6 +38,8 @@ from crdt.replica.commands.nodes import patch_node, put_node
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.tree_draft import DraftEdge, TreeDraft
 from crdt.replica.staging.write_batch import WriteBatch
+
+_MAX_TOUCHED: Final = 32
 
 
 class _PlannedEdge(msgspec.Struct, frozen=True):
@@ -103,13 +107,16 @@ class _EdgePlanner:
         arrivals = {
             ends: edge for ends, edge in self._placed.items() if not _stays(ends, edge)
         }
-        self._above = [*self._stored_above(parent for parent, _ in arrivals)]
+        self._above = [
+            *islice(self._stored_above(parent for parent, _ in arrivals), MAX_ANCESTORS)
+        ]
         known = [*self._above, *(e for each in arrivals.values() for e in each.stored)]
+        claimed = claims_by_edge(batch, known).values()
         # Above all that it follows, whatever the clocks say.
         self._stamp = next_stamp(
             [
                 *(edge.created_ms for edge in known),
-                *(claim.stamp for edge in known for claim in claims_of(batch, edge)),
+                *(claim.stamp for each in claimed for claim in each),
             ],
             batch.now_ms,
         )
@@ -122,10 +129,11 @@ class _EdgePlanner:
             for parent in self._draft.rearranged
             for each in self._below(parent)
         }
-        for edge in self._above if self._batch.has_others else ():
-            if self._is_only_unlinked(edge.target):
-                ends = edge.source, edge.target
-                found[ends] = self._touched(edge, found.get(ends))
+        above = self._above if self._batch.has_others else []
+        exposed = (edge for edge in above if self._is_only_unlinked(edge.target))
+        for edge in islice(exposed, _MAX_TOUCHED):
+            ends = edge.source, edge.target
+            found[ends] = self._touched(edge, found.get(ends))
         return [*found.values()]
 
     def _placed_below(self, parent: NodeKey) -> Iterator[tuple[NodeKey, DraftEdge]]:
@@ -162,7 +170,7 @@ class _EdgePlanner:
     def _below(self, parent: NodeKey) -> Iterator[_PlannedEdge]:
         """Yield the edges from a node that are new or get another `order`."""
         children = [*self._draft.children(parent)]
-        stored = {edge.target: edge for edge in child_edges(self._batch, parent)}
+        stored = self._draft.stored_children(parent)
         orders = self._orders(parent, children, stored)
         for child, order in zip(children, orders, strict=True):
             ends, edge = (parent, child), self._placed.get((parent, child))

@@ -11,15 +11,19 @@ repair, and a repaired state needs none.
 
 from collections.abc import Iterable
 
-from crdt.graph.branch_deletions import branch_deletions, is_deletion_pending
+from crdt.graph.branch_deletions import (
+    branch_deletions,
+    has_branch_entry,
+    is_deletion_pending,
+)
 from crdt.graph.placements import claims_in, with_claims
 from crdt.graph.records import Edge
 from crdt.ids import NodeKey
 from crdt.replica.commands.child_edges import (
     child_edges,
-    claims_of,
-    edges_to,
+    claims_by_edge,
     is_visible,
+    parent_history,
     put_child,
     remove_child,
 )
@@ -41,17 +45,28 @@ def repair_trees(batch: WriteBatch, keys: Iterable[NodeKey]) -> None:
         restored = _restore_parents(batch, key) if is_visible(batch, key) else []
         checked |= dict.fromkeys(restored)
         waiting += restored
-    break_cycles(batch, checked)
+    break_cycles(batch, [key for key in checked if _may_close_cycle(batch, key)])
+
+
+def _may_close_cycle(batch: WriteBatch, key: NodeKey) -> bool:
+    """Whether a visible node was moved or attached, or is back from the trash."""
+    if not is_visible(batch, key):
+        return False
+    present = [edge for edge in parent_history(batch, key) if not edge.is_deleted]
+    claims = claims_by_edge(batch, present).values()
+    is_moved = any(claim.stamp for each in claims for claim in each)
+    return is_moved or (bool(present) and has_branch_entry(batch.node_entries(key)))
 
 
 def _keep_latest_moves(batch: WriteBatch, key: NodeKey) -> None:
-    edges = [edge for edge in edges_to(batch, key) if not edge.is_deleted]
+    edges = [edge for edge in parent_history(batch, key) if not edge.is_deleted]
     if len(edges) < 2:
         return
+    claimed = claims_by_edge(batch, edges)
     rivals = [
         (edge, claims)
         for edge in edges
-        if (claims := claims_of(batch, edge))
+        if (claims := claimed[edge.id])
         if is_visible(batch, edge.source) or _branch_deletions(batch, edge.source)
     ]
     ranked = sorted(
@@ -74,7 +89,7 @@ def _keep_latest_moves(batch: WriteBatch, key: NodeKey) -> None:
 def _restore_parents(batch: WriteBatch, key: NodeKey) -> list[NodeKey]:
     """Restore the parents of a visible node that went with a branch; return them."""
     restored: list[NodeKey] = []
-    for edge in edges_to(batch, key):
+    for edge in parent_history(batch, key):
         if not edge.is_deleted and _is_parent_needed(batch, edge):
             number = batch.index.keys.number(edge.source)
             if (parent := batch.node(number)) is not None:

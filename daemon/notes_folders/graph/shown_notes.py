@@ -26,10 +26,11 @@ from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
 from daemon.interchange.markdown.note_bytes import written_note
-from daemon.interchange.markdown.note_names import NoteNames
+from daemon.interchange.markdown.note_names import NoteNames, folded
 from daemon.interchange.markdown.note_paths import note_origin, note_paths, tag_of
 from daemon.interchange.markdown.notes import SUFFIX, TAGGED, is_note
 from daemon.interchange.records import ExportedNode
+from daemon.notes_folders.note_paths import marked_path
 from daemon.notes_folders.planning import NodeNow
 from daemon.sources.arranging.places import new_note_folder
 
@@ -119,7 +120,16 @@ class ShownNotes:
         if path is None:
             return None
         folder = "" if "/" in path else new_note_folder(replica, self._source)
-        return Origin(self._source, join(folder, f"{path}{SUFFIX}"))
+        item = join(folder, f"{path}{SUFFIX}")
+        if node.type == TOPIC_TYPE and self._has_namesake(node.key, item):
+            item = marked_path(item, node.key)  # else it would take that note's links
+        return Origin(self._source, item)
+
+    def _has_namesake(self, key: NodeKey, item: str) -> bool:
+        """Whether another note has the same file name."""
+        name = folded(basename(item))
+        others = (each for other, each in self._items.items() if other != key)
+        return any(folded(basename(each)) == name for each in others)
 
     def content(self, replica: Replica, key: NodeKey) -> bytes:
         """Return the bytes of the note of a visible node."""

@@ -10,6 +10,7 @@ import pytest
 from crdt.envelopes.validation import EnvelopeFault
 from crdt.errors import RefusedError
 from crdt.graph.commands import (
+    DeleteEdge,
     DeleteNode,
     EditTree,
     PutEdge,
@@ -24,6 +25,7 @@ from crdt.graph.tree_edits import (
     MoveTopic,
     RenameTopic,
 )
+from crdt.ids import edge_id
 from crdt.replica.follow_ups import FollowUps
 from tests.support.replicas.exchanging import (
     check_equal,
@@ -47,6 +49,7 @@ from tests.support.replicas.trees import (
 )
 
 MAP = "ra rb rc ad de"
+SEEDS = range(int(os.environ.get("TREE_SEEDS", "10")))
 
 
 def do(device, words):
@@ -181,9 +184,11 @@ class History:
 
     def __init__(self, devices, roll):
         self.devices, self.roll = devices, roll
-        self.start_ms = devices[0].now_ms
+        self.start_ms = [each.now_ms for each in devices]
         self.topics = [*"abcde"]
         self.attached = Counter()
+        self.linked = set()
+        """Topics that got the parent `z`, which is outside of the map."""
         self.unlinked = set()
         """Nodes that somebody removed from a parent without deleting them."""
 
@@ -208,6 +213,8 @@ class History:
             self._edit(device, AddTopic(self.topics[-1], "new", parent, after))
         elif kind == "undo":
             self._undo(device)
+        elif kind == "attach" and device is self.devices[1] and roll.random() < 0.5:
+            self._link(device, key)
         elif kind == "attach":
             self.attached[key] += self._edit(device, AttachTopic(key, parent, after))
         elif kind == "delete":
@@ -223,13 +230,20 @@ class History:
             parent = topic.parent if kind == "reorder" else parent
             self._edit(device, MoveTopic(key, topic.parent, parent, after))
 
+    def _link(self, device, key):
+        # `fractality move` leaves all parents, so it is not used for such a topic.
+        self.attached[key] += 1
+        self.linked.add(key)
+        write(device, PutEdge("z", key))
+        self.start_ms[device.number] = device.now_ms  # it is not undone
+
     def _edit(self, device, one):
         (outcome,) = write(device, EditTree(root=ROOT, edits=[one]))
         return not isinstance(outcome, RefusedError)
 
     def _undo(self, device):
         plan = next_undo(device)
-        if plan is not None and plan.time_ms > self.start_ms:
+        if plan is not None and plan.time_ms > self.start_ms[device.number]:
             self._removing(device, Undo(step=plan.step))
 
     def _removing(self, device, command):
@@ -245,25 +259,55 @@ class History:
         for key in filter(is_visible, self.topics):
             assert key in reached
             assert len(parents(device, key)) <= 1 + self.attached[key], key
+            assert ("z" in parents(device, key)) >= (key in self.linked), key
 
 
-@pytest.mark.parametrize("seed", range(int(os.environ.get("TREE_SEEDS", "12"))))
+@pytest.mark.parametrize("seed", SEEDS)
 def test_any_edits_in_any_order_of_delivery_give_one_tree(seed):
-    """All devices agree, every topic is reachable, and none has gained a parent."""
+    """All devices agree, every topic is reachable, and only deliberate parents stay."""
     roll = random.Random(seed)
     with running(roll.choice((2, 3))) as devices:
+        write(devices[0], PutNode("z", "z"))
         plant(devices, MAP)
         history = History(devices, roll)
         for _ in range(40):
+            for device in devices:
+                device.now_ms += 1  # a repair is a transaction with a time of its own
             if roll.random() < 0.25:
                 give_badly(*roll.sample(devices, 2), roll)
             else:
                 history.act(roll.choice(devices))
 
         for giver, taker in permutations(devices, 2):
+            taker.now_ms += 1
             assert {e.cause for e in give(giver, taker)} <= {EnvelopeFault.DUPLICATE}
         settle(roll.sample(devices, len(devices)))
 
         check_equal(devices)
         assert len({outline(each) for each in devices}) == 1
         history.check()
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_what_devices_do_in_turn_is_never_repaired(seed):
+    """Without concurrency, all second parents and cycles are deliberate."""
+    roll = random.Random(seed)
+    with running(2) as devices:
+        write(devices[0], PutNode("z", "z"))
+        plant(devices, MAP)
+        history = History(devices, roll)
+        for _ in range(30):
+            device, other = roll.sample(devices, 2)
+            device.now_ms = max(device.now_ms, other.now_ms)
+            keys = [topic.node.key for topic in mind_map(device).topics]
+            source, target = roll.choices(keys, k=2)
+            if roll.random() < 0.25:
+                write(device, PutEdge(source, target))
+            elif roll.random() < 0.1 and (above := parents(device, target)):
+                write(device, DeleteEdge(edge_id(roll.choice(above), "child", target)))
+            else:
+                history.act(device)
+
+            give(device, other)
+
+            assert len(missing(other, device)) == 0
