@@ -156,6 +156,7 @@ def _typed(page: Page) -> list[float]:
         time.sleep(0.5)
         for key in _KEYS:
             page.keyboard.press(key, delay=_KEY_MS)
+    page.wait_for_function("(keys) => window.delays.length >= keys", arg=3 * len(_KEYS))
     return [float(each) for each in page.evaluate("window.delays")]
 
 
