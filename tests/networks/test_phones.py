@@ -16,6 +16,7 @@ from playwright.sync_api import Playwright, expect, sync_playwright
 
 from tests.networks.lab import Lab
 from tests.networks.phones import APP, PhoneHome, chromium_on, phone_home
+from tests.page.mind_maps import expect_tree
 from tests.page.writing import choose_action
 from tests.support.daemons.browser import FLAGS, barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import PROGRAM, Api, node_path, wait_until
@@ -384,6 +385,22 @@ def test_an_open_note_follows_the_desk_and_gets_its_links(home: PhoneHome) -> No
         home.text("bread")
         == LIST.replace("Salt", "Salt for [[Sunday]]") + "From the desk.\n"
     )
+
+
+def test_a_mind_map_is_edited_on_both_sides(home: PhoneHome) -> None:
+    """A topic from the phone reaches the desk, and one from the desk the phone."""
+    api, phone = home.desk.api, home.paired_phone()
+    home.write("bread", "Bread", LIST)
+    phone.read("yeast")
+    page = phone.page
+    page.get_by_role("button", name="Actions").click()
+    page.get_by_role("menuitem", name="Open as mind map").click()
+    page.get_by_role("button", name="Add child").click()
+    page.keyboard.type("Rye\n")
+    expect_tree(page, api, "bread", "Bread\n  Rye\n")
+    api.put_node("spelt", "Spelt")
+    api.put_edge("bread", "spelt")
+    expect_tree(page, api, "bread", "Bread\n  Rye\n  Spelt\n")
 
 
 def test_a_phone_that_was_set_back_loses_nothing(home: PhoneHome) -> None:

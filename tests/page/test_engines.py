@@ -10,6 +10,7 @@ from typing import Any
 
 import pytest
 
+from tests.page.mind_maps import stored
 from tests.support.daemons.browser import one_time_address
 from tests.support.daemons.daemons import Api, node_path, wait_until
 from tests.support.daemons.engines import ENTER, Engine, running_engine
@@ -93,10 +94,26 @@ def first_run(engine: Engine, api: Api) -> None:
     until(engine, f"!!{FIELD}")
 
 
+def draw_a_map(engine: Engine, api: Api) -> None:
+    """Add topics by keys and by an input method, and rename one that was clicked."""
+    load_anew(engine, f"http://127.0.0.1:{api.port}/#/mind-map/roof")
+    until(engine, "document.activeElement.role === 'tree'")
+    engine.type(f"{ENTER}slate{ENTER}{ENTER}")
+    engine.compose("かわら", "瓦")
+    engine.type(ENTER)
+    click(engine, "document.querySelector('[role=treeitem][aria-level=\"2\"]')")
+    engine.type(f"tin{ENTER}")
+    wanted = "The roof\n  tin\n  瓦\n"
+    with suppress(AssertionError):
+        wait_until(lambda: stored(api, "roof") == wanted, 60)
+    assert stored(api, "roof") == wanted
+    assert engine.value("seen") == COMPOSED
+
+
 @pytest.mark.usefixtures("only_loopback")
 @pytest.mark.parametrize("name", ["chromium", "firefox", "webkit"])
 def test_a_new_person_writes_and_finds_a_note(name: str, tmp_path: Path) -> None:
-    """First run; a note as the first of a tab; typing and IME there and in search."""
+    """First run; a note as the first of a tab; typing and IME; search; a map."""
     (tmp_path / "profile").mkdir()
     with (
         beginning(tmp_path / "home") as daemon,
@@ -133,3 +150,5 @@ def test_a_new_person_writes_and_finds_a_note(name: str, tmp_path: Path) -> None
         until(engine, f"{EDITOR}?.textContent.includes('slate')")
         assert engine.value("seen") == COMPOSED
         assert [each["key"] for each in api.get("/v1/nodes")["items"]] == ["roof"]
+
+        draw_a_map(engine, api)

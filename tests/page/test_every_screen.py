@@ -36,6 +36,8 @@ SCREENS: Final = {
     "thought/long": TITLE,
     "thought/one-word": TITLE,
     "thought/roof-arabic": TITLE,
+    "mind-map/long": TITLE,
+    "neighbourhood/code": TITLE,
     "alive/now": TITLE,
     "alive/today": TITLE,
     "alive/time": TITLE,
@@ -48,11 +50,14 @@ SCREENS: Final = {
 """The address of each screen, and what one reads there first."""
 ROW: Final = ".alive-row"
 LINK: Final = ".thought-link"
+TOPIC: Final = "[role=treeitem]"
 CROWDED: Final = {
     "land": ".land-name",
     "say": ".say textarea",
     "thought/hub": LINK,
     "thought/tag:subject-0": LINK,
+    "mind-map/ring-0": TOPIC,
+    "neighbourhood/hub": TOPIC,
     "alive/now": ROW,
     "alive/today": ROW,
     "alive/time": ROW,
