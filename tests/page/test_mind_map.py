@@ -260,11 +260,18 @@ def test_thirty_topics_by_mouse(browser, api):
 
 
 def test_a_new_map_is_named_panned_and_zoomed(browser, api):
-    """The keys still work after the mouse has moved the map."""
+    """Keys for the palette edit no map, and keys still work after a pan."""
+    store(api, "other", SMALL)
     with signed_in(browser, api) as page:
+        open_map(page, api, "other")
+        held = []
+        page.route("**/palette-*.js", lambda route: held.append(route))  # noqa: PLW0108
         press(page, "Control+p")
         page.keyboard.type("new mind\n")
-        expect(page.get_by_role("tree")).to_be_focused()
+        wait_until(lambda: page.title() and held)
+        held[0].continue_()
+        expect(page.get_by_role("tree", name="Central topic")).to_be_focused()
+        assert stored(api, "other") == SMALL
         page.keyboard.type("Orchard\n")
         expect(page).to_have_title("Orchard · Fractality")
 

@@ -35,12 +35,13 @@ export function branchPath(parent: Placed, child: Placed): string {
   const [from, to] = sign > 0 ? [parent.right, child.left] : [parent.left, child.right];
   const x = round(parent.parent === null ? from : from + sign * FOLD_OFFSET);
   const [y, toX, toY] = [round(middleOf(parent)), round(to), round(middleOf(child))];
-  const middle = round((x + toX) / 2);
-  const line = `M${x} ${y}C${middle} ${y} ${middle} ${toY} ${toX} ${toY}`;
   // Both arrowheads are at the child: at the parent, those of all children would coincide.
   const { arrow } = child.row.topic;
+  const straight = arrow === undefined ? toX : toX - sign * 3 * ARROW;
+  const middle = round((x + straight) / 2);
+  const line = `M${x} ${y}C${middle} ${y} ${middle} ${toY} ${straight} ${toY}H${toX}`;
   const out = arrow === "out" || arrow === "both" ? arrowhead(toX, toY, sign) : "";
-  const tip = toX - sign * (out === "" ? 1 : 2.4) * ARROW;
+  const tip = toX - sign * (out === "" ? 1.5 : 2.8) * ARROW;
   return line + out + (arrow === "in" || arrow === "both" ? arrowhead(tip, toY, -sign) : "");
 }
 

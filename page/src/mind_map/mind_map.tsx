@@ -1,6 +1,7 @@
 // The screen that shows a thought as a mind map of its `child` edges, and edits it.
 
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import { send } from "../api/client.ts";
 import type { ScreenProps } from "../screens.ts";
 import { Dialog } from "../shell/dialogs.tsx";
@@ -103,7 +104,7 @@ function Editor({ editing, tree }: { editing: Editing; tree: Tree }) {
         "separator",
         ...[node.text, node.note, selected.key !== tree.root && node.map],
       ]}
-      mapActions={[...exports, "separator", edit.undo, edit.redo]}
+      mapActions={[...(abilities.canAdminister ? exports : []), "separator", edit.undo, edit.redo]}
       keyActions={suggestions}
       buttons={[edit.child, edit.sibling, node.text, edit.undo]}
       field={field}

@@ -15,7 +15,7 @@ import { useView } from "./view.ts";
 import { NotLoaded, useFonts, Viewer } from "./viewer.tsx";
 
 /** How many neighbours are shown in the first step, and of each in the second. */
-const MOST = { first: 1000, second: 30 };
+const MOST = { first: 1000, second: 100 };
 /** How many neighbours are followed; each takes a request. */
 const MOST_FOLLOWED = 100;
 
@@ -50,7 +50,7 @@ export function Neighbourhood({ names: [key = ""] }: ScreenProps) {
 }
 
 function Shown({ tree, steps, skipped }: Loaded) {
-  const view = useView(`neighbourhood ${steps} ${tree.root}`, tree);
+  const view = useView(`neighbourhood ${steps} ${tree.root}`, tree, () => new Set());
   const node = nodeActions(view);
   const isRoot = view.selected.key === tree.root;
   const open = { ...node.note, keys: ["Enter"] };
