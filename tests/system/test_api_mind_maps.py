@@ -109,6 +109,7 @@ def test_a_program_sees_and_changes_only_its_scope(daemon):
 
     assert outline(program, key) == "ra"
     assert edit(program, key, move(key, "h", "a", "r")).status == 404
+    assert edit(program, key, move(key, "b", "h", "r")).status == 409
     delete = {"op": "delete", "key": key("a"), "from": key("r")}
     assert edit(program, key, delete, headers={"Idempotency-Key": "1"}).status == 200
     assert [api.request("GET", node_path(key(e))).status for e in "ahb"] == [

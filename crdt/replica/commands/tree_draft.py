@@ -167,7 +167,7 @@ class TreeDraft:
     def _move(self, edit: MoveTopic) -> None:
         key, parent = self._node(edit.key).key, self._node(edit.parent, "parent").key
         parents = self.parents(key)
-        sources = [each for each in parents if edit.source in (None, each)]
+        sources = [e for e in parents if edit.source in (None, e) and self._find(e)]
         if parent not in parents and edit.source is not None and not sources:
             message = Message(
                 "mind_map.moved_meanwhile",

@@ -75,6 +75,7 @@ READS: Final[dict[str, Callable[[GraphReader, str], Any]]] = {
     "most_energetic": lambda reader, key: reader.most_energetic(
         key, NearbyQuery(depth=6), network=None, limit=99, now_ms=LATE
     ),
+    "mind_map": lambda reader, key: reader.mind_map(key),
     "path": lambda reader, key: reader.path("mill", key, LATE, None),
     "search": lambda reader, _: reader.search("water", limit=99, now_ms=LATE),
     "body": lambda reader, key: reader.body(key),
