@@ -1,5 +1,7 @@
 """One arranges notes by mouse, keyboard and finger, and the files follow."""
 
+from datetime import UTC, datetime
+
 import pytest
 from playwright.sync_api import expect
 
@@ -16,6 +18,7 @@ VAULT = {
     "Soup.md": "With [[Bread]].\n",
     "Farm/Mill.md": "It grinds.\n",
     "Kitchen/Oven.md": "Hot.\n",
+    ".obsidian/daily-notes.json": '{"folder": "Days", "format": "YYYY/MMMM Do"}',
     ".obsidian/app.json": '{"attachmentFolderPath": "../out"}',
 }
 
@@ -193,3 +196,28 @@ def test_a_finger_arranges_notes(browser, api, vault):
         page.get_by_role("button", name="Choose a backup folder").tap()
         expect(page.get_by_role("button", name="Parent folder")).to_be_visible()
         look(page, "browse-narrow")
+
+
+def test_an_undo_takes_empty_folders_and_choices_back(browser, api, vault):
+    """And today's note is named and placed as the vault says."""
+
+    def state():
+        return api.get("/v1/tree/folders")["items"], api.get("/v1/places")["notes"]
+
+    api.request("POST", "/v1/tree/folders", {"path": "Home/Yard/Pond"})
+    api.request("PUT", "/v1/places", {"kind": "notes", "folder": "Home/Yard"})
+    before = state()
+    with signed_in(browser, api, timezone_id="UTC") as page:
+        row = rows_of(page)
+        page.keyboard.press("Alt+b")
+        row("Home").click()
+        row("Yard").drag_to(row("Kitchen"))
+        has(vault, "Kitchen/Yard/Mill.md")
+        assert state()[1] == "Home/Kitchen/Yard"
+        page.get_by_role("button", name="Undo").click()
+        wait_until(lambda: state() == before)
+
+        page.clock.set_fixed_time(datetime(2031, 3, 5, 12, tzinfo=UTC))
+        page.keyboard.press("Alt+t")
+        expect(title(page)).to_have_text("March 5th")
+        has(vault, "Days/2031/March 5th.md")
