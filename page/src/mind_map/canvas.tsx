@@ -83,7 +83,9 @@ export function Canvas({ view, layout, treeAttributes, field, cut, onDrop, zoomi
     size.current = uncovered(element);
     state.viewport ??= fitted(extentOf(layout, tree.links), root, size.current, READABLE_SCALE);
     const onResize = () => {
+      const { width } = size.current;
       size.current = uncovered(element);
+      pan((size.current.width - width) / 2, 0); // the middle stays, as when the panel opens
       reveal();
     };
     const observer = new ResizeObserver(onResize);

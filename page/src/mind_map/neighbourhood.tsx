@@ -93,8 +93,9 @@ async function load(key: string, steps: number, signal: AbortSignal): Promise<Lo
     ask("GET /v1/nodes/{key}", { path: { key }, signal }),
     around(key, MOST.first),
   ]);
-  // A tag leads to everything.
-  const next = steps === 1 ? [] : first.neighbours.filter(({ node }) => node.type !== "tag");
+  // A tag, or an icon, leads to everything.
+  const next =
+    steps === 1 ? [] : first.neighbours.filter(({ node }) => !["tag", "file"].includes(node.type));
   const followed = next.slice(0, MOST_FOLLOWED);
   const further = await Promise.all(followed.map(({ node }) => around(node.key, MOST.second)));
   const skipped = next.length - followed.length;

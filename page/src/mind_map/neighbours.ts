@@ -30,7 +30,9 @@ export function neighbourhoodOf(
   const root = { key, label, parent: null, light: brightness(energy.atp), hasText: Boolean(body) };
   const listed = new Map<string, Listed>([[key, root]]);
   for (const around of [first, ...further]) {
-    const topics = around.neighbours.map((each) => topicOf(each, around.key));
+    // The pictures of other notes say nothing about this one.
+    const shown = around.neighbours.filter(({ node }) => around === first || node.type !== "file");
+    const topics = shown.map((each) => topicOf(each, around.key));
     for (const topic of topics.sort((one, other) => byName.compare(one.label, other.label))) {
       listed.has(topic.key) || listed.set(topic.key, topic);
     }
