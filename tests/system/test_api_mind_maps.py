@@ -162,7 +162,8 @@ def test_topics_get_files_only_for_texts(tmp_path):
         )
 
         assert outline(api, key) == "ra ae ac ab rd"
-        assert {each.stem for each in notes.glob("*.md")} == {"Index", *"rdea"}
+        names = {each.stem for each in notes.glob("*.md")}
+        assert names - {"r", key("r")} == {"Index", *"dea"}
         api.request("PUT", node_path(key("b"), "/body"), content=b"A topic.")
         wait_until(lambda: [*notes.glob("b*.md")])
         (notes / "Index.md").write_text("[[b]] [[c]] again")

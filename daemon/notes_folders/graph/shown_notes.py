@@ -27,7 +27,12 @@ from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
 from daemon.interchange.markdown.note_bytes import written_note
 from daemon.interchange.markdown.note_names import NoteNames, folded
-from daemon.interchange.markdown.note_paths import note_origin, note_paths, tag_of
+from daemon.interchange.markdown.note_paths import (
+    label_name,
+    note_origin,
+    note_paths,
+    tag_of,
+)
 from daemon.interchange.markdown.notes import SUFFIX, TAGGED, is_note
 from daemon.interchange.records import ExportedNode
 from daemon.notes_folders.note_paths import marked_path
@@ -119,6 +124,8 @@ class ShownNotes:
         path = note_paths([ExportedNode(node)]).get(node.key)
         if path is None:
             return None
+        if node.type == TOPIC_TYPE:
+            path = label_name(node.label) or path  # nobody has chosen its key
         folder = "" if "/" in path else new_note_folder(replica, self._source)
         item = join(folder, f"{path}{SUFFIX}")
         if node.type == TOPIC_TYPE and self._has_namesake(node.key, item):
