@@ -17,7 +17,7 @@ const MOST_SHOWN = 3;
 const MOST_ASKED = 100;
 const MOST_LINKED = 1000;
 /** A label of two words is less close to a note than another note is. */
-const THRESHOLD = 0.35;
+const THRESHOLD = 0.25;
 const NO_NOTES = new Set(["topic", "tag", "file", "placeholder", "other-version"]);
 /** Arrow keys pass over many topics. */
 const REST_MS = 200;
