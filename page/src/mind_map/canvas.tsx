@@ -8,7 +8,7 @@ import { DragMarks, useDragging } from "./dragging.tsx";
 import { Drawing, labelStart } from "./drawing.tsx";
 import { Field } from "./field.tsx";
 import { followGestures } from "./gestures.ts";
-import { itemAttributes, keyAt, type TreeProps } from "./items.ts";
+import { itemAttributes, keyAt, markOf, type TreeProps } from "./items.ts";
 import { type Layout, middleOf, type Placed } from "./layout.ts";
 import { PADDING } from "./sizes.ts";
 import { isNarrow } from "./view.ts";
@@ -40,7 +40,8 @@ interface CanvasProps extends TreeProps {
   zooming: RefObject<Zooming | null>;
 }
 
-export function Canvas({ view, layout, treeAttributes, field, cut, onDrop, zooming }: CanvasProps) {
+export function Canvas(props: CanvasProps) {
+  const { view, layout, treeAttributes, field, onDrop, zooming } = props;
   const { state, tree, selected } = view;
   const frame = useRef<HTMLDivElement>(null);
   const layer = useRef<HTMLDivElement>(null);
@@ -149,7 +150,7 @@ export function Canvas({ view, layout, treeAttributes, field, cut, onDrop, zoomi
                 mode={isFar ? "far" : "near"}
                 selected={selected.key}
                 attributesOf={(row) =>
-                  itemAttributes(row, row.topic.key === selected.key, row.topic.key === cut)
+                  itemAttributes(row, row.topic.key === selected.key, markOf(props, row))
                 }
               />
             </g>

@@ -1,9 +1,10 @@
 // Draws a laid-out tree as SVG, for the screen and for export.
 
 import type { ComponentChildren } from "preact";
+import { useMemo } from "preact/hooks";
 import type { Box } from "../land/view.ts";
 import { branchPath, crossLink, FOLD_OFFSET, LONGEST_LINK_LABEL, round } from "./curves.ts";
-import { boundsOf, type Layout, overlaps, type Placed } from "./layout.ts";
+import { type Layout, overlaps, type Placed } from "./layout.ts";
 import { DETAIL, PADDING, SIGN_WIDTH } from "./sizes.ts";
 import type { CrossLink, Row } from "./tree.ts";
 import type { Line } from "./wrapping.ts";
@@ -28,7 +29,7 @@ export function Drawing({ layout, links, within, mode, selected, attributesOf }:
     if (overlaps(each, within) || each.row.topic.key === selected) {
       shown.push(each);
     }
-    if (each.parent !== null && overlaps(boundsOf([each, each.parent]), within)) {
+    if (each.parent !== null && crosses(each, each.parent, within)) {
       branches += branchPath(each.parent, each);
     }
   }
@@ -59,7 +60,13 @@ export function labelStart({ side, size, row }: Placed): number {
   return size.padding + (side === "right" ? PADDING.inner : PADDING.outer + sign);
 }
 
+/** A new layout moves most topics, and changes few. */
 function TopicShape({ placed, isExport }: { placed: Placed; isExport: boolean }) {
+  const { row, size, side } = placed;
+  return useMemo(() => shapeOf(placed, isExport), [row.topic, row.isFolded, size, side, isExport]);
+}
+
+function shapeOf(placed: Placed, isExport: boolean) {
   const { row, size, side } = placed;
   const { light, hasText, children } = row.topic;
   const { width, height, padding, lines, lineHeight } = size;
@@ -126,6 +133,11 @@ function FoldButton({ x, y, row: { isFolded, topic } }: { x: number; y: number; 
       {isFolded && <text y={3.5}>{count > MOST_COUNTED ? "+" : count}</text>}
     </g>
   );
+}
+
+/** Whether the line between two topics may pass through a box, by their heights. */
+function crosses(one: Box, other: Box, { top, bottom }: Box): boolean {
+  return Math.min(one.top, other.top) < bottom && Math.max(one.bottom, other.bottom) > top;
 }
 
 function barPath({ left, top, size }: Placed): string {

@@ -26,8 +26,14 @@ export function idOf(key: string): string {
   return id;
 }
 
+export type Mark = "typed" | "cut" | undefined;
+
+export function markOf({ view, field, cut }: TreeProps, { topic: { key } }: Row): Mark {
+  return field !== null && key === view.selected.key ? "typed" : key === cut ? "cut" : undefined;
+}
+
 /** The items are a flat list, so each states its place in the tree. */
-export function itemAttributes(row: Row, isSelected: boolean, isCut: boolean) {
+export function itemAttributes(row: Row, isSelected: boolean, mark: Mark) {
   const { topic, depth, index, siblings, isFolded } = row;
   const facts = [topic.arrow && words.arrows[topic.arrow], topic.detail];
   const description = [...facts, topic.hasText && words.hasText].filter(Boolean).join(", ");
@@ -41,7 +47,7 @@ export function itemAttributes(row: Row, isSelected: boolean, isCut: boolean) {
     "aria-selected": isSelected,
     "aria-expanded": topic.children.length > 0 ? !isFolded : undefined,
     "data-key": topic.key,
-    "data-cut": isCut || undefined,
+    "data-mark": mark,
   } as const;
 }
 

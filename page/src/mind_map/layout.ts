@@ -63,23 +63,43 @@ function sideOf({ topic, index, siblings }: Row, isBalanced: boolean): Side {
   return topic.side ?? (isLeft ? "left" : "right");
 }
 
+/** What the library needs of a node. Its trees grow downwards, so its x is our y. */
+interface Node {
+  placed: Placed;
+  extent: [number, number];
+  children: Node[];
+  x: number;
+  y: number;
+}
+
+// Plain objects are faster than those of `layout.hierarchy`, which has a new class for each call.
+const arrange = flextree({
+  nodeSize: (node: unknown) => (node as Node).extent,
+  spacing: (one: unknown, other: unknown) => gapBetween(one as Node, other as Node),
+}) as unknown as (root: Node) => void;
+
 function placeSide(root: Placed, side: Side): void {
-  // The library's trees grow downwards, so its x is our y.
-  const layout = flextree<Placed>({
-    children: (each) =>
-      each === root ? root.children.filter((c) => c.side === side) : each.children,
-    nodeSize: ({ data }) => [data.size.height, data.size.width + gapAfter(data)],
-    spacing: (one, other) =>
-      one.parent === other.parent && one.depth > 1 ? SIBLING_GAP : BRANCH_GAP,
-  });
-  layout(layout.hierarchy(root)).eachBefore(({ data, x, y }) => {
-    const { width, height } = data.size;
+  const nodes: Node[] = [];
+  const nodeOf = (placed: Placed): Node => {
+    const { width, height } = placed.size;
+    const children = placed.children.filter((each) => each.side === side).map(nodeOf);
+    const node: Node = { placed, extent: [height, width + gapAfter(placed)], children, x: 0, y: 0 };
+    nodes.push(node);
+    return node;
+  };
+  arrange(nodeOf(root));
+  for (const { placed, x, y } of nodes) {
+    const { width, height } = placed.size;
     const inner = y - root.size.width / 2;
-    data.left = side === "right" ? inner : -inner - width;
-    data.right = data.left + width;
-    data.top = x - height / 2;
-    data.bottom = data.top + height;
-  });
+    placed.left = side === "right" ? inner : -inner - width;
+    placed.right = placed.left + width;
+    placed.top = x - height / 2;
+    placed.bottom = placed.top + height;
+  }
+}
+
+function gapBetween({ placed: one }: Node, { placed: other }: Node): number {
+  return one.parent === other.parent && one.row.depth > 1 ? SIBLING_GAP : BRANCH_GAP;
 }
 
 /** Lines to many children need more room to stay apart. */

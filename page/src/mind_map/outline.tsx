@@ -5,12 +5,13 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { readable } from "../shell/reading.ts";
 import { DragMarks, useDragging } from "./dragging.tsx";
 import { Field } from "./field.tsx";
-import { idOf, itemAttributes, type TreeProps } from "./items.ts";
+import { idOf, itemAttributes, type Mark, markOf, type TreeProps } from "./items.ts";
 import type { Row } from "./tree.ts";
 
 const ARROWS = { in: "←", out: "→", both: "↔" };
 
-export function Outline({ view, treeAttributes, field, cut, onDrop }: TreeProps) {
+export function Outline(props: TreeProps) {
+  const { view, treeAttributes, field, onDrop } = props;
   const { rows, selected, state } = view;
   const frame = useRef<HTMLDivElement>(null);
   const [fieldStyle, setFieldStyle] = useState({});
@@ -38,7 +39,7 @@ export function Outline({ view, treeAttributes, field, cut, onDrop }: TreeProps)
             key={row.topic.key}
             row={row}
             isSelected={row.topic === selected}
-            isCut={row.topic.key === cut}
+            mark={markOf(props, row)}
           />
         ))}
       </div>
@@ -51,29 +52,27 @@ export function Outline({ view, treeAttributes, field, cut, onDrop }: TreeProps)
 interface ItemProps {
   row: Row;
   isSelected: boolean;
-  isCut: boolean;
+  mark: Mark;
 }
 
 /** A class, so that a key renders two of some thousand rows. */
 class Item extends Component<ItemProps> {
-  override shouldComponentUpdate({ row, isSelected, isCut }: ItemProps): boolean {
+  override shouldComponentUpdate({ row, isSelected, mark }: ItemProps): boolean {
     const before = this.props;
     const hasChanged = (name: string) => row[name as keyof Row] !== before.row[name as keyof Row];
     return (
-      isSelected !== before.isSelected ||
-      isCut !== before.isCut ||
-      Object.keys(row).some(hasChanged)
+      isSelected !== before.isSelected || mark !== before.mark || Object.keys(row).some(hasChanged)
     );
   }
 
-  override render({ row, isSelected, isCut }: ItemProps) {
+  override render({ row, isSelected, mark }: ItemProps) {
     const { label, detail, light, hasText, arrow, children } = row.topic;
     const canFold = row.depth > 0 && children.length > 0;
     return (
       <div
         class="mind-map-row"
         style={{ "--depth": row.depth }}
-        {...itemAttributes(row, isSelected, isCut)}
+        {...itemAttributes(row, isSelected, mark)}
       >
         <span class="mind-map-row-fold" data-fold={canFold || undefined} />
         <span class="mind-map-row-box" data-side="right">
