@@ -52,8 +52,10 @@ export function layOut(rows: readonly Row[], sizeOf: SizeOf, isBalanced: boolean
     topics.set(row.topic.key, placed);
   }
   const [root] = topics.values();
-  placeSide(root as Placed, "left");
-  placeSide(root as Placed, "right");
+  // Lines to many children need more room to stay apart.
+  const spread = isBalanced ? Math.min(4 * (root as Placed).children.length, 2 * LEVEL_GAP) : 0;
+  placeSide(root as Placed, "left", spread);
+  placeSide(root as Placed, "right", spread);
   return { topics, bounds: boundsOf(topics.values()) };
 }
 
@@ -78,12 +80,13 @@ const arrange = flextree({
   spacing: (one: unknown, other: unknown) => gapBetween(one as Node, other as Node),
 }) as unknown as (root: Node) => void;
 
-function placeSide(root: Placed, side: Side): void {
+function placeSide(root: Placed, side: Side, spread: number): void {
   const nodes: Node[] = [];
   const nodeOf = (placed: Placed): Node => {
     const { width, height } = placed.size;
     const children = placed.children.filter((each) => each.side === side).map(nodeOf);
-    const node: Node = { placed, extent: [height, width + gapAfter(placed)], children, x: 0, y: 0 };
+    const gap = LEVEL_GAP + (placed === root ? spread : 0);
+    const node: Node = { placed, extent: [height, width + gap], children, x: 0, y: 0 };
     nodes.push(node);
     return node;
   };
@@ -100,11 +103,6 @@ function placeSide(root: Placed, side: Side): void {
 
 function gapBetween({ placed: one }: Node, { placed: other }: Node): number {
   return one.parent === other.parent && one.row.depth > 1 ? SIBLING_GAP : BRANCH_GAP;
-}
-
-/** Lines to many children need more room to stay apart. */
-function gapAfter({ row, children }: Placed): number {
-  return LEVEL_GAP + (row.depth === 0 ? Math.min(4 * children.length, 2 * LEVEL_GAP) : 0);
 }
 
 export function boundsOf(boxes: Iterable<Box>): Box {

@@ -12,7 +12,8 @@ export const PADDING = { inner: 24, outer: 8, vertical: 3 };
 /** Room for the sign that a topic has a text. */
 export const SIGN_WIDTH = 16;
 const ROOT_PADDING = 9;
-const ROOM = 290;
+/** The widest line of a label. On a phone, the root and its children must fit side by side. */
+const ROOM = { wide: 290, narrow: 210, narrowRoot: 110 };
 const LEAST_WIDTH = 14;
 const FONT_SIZES = [25, 19, 16];
 const MOST_CACHED = 50_000;
@@ -24,7 +25,7 @@ export async function loadFonts(): Promise<void> {
 }
 
 /** Returns a function that measures topics, each label once. Longer labels end in an ellipsis. */
-export function topicSizes(mostLines: number): SizeOf {
+export function topicSizes(mostLines: number, isNarrow = false): SizeOf {
   const known = new Map<string, Size>();
   const measures = FONT_SIZES.map((size) => measuring(`${size}px ${LABEL_FONT}`));
   const measureDetail = measuring(`${DETAIL.size}px ${DETAIL_FONT}`);
@@ -35,8 +36,9 @@ export function topicSizes(mostLines: number): SizeOf {
     if (size === undefined) {
       const fontSize = FONT_SIZES[level] as number;
       const lineHeight = Math.round(1.25 * fontSize);
-      const lines = wrapped(readable(label), measures[level] as Measure, ROOM, mostLines);
-      const details = detail === "" ? [] : wrapped(detail, measureDetail, ROOM, mostLines);
+      const room = !isNarrow ? ROOM.wide : depth === 0 ? ROOM.narrowRoot : ROOM.narrow;
+      const lines = wrapped(readable(label), measures[level] as Measure, room, mostLines);
+      const details = detail === "" ? [] : wrapped(detail, measureDetail, room, mostLines);
       const padding = depth === 0 ? ROOT_PADDING : 0;
       const widest = Math.max(LEAST_WIDTH, ...[...lines, ...details].map(({ width }) => width));
       const beside = PADDING.inner + PADDING.outer + 2 * padding + (hasText ? SIGN_WIDTH : 0);

@@ -41,7 +41,7 @@ export class MapState {
 }
 
 const states = new Map<string, MapState>();
-const sizeOf = topicSizes(MOST_LINES);
+const sizes = { wide: topicSizes(MOST_LINES), narrow: topicSizes(MOST_LINES, true) };
 
 export interface View {
   state: MapState;
@@ -62,7 +62,10 @@ export function useView(id: string, tree: Tree, foldsAtFirst = initialFolds): Vi
   const folded = state.folded.value;
   const rows = useMemo(() => rowsOf(tree, folded), [tree, folded]);
   const layout = useMemo(
-    () => (isOutline.value ? null : layOut(rows, sizeOf, !isNarrow.value)),
+    () =>
+      isOutline.value
+        ? null
+        : layOut(rows, isNarrow.value ? sizes.narrow : sizes.wide, !isNarrow.value),
     [rows, isOutline.value, isNarrow.value],
   );
   const shown = useMemo(() => new Set(rows.map(({ topic }) => topic.key)), [rows]);
