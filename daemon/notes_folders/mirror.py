@@ -339,7 +339,7 @@ class Mirror:
             now = self._graph.nodes(keys)
             for key in keys:
                 if key in now:
-                    if key in self._nodes and self._nodes[key].item != now[key].item:
+                    if now[key].has_new_name(self._nodes.get(key)):
                         renamed.add(key)
                     self._nodes[key] = now[key]
                 elif self._nodes.pop(key, None) is not None:

@@ -52,6 +52,12 @@ class NodeNow(msgspec.Struct, frozen=True):
     may_name_others: bool = True
     """Whether it has edges that its properties may show, by the names of notes."""
 
+    def has_new_name(self, before: "NodeNow | None") -> bool:
+        """Whether its file was renamed, or an existing node got its first file."""
+        if before is None:
+            return not self.is_born_as_file
+        return (before.item, before.is_new) != (self.item, self.is_new)
+
 
 class TakeFile(msgspec.Struct, frozen=True):
     """Read a file into the graph; without a node it becomes a new one."""

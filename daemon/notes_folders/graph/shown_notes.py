@@ -1,7 +1,7 @@
 """Shows the nodes of a source as notes, for the thread that owns the replica."""
 
 import hashlib
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from functools import partial
 from posixpath import basename, join
 from typing import Final
@@ -61,7 +61,10 @@ class ShownNotes:
             return None
         number = replica.index.keys.number(key)
         text = replica.read_store(partial(body_hash, number=number))
-        edges = sorted(_written_edges(replica, number))
+        unusual, removed = _edges(replica, _unusual_edges(replica, number))
+        explicit = [each for each in unusual if not is_derived(each)]
+        edges = [(e.type, str(e.target)) for e in _without_topics(replica, explicit)]
+        edges += (("", tag) for tag in removed)
         # If the path says it, the note needs no `title`.
         is_named = basename(origin.item) == f"{node.label}{SUFFIX}"
         shown = (
@@ -69,7 +72,7 @@ class ShownNotes:
             shown_metadata(node.metadata),
             (origin.front, origin.form),
             text.hex(),
-            edges,
+            sorted(edges),
             is_named,
         )
         digest = hashlib.sha256(_encode(shown)).digest()[:_DIGEST_BYTES]
@@ -79,7 +82,7 @@ class ShownNotes:
             digest,
             is_new=origin_of(node) is None,
             is_born_as_file=is_made_in(node),
-            may_name_others=bool(edges) or origin_of(node) is None,
+            may_name_others=bool(explicit or removed) or origin_of(node) is None,
         )
 
     def _learn_item(
@@ -145,6 +148,7 @@ class ShownNotes:
             return b""
         number, path = replica.index.keys.number(key), self._items[key][: -len(SUFFIX)]
         edges, removed = _edges(replica, replica.index.edges.outgoing(number))
+        edges = _without_topics(replica, edges)
         if note_origin(exported) is not None and _shows_no_links(edges):
             tags = [
                 each for each in edges if each.type == TAGGED and tag_of(each.target)
@@ -186,11 +190,14 @@ def _shows_no_links(edges: Iterable[Edge]) -> bool:
     )
 
 
-def _written_edges(replica: Replica, number: int) -> Iterator[tuple[str, str]]:
-    """Yield (type, target) of the edges that a person has set, or removed from tags."""
-    edges, removed = _edges(replica, _unusual_edges(replica, number))
-    yield from ((each.type, each.target) for each in edges if not is_derived(each))
-    yield from (("", tag) for tag in removed)
+def _without_topics(replica: Replica, edges: Iterable[Edge]) -> list[Edge]:
+    """Leave out explicit edges to topics without a file: their keys are random."""
+
+    def is_left_out(edge: Edge) -> bool:
+        node = None if is_derived(edge) else visible_node(replica, edge.target)
+        return node is not None and node.type == TOPIC_TYPE and origin_of(node) is None
+
+    return [each for each in edges if not is_left_out(each)]
 
 
 def _unusual_edges(replica: Replica, number: int) -> list[int]:
