@@ -8,12 +8,12 @@ import msgspec
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import Executable, PutBody, PutNode, SetOrigin
-from crdt.graph.origin import Origin, origin_of
+from crdt.graph.origin import Origin, former_items, item_tag, origin_of
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
 from crdt.read_model.days import read_last_note, read_likely_template, read_note_of
 from crdt.read_model.graph_view import GraphView, any_node, visible_node
-from crdt.read_model.origins import read_files
+from crdt.read_model.origins import read_files, read_source_nodes
 from crdt.replica.replica import Replica
 from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.markdown.notes import SUFFIX
@@ -45,7 +45,8 @@ def default_template(graph: GraphView, place: DailyPlace | None) -> Node | None:
     """Return the template that the vault names, or else a note that is called so."""
     if place and place.settings.daily_template:
         path = place.settings.daily_template + SUFFIX
-        if found := _note_at(graph, place.source, path, anywhere=True):
+        found = _note_at(graph, place.source, path, anywhere=True)
+        if found := found or _moved_from(graph, place.source, path):
             return found
     return graph.read_store(read_likely_template)
 
@@ -116,6 +117,19 @@ def _note_at(
     )
     found = min(fitting, default=None)
     return None if found is None else visible_node(graph, found[1])
+
+
+def _moved_from(graph: GraphView, source: str, item: str) -> Node | None:
+    """Return the note that had an item before it was moved or renamed."""
+    tag = item_tag(item)
+    moved = graph.read_store(
+        lambda store: [
+            node
+            for node in read_source_nodes(store, source)
+            if tag in former_items(node.metadata)
+        ]
+    )
+    return min(moved, key=lambda each: each.key, default=None)
 
 
 def _is_free(replica: Replica, key: NodeKey) -> bool:

@@ -102,6 +102,8 @@ def test_new_files_go_where_the_vault_or_the_person_says(two):
     appears("Farm/pictures/a.png")
     template = laptop.api.get("/v1/daily-notes/template")
     assert template == {"key": "Forms/Day", "format": "YYYY/DD.MM"}
+    ask(laptop, "POST", "/v1/tree/move", keys=["Forms/Day"], to="notes", name="Daily")
+    assert laptop.api.get("/v1/daily-notes/template") == template
     assert open_day()["key"] == open_day()["key"]
     appears("Days/2031/05.03.md")
 
