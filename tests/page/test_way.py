@@ -216,3 +216,23 @@ def test_commands_and_keys_are_listed(browser: Browser, vault: Api) -> None:
         page.keyboard.press("ArrowUp")
         page.keyboard.press("Enter")
         expect(page).to_have_title("Devices · Fractality")
+
+
+def test_shortcuts_work_on_a_russian_keyboard(browser: Browser, vault: Api) -> None:
+    """The place of a key counts if its letter is not Latin, also in the editor."""
+    put_note(vault, "layout", "Text.")
+    with signed_in(browser, vault) as page:
+        session, alt, control = page.context.new_cdp_session(page), 1, 2
+
+        def press(modifiers, letter, code):
+            event = {"modifiers": modifiers, "key": letter, "code": code}
+            for kind in ("rawKeyDown", "keyUp"):
+                session.send("Input.dispatchKeyEvent", {"type": kind, **event})
+
+        open_note(page, vault, "layout").focus()
+        press(control, "\N{CYRILLIC SMALL LETTER A}", "KeyF")
+        expect(page.locator("input[name=search]")).to_be_focused()
+        press(alt, "и", "KeyB")
+        expect(page.get_by_role("region", name="Folders")).to_be_visible()
+        press(control, "з", "KeyP")
+        expect(page.get_by_role("listbox", name="Commands")).to_be_visible()

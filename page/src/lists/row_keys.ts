@@ -1,5 +1,7 @@
 // How one goes through a list by keyboard.
 
+import { latinKey } from "../shell/keyboard_layout.ts";
+
 /** Arrow keys lead to the next row, and `x` marks a thought. */
 export function followRows(event: KeyboardEvent): void {
   const focused = event.target as HTMLElement;
@@ -11,7 +13,7 @@ export function followRows(event: KeyboardEvent): void {
   } else if (step !== undefined) {
     const next = rows[rows.indexOf(row) + step];
     next?.querySelector<HTMLElement>(focused.matches("input") ? "input" : "a, input")?.focus();
-  } else if (event.key === "x") {
+  } else if (latinKey(event) === "x") {
     row.querySelector("input")?.click();
   } else {
     return;

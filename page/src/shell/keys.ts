@@ -2,6 +2,7 @@
 
 import { dialog, hasTree, wantsFocus } from "./beside.ts";
 import { isComposing } from "./composing.ts";
+import { latinKey } from "./keyboard_layout.ts";
 import { loadPart } from "./loading.ts";
 import { attempt } from "./notice.tsx";
 import { go, place } from "./route.ts";
@@ -45,11 +46,12 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
   const isFree = !isWriting(event.composedPath()[0]);
   if (altKey) {
     // A Mac makes a sign of Alt with a letter, which one may want to write.
-    const letter = /^[a-z]$/.test(key) ? key : isFree && /^Key/.test(code) ? code.slice(3).toLowerCase() : "";
+    const typed = /Mac/.test(navigator.platform) ? key : latinKey(event);
+    const letter = /^[a-z]$/.test(typed) ? typed : isFree && /^Key/.test(code) ? code.slice(3).toLowerCase() : "";
     return isControl ? undefined : { b: toggleTree, t: openToday }[letter];
   }
   if (isControl) {
-    return event.shiftKey ? undefined : { o: say, p: openPalette, z: isFree ? undoByKey : undefined }[key];
+    return event.shiftKey ? undefined : { o: say, p: openPalette, z: isFree ? undoByKey : undefined }[latinKey(event)];
   }
   if (ahead !== null && (key.length === 1 || key === "Enter")) {
     return () => (ahead += key !== "Enter" ? key : event.shiftKey ? "\n" : "\r");

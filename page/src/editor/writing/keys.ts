@@ -7,6 +7,7 @@ import { findNext, findPrevious, closeSearchPanel, openSearchPanel, search } fro
 import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { type Command, EditorView, ViewPlugin, keymap } from "@codemirror/view";
 import { yUndoManagerKeymap } from "y-codemirror.next";
+import { latinKey } from "../../shell/keyboard_layout.ts";
 import { tell } from "../../shell/notice.tsx";
 import { words } from "../texts.ts";
 import { around, makeLink, moveEntries, moveToCell, toggle, toggleTask } from "./commands.ts";
@@ -40,7 +41,7 @@ const onEscape: Command = (view) => {
 /** These work wherever the focus is: the browser's own search sees only the lines that are in view. */
 const findKeys = ViewPlugin.define((view) => {
   const onKey = (event: KeyboardEvent) => {
-    const field = { f: "search", h: "replace" }[event.key];
+    const field = { f: "search", h: "replace" }[latinKey(event)];
     const isMac = /Mac/.test(navigator.platform); // there Ctrl+F and Ctrl+H move and delete
     const isPressed = (isMac ? event.metaKey : event.ctrlKey) && !event.altKey && !event.shiftKey;
     if (field !== undefined && isPressed && document.querySelector("dialog[open]") === null) {
