@@ -7,7 +7,7 @@ from tests.support.daemons.daemons import Api, node_path
 
 def new_map(api: Api, *edges):
     """Return a function that makes the keys of a new map; `r` is its root."""
-    prefix = secrets.token_hex(3)
+    prefix = secrets.randbelow(10**9)  # a key with a word in it would name its file
 
     def key(name):
         return name and f"{prefix}-{name}"
