@@ -9,6 +9,7 @@ import msgspec
 
 from crdt import ids
 from crdt.graph import energy, records, schema
+from crdt.graph.branch_deletions import branch_entry
 from crdt.graph.erasure import MARKER, PLAIN_MARKER
 from crdt.graph.handovers import (
     NodeHandover,
@@ -91,6 +92,7 @@ def test_the_suffixes_are_those_that_changes_write() -> None:
         | handover_entry(node, NodeHandover(0, NodeKey("b"), 0, 1))
         | generation_entry(node, 1)
         | rejoined_entry(node)
+        | branch_entry(node, "ID", [EDGE.id])
         | {f"{MARKER}ID": PLAIN_MARKER},
         EDGES: edge_changes(EDGE, edge, 2) | edge_changes(edge, plain, 3),
     }
