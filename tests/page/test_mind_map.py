@@ -194,8 +194,9 @@ def test_keys_arrange_fold_delete_and_undo(browser, api):
         expect_tree(page, api, "keys", trees[2])
 
         press(page, "Control+Enter")
-        expect(page.get_by_role("textbox", name="Text")).to_be_focused()
-        page.keyboard.type("Of slate.")
+        page.keyboard.type("Of sl")  # before the editor is there
+        expect(page.get_by_role("textbox", name="Text", exact=True)).to_be_focused()
+        page.keyboard.type("ate.")
         body = node_path("keys-Roof", "/body")
         wait_until(lambda: api.request("GET", body).content == b"Of slate.")
         assert barriers(page) == []

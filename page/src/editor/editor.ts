@@ -37,6 +37,7 @@ export interface OpenEditor {
   /** Writes at the caret. */
   type(letters: string): void;
   run(command: TouchCommand): void;
+  focus(): void;
   hasFocus(): boolean;
   showCaret(): void;
   /** Tells of the headings, until `signal` ends. */
@@ -75,6 +76,7 @@ export async function openEditor(host: HTMLElement, opening: Opening): Promise<O
     show: (at) => showPlace(view, at),
     type: (letters) => view.dispatch(view.state.replaceSelection(letters), { userEvent: "input.type" }),
     run: (command) => void TOUCH_COMMANDS[command](view),
+    focus: () => view.focus(),
     hasFocus: () => root.activeElement === view.contentDOM,
     showCaret: () => view.dispatch({ scrollIntoView: true }),
     followOutline: (listener, until) => followOutline(view, host.closest(".sheet-content") ?? host, listener, until),

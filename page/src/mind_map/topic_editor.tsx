@@ -1,14 +1,20 @@
 // The editor in the panel. It is a module of its own, so that a map opens without it.
 
 import type { NodeDocument } from "../api/schema.ts";
+import type { OpenEditor } from "../editor/editor.ts";
 import { Text } from "../editor/text.tsx";
 import { Large } from "../thought/files.tsx";
 import { Meaning } from "../thought/meaning.tsx";
 
-export function TopicEditor({ node }: { node: NodeDocument }) {
+export interface TopicEditorProps {
+  node: NodeDocument;
+  onEditor: (editor: OpenEditor | null) => void;
+}
+
+export function TopicEditor({ node, onEditor }: TopicEditorProps) {
   return (
     <>
-      <Text node={node} />
+      <Text node={node} onEditor={onEditor} />
       <Meaning />
       <Large />
     </>

@@ -1,27 +1,32 @@
 // The text of the selected topic, beside the map.
 
+import { signal } from "@preact/signals";
 import type { ComponentType } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import type { NodeDocument } from "../api/schema.ts";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import type { OpenEditor } from "../editor/editor.ts";
 import { loadPart } from "../shell/loading.ts";
 import { tellNotLoaded } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { addressTo, go } from "../shell/route.ts";
+import { beginWritingAhead, takeWrittenAhead } from "../shell/written_ahead.ts";
 import type { Action } from "./actions.ts";
 import { useSettled } from "./suggestions.tsx";
 import { words } from "./texts.ts";
+import type { TopicEditorProps } from "./topic_editor.tsx";
 import { topicOf } from "./tree.ts";
 import type { View } from "./view.ts";
 
-const MOST_WAITED_FRAMES = 300;
+/** The topic whose editor gets the focus, and what was written meanwhile, as soon as it is there. */
+const awaited = signal<string | null>(null);
 
 /** The actions of any topic that is a node. */
 export function nodeActions({ selected: { key }, state }: View) {
   const openText = () => {
     state.hasPanel.value = true;
-    focusEditor(document.activeElement, MOST_WAITED_FRAMES);
+    awaited.value = key;
+    beginWritingAhead(); // else the next letter would rename the topic
   };
   return {
     text: { name: words.text, keys: ["Ctrl+Enter", "F4"], run: openText },
@@ -31,19 +36,17 @@ export function nodeActions({ selected: { key }, state }: View) {
   } satisfies Record<string, Action>;
 }
 
-/** The editor comes a moment after the panel. It gets the focus unless that has moved since. */
-function focusEditor(from: Element | null, frames: number): void {
-  const host = document.querySelector(".mind-map-panel .thought-text > div:not([hidden])");
-  const editor = host?.shadowRoot?.querySelector<HTMLElement>(".cm-content");
-  if (document.activeElement === from && frames > 0) {
-    editor ? editor.focus() : requestAnimationFrame(() => focusEditor(from, frames - 1));
-  }
-}
-
 /** A topic that is still being typed has no text. */
 export function TopicPanel({ view, isDraft = false }: { view: View; isDraft?: boolean }) {
   const { selected } = view;
   const key = useSettled(isDraft ? null : selected.key);
+  useLayoutEffect(
+    () => () => {
+      awaited.value = null;
+      takeWrittenAhead();
+    },
+    [selected.key],
+  );
   return (
     <>
       <h2 dir="auto">
@@ -61,12 +64,24 @@ export function TopicPanel({ view, isDraft = false }: { view: View; isDraft?: bo
 
 function TopicText({ of: key }: { of: string }) {
   const { value: node } = useAnswer("GET /v1/nodes/{key}", { path: { key } }, changesNodes(key));
-  const [Editor, setEditor] = useState<ComponentType<{ node: NodeDocument }> | null>(null);
+  const [Editor, setEditor] = useState<ComponentType<TopicEditorProps> | null>(null);
   useEffect(() => {
     const loading = loadPart(() => import("./topic_editor.tsx"));
     loading.then(({ TopicEditor }) => setEditor(() => TopicEditor), tellNotLoaded);
   }, []);
-  return node && Editor && <Editor node={node} />;
+  const [editor, setOpenEditor] = useState<OpenEditor | null>(null);
+  const isAwaited = awaited.value === key;
+  useLayoutEffect(() => {
+    if (editor !== null && isAwaited) {
+      awaited.value = null;
+      const written = takeWrittenAhead();
+      editor.focus();
+      if (written !== "") {
+        editor.type(written);
+      }
+    }
+  }, [editor, isAwaited]);
+  return node && Editor && <Editor node={node} onEditor={setOpenEditor} />;
 }
 
 /** Also those whose other end is folded away, and so not drawn. */

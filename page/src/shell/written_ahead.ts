@@ -23,7 +23,7 @@ export function takeWrittenAhead(): string {
 /** Keeps what is written from now on, while `open` finds a thought and goes to its end. */
 export async function writingAhead(open: () => Promise<void>): Promise<void> {
   const before = place.value;
-  begin();
+  beginWritingAhead();
   try {
     await open();
   } finally {
@@ -33,7 +33,8 @@ export async function writingAhead(open: () => Promise<void>): Promise<void> {
   }
 }
 
-function begin(): void {
+/** Keeps what is written from now on, until `takeWrittenAhead`. */
+export function beginWritingAhead(): void {
   field ??= document.body.appendChild(document.createElement("textarea"));
   Object.assign(field, { className: "written-ahead", ariaLabel: texts.thought.writtenAhead });
   field.focus({ preventScroll: true });
@@ -41,7 +42,7 @@ function begin(): void {
 
 place.subscribe(([screen, , at]) => {
   if (screen === "thought" && at === "!") {
-    begin();
+    beginWritingAhead();
   } else {
     takeWrittenAhead();
   }
