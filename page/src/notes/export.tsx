@@ -3,6 +3,7 @@
 import { useState } from "preact/hooks";
 import { send, whenBroken } from "../api/client.ts";
 import { Part } from "../devices/parts.tsx";
+import { download as saveFile } from "../shell/download.ts";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { words } from "./texts.ts";
@@ -42,9 +43,5 @@ function leftOutOf(response: Response): string[] {
 
 /** Puts a file among the downloads of the browser, named after the day. */
 export function download(content: Blob, suffix: string): void {
-  const link = document.createElement("a");
-  link.href = URL.createObjectURL(content);
-  link.download = `fractality-${new Date().toISOString().slice(0, 10)}${suffix}`;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000); // the browser may still read it
+  saveFile(content, `fractality-${new Date().toISOString().slice(0, 10)}${suffix}`);
 }

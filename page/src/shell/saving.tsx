@@ -7,6 +7,7 @@ import { render } from "preact";
 import { Problem, ask, isReachable } from "../api/client.ts";
 import { newThought } from "../say/new_thought.ts";
 import { laterTexts, texts } from "../texts/texts.ts";
+import { download } from "./download.ts";
 import { Button } from "./pieces.tsx";
 import { readable } from "./reading.ts";
 import { go } from "./route.ts";
@@ -140,18 +141,12 @@ function Entry({ what, onDone }: { what: Unsaved; onDone: () => void }) {
         {name}. <span class="soft">{refusal}</span>
       </p>
       {text === "" ? <p class="soft">{words.onlyDeleted}</p> : <textarea readOnly dir="auto" aria-label={name} value={shown} />}
-      {file && <Button onClick={() => download(file)}>{words.download}</Button>}
+      {file && <Button onClick={() => download(file, file.name)}>{words.download}</Button>}
       {!file && text !== "" && <Button onClick={copy}>{copied.value === text ? words.copied : words.copy}</Button>}
       {!file && text.trim() !== "" && refusal && <Button onClick={asNew}>{words.asNew}</Button>}
       {refusal && <Button onClick={onDone}>{words.discard}</Button>}
     </li>
   );
-}
-
-function download(file: File): void {
-  const link = Object.assign(document.createElement("a"), { href: URL.createObjectURL(file), download: file.name });
-  link.click();
-  URL.revokeObjectURL(link.href);
 }
 
 globalThis.addEventListener?.("beforeunload", (event) => {
