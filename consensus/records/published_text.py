@@ -5,18 +5,26 @@ Specification: docs/protocol/consensus.md.
 Rule: two versions of Unicode disagree about NFC only for characters that one of them
 does not know. So characters newer than Unicode 14 are refused: otherwise a record could
 be valid on one device and not on another. Python 3.11, the oldest supported, has it.
+Rule: direction controls are valid in a record, because earlier releases published them.
+They are refused only where a person publishes, and escaped wherever a text is shown.
 """
 
+import re
 import unicodedata
 from bisect import bisect_right
 from typing import Final
 
 from consensus.errors import ContributionFault, InvalidRecordError
 from consensus.records.unicode_14 import UNASSIGNED
+from crdt.errors import InvalidError
+from fractality_client.messages import Message
 
 MAX_TEXT_BYTES: Final = 280
 _FIRST_UNKNOWN: Final = 0x378
 """The lowest unassigned code; all characters below it are known."""
+_DIRECTION_CONTROLS: Final = re.compile("[\u202a-\u202e\u2066-\u2069]")
+"""Embeddings, overrides and isolates: they reorder the text that follows. The marks
+(LRM, RLM, ALM) and joiners, which right-to-left scripts need, are not among them."""
 
 
 def check_text(text: str) -> None:
@@ -33,6 +41,28 @@ def check_text(text: str) -> None:
     if not unicodedata.is_normalized("NFC", text):
         detail = "A record's text is not in Unicode NFC"
         raise InvalidRecordError(ContributionFault.TEXT, detail)
+
+
+def refuse_direction_controls(text: str, field: str) -> None:
+    """Raise `InvalidError` naming `field` if a new text or name has such a control."""
+    if found := _DIRECTION_CONTROLS.search(text):
+        detail = Message(
+            "circle.direction_control",
+            "character {position} is an invisible direction control ({code}), which"
+            " can make people read something else than was written: remove it, or type"
+            " the text again",
+            position=found.start() + 1,
+            code=f"U+{ord(found[0]):04X}",
+        )
+        raise InvalidError(field, detail)
+
+
+def shown_text(text: str) -> str:
+    r"""Return a published text or name with direction controls escaped, as `\u202e`.
+
+    The command line and the web app write them in the same way.
+    """
+    return _DIRECTION_CONTROLS.sub(lambda found: f"\\u{ord(found[0]):04x}", text)
 
 
 def is_known(character: str) -> bool:

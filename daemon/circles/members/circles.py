@@ -13,6 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from typing import Final
 
+from consensus.records.published_text import refuse_direction_controls
 from consensus.rule.parameters import Preset
 from crdt.circle_records.card import make_card
 from crdt.circle_records.items import ItemKind
@@ -196,6 +197,8 @@ class Circles(RunningPart, MeshListener):
         Raises `InvalidError` for an invalid name, alias or address, and `ConflictError`
         if that relay refuses.
         """
+        refuse_direction_controls(name, "name")
+        refuse_direction_controls(alias or "", "alias")
         self._check_room()
         randomness = self._deps.clocks.randomness
 
@@ -232,10 +235,11 @@ class Circles(RunningPart, MeshListener):
 
         `accepts_reader` says that a relay may read the circle, if it is open, and
         `accepts_map` that its consensus may be on the relay's public map. Raises
-        `InvalidError` for an invalid ticket, `ConflictError` if the inviter refuses or
-        the person has not accepted that, and `NobodyAnswersError`. Then the request may
-        wait: see `waiting`.
+        `InvalidError` for an invalid ticket or alias, `ConflictError` if the inviter
+        refuses or the person has not accepted that, and `NobodyAnswersError`. Then the
+        request may wait: see `waiting`.
         """
+        refuse_direction_controls(alias or "", "alias")
         parsed = parse_ticket(ticket)
         known = self._circles.get(parsed.circle)
         if known is not None and known.is_active:

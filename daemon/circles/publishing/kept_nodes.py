@@ -19,6 +19,7 @@ from typing import Any, Final
 import msgspec
 
 from consensus.records.agreement import VoteCount
+from consensus.records.published_text import shown_text
 from consensus.rule.result import ConsensusNode
 from crdt.errors import NotFoundError
 from crdt.graph.commands import AddNode, PatchNode
@@ -88,7 +89,7 @@ def add_command(circle: CircleId, consensus: ConsensusSummary) -> AddNode:
     """Return the command that adds a consensus node to the graph."""
     return AddNode(
         key=kept_key(consensus.key),
-        label=consensus.label,
+        label=shown_text(consensus.label),
         type=NODE_TYPE,
         metadata={_CIRCLE: circle.hex(), **_metadata(consensus)},
     )
@@ -132,7 +133,7 @@ def update_command(
         return _patch(node, None, {_STATUS: FADED})
     consensus = present[key]
     is_label_ours = node.label == node.metadata.get(_LABEL)
-    label = consensus.label if is_label_ours else None
+    label = shown_text(consensus.label) if is_label_ours else None
     return _patch(node, label, _metadata(consensus))
 
 
@@ -167,7 +168,7 @@ def existing(reader: GraphReader, keys: Iterable[NodeKey]) -> list[NodeKey]:
 def _metadata(consensus: ConsensusSummary) -> dict[str, Any]:
     return {
         _CONSENSUS: consensus.key.hex(),
-        _LABEL: consensus.label,
+        _LABEL: shown_text(consensus.label),
         _STATUS: consensus.status,
         "resonance_score": consensus.score / 10_000,
         "contributor_count": consensus.contributor_count,

@@ -18,7 +18,11 @@ import msgspec
 
 from consensus.errors import InvalidRecordError
 from consensus.records.contribution import Contribution, contribute, epoch_at
-from consensus.records.published_text import MAX_TEXT_BYTES, check_text
+from consensus.records.published_text import (
+    MAX_TEXT_BYTES,
+    check_text,
+    refuse_direction_controls,
+)
 from consensus.rule.parameters import Preset
 from crdt.errors import InvalidError
 from crdt.graph.records import Node
@@ -148,4 +152,5 @@ def publishable(label: str) -> str:
             " all devices know (Unicode 14), to be published",
         )
         raise InvalidError("label", detail) from None
+    refuse_direction_controls(text, "label")
     return text

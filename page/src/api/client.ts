@@ -4,6 +4,7 @@ import { signal } from "@preact/signals";
 import { abilities } from "./abilities.ts";
 import { loadMessages, problemText } from "../texts/messages.ts";
 import { phone } from "./companion.ts";
+import { shownText, withShownTexts } from "./published_text.ts";
 import type { Routes } from "./schema.ts";
 import { forgetSession, session } from "./session.ts";
 
@@ -60,7 +61,7 @@ export async function ask<R extends Route>(route: R, given: Given<R>): Promise<A
   const response = await send(route, given);
   const type = response.headers.get("Content-Type") ?? "";
   const answer = type.startsWith("application/json")
-    ? response.json()
+    ? response.json().then((content) => withShownTexts(route, content))
     : type.startsWith("text/")
       ? response.text()
       : response.status === 204
@@ -121,5 +122,6 @@ async function problemOf(response: Response): Promise<Problem> {
   }
   const { field = null, sources, new_source, ...problem } = await response.json().catch(() => ({}));
   await loadMessages();
-  return new Problem(problemText(problem), response.status, field, sources ? { sources, new_source } : null);
+  const message = shownText(problemText(problem));
+  return new Problem(message, response.status, field, sources ? { sources, new_source } : null);
 }

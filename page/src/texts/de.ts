@@ -1288,6 +1288,7 @@ export const messages: MessageTable = {
   "circle.batch_too_large": "Das ist zu viel auf einmal. Nichts wurde gesendet.",
   "circle.cannot_rejoin": "Du hast diesen Kreis verlassen oder wurdest entfernt, und du kannst nicht wieder beitreten. Nichts wurde geändert.",
   "circle.contribution_not_found": "Diesen Text gibt es in diesem Kreis nicht mehr. Er wurde geändert oder zurückgenommen.",
+  "circle.direction_control": "Zeichen {position} ist ein unsichtbares Steuerzeichen für die Schreibrichtung ({code}). Andere könnten etwas anderes lesen, als da steht. Entferne es, oder tippe den Text neu.",
   "circle.former_member_cannot_invite": "Du bist nicht mehr in diesem Kreis und kannst deshalb nicht einladen.",
   "circle.former_member_cannot_publish": "Du bist nicht mehr in diesem Kreis, und so wurde nichts gesendet. Was du früher erzählt hast, haben andere vielleicht gelesen und behalten.",
   "circle.founder_unknown": "Dieses Gerät weiß noch nicht, wer den Kreis gegründet hat.",

@@ -19,6 +19,8 @@ from consensus.rule.parameters import Preset
 DIMENSION = Preset.STRICT.value.dimension
 CIRCLE = sha256(b"a circle").digest()
 MODELS = (b"model  1", b"model  2")
+RIGHT_TO_LEFT = ("שלום עולם!\u200f", "مرحبا \u061c2026", "می\u200cروم\u200e")
+"""Hebrew, Arabic and Persian, with direction marks and a non-joiner."""
 
 
 def author(name: object) -> bytes:

@@ -243,6 +243,22 @@ async def test_names_that_nobody_could_read_are_refused(folder: Path) -> None:
         assert ada.circles.all() == []
 
 
+async def test_names_with_direction_controls_are_refused(folder: Path) -> None:
+    """In founding and in joining."""
+    turned = "mill \u202eton"
+    async with homes(folder, "ada") as (ada,):
+        for field, attempt in (
+            ("name", ada.circles.found(turned, Preset.STRICT, None)),
+            ("alias", ada.circles.found("mill", Preset.STRICT, turned)),
+            ("alias", ada.circles.join("fractality-circle-aaaa", turned)),
+        ):
+            with pytest.raises(InvalidError, match="direction control") as told:
+                await attempt
+            assert told.value.field == field
+
+        assert ada.circles.all() == []
+
+
 async def test_own_devices_take_part_by_themselves(folder: Path) -> None:
     """They are one member, and know of each other's cards."""
     async with homes(folder, "ada", "ada tablet") as (phone, tablet):

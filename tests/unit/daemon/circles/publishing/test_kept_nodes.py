@@ -96,6 +96,17 @@ def test_a_change_is_followed_once() -> None:
     assert updated(after, {KEY: moved}) is None
 
 
+def test_a_direction_control_does_not_enter_the_graph() -> None:
+    """An older device can have published one. The label is still followed."""
+    turned = replace(SUMMARY, label="Sell \u202eton")
+
+    after = patched(node(), updated(node(), {KEY: turned}))
+
+    assert after.label == add_command(CIRCLE, turned).label == r"Sell \u202eton"
+    assert updated(after, {KEY: turned}) is None
+    assert patched(after, updated(after, {KEY: SUMMARY})).label == SUMMARY.label
+
+
 def test_what_the_person_wrote_stays() -> None:
     """A label that the person changed is not followed any more; the figures are."""
     own = node(label="What I make of it")

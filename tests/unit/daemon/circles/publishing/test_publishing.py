@@ -17,7 +17,7 @@ from crdt.ids import NodeKey
 from daemon.circles.publishing.ledger import AGAIN_MS
 from daemon.circles.publishing.publishing import Publishing, publishable
 from daemon.meaning.meaning import Embedding
-from tests.support.circles.contributions import MODELS
+from tests.support.circles.contributions import MODELS, RIGHT_TO_LEFT
 from tests.support.circles.desk import EPOCH, MILL, NOW_MS, Desk
 from tests.support.circles.desk import desk as open_desk
 
@@ -46,6 +46,26 @@ def test_what_a_circle_cannot_take_is_refused(label: str) -> None:
 
     assert told.value.field == "label"
     assert label not in str(told.value)
+
+
+@pytest.mark.parametrize("code", [*range(0x202A, 0x202F), *range(0x2066, 0x206A)])
+def test_a_direction_control_is_refused(code: int) -> None:
+    """The message says where the invisible character is, and has none of the text."""
+    with pytest.raises(InvalidError) as told:
+        publishable(f"stop {chr(code)}ton")
+
+    assert told.value.field == "label"
+    assert "character 6 is an invisible direction control" in str(told.value)
+    assert (f"U+{code:04X}" in str(told.value), "stop" in str(told.value)) == (
+        True,
+        False,
+    )
+
+
+@pytest.mark.parametrize("text", RIGHT_TO_LEFT)
+def test_right_to_left_text_is_published(text: str) -> None:
+    """With the marks and joiners that it needs."""
+    assert publishable(text) == text
 
 
 def test_a_text_may_fill_its_room() -> None:

@@ -1,0 +1,40 @@
+// Escapes direction controls in what other people have published, as the command line and
+// the relay do (consensus/records/published_text.py). Older releases let them through.
+
+const DIRECTION_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g;
+const PUBLISHED_FIELDS = new Set(["text", "label", "name", "alias"]);
+const OF_CIRCLES = /^\w+ \/v1\/(circles|nodes\/\{key\}\/collective)/;
+/** Answers about own thoughts, and the field in which they have texts of circles. */
+const PARTS: Record<string, string> = {
+  "POST /v1/near": "others",
+  "GET /v1/patterns": "consensus",
+};
+
+/** Returns a text with each direction control written out, like `\u202e`. */
+export function shownText(text: string): string {
+  return text.replace(DIRECTION_CONTROLS, (control) => `\\u${control.charCodeAt(0).toString(16)}`);
+}
+
+/** Returns the answer of a route with its published texts and names ready to be shown. */
+export function withShownTexts(route: string, answer: Record<string, unknown>): unknown {
+  const part = PARTS[route];
+  if (part !== undefined) {
+    return { ...answer, [part]: shown(answer[part]) };
+  }
+  return OF_CIRCLES.test(route) ? shown(answer) : answer;
+}
+
+function shown(value: unknown, field = ""): unknown {
+  if (typeof value === "string") {
+    return PUBLISHED_FIELDS.has(field) ? shownText(value) : value;
+  }
+  if (Array.isArray(value)) {
+    return value.map((each) => shown(each, field));
+  }
+  if (typeof value === "object" && value !== null) {
+    return Object.fromEntries(
+      Object.entries(value).map(([name, each]) => [name, shown(each, name)]),
+    );
+  }
+  return value;
+}
