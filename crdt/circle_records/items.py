@@ -61,6 +61,10 @@ class SetSum(msgspec.Struct, frozen=True):
             (self.total - int.from_bytes(identity)) % _MODULUS, self.count - 1
         )
 
+    def difference(self, other: "SetSum") -> tuple[int, int]:
+        """Return what stays equal while two sets differ by the same items."""
+        return self.count - other.count, (self.total - other.total) % _MODULUS
+
     @property
     def fingerprint(self) -> bytes:
         """SHA-256 of total and count: 32 bytes that are equal for equal sets."""

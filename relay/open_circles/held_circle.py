@@ -7,7 +7,7 @@ from consensus.circle_sets.forms import FORMS
 from consensus.circle_sets.sets import RecordSets
 from consensus.rule.invitations import InvitedMember, InviteTree
 from consensus.rule.parameters import Preset
-from crdt.circle_records.items import ItemKind, ItemName
+from crdt.circle_records.items import ItemKind, ItemName, SetSum
 from crdt.circle_records.lww_map import LwwEntry, StoredItem
 from crdt.ids import AuthorKey, CircleId
 from crdt.keys.crypto import KEY_BYTES
@@ -18,6 +18,8 @@ from crdt.roster.circle_roster import circle_preset, invitations
 from crdt.roster.statement import Statement, decode_statement
 from relay.open_circles.change_tables import CircleRevision, LaterRecords
 from relay.open_circles.record_tables import KeptCircle
+from transport.circle_sync.sorted_names import SortedNames
+from transport.relay.sharing_messages import NAME_BYTES
 
 _PRESETS: Final = {preset.value.byte: preset for preset in Preset}
 _OBSERVER: Final = new_paired_identity(
@@ -39,6 +41,8 @@ class HeldCircle:
         self.preset: Final = _PRESETS[circle_preset(membership.roster)]
         self.sets: Final = RecordSets(membership, {}, self.preset.value.dimension)
         self._load(stored.entries, stored.votes)
+        self._sorted: dict[ItemKind, tuple[SetSum, SortedNames]] = {}
+        self._prefixes: dict[ItemKind, tuple[SetSum, frozenset[bytes]]] = {}
 
     @property
     def weight(self) -> int:
@@ -53,6 +57,21 @@ class HeldCircle:
         return InviteTree(
             {who: InvitedMember(each.inviter, each.is_vouched) for who, each in invited}
         )
+
+    def sorted_names(self, kind: ItemKind) -> SortedNames:
+        """Return the names of a set; they are sorted again only after it changed."""
+        total, known = self.sets.sum(kind), self._sorted.get(kind)
+        if known is None or known[0] != total:
+            known = self._sorted[kind] = total, SortedNames.of(self._names(kind))
+        return known[1]
+
+    def prefixes(self, kind: ItemKind) -> frozenset[bytes]:
+        """Return the beginnings of the ids of a set, by which 0.5.0 compares."""
+        total, known = self.sets.sum(kind), self._prefixes.get(kind)
+        if known is None or known[0] != total:
+            found = frozenset(each.id[:NAME_BYTES] for each in self._names(kind))
+            known = self._prefixes[kind] = total, found
+        return known[1]
 
     def catch_up(self, later: LaterRecords) -> bool:
         """Take what came later; return False if all has to be read again instead."""
@@ -74,6 +93,11 @@ class HeldCircle:
         self._load(places, later.votes)
         self.revision = later.revision
         return True
+
+    def _names(self, kind: ItemKind) -> Iterable[ItemName]:
+        if kind in self.sets.maps:  # `names` would sort them a second time
+            return (each.name for each in self.sets.maps[kind])
+        return self.sets.names(kind)
 
     def _load(self, places: Iterable[LwwEntry], votes: Iterable[bytes]) -> None:
         """Add records; earlier releases left some of former members in the tables."""

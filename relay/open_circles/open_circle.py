@@ -25,14 +25,21 @@ from consensus.circle_sets.validation import (
     validate,
 )
 from consensus.records.contribution import Contribution
-from crdt.circle_records.items import ItemKind
+from crdt.circle_records.items import ItemKind, SetSum
 from crdt.errors import ConflictError
 from crdt.ids import AuthorKey, CircleId
 from crdt.roster.circle_roster import present_members
-from relay.open_circles.change_tables import NewChange
+from relay.open_circles.change_tables import CircleRevision, NewChange
 from relay.open_circles.held_circle import HeldCircle
 from relay.open_circles.record_tables import NewRecords
 from relay.open_circles.tables import OpenCircleTables
+from transport.circle_sync.frames import NameRange
+from transport.circle_sync.reconciliation import answer_ranges
+from transport.relay.sharing_messages import SHARED
+
+_HARMLESS: Final = frozenset(
+    {RecordFault.DUPLICATE, RecordFault.SUPERSEDED, RecordFault.BEYOND_BOUND}
+)
 
 
 class KeptRecords(msgspec.Struct, frozen=True):
@@ -40,6 +47,18 @@ class KeptRecords(msgspec.Struct, frozen=True):
 
     new: int
     refused: Counter[RecordFault]
+
+    @property
+    def left_out(self) -> int:
+        """How many the relay has neither stored nor replaced by newer ones."""
+        return sum(n for fault, n in self.refused.items() if fault not in _HARMLESS)
+
+
+class CircleSums(msgspec.Struct, frozen=True):
+    """The sums of the shared sets of a circle at one revision."""
+
+    revision: CircleRevision
+    sums: tuple[SetSum, ...]
 
 
 class OpenCircle:
@@ -59,11 +78,27 @@ class OpenCircle:
         async with self._changing:
             return author in (await self._present()).sets.members
 
+    async def sums(self) -> CircleSums:
+        """Return the sums of the sets that members bring."""
+        async with self._changing:
+            held = await self._present()
+            return CircleSums(held.revision, tuple(map(held.sets.sum, SHARED)))
+
+    async def compare(
+        self, kind: ItemKind, ranges: Sequence[NameRange]
+    ) -> list[NameRange]:
+        """Return the next step of a comparison. Raises `MalformedError`, too."""
+        async with self._changing:
+            held = await self._present()
+            names = await asyncio.to_thread(held.sorted_names, kind)
+        return (await asyncio.to_thread(answer_ranges, names, ranges)).ranges
+
     async def lacking(self, kind: ItemKind, prefixes: Sequence[bytes]) -> list[int]:
         """Return the places of those beginnings of ids with which no item begins."""
         async with self._changing:
             held = await self._present()
-            return await asyncio.to_thread(_lacking, held.sets, kind, prefixes)
+            known = await asyncio.to_thread(held.prefixes, kind)
+        return [at for at, prefix in enumerate(prefixes) if prefix not in known]
 
     async def keep(self, kind: ItemKind, contents: Sequence[bytes]) -> KeptRecords:
         """Store the valid ones of some records, durably.
@@ -151,15 +186,6 @@ class OpenCircle:
         after = held.revision.following()
         await self._tables.store(NewChange(records, held.revision, after, former, gone))
         held.revision = after
-
-
-def _lacking(sets: RecordSets, kind: ItemKind, prefixes: Sequence[bytes]) -> list[int]:
-    size = len(prefixes[0]) if prefixes else 0
-    if kind in sets.maps:  # not by `names`: it sorts, which no other thread interrupts
-        held = {each.name.id[:size] for each in sets.maps[kind]}
-    else:
-        held = {each.id[:size] for each in sets.names(kind)}
-    return [at for at, prefix in enumerate(prefixes) if prefix not in held]
 
 
 def _validated(

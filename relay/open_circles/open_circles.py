@@ -16,16 +16,17 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any, Final, TypeVar
 
-from crdt.circle_records.items import ItemKind
+from crdt.circle_records.items import ItemKind, SetSum
 from crdt.errors import StoreError
 from crdt.ids import AuthorKey, CircleId
 from crdt.roster.circle_roster import decode_founding
 from crdt.roster.statement_kinds import FoundCircle
 from relay.database.listening import keep_listening
 from relay.open_circles.change_tables import RESULT_CHANNEL
-from relay.open_circles.open_circle import KeptRecords, OpenCircle
+from relay.open_circles.open_circle import CircleSums, KeptRecords, OpenCircle
 from relay.open_circles.record_tables import NewCircle
 from relay.open_circles.tables import OpenCircleTables
+from transport.circle_sync.frames import NameRange
 from transport.lifetime import RunningPart, run_with
 
 Found = TypeVar("Found")
@@ -34,6 +35,8 @@ logger = logging.getLogger(__name__)
 ARCHIVE_SECONDS: Final = 86_400.0
 MAX_WEIGHT: Final = 200_000
 """Contributions in memory; the circle that was used least recently is dropped first."""
+MAX_SUMS: Final = 50_000
+"""Circles whose sums are remembered, so that a visit need not load their records."""
 
 
 class OpenCircles(RunningPart):
@@ -51,6 +54,7 @@ class OpenCircles(RunningPart):
         self.tables: Final = tables
         self._wall_ms = wall_ms
         self._circles: OrderedDict[CircleId, OpenCircle] = OrderedDict()
+        self._sums: OrderedDict[CircleId, CircleSums] = OrderedDict()
         self._users = Counter[CircleId]()
         self._watchers: defaultdict[CircleId, set[asyncio.Event]] = defaultdict(set)
         self._working: set[asyncio.Future[Any]] = set()
@@ -77,6 +81,29 @@ class OpenCircles(RunningPart):
             new = NewCircle(circle, founding, body.name, body.preset, sponsor)
             await self.tables.add(new)
         return circle
+
+    async def sums(self, circle: CircleId) -> Sequence[SetSum]:
+        """Return the sums of the shared sets, in the order of `SHARED`.
+
+        Raises `NotFoundError` if the relay does not keep the circle, or `StoreError`.
+        """
+        known = self._sums.get(circle)
+        if known is None or known.revision != await self.tables.revision(circle):
+            known = await self._with(circle, OpenCircle.sums)
+        self._sums[circle] = known
+        self._sums.move_to_end(circle)
+        if len(self._sums) > MAX_SUMS:
+            self._sums.popitem(last=False)
+        return known.sums
+
+    async def compare(
+        self, circle: CircleId, kind: ItemKind, ranges: Sequence[NameRange]
+    ) -> list[NameRange]:
+        """Return the next step of a comparison by ranges.
+
+        Raises `MalformedError`, `NotFoundError` or `StoreError`.
+        """
+        return await self._with(circle, lambda found: found.compare(kind, ranges))
 
     async def lacking(
         self, circle: CircleId, kind: ItemKind, prefixes: Sequence[bytes]

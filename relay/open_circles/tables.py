@@ -27,6 +27,7 @@ from relay.open_circles.anchor_tables import NewAnchor
 from relay.open_circles.change_tables import CircleRevision, LaterRecords, NewChange
 from relay.open_circles.map_reader import MapContribution
 from relay.open_circles.preparing import prepare
+from relay.open_circles.receipts import CircleAdmission, read_admission
 from relay.open_circles.record_tables import KeptCircle, NewCircle, NewRecords
 from relay.open_circles.result_tables import NewResult
 from relay.open_circles.similarity import SimilarityQuery
@@ -66,6 +67,14 @@ class OpenCircleTables(RunningPart):
     async def has(self, circle: CircleId) -> bool:
         """Whether the relay keeps a circle."""
         return await self.reader.read(record_tables.is_kept, circle)
+
+    async def admission(self, circle: CircleId) -> CircleAdmission | None:
+        """Return how a circle came to the relay, None if it does not keep it."""
+        return await self.reader.read(read_admission, circle)
+
+    async def revision(self, circle: CircleId) -> CircleRevision:
+        """Return the present revision of a circle."""
+        return await self.reader.read(change_tables.last_revision, circle)
 
     async def add(self, new: NewCircle) -> None:
         """Begin to keep a circle, or do nothing if it is kept."""

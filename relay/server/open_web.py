@@ -18,10 +18,12 @@ from relay.graphql.objects import circle_of
 from relay.graphql.serving import PATH, MapView
 from relay.open_circles.anchor_tables import NewAnchor
 from relay.open_circles.open_circles import OpenCircles
+from relay.open_circles.receipts import CircleAdmission, admission_by, receipt_of
 from relay.open_circles.work import measure_queue
 from relay.server.access_control import AccessControl
 from relay.server.map_web import MapForDevices, MapWeb
 from relay.server.web import Routes, visitor_address
+from transport.circle_sync.frames import ID_BYTES, SetSummary
 from transport.rate_limit import TokenBuckets
 from transport.relay.greeting import RefusalCause
 from transport.relay.sharing import receive_member
@@ -35,8 +37,11 @@ from transport.relay.sharing_messages import (
     BringAnchor,
     BringItems,
     CompareItems,
+    CompareRanges,
     ItemsLacking,
     OpenCircleHere,
+    RangesCompared,
+    SharedSums,
     SharingAnswer,
     SharingDone,
     SharingRefused,
@@ -193,35 +198,54 @@ class SharingMember:
                 prefixes = [names[at : at + NAME_BYTES] for at in starts]
                 places = await self._circles.lacking(circle, kind, prefixes)
                 return ItemsLacking(tuple(places))
+            case CompareRanges(kind, ranges):
+                step = await self._circles.compare(circle, kind, ranges)
+                return RangesCompared(tuple(step), await self._sums(circle))
             case BringItems(kind, contents):
-                await self._circles.keep(circle, kind, contents)
-                return SharingDone()
+                kept = await self._circles.keep(circle, kind, contents)
+                return SharingDone(await self._sums(circle), kept.left_out)
             case _:
                 return SharingRefused(RefusalCause.MALFORMED)
 
     async def _open(self, founding: bytes, code: str) -> SharingAnswer:
         """Take a circle whose founder chose this relay to read it."""
-        statement = decode_founding(founding)
+        statement, keys = decode_founding(founding), self._access_control.keys
         reader = reading_relay(statement)
-        if reader is None or reader.key != self._access_control.keys.public_key:
+        if reader is None or reader.key != keys.public_key:
             return SharingRefused(RefusalCause.UNKNOWN)
         circle = CircleId(statement.hash)
-        if not await self._circles.is_kept(circle):
-            sponsor = (
-                sponsor_of(self._access_control.keys, code)
-                if reader.is_on_map
-                else None
-            )
-            # Many have the access code, so it brings no circle to the map.
-            given = "" if reader.is_on_map else code
-            refusal = self._access_control.judge_code(
-                self._address, given, is_right=bool(sponsor)
-            )
-            if refusal is not None:
-                return SharingRefused(refusal)
-            await self._circles.add(founding, sponsor)
+        admission = await self._circles.tables.admission(circle)
+        if admission is None:
+            found = self._admit(circle, code, is_on_map=reader.is_on_map)
+            if isinstance(found, RefusalCause):
+                return SharingRefused(found)
+            admission = found
+            await self._circles.add(founding, admission.sponsor)
         self._circle = circle
-        return SharingDone()
+        receipt = receipt_of(keys, admission)
+        return SharingDone(await self._sums(circle), receipt=receipt)
+
+    def _admit(
+        self, circle: CircleId, code: str, *, is_on_map: bool
+    ) -> CircleAdmission | RefusalCause:
+        """Judge the code that comes with a circle that the relay does not keep."""
+        keys = self._access_control.keys
+        if (earlier := admission_by(keys, circle, code)) is not None:
+            return earlier
+        sponsor = sponsor_of(keys, code) if is_on_map else None
+        # Many have the access code, so it brings no circle to the map.
+        given = "" if is_on_map else code
+        refusal = self._access_control.judge_code(
+            self._address, given, is_right=bool(sponsor)
+        )
+        return CircleAdmission(circle, sponsor) if refusal is None else refusal
+
+    async def _sums(self, circle: CircleId) -> SharedSums:
+        statements, contributions, votes = (
+            SetSummary(each.count, each.total.to_bytes(ID_BYTES))
+            for each in await self._circles.sums(circle)
+        )
+        return statements, contributions, votes
 
     async def _anchor(self, request: BringAnchor) -> SharingAnswer:
         """Keep an anchor of a member of a circle here, or of who has the code.

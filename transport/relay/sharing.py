@@ -5,14 +5,18 @@ loads OpenSSL.
 """
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import asynccontextmanager, suppress
 from typing import Final
 
 import msgspec
 
-from crdt.circle_records.items import ItemKind, ItemName
+from crdt.circle_records.items import ItemKind, ItemName, SetSum
 from crdt.errors import ForgedError, PeerError
+from transport.circle_sync.comparing import LEAST_ROUNDS, NAMES_OF_ROUND
+from transport.circle_sync.frames import Wanted
+from transport.circle_sync.reconciliation import answer_ranges, opening_ranges
+from transport.circle_sync.sorted_names import SortedNames, name_of
 from transport.dialing.reasons import RelayFailure
 from transport.relay.failures import REFUSALS, RelayError
 from transport.relay.greeting import (
@@ -31,6 +35,7 @@ from transport.relay.sharing_messages import (
     MAX_ITEMS_BYTES,
     MAX_REQUEST_BYTES,
     NAME_BYTES,
+    SHARED,
     SHARING_PATH,
     AnchorsHeld,
     AskCells,
@@ -39,10 +44,13 @@ from transport.relay.sharing_messages import (
     BringItems,
     CellsHeld,
     CompareItems,
+    CompareRanges,
     ItemsLacking,
     NodeOnMap,
     NodesHeld,
     OpenCircleHere,
+    RangesCompared,
+    SharedSums,
     SharingAnswer,
     SharingDone,
     SharingRefused,
@@ -62,6 +70,13 @@ MAX_NODE_PAGES: Final = 8
 """So that no relay can fill the memory of a device."""
 
 
+class BroughtItems(msgspec.Struct, frozen=True):
+    """How many items a relay lacked, and how many of them it has refused."""
+
+    sent: int
+    refused: int
+
+
 class OpenRelay:
     """A connection with a relay, as a member uses it."""
 
@@ -69,10 +84,15 @@ class OpenRelay:
         self._connection = connection
         self.public_key: Final = relay.public_key
         """The relay has proved that it has this key."""
+        self.sums: Mapping[ItemKind, SetSum] = {}
+        """Of the circle's sets, by its last answer. Until 0.5.0 it tells none."""
 
-    async def open(self, founding: bytes, code: str = "") -> None:
-        """Name the circle. Raises `RelayError` if the relay does not take it."""
-        await self._done(OpenCircleHere(founding, code))
+    async def open(self, founding: bytes, code: str = "") -> str:
+        """Name the circle; return the relay's receipt for it, if it gives one.
+
+        Raises `RelayError` if the relay does not take the circle.
+        """
+        return (await self._done(OpenCircleHere(founding, code))).receipt
 
     async def anchor(self, anchor: bytes, code: str = "") -> Sequence[bytes]:
         """Bring what a member says about a consensus; return what others say.
@@ -89,24 +109,18 @@ class OpenRelay:
         kind: ItemKind,
         names: Sequence[ItemName],
         load: Callable[[Sequence[bytes]], Awaitable[Sequence[bytes]]],
-    ) -> int:
-        """Bring the items that the relay lacks; return their number.
+    ) -> BroughtItems:
+        """Bring the items that the relay lacks.
 
         `load` returns the contents of items by their ids. Raises `RelayError`.
         """
-        count = 0
-        for start in range(0, len(names), MAX_ITEMS):
-            some = names[start : start + MAX_ITEMS]
-            joined = b"".join(each.id[:NAME_BYTES] for each in some)
-            match await self._ask(CompareItems(kind, joined)):
-                case ItemsLacking(places) if all(0 <= at < len(some) for at in places):
-                    contents = await load([some[place].id for place in places])
-                case _:
-                    raise RelayError(RelayFailure.MALFORMED)
-            for page in _pages(contents):
-                await self._done(BringItems(kind, page))
-            count += len(contents)
-        return count
+        compare = self._lacking_by_ranges if self.sums else self._lacking_by_list
+        lacking, sent, refused = await compare(kind, names), 0, 0
+        for start in range(0, len(lacking), MAX_ITEMS):
+            for page in _pages(await load(lacking[start : start + MAX_ITEMS])):
+                refused += (await self._done(BringItems(kind, page))).refused
+                sent += len(page)
+        return BroughtItems(sent, refused)
 
     async def cells(self, model: bytes) -> dict[int, bytes]:
         """Return the centres of the collective map, by cell. Raises `RelayError`."""
@@ -132,9 +146,53 @@ class OpenRelay:
                 return found
         raise RelayError(RelayFailure.MALFORMED)
 
-    async def _done(self, request: SharingRequest) -> None:
-        if not isinstance(await self._ask(request), SharingDone):
+    async def _lacking_by_ranges(
+        self, kind: ItemKind, names: Sequence[ItemName]
+    ) -> list[bytes]:
+        """Return the ids that the relay lacks. The cost grows with the difference."""
+        held = await asyncio.to_thread(SortedNames.of, names)
+        ranges, lacking = opening_ranges(held), set[bytes]()
+        for _ in range(LEAST_ROUNDS + len(held) // NAMES_OF_ROUND):
+            answer = await self._ask(CompareRanges(kind, tuple(ranges)))
+            if not isinstance(answer, RangesCompared):
+                break
+            self._note(answer.sums)
+            step = answer_ranges(held, answer.ranges)
+            lacking.update(step.to_give)
+            # A member takes nothing from the relay.
+            ranges = [each for each in step.ranges if not isinstance(each, Wanted)]
+            if not ranges:
+                return [name_of(key).id for key in sorted(lacking)]
+        raise RelayError(RelayFailure.MALFORMED)
+
+    async def _lacking_by_list(
+        self, kind: ItemKind, names: Sequence[ItemName]
+    ) -> list[bytes]:
+        """Return the ids that a relay of 0.5.0 lacks, by sending it all of them."""
+        lacking: list[bytes] = []
+        for start in range(0, len(names), MAX_ITEMS):
+            some = names[start : start + MAX_ITEMS]
+            joined = b"".join(each.id[:NAME_BYTES] for each in some)
+            match await self._ask(CompareItems(kind, joined)):
+                case ItemsLacking(places) if all(0 <= at < len(some) for at in places):
+                    lacking += (some[place].id for place in places)
+                case _:
+                    raise RelayError(RelayFailure.MALFORMED)
+        return lacking
+
+    async def _done(self, request: SharingRequest) -> SharingDone:
+        answer = await self._ask(request)
+        if not isinstance(answer, SharingDone):
             raise RelayError(RelayFailure.MALFORMED)
+        if answer.sums is not None:
+            self._note(answer.sums)
+        return answer
+
+    def _note(self, sums: SharedSums) -> None:
+        self.sums = {
+            kind: SetSum(int.from_bytes(each.total), each.count)
+            for kind, each in zip(SHARED, sums, strict=True)
+        }
 
     async def _ask(self, request: SharingRequest) -> SharingAnswer:
         async with asyncio.timeout(ANSWER_SECONDS):

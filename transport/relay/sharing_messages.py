@@ -1,7 +1,7 @@
 """The messages by which a member brings the records of an open circle to its relay.
 
 Specification: docs/protocol/open-circle.md. Rule: the member asks, the relay answers
-each request once.
+each request once. A release ignores further fields at the end of a message.
 """
 
 from typing import Annotated, Final, TypeAlias
@@ -12,10 +12,13 @@ from crdt.circle_records.items import ItemKind
 from crdt.confidential import Confidential
 from crdt.decoding import read_msgpack
 from crdt.roster.statement import MAX_STATEMENT_BYTES
+from transport.circle_sync.frames import MAX_RANGES, NameRange, SetSummary
 from transport.relay.greeting import RefusalCause
 from transport.relay.relay_address import MAX_CODE_CHARACTERS
 
 SHARING_PATH: Final = "/v1/open-circle"
+SHARED: Final = (ItemKind.STATEMENT, ItemKind.CONTRIBUTION, ItemKind.VOTE)
+"""Cards stay among the members: they have addresses."""
 NAME_BYTES: Final = 8
 """Of an id, enough to tell the items of one circle apart. If two begin alike, the
 second is brought when the first is replaced."""
@@ -34,6 +37,11 @@ _Count: TypeAlias = _Cell
 _Vector: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=520)]
 _Code: TypeAlias = Annotated[str, msgspec.Meta(max_length=MAX_CODE_CHARACTERS)]
 _Statement: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=MAX_STATEMENT_BYTES)]
+_Ranges: TypeAlias = Annotated[
+    tuple[NameRange, ...], msgspec.Meta(max_length=MAX_RANGES)
+]
+SharedSums: TypeAlias = tuple[SetSummary, SetSummary, SetSummary]
+"""Of the sets in `SHARED`, in that order."""
 
 
 class OpenCircleHere(Confidential, frozen=True, array_like=True, tag=0):
@@ -42,15 +50,22 @@ class OpenCircleHere(Confidential, frozen=True, array_like=True, tag=0):
     founding: _Statement
     """The statement that founded it and names this relay."""
     code: _Code = ""
-    """The access code, which is needed only for a new circle."""
+    """An access code, map code or receipt; needed if the relay lacks the circle."""
 
 
 class CompareItems(msgspec.Struct, frozen=True, array_like=True, tag=1):
-    """Asks which items of one kind the relay lacks."""
+    """Asks which items of one kind the relay lacks, if it tells no sums."""
 
     kind: ItemKind
     names: Annotated[bytes, msgspec.Meta(max_length=MAX_ITEMS * NAME_BYTES)]
     """The first bytes of their ids, concatenated."""
+
+
+class CompareRanges(msgspec.Struct, frozen=True, array_like=True, tag=6):
+    """One step of comparing a set by ranges, with a relay that tells its sums."""
+
+    kind: ItemKind
+    ranges: _Ranges
 
 
 class BringItems(msgspec.Struct, frozen=True, array_like=True, tag=2):
@@ -116,14 +131,28 @@ class ItemsLacking(msgspec.Struct, frozen=True, array_like=True, tag=0):
     places: Annotated[tuple[int, ...], msgspec.Meta(max_length=MAX_ITEMS)]
 
 
+class RangesCompared(msgspec.Struct, frozen=True, array_like=True, tag=6):
+    """The answer to `CompareRanges`: the next step, and the sums after it."""
+
+    ranges: _Ranges
+    sums: SharedSums
+
+
 class AnchorsHeld(msgspec.Struct, frozen=True, array_like=True, tag=3):
     """The answer to `BringAnchor`: the newest anchors, one of each author."""
 
     anchors: Annotated[tuple[bytes, ...], msgspec.Meta(max_length=MAX_ANCHORS)]
 
 
-class SharingDone(msgspec.Struct, frozen=True, array_like=True, tag=1):
+class SharingDone(Confidential, frozen=True, array_like=True, tag=1):
     """The answer to all other requests: what was valid and new is durable now."""
+
+    sums: SharedSums | None = None
+    """What the relay has now. Until 0.5.0 it does not tell."""
+    refused: _Count = 0
+    """Items of the request that it has neither stored nor replaced by newer ones."""
+    receipt: _Code = ""
+    """After `OpenCircleHere`: the code with which it takes this circle again."""
 
 
 class SharingRefused(msgspec.Struct, frozen=True, array_like=True, tag=2):
@@ -133,10 +162,22 @@ class SharingRefused(msgspec.Struct, frozen=True, array_like=True, tag=2):
 
 
 SharingRequest: TypeAlias = (
-    OpenCircleHere | CompareItems | BringItems | BringAnchor | AskCells | AskNodes
+    OpenCircleHere
+    | CompareItems
+    | CompareRanges
+    | BringItems
+    | BringAnchor
+    | AskCells
+    | AskNodes
 )
 SharingAnswer: TypeAlias = (
-    ItemsLacking | SharingDone | SharingRefused | AnchorsHeld | CellsHeld | NodesHeld
+    ItemsLacking
+    | RangesCompared
+    | SharingDone
+    | SharingRefused
+    | AnchorsHeld
+    | CellsHeld
+    | NodesHeld
 )
 
 

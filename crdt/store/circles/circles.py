@@ -68,6 +68,27 @@ def write_circle_state(
     connection.execute("UPDATE circle SET state = ? WHERE id = ?", (int(state), circle))
 
 
+def read_relay_receipt(connection: apsw.Connection, circle: CircleId) -> str:
+    """Return the receipt of the relay that reads a circle; empty if there is none."""
+    query = "SELECT value FROM setting WHERE name = ?"
+    row = connection.execute(query, (_receipt_name(circle),)).fetchone()
+    return "" if row is None else bytes(row[0]).decode()
+
+
+def write_relay_receipt(
+    connection: apsw.Connection, circle: CircleId, receipt: str
+) -> None:
+    """Store the code with which the relay takes a circle again after losing it."""
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+        (_receipt_name(circle), receipt.encode()),
+    )
+
+
+def _receipt_name(circle: CircleId) -> str:
+    return f"relay receipt {circle.hex()}"
+
+
 def read_circle_statements(
     connection: apsw.Connection, circle: CircleId
 ) -> list[tuple[bytes, bytes]]:

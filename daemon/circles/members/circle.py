@@ -34,7 +34,7 @@ from crdt.store.circles.circles import (
 from daemon.circles.consensus.engine import CircleConsensus, ConsensusInputs
 from daemon.circles.consensus.history import ConsensusHistory
 from daemon.circles.members.inviting import Inviting, InvitingDeps
-from daemon.circles.members.open_sharing import OpenSharing, bring_anchor
+from daemon.circles.members.open_sharing import OpenSharing, SharingDeps, bring_anchor
 from daemon.circles.members.overview import CircleView, circle_view
 from daemon.circles.members.participation import Participation, ParticipationDeps
 from daemon.circles.records.changes import RecordsChange
@@ -85,10 +85,9 @@ class Circle:
         self.ticket_boxes: Final = self.participation.ticket_boxes(self.inviting)
         self.history: Final = ConsensusHistory(stored.id, deps.store, clocks.wall_ms)
         reader = reading_relay(decode_founding(stored.founding, stored.id))
+        sharing = SharingDeps(deps.store, clocks, lambda: self.participation.is_paused)
         self.sharing: Final = (
-            None
-            if reader is None
-            else OpenSharing(records, reader, lambda: self.participation.is_paused)
+            None if reader is None else OpenSharing(records, reader, sharing)
         )
         """Brings records to the relay that may read the circle, None in a blind one."""
         self.consensus: Final = self._new_consensus()
@@ -271,7 +270,7 @@ class Circle:
             self.consensus.members_changed()
         self.participation.changed(change)
         if self.sharing is not None:
-            self.sharing.changed()
+            self.sharing.changed(change)
         self._deps.changed(self)
 
     async def _note_left(self) -> None:

@@ -1,14 +1,17 @@
 """Brings the records of an open circle to the relay that its founder lets read it.
 
-Specification: docs/protocol/open-circle.md. Each member's device does this; the relay
-says what it lacks, so nothing is sent twice.
+Specification: docs/protocol/open-circle.md. Each member's device does this. A visit
+compares the sums of the sets first, so it costs little if the relay has everything.
 """
 
 import asyncio
+import math
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from importlib import import_module
 from typing import TYPE_CHECKING, Final
+
+import msgspec
 
 from consensus.records.anchor import (
     VERSION,
@@ -17,13 +20,18 @@ from consensus.records.anchor import (
     read_anchor,
     sign_anchor,
 )
-from crdt.circle_records.items import ItemKind
-from crdt.errors import ConflictError
+from crdt.circle_records.items import ItemKind, SetSum
+from crdt.errors import ConflictError, FractalityError
 from crdt.ids import AuthorKey
 from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.circle_roster import ReadingRelay, founding_of, reading_relay
 from crdt.roster.statement import Statement
+from crdt.store.circles.circles import read_relay_receipt, write_relay_receipt
+from daemon.circles.members.visit_pace import VisitPace
+from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.records import CircleRecords
+from daemon.circles.records.store import CircleStore
+from daemon.clocks import Clocks
 from daemon.store_and_forward.visits import Visits
 from fractality_client.messages import Message
 from transport.dialing.reasons import RelayFailure
@@ -34,83 +42,167 @@ from transport.relay.relay_address import (
     parse_relay_address,
     parse_relay_invitation,
 )
+from transport.relay.sharing_messages import SHARED
 
 if TYPE_CHECKING:  # it loads OpenSSL
     from transport.relay.sharing import OpenRelay
 
-SHARED: Final = (ItemKind.STATEMENT, ItemKind.CONTRIBUTION, ItemKind.VOTE)
-"""Cards stay among the members: they have addresses."""
-GATHER_SECONDS: Final = 2.0
-"""Changes within this time are brought together."""
-_PAUSES: Final = (10.0, 1800.0)
+PACE: Final = VisitPace()
 _SHARING: Final = "transport.relay.sharing"
+_PAUSED: Final = Message("circle.reader_paused", "syncing is paused")
+_REFUSED: Final = Message(
+    "circle.reader_refuses", "the relay does not accept some records"
+)
+_LOST: Final = Message(
+    "circle.reader_lost",
+    "the relay has lost this circle, and this device has no receipt to bring it back",
+)
+
+
+class SharingDeps(msgspec.Struct, frozen=True):
+    """What the visits to a relay need."""
+
+    store: CircleStore
+    clocks: Clocks
+    is_paused: Callable[[], bool]
+
+
+class _Compared(msgspec.Struct, frozen=True):
+    """How a set still differed from the relay's after all was brought."""
+
+    statements: SetSum
+    """The relay's statements: with others it may accept what it has refused."""
+    difference: tuple[int, int]
+    refused: int
 
 
 class OpenSharing(RunningPart):
     """Keeps the relay of one open circle up to date."""
 
     def __init__(
-        self,
-        records: CircleRecords,
-        reader: ReadingRelay,
-        is_paused: Callable[[], bool],
-        gather_seconds: float = GATHER_SECONDS,
+        self, records: CircleRecords, reader: ReadingRelay, deps: SharingDeps
     ) -> None:
-        """Bring nothing yet, and nothing while `is_paused` says so."""
-        self._is_paused = is_paused
+        """Bring nothing yet, and nothing while syncing is paused."""
         self.reader: Final = reader
-        self.has_everything = False
-        """Whether the relay has all that this device has."""
         self._records = records
+        self._deps = deps
+        self._pace = PACE
         self._visits = Visits(
-            "sharing a circle", gather_seconds=gather_seconds, pauses=_PAUSES
+            "sharing a circle", gather_seconds=PACE.gather, pauses=PACE.pauses
         )
+        self._confirmed: Sequence[SetSum] = ()
+        """The sums of this device when the last visit began, if it went well."""
+        self._compared: dict[ItemKind, _Compared] = {}
+        self._refused = 0
+        self._active_ms = -math.inf
+        """When this device last made or brought records."""
+        self._are_visits_cheap = False
+        """A relay that tells no sums is sent all ids at each visit."""
+        self._check: asyncio.TimerHandle | None = None
+
+    @property
+    def has_everything(self) -> bool:
+        """Whether the last visit showed that the relay has all that is here now."""
+        return self._confirmed == self._sums() and not self._refused
 
     @property
     def cause(self) -> str | None:
         """The reason why the relay lacks records, if one is known."""
-        if self._is_paused() and not self.has_everything:
-            return Message("circle.reader_paused", "syncing is paused")
-        fault = self._visits.fault
-        return (
-            None
-            if fault is None
-            else str(fault.failure if isinstance(fault, RelayError) else fault)
-        )
+        if self._deps.is_paused() and not self.has_everything:
+            return _PAUSED
+        match self._visits.fault:
+            case None:
+                return _REFUSED if self._refused else None
+            case RelayError(failure=RelayFailure.WRONG_CODE):
+                return _LOST
+            case RelayError(failure=failure):
+                return str(failure)
+            case fault:
+                return str(fault)
 
     async def _start(self, parts: AsyncExitStack) -> None:
+        parts.callback(self._cancel_check)
         await run_with(parts, self._visits.keep(self._visit))
 
-    def changed(self) -> None:
-        """Note that there may be new records."""
-        self.has_everything = False
-        self._visits.wake()
+    def changed(self, change: RecordsChange) -> None:
+        """Bring a change of this device at once; perhaps check that of another."""
+        clocks = self._deps.clocks
+        if change.kind not in SHARED:
+            return
+        if change.origin is None and change.new:
+            self._active_ms = clocks.steady_ms()
+            self._visits.wake()
+        elif self._check is None:
+            delay = self._pace.check_delay(len(self._records.members), clocks.dice)
+            if delay is not None:
+                loop = asyncio.get_running_loop()
+                self._check = loop.call_later(delay, self._visits.wake)
 
     def check_now(self) -> None:
-        """Try again at once: the network or a pause may have changed."""
-        if not self.has_everything:
+        """Visit at once: the network or a pause may have changed, or the relay."""
+        if self._are_visits_cheap or not self.has_everything:
             self._visits.hurry()
 
-    async def _visit(self) -> None:
-        if not self._is_paused():
-            await self._bring()
-            self.has_everything = not self._visits.is_due.is_set()
+    def _cancel_check(self) -> None:
+        if self._check is not None:
+            self._check.cancel()
+            self._check = None
 
-    async def _bring(self) -> None:
-        records = self._records
-        async with visiting(parse_relay_address(self.reader.address)) as relay:
-            if relay.public_key != self.reader.key:
-                raise RelayError(RelayFailure.NOT_PROVED)
-            await relay.open(founding_of(records.roster).encoded)
-            for kind in SHARED:
+    def _sums(self) -> Sequence[SetSum]:
+        return tuple(map(self._records.sets.sum, SHARED))
 
-                async def load(
-                    identities: Sequence[bytes], kind: ItemKind = kind
-                ) -> Sequence[bytes]:
-                    items = await records.load(kind, identities)
-                    return [each.content for each in items]
+    async def _visit(self) -> float | None:
+        """Bring what the relay lacks; return after how many seconds to come again."""
+        self._cancel_check()
+        if self._deps.is_paused():
+            return None
+        sums, clocks = self._sums(), self._deps.clocks
+        try:
+            async with visiting(parse_relay_address(self.reader.address)) as relay:
+                await self._open(relay)
+                self._refused = sum([await self._bring(relay, x) for x in SHARED])
+        except FractalityError:
+            self._confirmed = ()
+            raise
+        self._confirmed, self._are_visits_cheap = sums, bool(relay.sums)
+        quiet_ms = clocks.steady_ms() - self._active_ms if relay.sums else math.inf
+        return self._pace.rest(quiet_ms / 1000, clocks.dice)
 
-                await relay.bring(kind, records.sets.names(kind), load)
+    async def _open(self, relay: "OpenRelay") -> None:
+        """Name the circle, with the receipt that brings it back if it is lost."""
+        if relay.public_key != self.reader.key:
+            raise RelayError(RelayFailure.NOT_PROVED)
+        circle, store = self._records.circle, self._deps.store
+        held = await store.read(lambda db: read_relay_receipt(db, circle))
+        given = await relay.open(founding_of(self._records.roster).encoded, held)
+        if given and given != held:
+            await store.write(lambda db: write_relay_receipt(db, circle, given))
+
+    async def _bring(self, relay: "OpenRelay", kind: ItemKind) -> int:
+        """Bring what the relay lacks of a set; return how many items it refuses."""
+        records, known = self._records, self._compared.get(kind)
+        own, statements = records.sets.sum(kind), relay.sums.get(ItemKind.STATEMENT)
+        if relay.sums.get(kind) == own:
+            return 0
+        # The same difference means the same items, so comparing would show nothing new.
+        if (
+            known is not None
+            and known.statements == statements
+            and known.difference == relay.sums[kind].difference(own)
+        ):
+            return known.refused
+
+        async def load(identities: Sequence[bytes]) -> Sequence[bytes]:
+            self._confirmed = ()
+            return [each.content for each in await records.load(kind, identities)]
+
+        brought = await relay.bring(kind, records.sets.names(kind), load)
+        if brought.sent > brought.refused:
+            self._active_ms = self._deps.clocks.steady_ms()
+        if statements is not None:
+            difference = relay.sums[kind].difference(own)
+            self._compared[kind] = _Compared(statements, difference, brought.refused)
+        return brought.refused
 
 
 async def found_at(

@@ -344,7 +344,9 @@ def _mode(document: Document) -> str:
 def _reader_state(reader: Document) -> str:
     if reader["cause"]:
         return f"waiting: {safe_line(reader['cause'])}"
-    return "up to date" if reader["has_everything"] else "receiving records"
+    return (
+        "up to date" if reader["has_everything"] else "latest changes not confirmed yet"
+    )
 
 
 def _member_row(

@@ -18,6 +18,7 @@ from crdt.ids import NodeKey
 from crdt.keys.crypto import SigningKey
 from daemon.circles.members import open_sharing
 from daemon.circles.members.circle import Circle
+from daemon.circles.members.visit_pace import VisitPace
 from relay.database.standby import StandbyOptions
 from relay.graphql.serving import PATH
 from relay.server.open_web import MAX_MEMBERS_AT_ADDRESS
@@ -39,7 +40,7 @@ PROTOCOL = "graphql-transport-ws"
 
 @pytest.fixture(autouse=True)
 def _in_a_hurry(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(open_sharing, "GATHER_SECONDS", 0)
+    monkeypatch.setattr(open_sharing, "PACE", VisitPace(gather=0, check_delays=(0, 0)))
 
 
 @asynccontextmanager

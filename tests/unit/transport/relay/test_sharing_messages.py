@@ -9,14 +9,17 @@ import pytest
 from crdt.circle_records.items import ItemKind
 from crdt.errors import MalformedError
 from crdt.roster.circle_roster import ReadingRelay, decode_founding, reading_relay
+from transport.circle_sync.frames import Listed, SetSummary, Wanted
 from transport.relay.greeting import RefusalCause
 from transport.relay.sharing_messages import (
     AnchorsHeld,
     BringAnchor,
     BringItems,
     CompareItems,
+    CompareRanges,
     ItemsLacking,
     OpenCircleHere,
+    RangesCompared,
     SharingDone,
     SharingRefused,
     read_sharing_answer,
@@ -37,15 +40,38 @@ ANSWERS = (
     SharingRefused(RefusalCause.WRONG_CODE),
     AnchorsHeld((b"an anchor",)),
 )
+SUMS = (
+    SetSummary(1, b"\x01" * 32),
+    SetSummary(2, b"\x02" * 32),
+    SetSummary(0, bytes(32)),
+)
+WITH_SUMS = (
+    CompareRanges(ItemKind.VOTE, (Listed(b"", b"", 8, b"12345678"),)),
+    RangesCompared((Wanted(b"", b"", 8, b"12345678"),), SUMS),
+    SharingDone(SUMS, 1, "receipt"),
+)
 
 
 def test_the_golden_messages() -> None:
-    """They decode to what they say, and encode to the same bytes."""
+    """They decode to what they say; `SharingDone` has more fields at its end now."""
     encoded = [bytes.fromhex(each) for each in GOLDEN["messages"]]
 
-    assert [msgspec.msgpack.encode(each) for each in (*REQUESTS, *ANSWERS)] == encoded
+    for message, golden in zip((*REQUESTS, *ANSWERS), encoded, strict=True):
+        if not isinstance(message, SharingDone):
+            assert msgspec.msgpack.encode(message) == golden
     assert tuple(map(read_sharing_request, encoded[:4])) == REQUESTS
     assert tuple(map(read_sharing_answer, encoded[4:])) == ANSWERS
+
+
+def test_the_golden_messages_with_sums() -> None:
+    """They decode to what they say, and encode to the same bytes."""
+    request, *answers = encoded = [*map(bytes.fromhex, GOLDEN["messages_with_sums"])]
+
+    assert [*map(msgspec.msgpack.encode, WITH_SUMS)] == encoded
+    assert (
+        read_sharing_request(request),
+        *map(read_sharing_answer, answers),
+    ) == WITH_SUMS
 
 
 def test_the_golden_founding() -> None:

@@ -1,0 +1,30 @@
+"""A device brings an open circle to a relay of another release."""
+
+import pytest
+
+from tests.compat.programs import LAST_RELEASE, TODAY, WITH_MODEL, ask, released
+from tests.support.daemons.daemons import wait_until
+from tests.support.replicas.replicas import scratch_folder
+
+
+@pytest.mark.parametrize("old", ["relay", "device"])
+def test_a_text_is_published_and_withdrawn(ending, old):
+    """The last release compares by lists of ids, and ignores the sums."""
+    programs = {"relay": TODAY, "device": TODAY, old: released(LAST_RELEASE)}
+    folder = ending.enter_context(scratch_folder())
+    relay = programs["relay"].relay(ending, folder / "relay", "--open-circles")
+    programs["device"].init(folder / "ada")
+    ada = programs["device"].serve(ending, folder / "ada", **WITH_MODEL)
+    ask(ada, "POST", "/v1/circles", {"name": "mill", "open_at": relay.invitation})
+
+    def texts_at_relay():
+        wait_until(lambda: ada.api.get("/v1/circles/mill")["reader"]["has_everything"])
+        return relay.sql("SELECT count(embedding) FROM open_circles.contribution")
+
+    for key in ("mill", "weir"):
+        ada.api.put_node(key, f"The {key} stands still")
+        ask(ada, "PUT", f"/v1/circles/mill/contributions/{key}", {})
+    assert texts_at_relay() == 2
+    ask(ada, "DELETE", "/v1/circles/mill/contributions/mill")
+    assert texts_at_relay() == 1
+    assert "Traceback" not in relay.log + ada.log
