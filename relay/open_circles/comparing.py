@@ -1,9 +1,10 @@
 """Finds out what a new consensus of a circle changes in the tables."""
 
-from collections.abc import Container, Iterable, Mapping
+from collections.abc import Collection, Container, Mapping
 from datetime import datetime
 from typing import Final
 
+from consensus.opinions.stances import StanceCount, stances_of
 from consensus.records.agreement import tally, votes_by_node
 from consensus.records.vote import Vote
 from consensus.rule.nearness import RelatedNodes
@@ -36,7 +37,7 @@ class MapComparer:
     def compare(
         self,
         result: Result,
-        votes: Iterable[Vote],
+        votes: Collection[Vote],
         standing: Container[bytes],
         *,
         held: SetSum,
@@ -59,7 +60,7 @@ class MapComparer:
 
 def _node_states(
     result: Result,
-    votes: Iterable[Vote],
+    votes: Collection[Vote],
     standing: Container[bytes],
     related: RelatedNodes,
 ) -> dict[bytes, NodeState]:
@@ -69,10 +70,12 @@ def _node_states(
     """
     place = {id_: node.key for node in result.nodes for id_ in node.members}
     by_node = votes_by_node(votes, place, standing)
+    on_labels = stances_of(votes, {node.label_id for node in result.nodes})
     near = related.of(result.nodes)
     found = {}
     for node in result.nodes:
         count = tally(by_node.get(node.key, {}))
+        on_label = StanceCount.of(on_labels.get(node.label_id, {}).values())
         found[node.key] = NodeState(
             key=node.key,
             model=node.model,
@@ -86,6 +89,8 @@ def _node_states(
             dissent=count.dissent,
             centroid=as_stored(node.centroid),
             near=near[node.key],
+            label_affirm=on_label.affirm,
+            label_dissent=on_label.dissent,
         )
     return found
 

@@ -42,6 +42,8 @@ class MapNode(msgspec.Struct, frozen=True):
     member_count: int
     affirm: int
     dissent: int
+    label_affirm: int
+    label_dissent: int
 
 
 class MapContribution(msgspec.Struct, frozen=True):

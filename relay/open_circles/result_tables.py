@@ -36,10 +36,14 @@ class NodeState(msgspec.Struct, frozen=True):
     members: tuple[bytes, ...]
     affirm: int
     dissent: int
+    """These two count votes on the node, which it keeps when its label changes."""
     centroid: bytes
     """Rounded, as the tables have it."""
     near: tuple[tuple[bytes, int], ...]
     """(key, similarity in basis points) of the nodes most similar to it."""
+    label_affirm: int = 0
+    label_dissent: int = 0
+    """These two count votes on the text of the label, as the report does."""
 
     @property
     def figures(self) -> tuple[int, int, int, int]:
@@ -130,11 +134,12 @@ async def _add_nodes(
 ) -> None:
     await connection.execute(
         "INSERT INTO consensus_node (circle_id, node_key, model, label_id, label,"
-        f" {_FIGURES}, affirm, dissent, centroid)"
-        " SELECT $1::bytea, a, b, c, d, e, f, g, h, i, j, k::halfvec FROM unnest("
+        f" {_FIGURES}, affirm, dissent, centroid, label_affirm, label_dissent)"
+        " SELECT $1::bytea, a, b, c, d, e, f, g, h, i, j, k::halfvec, l, m FROM unnest("
         "$2::bytea[], $3::bytea[], $4::bytea[], $5::text[], $6::integer[],"
         " $7::integer[], $8::integer[], $9::integer[], $10::integer[], $11::integer[],"
-        " $12::text[]) AS new (a, b, c, d, e, f, g, h, i, j, k)",
+        " $12::text[], $13::integer[], $14::integer[])"
+        " AS new (a, b, c, d, e, f, g, h, i, j, k, l, m)",
         circle,
         [each.key for each in nodes],
         [each.model for each in nodes],
@@ -144,6 +149,8 @@ async def _add_nodes(
         [each.affirm for each in nodes],
         [each.dissent for each in nodes],
         [to_halfvec(each.centroid, CENTROID) for each in nodes],
+        [each.label_affirm for each in nodes],
+        [each.label_dissent for each in nodes],
     )
 
 
@@ -248,7 +255,8 @@ async def read_nodes(
     async with connection.transaction(isolation="repeatable_read", readonly=True):
         nodes = await connection.fetch(
             "SELECT node_key, model, label_id, label, score, counted_authors,"
-            " contributor_count, affirm, dissent, halfvec_send(centroid) AS centroid"
+            " contributor_count, affirm, dissent, label_affirm, label_dissent,"
+            " halfvec_send(centroid) AS centroid"
             " FROM consensus_node WHERE circle_id = $1",
             circle,
         )
@@ -287,4 +295,6 @@ def _state(
         dissent=row["dissent"],
         centroid=from_halfvec(row["centroid"], CENTROID),
         near=tuple(near),
+        label_affirm=row["label_affirm"],
+        label_dissent=row["label_dissent"],
     )
