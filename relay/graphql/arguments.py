@@ -1,11 +1,13 @@
 """Checks the arguments of fields. Each function raises `InvalidError`."""
 
+from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
-from typing import Annotated, Any, Final, TypeAlias
+from typing import Annotated, Any, Final, TypeAlias, TypeVar, cast
 
 import strawberry
 
-from consensus.model_tag import MAX_DIMENSION
+from consensus.embedding.published_models import PUBLISHED
+from consensus.model_tag import MAX_DIMENSION, TAG_BYTES
 from consensus.views.tree import WalkLimits
 from crdt.errors import InvalidError
 
@@ -13,6 +15,7 @@ MAX_PAGE: Final = 100
 MAX_HOURS: Final = 90 * 24
 MAX_STEPS: Final = 4
 
+Resolver = TypeVar("Resolver")
 AskingInfo: TypeAlias = strawberry.Info[Any, Any]
 First: TypeAlias = Annotated[
     int, strawberry.argument(description=f"At most {MAX_PAGE}.")
@@ -20,6 +23,18 @@ First: TypeAlias = Annotated[
 Hours: TypeAlias = Annotated[
     int, strawberry.argument(description=f"How far to look back, at most {MAX_HOURS}.")
 ]
+_MODELS: Final = (
+    f"{', '.join(PUBLISHED)}, or a model's tag in {2 * TAG_BYTES} hexadecimal digits"
+)
+ModelName: TypeAlias = Annotated[
+    str, strawberry.argument(description=f"The model that made the vector: {_MODELS}.")
+]
+
+
+def described(description: str) -> Callable[[Resolver], Resolver]:
+    """Return `strawberry.field` with a description, in a type that mypy can follow."""
+    field = strawberry.field(description=description)
+    return cast("Callable[[Resolver], Resolver]", field)
 
 
 def since_of(info: AskingInfo, hours: int) -> datetime:
@@ -35,6 +50,16 @@ def page_size(first: int) -> int:
     if not 0 < first <= MAX_PAGE:
         raise InvalidError("first", f"1 to {MAX_PAGE}")
     return first
+
+
+def model_in(text: str) -> bytes:
+    """Return the tag of a model that is given by its name or by its tag."""
+    if text in PUBLISHED:
+        return PUBLISHED[text].tag
+    try:
+        return bytes_in("model", text, TAG_BYTES)
+    except InvalidError:
+        raise InvalidError("model", f"write {_MODELS}") from None
 
 
 def vector_in(text: str) -> bytes:

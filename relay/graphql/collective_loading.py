@@ -10,6 +10,7 @@ from relay.collective import node_tables, reading
 from relay.collective.directory import CellDirectory
 from relay.collective.node_tables import CellNode, CollectiveMoment
 from relay.collective.reading import NearQuery
+from relay.collective.takedowns import Takedowns, read_takedowns
 from relay.database.reader import AnyReader
 
 _ROWS_OF_A_CELL: Final = 12
@@ -69,6 +70,11 @@ class CollectiveLoader:
             return [found.get(each, ()) for each in ids]
 
         return await self._histories.setdefault(since_ms, DataLoader(read)).load(node)
+
+    async def takedowns(self) -> Takedowns:
+        """Return how much the operator has removed."""
+        self._count(1)
+        return await self._reader.read(read_takedowns)
 
     def count(self, rows: int) -> None:
         """Count rows that were read with a node."""

@@ -8,7 +8,6 @@ import strawberry
 from strawberry import ID, federation
 
 from consensus.collective.voices import MAP_PRESETS
-from consensus.model_tag import TAG_BYTES
 from consensus.records.contribution import REFERENCE_BYTES
 from consensus.views.tree import WalkLimits, walk
 from crdt.errors import InvalidError
@@ -20,7 +19,10 @@ from relay.graphql.arguments import (
     AskingInfo,
     First,
     Hours,
+    ModelName,
     bytes_in,
+    described,
+    model_in,
     page_size,
     since_of,
     walk_limits,
@@ -37,10 +39,20 @@ class HoldingCircleObject:
 
     id: ID = strawberry.field(description="On the map; it does not open the circle.")
     name: str
-    label: str
-    people: int
-    affirm: int
-    dissent: int
+    label: str = strawberry.field(
+        description="This circle's own text. It can say the opposite of the node's"
+        " label."
+    )
+    people: int = strawberry.field(
+        description="Counted authors of this circle's consensus node, whether or"
+        " not they agree."
+    )
+    affirm: int = strawberry.field(
+        description="Members of this circle who affirm its own text."
+    )
+    dissent: int = strawberry.field(
+        description="Members of this circle who dissent from its own text."
+    )
 
 
 @strawberry.type(name="CollectiveMoment")
@@ -48,9 +60,13 @@ class CollectiveMomentObject:
     """The state of a collective node at the end of an hour in which it changed."""
 
     hour: datetime
-    resonance: float
-    circles: int
-    people: int
+    resonance: float = strawberry.field(
+        description="Closeness of meaning of its texts, 0 to 1. It is not agreement."
+    )
+    circles: int = strawberry.field(
+        description="Circles with a text in the node at that time."
+    )
+    people: int = strawberry.field(description="The node's `people` at that time.")
 
 
 @federation.type(name="CollectiveNode", keys=["id"])
@@ -62,12 +78,27 @@ class CollectiveNodeObject:
     preset: str = strawberry.field(description="For `fractality verify --preset`.")
     inputs: str = strawberry.field(description="Path of the file for it to read.")
     label: str = strawberry.field(description="The most central text.")
-    resonance: float
-    circles: int
-    counted: int = strawberry.field(description="At most two circles of a sponsor.")
-    people: int
-    affirm: int
-    dissent: int
+    resonance: float = strawberry.field(
+        description="Closeness of meaning of its texts, 0 to 1. It is not agreement."
+    )
+    circles: int = strawberry.field(
+        description="Circles with a text on this subject, for or against."
+    )
+    counted: int = strawberry.field(
+        description="Circles that count: at most two of one map code."
+    )
+    people: int = strawberry.field(
+        description="Sum of `people` over its circles, whether or not they agree. A"
+        " person in two circles counts twice."
+    )
+    affirm: int = strawberry.field(
+        description="Votes for exactly the text of `label`, in the circles that"
+        " have this text. Votes on other texts are in `holders`."
+    )
+    dissent: int = strawberry.field(
+        description="Votes against exactly the text of `label`, in the circles that"
+        " have this text. Votes on other texts are in `holders`."
+    )
     changed_at: datetime
     placed: strawberry.Private[CellNode]
 
@@ -97,17 +128,23 @@ class CollectiveNodeObject:
         found = await _loader(info).node(bytes_in("id", id, REFERENCE_BYTES))
         return None if found is None else cls.of(found)
 
-    @strawberry.field
+    @described(
+        "Its resonance, halved for each 13 weeks without a change."
+        " Votes have no part in it."
+    )
     def score(self, info: AskingInfo) -> float:
         """Return its resonance, halved for each 13 weeks without a change."""
         return self.placed.node.decayed(info.context["now_ms"]) / _ONE
 
-    @strawberry.field
+    @described("How many more circles count for it than a week before.")
     def gained(self, info: AskingInfo) -> int:
         """Return how many circles it has gained of late."""
         return self.placed.gained_at(info.context["now_ms"])
 
-    @strawberry.field
+    @described(
+        "Its circles, each with its own text and the votes on that. At"
+        " most 20, those with most people first."
+    )
     def holders(self, info: AskingInfo, first: First = 5) -> list[HoldingCircleObject]:
         """Return its circles with most people, 20 at most."""
         holders = self.placed.node.holders[: page_size(first)]
@@ -171,18 +208,43 @@ class CollectiveBranchObject:
 
     node: CollectiveNodeObject
     parent: ID | None
-    steps: int
+    steps: int = strawberry.field(description="Edges between it and the first node.")
     weight: float = strawberry.field(description="It decays with each step.")
+
+
+@strawberry.type(name="Removed")
+class RemovedObject:
+    """How much the operator has taken off the map."""
+
+    texts: int = strawberry.field(description="Texts that were taken down.")
+    nodes: int = strawberry.field(description="Collective nodes that were taken down.")
+    circles: int = strawberry.field(description="Whole circles that were taken down.")
+    codes: int = strawberry.field(description="Map codes that were revoked.")
+    last_at: datetime | None = strawberry.field(
+        description="When the newest of these decisions was made."
+    )
 
 
 @strawberry.type(name="CollectiveMap")
 class CollectiveMapObject:
     """What several circles of this relay hold."""
 
-    @strawberry.field
+    @described("Cells of similar meaning into which it is divided.")
     async def cells(self, info: AskingInfo) -> int:
         """Return into how many cells it is divided."""
         return len((await _loader(info).directory()).cells)
+
+    @described("How much the operator has taken off the map.")
+    async def removed(self, info: AskingInfo) -> RemovedObject:
+        """Return how much was taken down."""
+        found = await _loader(info).takedowns()
+        return RemovedObject(
+            texts=found.texts,
+            nodes=found.nodes,
+            circles=found.circles,
+            codes=found.codes,
+            last_at=None if found.last_ms is None else _time(found.last_ms),
+        )
 
     @strawberry.field
     async def node(self, info: AskingInfo, id: ID) -> CollectiveNodeObject | None:
@@ -208,13 +270,10 @@ class CollectiveMapObject:
 
     @strawberry.field
     async def nearest(
-        self, info: AskingInfo, vector: str, model: str, first: First = 20
+        self, info: AskingInfo, vector: str, model: ModelName, first: First = 20
     ) -> list[CloseNodeObject]:
-        """Return the nodes closest to a vector: its signed bytes, in hex.
-
-        `model` is the tag of the model that made it.
-        """
-        tag = bytes_in("model", model, TAG_BYTES)
+        """Return the nodes closest to a vector: its signed bytes, in hex."""
+        tag = model_in(model)
         if tag not in MAP_PRESETS:
             known = " or ".join(each.hex() for each in MAP_PRESETS)
             raise InvalidError("model", f"the map has only vectors of {known}")

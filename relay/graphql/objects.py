@@ -5,6 +5,8 @@ Rules of this file:
 1. Ids are hexadecimal. That of a node or contribution begins with that of its circle.
 2. Resonance and similarity are numbers from 0 to 1. Resonance is closeness of meaning;
    only votes are agreement.
+3. A field that counts says in its description what it counts. A docstring is not part
+   of the schema.
 """
 
 from datetime import UTC, datetime
@@ -13,7 +15,6 @@ from typing import Final, Self
 import strawberry
 from strawberry import ID, federation
 
-from consensus.model_tag import TAG_BYTES
 from consensus.records.contribution import epoch_start_ms
 from consensus.rule.parameters import CONSENSUS_FROM, Preset
 from consensus.views.movement import Moment, movement
@@ -24,7 +25,9 @@ from relay.graphql.arguments import (
     AskingInfo,
     First,
     Hours,
+    ModelName,
     bytes_in,
+    model_in,
     page_size,
     since_of,
     vector_in,
@@ -83,9 +86,13 @@ class MomentObject:
     """The state of a consensus node at the end of an hour in which it changed."""
 
     hour: datetime
-    resonance: float
-    people: int
-    contributions: int
+    resonance: float = strawberry.field(
+        description="Closeness of meaning of its texts, 0 to 1. It is not agreement."
+    )
+    people: int = strawberry.field(
+        description="Authors of the node's texts at that time."
+    )
+    contributions: int = strawberry.field(description="Texts in the node at that time.")
 
     @classmethod
     def of(cls, found: MapMoment) -> Self:
@@ -103,9 +110,13 @@ class ChangeObject:
     """The state of a consensus node after one change."""
 
     at: datetime
-    resonance: float
-    people: int
-    contributions: int
+    resonance: float = strawberry.field(
+        description="Closeness of meaning of its texts, 0 to 1. It is not agreement."
+    )
+    people: int = strawberry.field(
+        description="Authors of the node's texts at that time."
+    )
+    contributions: int = strawberry.field(description="Texts in the node at that time.")
 
     @classmethod
     def of(cls, found: MapChange) -> Self:
@@ -124,12 +135,28 @@ class ConsensusNodeObject:
 
     id: ID
     label: str = strawberry.field(description="The most central text.")
-    resonance: float
+    resonance: float = strawberry.field(
+        description="Closeness of meaning of its texts, 0 to 1. It is not agreement."
+    )
     status: str = strawberry.field(description="emerging or consensus")
-    people: int
-    contributions: int
-    affirm: int = strawberry.field(description="Members who affirm it by a vote.")
-    dissent: int = strawberry.field(description="Members who dissent by a vote.")
+    people: int = strawberry.field(
+        description="Authors of its texts, whether or not they agree."
+    )
+    contributions: int = strawberry.field(description="Texts in it.")
+    affirm: int = strawberry.field(
+        description="Members who affirm the node, under this label or an earlier"
+        " one. Do not show it beside `label`: use `labelAffirm`."
+    )
+    dissent: int = strawberry.field(
+        description="Members who dissent from the node, under this label or an"
+        " earlier one. Do not show it beside `label`: use `labelDissent`."
+    )
+    label_affirm: int = strawberry.field(
+        description="Members who affirm the text of `label`."
+    )
+    label_dissent: int = strawberry.field(
+        description="Members who dissent from the text of `label`."
+    )
     node: strawberry.Private[MapNode]
 
     @classmethod
@@ -145,6 +172,8 @@ class ConsensusNodeObject:
             contributions=found.member_count,
             affirm=found.affirm,
             dissent=found.dissent,
+            label_affirm=found.label_affirm,
+            label_dissent=found.label_dissent,
             node=found,
         )
 
@@ -203,7 +232,7 @@ class TreeNodeObject:
 
     node: ConsensusNodeObject
     parent: ID | None
-    steps: int
+    steps: int = strawberry.field(description="Edges between it and the first node.")
     weight: float = strawberry.field(description="It decays with each step.")
 
 
@@ -214,8 +243,12 @@ class PatternObject:
     node: ConsensusNodeObject
     kind: str = strawberry.field(description="rising, falling or burst")
     since: datetime
-    people_before: int
-    people_after: int
+    people_before: int = strawberry.field(
+        description="Authors of the node's texts before the change."
+    )
+    people_after: int = strawberry.field(
+        description="Authors of the node's texts after the change."
+    )
 
 
 @strawberry.type(name="NodePage")
@@ -233,9 +266,13 @@ class CircleObject:
     id: ID
     name: str
     preset: str
-    members: int
-    contributions: int
-    consensus_nodes: int
+    members: int = strawberry.field(description="People who are members now.")
+    contributions: int = strawberry.field(
+        description="Current records of its members' texts, including retractions."
+    )
+    consensus_nodes: int = strawberry.field(
+        description="Groups of similar texts by at least three people."
+    )
     fingerprint: str | None = strawberry.field(
         description="Of the contributions from which the map was computed."
     )
@@ -289,17 +326,17 @@ class CircleObject:
         self,
         info: AskingInfo,
         vector: str,
-        model: str,
+        model: ModelName,
         first: First = 20,
         excluding: str = "",
     ) -> list[CloseContributionObject]:
         """Return the contributions closest to a vector: its signed bytes, in hex.
 
-        `model` is the tag of the model that made it, `excluding` an author.
+        `excluding` is an author.
         """
         query = SimilarityQuery(
             circle_of(self.id),
-            bytes_in("model", model, TAG_BYTES),
+            model_in(model),
             tuple(numbers_of(vector_in(vector))),
             page_size(first),
             bytes_in("excluding", excluding, _ID_BYTES) if excluding else b"",

@@ -12,9 +12,11 @@ from consensus.opinions.stances import StanceCount
 class VotesObject:
     """How many affirm a text, dissent from it, and pass."""
 
-    affirm: int
-    dissent: int
-    passed: int
+    affirm: int = strawberry.field(description="Members who affirm this very text.")
+    dissent: int = strawberry.field(
+        description="Members who dissent from this very text."
+    )
+    passed: int = strawberry.field(description="Members who passed on this very text.")
 
     @classmethod
     def of(cls, count: StanceCount) -> Self:
@@ -49,8 +51,10 @@ class FacetObject:
     """One point inside a topic."""
 
     label: VotedTextObject
-    people: int
-    texts: int
+    people: int = strawberry.field(
+        description="Authors of its texts, whether or not they agree."
+    )
+    texts: int = strawberry.field(description="Texts in it.")
 
 
 @strawberry.type(name="Topic")
@@ -59,8 +63,10 @@ class TopicObject:
 
     key: str
     label: VotedTextObject
-    people: int
-    texts: int
+    people: int = strawberry.field(
+        description="Authors of its texts, whether or not they agree."
+    )
+    texts: int = strawberry.field(description="Texts in it.")
     facets: list[FacetObject]
 
     @classmethod
@@ -85,13 +91,20 @@ class TopicObject:
 class TurnoutObject:
     """How many took part."""
 
-    authors: int
-    texts: int
-    voters: int
-    votes: int
-    counted_voters: int
-    topics: int
-    sides: tuple[int, ...] = strawberry.field(description="Their sizes, if there are.")
+    authors: int = strawberry.field(description="Members who have published a text.")
+    texts: int = strawberry.field(
+        description="Published texts that were not withdrawn."
+    )
+    voters: int = strawberry.field(description="Members who have voted on a text.")
+    votes: int = strawberry.field(description="Votes on texts, including passes.")
+    counted_voters: int = strawberry.field(
+        description="Voters with at least 7 votes; at most two of one invitation"
+        " branch."
+    )
+    topics: int = strawberry.field(description="Consensus nodes.")
+    sides: tuple[int, ...] = strawberry.field(
+        description="Counted voters on each side; empty without sides."
+    )
 
 
 @strawberry.type(name="Report")
