@@ -21,7 +21,8 @@ from bench.report import Figure, machine
 from bench.resonance import embed, published, read_rows
 from consensus.collective.cells import COPIES, SEARCHED, CellCentres, closest, halves
 from consensus.collective.collective_nodes import CollectiveNode, nodes_of_cell
-from consensus.collective.voices import Voice, voice_record
+from consensus.collective.sampling import sampled
+from consensus.collective.voices import MAP_PRESETS, Voice, voice_record
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.published_models import ENGLISH
 from crdt.index.quantised_vectors import Vectors, quantise
@@ -31,6 +32,7 @@ _SETS: Final = (POLIS_COMMENTS, BANKING77, CLINC150)
 _CIRCLES: Final = 300
 _QUESTIONS: Final = 1_000
 _NEAR: Final = 20
+_STAR: Final = MAP_PRESETS[ENGLISH.tag].value.star
 
 
 def main() -> None:
@@ -130,7 +132,8 @@ def _grown(vectors: Sequence[bytes]) -> Mapping[int, bytes]:
             some, CellCentres(centres).nearest(some, 1), strict=True
         ):
             homes[cell].append(vector)
-        full = {n: halves(v) for n, v in homes.items() if len(v) > MAX_HOME_VOICES}
+        samples = {n: [v[at] for at in sampled(v, _STAR)] for n, v in homes.items()}
+        full = {n: halves(v) for n, v in samples.items() if len(v) > MAX_HOME_VOICES}
         for cell, two in full.items():
             if two is not None:
                 centres |= dict(enumerate(two, max(centres) + 1))

@@ -29,7 +29,7 @@ class CellCentres:
     def __init__(self, centres: Mapping[int, bytes]) -> None:
         """`centres` has at least one vector, by the id of its cell."""
         self.ids: Final = sorted(centres)
-        self._rows = _rows([centres[each] for each in self.ids])
+        self._rows = rows_of([centres[each] for each in self.ids])
         self._squares = squares(self._rows)
 
     def nearest(self, vectors: Sequence[bytes], count: int) -> list[list[int]]:
@@ -38,7 +38,7 @@ class CellCentres:
         ids, step = np.array(self.ids), max(1, _AT_ONCE // len(self.ids))
         count = min(count, len(ids))
         for first in range(0, len(vectors), step):
-            rows = _rows(vectors[first : first + step])
+            rows = rows_of(vectors[first : first + step])
             near = similarities(
                 products(rows, self._rows), squares(rows)[:, None], self._squares
             )
@@ -51,7 +51,7 @@ class CellCentres:
 
 def halves(vectors: Sequence[bytes]) -> tuple[bytes, bytes] | None:
     """Return two centres for the vectors of a cell (k-means); None if all are alike."""
-    units = _rows(vectors).astype(np.float32)
+    units = rows_of(vectors).astype(np.float32)
     units /= np.linalg.norm(units, axis=1, keepdims=True)
     centred = units - units.mean(axis=0)
     axis = centred[np.linalg.norm(centred, axis=1).argmax()]
@@ -86,11 +86,28 @@ def closest(
     """Return (place, similarity in basis points) of the most similar vectors."""
     if not others:
         return []
-    row, rows = _rows([vector]), _rows(others)
+    row, rows = rows_of([vector]), rows_of(others)
     near = similarities(products(row, rows), squares(row), squares(rows))[0]
     best: list[int] = np.argsort(-near, kind="stable")[:count].tolist()
     return [(at, int(near[at])) for at in best]
 
 
-def _rows(vectors: Sequence[bytes]) -> Rows:
+def best_matches(
+    vectors: Sequence[bytes], others: Sequence[bytes]
+) -> list[tuple[int, int]]:
+    """Return for each vector (place, similarity) of the most similar of the others."""
+    found: list[tuple[int, int]] = []
+    columns, step = rows_of(others), max(1, _AT_ONCE // max(len(others), 512))
+    for first in range(0, len(vectors), step):
+        rows = rows_of(vectors[first : first + step])
+        near = similarities(
+            products(rows, columns), squares(rows)[:, None], squares(columns)
+        )
+        best = near.max(axis=1).astype(int).tolist()
+        found += zip(near.argmax(axis=1).tolist(), best, strict=True)
+    return found
+
+
+def rows_of(vectors: Sequence[bytes]) -> Rows:
+    """Return at least one vector as the rows of a matrix."""
     return from_bytes(b"".join(vectors), len(vectors))

@@ -4,18 +4,21 @@ Rules of this file:
 
 1. Several cells can find the same node, because a voice lies in several. It belongs to
    one of them: the nearest to its centroid of those that hold enough of its voices.
-2. Only `decayed` depends on the present time. So nothing is stored anew as time passes.
+2. The rule runs on a sample. Each other voice joins the nearest node, if near enough.
+3. Votes are added up only if they are on the same text.
+4. Only `decayed` depends on the present time. So nothing is stored anew as time passes.
 """
 
 import math
 from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from struct import unpack
 from typing import Final
 
 import msgspec
 
-from consensus.collective.cells import CellCentres, vector_of
+from consensus.collective.cells import CellCentres, best_matches, vector_of
+from consensus.collective.sampling import sample_of
 from consensus.collective.voices import MAP, MAP_PRESETS, Voice, invitations_of
 from consensus.rule.invitations import InviteTree
 from consensus.rule.parameters import MIN_AUTHORS
@@ -38,6 +41,7 @@ class HoldingCircle(msgspec.Struct, frozen=True, array_like=True):
     people: int
     affirm: int
     dissent: int
+    """The votes on its own `label`."""
 
 
 class CollectiveNode(msgspec.Struct, frozen=True):
@@ -55,13 +59,16 @@ class CollectiveNode(msgspec.Struct, frozen=True):
     """How many circles count: at most two of one sponsor."""
     circles: int
     people: int
+    """Who wrote something similar: the sum over one consensus node of each circle."""
     affirm: int
     dissent: int
-    """These three are sums over one consensus node of each circle."""
+    """The votes on `label`, in the circles that have exactly this text."""
     changed_ms: int
     holders: tuple[HoldingCircle, ...]
     """The first of its circles, those with most people first."""
     vector: bytes
+    label_circles: int = 0
+    """How many circles have exactly `label`; 0 if stored before 0.6.0."""
 
     @property
     def strength(self) -> float:
@@ -75,27 +82,72 @@ class CollectiveNode(msgspec.Struct, frozen=True):
         return round(self.resonance * math.exp2(-age_ms / HALF_LIFE_MS))
 
 
+class FoundNode(msgspec.Struct, frozen=True):
+    """A node that was found in one cell, and may belong to another."""
+
+    node: CollectiveNode
+    cells: list[int]
+    """Those that have enough of its voices to find it, too."""
+
+
 def nodes_of_cell(
     cell: int, voices: Sequence[Voice], centres: Mapping[int, bytes]
 ) -> list[CollectiveNode]:
-    """Return the nodes that belong to a cell, given all its voices.
+    """Return the nodes that belong to a cell, given all its voices."""
+    return belonging(cell, find_nodes(voices, sample_of(voices)), centres)
+
+
+def find_nodes(voices: Sequence[Voice], sample: Sequence[Voice]) -> list[FoundNode]:
+    """Return the nodes among all voices of a cell, given `sample_of` them."""
+    if not sample:
+        return []
+    by_id = {each.record.id: each for each in sample}
+    preset = MAP_PRESETS[sample[0].record.model]
+    tree = InviteTree(invitations_of(voices))
+    nodes = consensus(MAP, preset, tree, [each.record for each in sample]).nodes
+    vectors = [
+        vector_of(unpack(f"<{len(n.centroid) // 2}h", n.centroid)) for n in nodes
+    ]
+    others = [each for each in voices if each.record.id not in by_id]
+    joining = _joining(others, vectors, preset.value.join)
+    found = []
+    for node, vector, joined in zip(nodes, vectors, joining, strict=True):
+        members = [*(by_id[each] for each in node.members), *joined]
+        representatives: dict[bytes, Voice] = {}
+        for voice in (*(by_id[each] for each in node.representatives), *joined):
+            representatives.setdefault(voice.record.author, voice)
+        whole = _collective(node, vector, members, representatives, tree)
+        found.append(FoundNode(whole, _holding(members, tree)))
+    return found
+
+
+def belonging(
+    cell: int, found: Iterable[FoundNode], centres: Mapping[int, bytes]
+) -> list[CollectiveNode]:
+    """Return those of the nodes found in a cell that belong to it.
 
     `centres` has the cells that can have nodes now, this one among them.
     """
-    if not voices:
-        return []
-    by_id = {each.record.id: each for each in voices}
-    preset = MAP_PRESETS[voices[0].record.model]
-    tree = InviteTree(invitations_of(voices))
-    found = []
-    for node in consensus(MAP, preset, tree, [each.record for each in voices]).nodes:
-        vector = vector_of(unpack(f"<{len(node.centroid) // 2}h", node.centroid))
-        members = [by_id[each] for each in node.members]
-        holding = _holding(members, tree)
-        able = CellCentres({n: centres[n] for n in (cell, *holding) if n in centres})
-        if able.nearest([vector], 1) == [[cell]]:
-            found.append(_collective(node, by_id, vector))
-    return found
+    kept = []
+    for each in found:
+        able = CellCentres({n: centres[n] for n in (cell, *each.cells) if n in centres})
+        if able.nearest([each.node.vector], 1) == [[cell]]:
+            kept.append(each.node)
+    return kept
+
+
+def _joining(
+    voices: Sequence[Voice], centroids: Sequence[bytes], least: int
+) -> list[list[Voice]]:
+    """Return for each centroid the voices that join it, the nearest first."""
+    joined: list[list[Voice]] = [[] for _ in centroids]
+    if voices and centroids:
+        best = best_matches([each.record.vector for each in voices], centroids)
+        for at in sorted(range(len(voices)), key=lambda at: -best[at][1]):
+            centroid, similarity = best[at]
+            if similarity >= least:
+                joined[centroid].append(voices[at])
+    return joined
 
 
 def _holding(members: Sequence[Voice], tree: InviteTree) -> list[int]:
@@ -111,15 +163,21 @@ def _holding(members: Sequence[Voice], tree: InviteTree) -> list[int]:
 
 
 def _collective(
-    node: ConsensusNode, by_id: Mapping[bytes, Voice], vector: bytes
+    node: ConsensusNode,
+    vector: bytes,
+    members: Sequence[Voice],
+    representatives: Mapping[bytes, Voice],
+    tree: InviteTree,
 ) -> CollectiveNode:
-    members = [by_id[each] for each in node.members]
+    """Return a node; `representatives` has one voice of each circle, by its id."""
     oldest = min(members, key=lambda each: (each.since_ms, each.record.reference))
+    # Of a circle with several voices here, show the one whose votes are counted.
+    same = {v.record.author: v for v in members if v.record.text == node.label}
     holders = [
         HoldingCircle(
-            v.record.author, v.circle_name, v.record.text, v.people, v.affirm, v.dissent
+            circle, v.circle_name, v.record.text, v.people, v.affirm, v.dissent
         )
-        for v in (by_id[each] for each in node.representatives)
+        for circle, v in {**representatives, **same}.items()
     ]
     holders.sort(key=lambda each: (-each.people, each.id))
     # As with the clock of the rule, one circle alone cannot keep a node young.
@@ -130,14 +188,15 @@ def _collective(
         model=node.model,
         label=node.label,
         resonance=node.score,
-        counted=node.counted_authors,
-        circles=node.contributor_count,
+        counted=tree.counted(representatives),
+        circles=len(representatives),
         people=sum(each.people for each in holders),
-        affirm=sum(each.affirm for each in holders),
-        dissent=sum(each.dissent for each in holders),
+        affirm=sum(each.affirm for each in same.values()),
+        dissent=sum(each.dissent for each in same.values()),
         changed_ms=sorted(newest.values())[-MIN_AUTHORS],
         holders=tuple(holders[:SHOWN_CIRCLES]),
         vector=vector,
+        label_circles=len(same),
     )
 
 

@@ -7,7 +7,6 @@ import re
 from collections.abc import Awaitable, Callable
 from typing import Final
 
-import msgspec
 from aiohttp import web
 
 from consensus.collective.voices import input_lines
@@ -17,14 +16,6 @@ from relay.collective.directory import CellDirectory
 from relay.collective.node_tables import CellNode
 from relay.database.reader import AnyReader
 from relay.server.web import Routes
-from transport.relay.sharing_messages import (
-    MAP_PAGE,
-    AskCells,
-    AskNodes,
-    CellsHeld,
-    NodeOnMap,
-    NodesHeld,
-)
 
 _DRAWN: Final = 100
 _KEPT_MS: Final = 2_000
@@ -125,41 +116,3 @@ def _html(page: str, status: int = 200) -> web.Response:
     return web.Response(
         text=page, status=status, content_type="text/html", headers=_HEADERS
     )
-
-
-class MapForDevices(msgspec.Struct, frozen=True):
-    """Gives whole cells to devices, which compare by themselves."""
-
-    reader: AnyReader
-    cells: CellDirectory
-    wall_ms: Callable[[], int]
-
-    async def answer(self, request: AskCells | AskNodes) -> CellsHeld | NodesHeld:
-        """Return a page of cells or nodes. Raises `StoreError`."""
-        if isinstance(request, AskCells):
-            await self.reader.read(reading.read_directory, self.cells)
-            cells = sorted(
-                (cell, each.centre)
-                for cell, each in self.cells.cells.items()
-                if each.model == request.model and cell > request.after
-            )
-            return CellsHeld(tuple(cells[:MAP_PAGE]))
-        nodes = await self.reader.read(
-            reading.read_whole_cell, self.cells, request.cell
-        )
-        now_ms = self.wall_ms()
-        shown = [
-            NodeOnMap(
-                n.id,
-                n.label,
-                n.vector,
-                n.decayed(now_ms),
-                n.circles,
-                n.people,
-                n.affirm,
-                n.dissent,
-            )
-            for n in nodes
-            if n.id > request.after
-        ]
-        return NodesHeld(tuple(shown[:MAP_PAGE]))

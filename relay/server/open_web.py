@@ -21,7 +21,8 @@ from relay.open_circles.open_circles import OpenCircles
 from relay.open_circles.receipts import CircleAdmission, admission_by, receipt_of
 from relay.open_circles.work import measure_queue
 from relay.server.access_control import AccessControl
-from relay.server.map_web import MapForDevices, MapWeb
+from relay.server.map_devices import MapForDevices
+from relay.server.map_web import MapWeb
 from relay.server.web import Routes, visitor_address
 from transport.circle_sync.frames import ID_BYTES, SetSummary
 from transport.rate_limit import TokenBuckets

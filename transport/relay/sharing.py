@@ -66,7 +66,7 @@ ANSWER_SECONDS: Final = 60
 IDLE_SECONDS: Final = 60
 """A member has this time for the next request."""
 MAX_CELL_PAGES: Final = 64
-MAX_NODE_PAGES: Final = 8
+MAX_NODE_PAGES: Final = 16
 """So that no relay can fill the memory of a device."""
 
 
@@ -138,11 +138,12 @@ class OpenRelay:
         """Return all collective nodes of a cell. Raises `RelayError`."""
         found: list[NodeOnMap] = []
         for _ in range(MAX_NODE_PAGES):
-            answer = await self._ask(AskNodes(cell, found[-1].id if found else b""))
+            after = found[-1].id if found else b""
+            answer = await self._ask(AskNodes(cell, after, with_holders=True))
             if not isinstance(answer, NodesHeld):
                 break
             found += answer.nodes
-            if len(answer.nodes) < MAP_PAGE:
+            if len(answer.nodes) < MAP_PAGE and not answer.has_more:
                 return found
         raise RelayError(RelayFailure.MALFORMED)
 

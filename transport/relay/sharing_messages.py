@@ -31,6 +31,8 @@ MAX_ANCHORS: Final = 128
 """One of each person of a circle."""
 MAP_PAGE: Final = 400
 """Cells or nodes in one answer."""
+MAX_HOLDERS: Final = 10
+"""Of one collective node."""
 
 _Cell: TypeAlias = Annotated[int, msgspec.Meta(ge=0, lt=2**31)]
 _Count: TypeAlias = _Cell
@@ -95,6 +97,18 @@ class AskNodes(msgspec.Struct, frozen=True, array_like=True, tag=5):
 
     cell: _Cell
     after: Annotated[bytes, msgspec.Meta(max_length=16)] = b""
+    with_holders: bool = False
+    """Relays before 0.6.0 ignore it."""
+
+
+class HolderOnMap(msgspec.Struct, frozen=True, array_like=True):
+    """A circle that holds a collective node, its own text, and the votes on that."""
+
+    name: Annotated[str, msgspec.Meta(max_length=280)]
+    label: Annotated[str, msgspec.Meta(min_length=1, max_length=280)]
+    people: _Count
+    affirm: _Count
+    dissent: _Count
 
 
 class NodeOnMap(msgspec.Struct, frozen=True, array_like=True):
@@ -109,6 +123,11 @@ class NodeOnMap(msgspec.Struct, frozen=True, array_like=True):
     people: _Count
     affirm: _Count
     dissent: _Count
+    """The votes on `label`. Relays before 0.6.0 add up those on different texts."""
+    holders: Annotated[
+        tuple[HolderOnMap, ...], msgspec.Meta(max_length=MAX_HOLDERS)
+    ] = ()
+    """The circles with most people. Relays before 0.6.0 send none."""
 
 
 class CellsHeld(msgspec.Struct, frozen=True, array_like=True, tag=4):
@@ -123,6 +142,7 @@ class NodesHeld(msgspec.Struct, frozen=True, array_like=True, tag=5):
     """The answer to `AskNodes`, by ascending id. A full page is not the last."""
 
     nodes: Annotated[tuple[NodeOnMap, ...], msgspec.Meta(max_length=MAP_PAGE)]
+    has_more: bool = False
 
 
 class ItemsLacking(msgspec.Struct, frozen=True, array_like=True, tag=0):

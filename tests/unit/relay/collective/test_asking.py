@@ -15,7 +15,7 @@ from daemon.circles.publishing.asking_map import (
     what_it_reveals,
 )
 from daemon.meaning.meaning import Embedding
-from relay.server.map_web import MapForDevices
+from relay.server.map_devices import MapForDevices
 from tests.support.relay.collective import world
 from tests.unit.relay.collective.test_collective_map import subjects
 from tests.unit.relay.server.test_open_web import relay_at
