@@ -23,6 +23,7 @@ from pydantic import Field
 
 from crdt.errors import FractalityError
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE
+from daemon.kept_votes import votes_note
 from fractality_client.graph_client import GraphClient
 from fractality_client.shapes import EdgeDocument, NodeDocument
 
@@ -88,11 +89,12 @@ class GraphTools:
         with self._graph() as graph:
             node = graph.node(key)
             text = graph.text(key) if node.body else ""
-        end = start + _TEXT_CHARACTERS
+        end, note = start + _TEXT_CHARACTERS, votes_note(node.type, node.metadata)
         return _data(
             {
                 **_short(node),
                 "metadata": node.metadata,
+                **({"metadata_note": note} if note else {}),
                 "created_at": node.created_at,
                 "updated_at": node.updated_at,
                 "text": text[start:end],

@@ -90,6 +90,7 @@ def test_it_is_asked_on_the_command_line(town) -> None:
         True,
         True,
     )
+    assert all(f"no votes in {name}: " in said.stdout for name in CIRCLES)
     assert "nothing similar" in TODAY.run(ada.home, "wisdom", "soup").stdout
     TODAY.run(ada.home, "wisdom", "bikes", "--keep", node["id"][:8])
     (edge,) = ada.api.get("/v1/edges", **{"from": "bikes"})["items"]
@@ -106,12 +107,33 @@ def test_it_is_asked_in_the_page(browser: Browser, town) -> None:
         expect(page.get_by_text("The relay sees your address")).to_be_visible()
         page.get_by_role("button", name="Fetch and compare").click()
         expect(page.get_by_role("dialog")).to_contain_text(
-            "3 circles, 9 people. No vote yet."
+            "Similar texts by 9 people in 3 circles."
         )
+        holders = page.get_by_role("list", name="What each circle says")
+        expect(holders).to_contain_text("west: No vote yet.")
         assert barriers(page) == []
         keep_picture(page, "asking-a-map")
         page.get_by_role("button", name="Keep: ").click()
         expect(page.get_by_role("dialog")).to_contain_text("It is in your graph")
+
+
+def test_a_kept_node_says_what_its_votes_count(browser: Browser, town) -> None:
+    """Each circle's text has its own; sums that 0.5.0 kept are called what they are."""
+    _, (*_, cleo) = town
+    (found,) = ask(cleo, "POST", "/v1/nodes/path/collective", {})["items"]
+    kept = ask(cleo, "POST", "/v1/nodes/path/collective/keep", found)
+    cleo.api.put_node("old", "Sell it", type="collective", metadata={"affirm": 7})
+    with signed_in(browser, cleo.api) as page:
+        page.goto(f"http://127.0.0.1:{cleo.api.port}/#/thought/{kept['key']}")
+        page.get_by_role("button", name="Properties").click()
+        properties = page.get_by_role("group", name="Properties")
+        expect(properties).to_contain_text("north: No vote yet.")
+        expect(properties).not_to_contain_text("not votes on this text")
+        keep_picture(page, "kept-from-a-map")
+        page.goto(f"http://127.0.0.1:{cleo.api.port}/#/thought/old")
+        expect(properties).to_contain_text("not votes on this text")
+        assert barriers(page) == []
+        keep_picture(page, "kept-by-0.5.0")
 
 
 def test_anybody_sees_it_and_computes_it_again(browser: Browser, town) -> None:

@@ -1,6 +1,7 @@
 """Routes that ask a collective map what it holds near a thought, and keep a result."""
 
 import secrets
+from contextlib import suppress
 from typing import Annotated, Final, Literal, TypeAlias
 
 import msgspec
@@ -9,7 +10,8 @@ from aiohttp import web
 from consensus.collective.cells import SEARCHED
 from consensus.collective.voices import MAP_PRESETS
 from consensus.embedding.published_models import PUBLISHED
-from crdt.errors import InvalidError, RefusedError
+from consensus.records.published_text import shown_text
+from crdt.errors import InvalidError, NotFoundError, RefusedError
 from crdt.graph.limits import check_label
 from crdt.replica.replica import Replica
 from daemon.api.graph.batch import REQUEST_BYTES
@@ -23,6 +25,7 @@ from daemon.interchange.timestamps import format_time
 from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
 from transport.relay.relay_address import parse_relay_invitation
+from transport.relay.sharing_messages import MAX_HOLDERS, NodeOnMap
 
 MapModel: TypeAlias = Literal["english", "multilingual"]
 _ONE: Final = 10_000
@@ -58,6 +61,20 @@ class MapPreview(WithMessages, frozen=True):
     """What the relay learns from that, for people."""
 
 
+class HolderOfNode(Request, frozen=True):
+    """A circle that holds a collective node, with its own text."""
+
+    name: str
+    label: str
+    """Its own text, which can say the opposite of the node's label."""
+    people: int
+    """Who wrote a similar text in this circle, whether or not they agree."""
+    affirm: int
+    """Members of this circle who affirm its own text."""
+    dissent: int
+    """Members of this circle who dissent from its own text."""
+
+
 class FoundOnMap(Request, frozen=True):
     """A collective node: what at least three circles hold, as their relay says."""
 
@@ -68,9 +85,18 @@ class FoundOnMap(Request, frozen=True):
     """With the thought, 0 to 1. It does not mean that anybody agrees."""
     score: float
     circles: int
+    """With a text on this subject, for or against."""
     people: int
+    """Who wrote a similar text, whether or not they agree."""
     affirm: int
+    """Votes for exactly `label`, in the circles with this text; 0 without `holders`."""
     dissent: int
+    """Votes against exactly `label`, counted in the same way."""
+    holders: Annotated[
+        tuple[HolderOfNode, ...], msgspec.Meta(max_length=MAX_HOLDERS)
+    ] = ()
+    """Its circles with most people. Empty if the relay is older than 0.6.0; then the
+    votes are not known."""
 
 
 class FoundOnMapList(msgspec.Struct, frozen=True):
@@ -115,20 +141,7 @@ async def ask_map(call: Call, body: MapQuestion) -> web.Response:
         if any(thought.vector)
         else []
     )
-    items = [
-        FoundOnMap(
-            id=each.id.hex(),
-            relay=str(relay.address),
-            label=each.label,
-            resonance=near / _ONE,
-            score=each.score / _ONE,
-            circles=each.circles,
-            people=each.people,
-            affirm=each.affirm,
-            dissent=each.dissent,
-        )
-        for each, near in found
-    ]
+    items = [found_on_map(relay, node, near) for node, near in found]
     return json_response(FoundOnMapList(items))
 
 
@@ -142,11 +155,16 @@ async def keep_found(call: Call, body: FoundOnMap) -> web.Response:
     service, now_ms = call.service, call.service.wall_ms()
     thought = service.reader.node(call.path["key"]).key
     check_label(body.label)
-    names = ("relay", "score", "circles", "people", "affirm", "dissent")
+    label = shown_text(body.label)
+    names = ("relay", "score", "circles", "people")
     figures = {name: getattr(body, name) for name in names} | {
         "as_of": format_time(now_ms)
     }
-    key, commands = asking_map.keeping(thought, body.id, body.label, figures)
+    key, _ = asking_map.keeping(thought, body.id, label, figures)
+    with suppress(NotFoundError):  # a node that is kept already keeps its label
+        label = service.reader.node(key).label
+    figures |= _votes_to_keep(body, label)
+    _, commands = asking_map.keeping(thought, body.id, label, figures)
 
     def keep(replica: Replica) -> None:
         for outcome in replica.apply(
@@ -157,6 +175,42 @@ async def keep_found(call: Call, body: FoundOnMap) -> web.Response:
 
     await service.owner.run(keep)
     return json_response(document(call, service.reader.node(key)))
+
+
+def found_on_map(relay: MapRelay, node: NodeOnMap, near: int) -> FoundOnMap:
+    """Return a result; a relay that sends no holders has added up different texts."""
+    return FoundOnMap(
+        id=node.id.hex(),
+        relay=str(relay.address),
+        label=node.label,
+        resonance=near / _ONE,
+        score=node.score / _ONE,
+        circles=node.circles,
+        people=node.people,
+        affirm=node.affirm if node.holders else 0,
+        dissent=node.dissent if node.holders else 0,
+        holders=tuple(HolderOfNode(**msgspec.structs.asdict(n)) for n in node.holders),
+    )
+
+
+def _votes_to_keep(found: FoundOnMap, label: str) -> dict[str, object]:
+    """Return the metadata about votes for a node with a label; none if not known."""
+    if not found.holders:
+        return {}
+    holders = [
+        msgspec.structs.replace(n, name=shown_text(n.name), label=shown_text(n.label))
+        for n in found.holders
+    ]
+    on_label: list[FoundOnMap | HolderOfNode] = (
+        [found]
+        if label == shown_text(found.label)
+        else [each for each in holders if each.label == label]
+    )
+    return {
+        "affirm": sum(each.affirm for each in on_label),
+        "dissent": sum(each.dissent for each in on_label),
+        "holders": msgspec.to_builtins(holders),
+    }
 
 
 def _chosen(call: Call, choice: MapChoice) -> tuple[MapRelay, bytes]:

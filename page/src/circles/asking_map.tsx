@@ -10,6 +10,7 @@ import { Button } from "../shell/pieces.tsx";
 import { tellUndoable } from "../shell/undo.ts";
 import { loadMessages, messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
+import { Holders } from "./holders.tsx";
 import { words } from "./map_texts.ts";
 
 interface AskingMapProps {
@@ -59,6 +60,7 @@ export function AskingMap({ of: key, circles, onClose }: AskingMapProps) {
 }
 
 function Result({ of: key, node }: { of: string; node: FoundOnMap }) {
+  const holders = node.holders ?? [];
   const keep = async () => {
     await ask("POST /v1/nodes/{key}/collective/keep", { path: { key }, body: node });
     await tellUndoable(words.kept);
@@ -67,13 +69,14 @@ function Result({ of: key, node }: { of: string; node: FoundOnMap }) {
     <li class="entry">
       <div class="thought-echo">
         <q dir="auto">{node.label}</q>
-        <small>
-          {words.figures(node.circles, node.people)} {words.votes(node.affirm, node.dissent)}
-        </small>
+        <small>{holders.length > 0 ? words.onThisText(words.votes(node.affirm, node.dissent)) : words.votesUnknown}</small>
+        <small>{words.figures(node.circles, node.people)}</small>
       </div>
       <Button name={words.keepThis(node.label)} onClick={keep}>
         {words.keep}
       </Button>
+      {holders.length > 0 && <Holders holders={holders} />}
+      {holders.length > 0 && node.circles > holders.length && <small class="soft">{words.moreCircles(node.circles - holders.length)}</small>}
     </li>
   );
 }

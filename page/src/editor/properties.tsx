@@ -2,6 +2,7 @@
 
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { NodeDocument } from "../api/schema.ts";
+import { Holders } from "../circles/holders.tsx";
 import { isComposing } from "../shell/composing.ts";
 import { fitHeight } from "../shell/field_height.ts";
 import { FoldButton } from "../shell/fold.tsx";
@@ -10,6 +11,7 @@ import { Button } from "../shell/pieces.tsx";
 import { remembered } from "../shell/remembered.ts";
 import { save } from "../shell/saving.tsx";
 import { tellUndoable } from "../shell/undo.ts";
+import { keptHolders, votesCounted } from "./kept_votes.ts";
 import { changeProperty } from "./property_changes.ts";
 import { propertiesOf, valueOf, writtenOf } from "./property_values.ts";
 import { words } from "./texts.ts";
@@ -34,7 +36,8 @@ function PropertyList({ node }: { node: NodeDocument }) {
   const { key, label, metadata } = node;
   const [isAdding, setAdding] = useState(false);
   const adding = useRef<HTMLDivElement>(null);
-  const shown = propertiesOf(node);
+  const [holders, counted] = [keptHolders(node), votesCounted(node)];
+  const shown = propertiesOf(node).filter(([name]) => holders === null || name !== "holders");
   const change: Change = (name, value) =>
     save({ title: label, text: `${name}: ${writtenOf(value)}` }, () => changeProperty(key, name, value));
   const remove = async (name: string) => {
@@ -56,6 +59,7 @@ function PropertyList({ node }: { node: NodeDocument }) {
   };
   return (
     <div class="property-list">
+      {counted && <p class="soft">{words.votesCounted[counted]}</p>}
       {shown.map(([name, value]) => (
         <div class="property" key={name}>
           <label>
@@ -67,6 +71,7 @@ function PropertyList({ node }: { node: NodeDocument }) {
           </button>
         </div>
       ))}
+      {holders && <Holders holders={holders} />}
       <div ref={adding} class="property-adding">
         {isAdding ? <NewProperty onAdd={add} onCancel={end} /> : <Button kind="text" onClick={() => setAdding(true)}>{words.addProperty}</Button>}
       </div>

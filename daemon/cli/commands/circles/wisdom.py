@@ -1,6 +1,7 @@
 """The command `wisdom`: what a collective map holds near a thought."""
 
 import sys
+from collections.abc import Iterator
 from typing import Final
 from urllib.parse import quote
 
@@ -10,7 +11,7 @@ from daemon.cli.asking import confirm
 from daemon.cli.commands.completion import NODE_KEY
 from daemon.cli.exits import Exit
 from daemon.cli.numbers import WholeNumber
-from daemon.cli.output import Column, hint, print_json, print_table
+from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
@@ -18,15 +19,7 @@ from daemon.client import Client, Document
 
 _SECONDS: Final = 180.0
 _SHORT_ID: Final = 8
-_COLUMNS: Final = (
-    Column("id"),
-    Column("label", wide=True),
-    Column("near", right=True),
-    Column("circles", right=True),
-    Column("people", right=True, spare=True),
-    Column("affirm", right=True),
-    Column("dissent", right=True),
-)
+_INDENT: Final = " " * (_SHORT_ID + 2)
 
 
 @click.command(short_help="Search a collective map for ideas similar to a node.")
@@ -68,7 +61,7 @@ def wisdom(
 
     The node and its embedding stay on this device, which downloads whole cells of the
     map and searches them locally. The command first explains what the choice of cells
-    reveals.
+    reveals. Each result has the circles' own texts, each with the votes on it.
     """
     known = session.client()
     client = Client(known.home, known.port, known.token, _SECONDS)
@@ -112,16 +105,34 @@ def _print(answer: Document) -> None:
     if not items(answer):
         click.echo("The map has nothing similar to this node.")
         return
-    figures = ("circles", "people", "affirm", "dissent")
-    rows = [
-        [
-            each["id"][:_SHORT_ID],
-            safe_line(each["label"]),
-            f"{each['resonance']:.2f}",
-            *(f"{each[name]:,}" for name in figures),
-        ]
-        for each in items(answer)
-    ]
-    print_table(_COLUMNS, rows)
-    hint("Each circle has voted on its own text only, which may say the opposite.")
+    # Not a table: a text that is cut to fit can lose its "not".
+    for each in items(answer):
+        click.secho(f"{each['id'][:_SHORT_ID]}  {safe_line(each['label'])}", bold=True)
+        for line in _details(each):
+            click.echo(_INDENT + line)
+        click.echo()
+    hint("Similar texts can say the opposite. Only votes show agreement.")
     hint("To keep a result, add --keep ID.")
+
+
+def _details(node: Document) -> Iterator[str]:
+    holders = node.get("holders", ())
+    if holders:
+        yield f"On this text: {_votes(node)}."
+    else:
+        yield "Votes on this text are not known: the relay is older than 0.6.0."
+    yield (
+        f"Similar texts by {node['people']:,} people in {node['circles']:,} circles;"
+        f" {node['resonance']:.2f} near your node."
+    )
+    for each in holders:
+        name, text = safe_line(each["name"]), safe_line(each["label"])
+        yield f"  {_votes(each)} in {name}: {text}"
+    if 0 < len(holders) < node["circles"]:
+        yield f"  and {node['circles'] - len(holders):,} more"
+
+
+def _votes(text: Document) -> str:
+    if not text["affirm"] and not text["dissent"]:
+        return "no votes"
+    return f"{text['affirm']:,} for, {text['dissent']:,} against"

@@ -30,6 +30,7 @@ from daemon.cli.shapes import (
 )
 from daemon.cli.text import ago, many, number, safe_block, safe_line, shell_word
 from daemon.client import Client, Document, Query, node_path
+from daemon.kept_votes import votes_note
 
 _PAGE: Final = 1000
 _EDGES_SHOWN: Final = 20
@@ -79,6 +80,8 @@ def _print_node(client: Client, node: Document) -> None:
         click.echo("\nMetadata")
         values = node["metadata"].items()
         print_fields(((safe_line(n), value_text(v)) for n, v in values), indent=2)
+        if note := votes_note(node["type"], node["metadata"]):
+            click.echo(f"  Note: {note}")
     _print_edges(client, node["key"])
     if node["body"]:
         _print_body(client.send("GET", node_path(node["key"], "body")).decode())

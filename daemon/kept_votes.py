@@ -1,0 +1,25 @@
+"""Says what the votes in the metadata of a kept node count, if not those on its label.
+
+The web app does the same in page/src/editor/kept_votes.ts.
+"""
+
+from collections.abc import Mapping
+
+
+def votes_note(node_type: str, metadata: Mapping[str, object]) -> str | None:
+    """Return the sentence that must be shown with `affirm` and `dissent`, if any."""
+    if "affirm" not in metadata:
+        return None
+    # Before 0.6.0, nodes were kept without their holders.
+    if node_type == "collective" and "holders" not in metadata:
+        return (
+            "affirm and dissent are not votes on this text: they add up votes on"
+            " different texts, which can say the opposite. Keep the node again to get"
+            " each circle's own votes."
+        )
+    if node_type == "consensus":
+        return (
+            "affirm and dissent count votes on the circle's whole node, also those"
+            " under an earlier label. The circle's report has the votes on each text."
+        )
+    return None
