@@ -23,7 +23,7 @@ from pydantic import Field
 
 from crdt.errors import FractalityError
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE
-from daemon.kept_votes import votes_note
+from daemon.programs.kept_votes import votes_note
 from fractality_client.graph_client import GraphClient
 from fractality_client.shapes import EdgeDocument, NodeDocument
 

@@ -1,4 +1,4 @@
-// What the votes in the properties of a kept node count, as daemon/kept_votes.py says it.
+// What the votes in the properties of a kept node count, as in daemon/programs/kept_votes.py.
 
 import type { HolderOfNode, NodeDocument } from "../api/schema.ts";
 

@@ -439,7 +439,7 @@ EXAMPLES: Final = {
         "a",
         document={"id": "0" * 32, "relay": "relay", "label": "Rye"}
         | dict.fromkeys(_FIGURES, 1),
-        broken={"id": (1, "0"), "relay": (1, None)}
+        broken={"id": (1, "0"), "relay": (1, None), "holders": (1, None, "west")}
         | dict.fromkeys(_FIGURES, ("1", None)),
     ),
     "GET /v1/circles": Example(),

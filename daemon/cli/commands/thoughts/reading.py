@@ -30,7 +30,7 @@ from daemon.cli.shapes import (
 )
 from daemon.cli.text import ago, many, number, safe_block, safe_line, shell_word
 from daemon.client import Client, Document, Query, node_path
-from daemon.kept_votes import votes_note
+from daemon.programs.kept_votes import votes_note
 
 _PAGE: Final = 1000
 _EDGES_SHOWN: Final = 20
