@@ -151,11 +151,11 @@ class OpenSharing(RunningPart):
     def _sums(self) -> Sequence[SetSum]:
         return tuple(map(self._records.sets.sum, SHARED))
 
-    async def _visit(self) -> float | None:
+    async def _visit(self) -> float:
         """Bring what the relay lacks; return after how many seconds to come again."""
         self._cancel_check()
-        if self._deps.is_paused():
-            return None
+        if self._deps.is_paused():  # not every end of a pause causes a visit
+            return self._pace.rests[1]
         sums, clocks = self._sums(), self._deps.clocks
         try:
             async with visiting(parse_relay_address(self.reader.address)) as relay:

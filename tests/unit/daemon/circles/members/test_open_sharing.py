@@ -29,3 +29,17 @@ async def test_whatever_fails_is_told(
             await until(lambda: sharing.cause is not None)
 
             assert not sharing.has_everything
+
+
+async def test_the_timer_outlasts_a_pause(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """With a relay of 0.5.0 that had everything, nothing else causes a visit."""
+    monkeypatch.setattr(open_sharing, "PACE", VisitPace(gather=0, rests=(0.01, 0.01)))
+    pauses = [False, True, True]
+    ada = Keeper(tmp_path / "ada", Circle.of("ada"), "ada")
+    async with ada.running() as records:
+        store = DirectStore(ada.database.writer)
+        deps = SharingDeps(store, clocks_of(lambda: 0), pauses.pop)
+        async with OpenSharing(records, ReadingRelay("no address", bytes(32)), deps):
+            await until(lambda: not pauses)
