@@ -27,7 +27,7 @@ from strawberry.extensions import (
 )
 from strawberry.types import ExecutionContext
 
-from crdt.errors import RefusedError
+from crdt.errors import RefusedError, StoreError
 from relay.graphql.arguments import AskingInfo
 from relay.graphql.collective_objects import CollectiveMapObject
 from relay.graphql.loading import begun
@@ -102,6 +102,17 @@ def _is_internal(error: GraphQLError) -> bool:
     return cause is not None and not isinstance(cause, RefusedError | GraphQLError)
 
 
+class _MaskedErrors(MaskErrors):
+    """Says no more of a fault than whether it is worth asking again."""
+
+    def anonymise_error(self, error: GraphQLError) -> GraphQLError:
+        """Return an error that names neither rows nor machines."""
+        masked = super().anonymise_error(error)
+        if isinstance(error.original_error, StoreError):
+            masked.message = "The relay's database is not available. Try again later."
+        return masked
+
+
 class _QuietSchema(federation.Schema):
     """A schema that logs no content of requests and answers."""
 
@@ -133,6 +144,6 @@ SCHEMA: Final = _QuietSchema(
         lambda: AddValidationRules(_LIMITS),
         ParserCache,
         ValidationCache,
-        lambda: MaskErrors(should_mask_error=_is_internal),
+        lambda: _MaskedErrors(should_mask_error=_is_internal),
     ],
 )

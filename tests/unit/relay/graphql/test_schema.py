@@ -8,6 +8,7 @@ import pytest
 from consensus.records.contribution import decode_contribution
 from consensus.records.vote import Choice
 from crdt.circle_records.items import ItemKind
+from crdt.errors import StoreError
 from crdt.keys.crypto import SIGNATURE_BYTES
 from relay.graphql import loading
 from relay.graphql.schema import SCHEMA
@@ -206,17 +207,24 @@ async def test_who_watches_sees_what_is_now(
     ]
 
 
+@pytest.mark.parametrize(
+    ("fault", "message"),
+    [
+        (ValueError, "Unexpected error."),
+        (StoreError, "The relay's database is not available. Try again later."),
+    ],
+)
 async def test_a_fault_says_nothing_of_the_server(
-    dsn: str, caplog: pytest.LogCaptureFixture
+    dsn: str, caplog: pytest.LogCaptureFixture, fault: type[Exception], message: str
 ) -> None:
     """Neither the answer nor the log has the text of an error, which may have rows."""
     query = "query ($id: ID!) { circle(id: $id) { name } }"
     async with town(dsn) as there:
-        with patch.object(map_reader, "read_circles", side_effect=ValueError("a row")):
+        with patch.object(map_reader, "read_circles", side_effect=fault("a row")):
             answer = await ask(there, query)
 
-    assert answer.errors == ["Unexpected error."]
-    assert "ValueError" in caplog.text
+    assert answer.errors == [message]
+    assert fault.__name__ in caplog.text
     assert "a row" not in caplog.text
 
 
