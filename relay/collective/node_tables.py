@@ -1,4 +1,4 @@
-"""Stores the collective nodes of a cell, their places, histories and highlights."""
+"""Stores the collective nodes of a cell, with places, words, history, highlights."""
 
 import math
 from collections.abc import Collection, Mapping, Sequence
@@ -7,10 +7,11 @@ from typing import Final
 import msgspec
 
 from consensus.collective.collective_nodes import WEEK_MS, CollectiveNode
+from relay.collective.word_tables import replace_words
 from relay.database.connecting import PostgresConnection
 from relay.open_circles.record_tables import numbers_of
 
-HIGHLIGHTS: Final = 20
+HIGHLIGHTS: Final = 100
 """Of each cell and kind."""
 HOUR_MS: Final = 3_600_000
 NODE_COLUMNS: Final = "cell_id, gained, gained_ms, node"
@@ -91,6 +92,12 @@ async def replace_nodes(
     had, has = ({each.node.id for each in nodes} for nodes in (before, after))
     await _note_places(connection, cell, had - has, has - had)
     await _highlight(connection, cell, present)
+    await replace_words(
+        connection,
+        cell,
+        [each.node for each in before - after],
+        [each.node for each in entering],
+    )
 
 
 def halfvec_text(vector: bytes) -> str:

@@ -10,11 +10,14 @@ from relay.collective import node_tables, reading
 from relay.collective.directory import CellDirectory
 from relay.collective.node_tables import CellNode, CollectiveMoment
 from relay.collective.reading import NearQuery
+from relay.collective.searching import FoundNodes, WordQuery, read_matches
 from relay.collective.takedowns import Takedowns, read_takedowns
 from relay.database.reader import AnyReader
 
 _ROWS_OF_A_CELL: Final = 12
 """What a search is charged for each cell. So a request can make about 100."""
+_ROWS_OF_WORDS: Final = 1_000
+"""What a search by words is charged for reading the index."""
 
 
 class CollectiveLoader:
@@ -50,6 +53,11 @@ class CollectiveLoader:
         """Return the closest nodes, with their similarities in basis points."""
         self._count(query.first + _ROWS_OF_A_CELL * query.cells)
         return await self._reader.read(reading.read_nearest, self._directory, query)
+
+    async def matches(self, query: WordQuery) -> FoundNodes:
+        """Return a page of the nodes that have some words."""
+        self._count(query.first + _ROWS_OF_WORDS)
+        return await self._reader.read(read_matches, query)
 
     async def neighbours(self, of: CellNode) -> Sequence[tuple[CellNode, int]]:
         """Return the nodes that are near one, also in other cells."""

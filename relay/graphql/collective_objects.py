@@ -12,9 +12,10 @@ from consensus.records.contribution import REFERENCE_BYTES
 from consensus.views.tree import WalkLimits, walk
 from crdt.errors import InvalidError
 from crdt.ids import NodeKey
-from relay.collective.drawing import inputs_path
 from relay.collective.node_tables import CellNode
+from relay.collective.paths import inputs_path
 from relay.collective.reading import NearQuery
+from relay.collective.searching import word_query
 from relay.graphql.arguments import (
     AskingInfo,
     First,
@@ -225,6 +226,16 @@ class RemovedObject:
     )
 
 
+@strawberry.type(name="CollectiveNodePage")
+class FoundNodesObject:
+    """A page of a search by words."""
+
+    nodes: list[CollectiveNodeObject]
+    next: str | None = strawberry.field(
+        description="Pass it as `after`. Null at the end; earlier pages can be empty."
+    )
+
+
 @strawberry.type(name="CollectiveMap")
 class CollectiveMapObject:
     """What several circles of this relay hold."""
@@ -267,6 +278,15 @@ class CollectiveMapObject:
         found = await _loader(info).highlights(page_size(first), "rising")
         now_ms = info.context["now_ms"]
         return [CollectiveNodeObject.of(e) for e in found if e.gained_at(now_ms)]
+
+    @described("Nodes that have all of some words in their label or holders' texts.")
+    async def search(
+        self, info: AskingInfo, words: str, first: First = 20, after: str | None = None
+    ) -> FoundNodesObject:
+        """Return a page of the nodes that have some words."""
+        found = await _loader(info).matches(word_query(words, page_size(first), after))
+        nodes = [CollectiveNodeObject.of(each) for each in found.nodes]
+        return FoundNodesObject(nodes=nodes, next=found.cursor)
 
     @strawberry.field
     async def nearest(

@@ -15,7 +15,7 @@ from relay.database.migrating import migrate
 
 PACKAGES: Final = {SCHEMA: "relay.database", OPEN_SCHEMA: "relay.open_circles"}
 """For each schema the package that has its migrations."""
-COLUMNS: Final = ("space_id", "circle_id", "cell_id", "node_id")
+COLUMNS: Final = ("space_id", "circle_id", "cell_id", "node_id", "word_id")
 """A table is distributed by the first column of its key, which is one of these."""
 FIRST_MACHINE: Final = frozenset(
     {"work", "cell", "highlight", "process", "lease", "takedown"}
