@@ -26,7 +26,7 @@ from consensus.collective.voices import MAP_PRESETS, Voice, voice_record
 from consensus.embedding.model_folder import find_model
 from consensus.embedding.published_models import ENGLISH
 from crdt.index.quantised_vectors import Vectors, quantise
-from relay.collective.computing import MAX_HOME_VOICES
+from relay.collective.splitting import MAX_HOME_VOICES
 
 _SETS: Final = (POLIS_COMMENTS, BANKING77, CLINC150)
 _CIRCLES: Final = 300

@@ -33,7 +33,7 @@ from crdt.index.quantised_vectors import Vectors, quantise
 from crdt.roster.circle_roster import ReadingRelay
 from daemon.home.setup import initialise
 from relay.collective.directory import CellDirectory
-from relay.collective.reading import NearQuery, read_nearest
+from relay.collective.reading import NearQuery, count_cells, read_nearest
 from relay.database.connecting import PostgresConnection, connect
 from relay.open_circles.record_tables import NewCircle, add_circle
 from relay.open_circles.work import WorkKind
@@ -49,7 +49,7 @@ _FULL: Final = 128, 6_400
 _CHANGES: Final = 10
 _QUESTIONS: Final = 50
 _SMALL: Final = 100_000
-_DONE: Final = f"NOT EXISTS (SELECT FROM work WHERE kind <> {WorkKind.INDEX})"
+_DONE: Final = f"NOT EXISTS (SELECT FROM job WHERE kind <> {WorkKind.INDEX})"
 _SIZE: Final = (
     "SELECT sum(pg_total_relation_size(oid))::float8 FROM pg_class"
     " WHERE relkind = 'r' AND relnamespace = 'open_circles'::regnamespace"
@@ -221,19 +221,20 @@ async def _at_size(real: Vectors, count: int) -> AsyncIterator[Figure]:
 async def _searches(
     relay: _Relay, real: Vectors, count: int, rng: np.random.Generator
 ) -> AsyncIterator[Figure]:
+    cells = await count_cells(relay.sql, [ENGLISH.tag])
     directory, took, shares = CellDirectory(), [], []
     for row in quantise(subjects(real, _QUESTIONS, rng)):
         query = NearQuery(ENGLISH.tag, row.tobytes(), 20)
         begun = time.perf_counter()
         found = await read_nearest(relay.sql, directory, query)
         took.append(1000 * (time.perf_counter() - begun))
-        everywhere = NearQuery(ENGLISH.tag, row.tobytes(), 20, len(directory.cells))
+        everywhere = NearQuery(ENGLISH.tag, row.tobytes(), 20, cells)
         best = {
             each.node.id
             for each, _ in await read_nearest(relay.sql, directory, everywhere)
         }
         shares.append(len(best & {each.node.id for each, _ in found}) / len(best))
-    yield Figure("cells", count, "", len(directory.cells))
+    yield Figure("cells", count, "", cells)
     yield spread("20 nearest collective nodes", count, "ms", took)
     yield Figure(
         "their recall, with these made-up vectors", count, "", float(np.mean(shares))

@@ -48,7 +48,7 @@ _MEMBERS: Final = 128
 _WINDOW_SECONDS: Final = PACE.check_delays[1] + PACE.gather + 1
 """After a vote; all who check it have come by then."""
 _IDLE_SECONDS: Final = 10
-_ALL_DONE: Final = "NOT EXISTS (SELECT FROM work)"
+_ALL_DONE: Final = "NOT EXISTS (SELECT FROM job)"
 
 
 class _VotingCircle(MappedCircle):

@@ -5,9 +5,10 @@ agree. How a cell is split need not be: only one process does that.
 """
 
 from collections.abc import Mapping, Sequence
-from typing import Final
+from typing import Final, Self
 
 import numpy as np
+import numpy.typing as npt
 
 from consensus.rule.exact import Rows, products, similarities, squares
 from crdt.index.quantised_vectors import from_bytes, quantise
@@ -18,41 +19,102 @@ SEARCHED: Final = 16
 """A search asks so many cells."""
 _AT_ONCE: Final = 2**21
 """Similarities in memory."""
+_IDS: Final = 2**31
 _ROUNDS: Final = 12
 _LEAST_SHARE: Final = 0.05
 """A split that leaves less on one side is not worth it."""
 
 
 class CellCentres:
-    """The centres of all cells of one model."""
+    """The centres of some cells or branches of one model."""
 
     def __init__(self, centres: Mapping[int, bytes]) -> None:
-        """`centres` has at least one vector, by the id of its cell."""
-        self.ids: Final = sorted(centres)
-        self._rows = rows_of([centres[each] for each in self.ids])
-        self._squares = squares(self._rows)
+        """`centres` has at least one vector, by id."""
+        self.ids = np.array([*centres], np.int64)
+        self.rows = rows_of([*centres.values()])
+        self.squares = squares(self.rows)
+
+    @classmethod
+    def joined(cls, parts: Sequence[Self]) -> Self:
+        """Return the centres of all parts, of which there is at least one."""
+        whole = cls.__new__(cls)
+        whole.ids = np.concatenate([each.ids for each in parts])
+        whole.rows = np.concatenate([each.rows for each in parts])
+        whole.squares = np.concatenate([each.squares for each in parts])
+        return whole
+
+    def __len__(self) -> int:
+        return len(self.ids)
 
     def nearest(self, vectors: Sequence[bytes], count: int) -> list[list[int]]:
-        """Return the nearest cells of each vector; of equally near ones the older."""
+        """Return the ids nearest to each vector; of equally near ones the smaller."""
         found: list[list[int]] = []
-        ids, step = np.array(self.ids), max(1, _AT_ONCE // len(self.ids))
+        ids, step = self.ids, max(1, _AT_ONCE // len(self))
         count = min(count, len(ids))
         for first in range(0, len(vectors), step):
             rows = rows_of(vectors[first : first + step])
             near = similarities(
-                products(rows, self._rows), squares(rows)[:, None], self._squares
+                products(rows, self.rows), squares(rows)[:, None], self.squares
             )
-            order = np.arange(len(ids)) - near * len(ids)  # no two are equal
+            order = ids - near * _IDS  # no two are equal
             best = np.argpartition(order, count - 1, axis=1)[:, :count]
             ranks = np.take_along_axis(order, best, axis=1).argsort(axis=1)
             found += ids[np.take_along_axis(best, ranks, axis=1)].tolist()
         return found
 
 
-def halves(vectors: Sequence[bytes]) -> tuple[bytes, bytes] | None:
-    """Return two centres for the vectors of a cell (k-means); None if all are alike."""
+def split_centres(vectors: Sequence[bytes], most: int) -> list[bytes]:
+    """Return centres that are each the nearest for about `most` vectors or fewer.
+
+    There are none if the vectors are no more than that, or are all alike.
+    """
+    pair = halves(vectors) if len(vectors) > most else None
+    if pair is None:
+        return []
+    found = []
+    for centre, places in zip(pair, _sides(vectors, pair), strict=True):
+        part = [vectors[at] for at in places]
+        can_go_on = len(part) < len(vectors)
+        found += (can_go_on and split_centres(part, most)) or [centre]
+    return found
+
+
+def grouped(vectors: Sequence[bytes], most: int) -> list[tuple[bytes, list[int]]]:
+    """Return groups of at most `most` similar vectors: centres, and indices."""
+    if len(vectors) <= most:
+        mean = _units(vectors).sum(axis=0, keepdims=True)
+        centre = quantise(mean).tobytes() if mean.any() else vectors[0]
+        return [(centre, [*range(len(vectors))])]
+    pair = halves(vectors)
+    sides = _sides(vectors, pair) if pair else ([], [])
+    if not all(sides):
+        sides = [*range(0, len(vectors), 2)], [*range(1, len(vectors), 2)]
+    return [
+        (centre, [side[at] for at in places])
+        for side in sides
+        for centre, places in grouped([vectors[at] for at in side], most)
+    ]
+
+
+def _sides(
+    vectors: Sequence[bytes], pair: tuple[bytes, bytes]
+) -> tuple[list[int], list[int]]:
+    """Return the indices of the vectors that are nearer to each of two centres."""
+    sides: tuple[list[int], list[int]] = [], []
+    for at, (side, _) in enumerate(best_matches(vectors, pair)):
+        sides[side].append(at)
+    return sides
+
+
+def _units(vectors: Sequence[bytes]) -> npt.NDArray[np.float32]:
     units = rows_of(vectors).astype(np.float32)
     units /= np.linalg.norm(units, axis=1, keepdims=True)
+    return units
+
+
+def halves(vectors: Sequence[bytes]) -> tuple[bytes, bytes] | None:
+    """Return two centres for the vectors of a cell (k-means); None if all are alike."""
+    units = _units(vectors)
     centred = units - units.mean(axis=0)
     axis = centred[np.linalg.norm(centred, axis=1).argmax()]
     for _ in range(_ROUNDS):  # k-means begins with a cut across the longest axis

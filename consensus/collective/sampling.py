@@ -31,9 +31,11 @@ def sample_of(voices: Sequence[Voice]) -> list[Voice]:
     return [ordered[at] for at in chosen]
 
 
-def sampled(vectors: Sequence[bytes], least: int) -> list[int]:
+def sampled(
+    vectors: Sequence[bytes], least: int, most: int = MAX_NEIGHBOURS
+) -> list[int]:
     """Return the indices of a sample; neighbours have a similarity of `least`."""
-    if len(vectors) <= MAX_NEIGHBOURS:
+    if len(vectors) <= most:
         return [*range(len(vectors))]
     rows = rows_of(vectors)
     chosen: list[int] = []
@@ -41,8 +43,8 @@ def sampled(vectors: Sequence[bytes], least: int) -> list[int]:
         block = rows[first : first + _BLOCK]
         counts = _are_neighbours(block, rows[chosen], least).sum(axis=1)
         within = _are_neighbours(block, block, least)
-        for at in np.flatnonzero(counts < MAX_NEIGHBOURS).tolist():
-            if counts[at] < MAX_NEIGHBOURS:
+        for at in np.flatnonzero(counts < most).tolist():
+            if counts[at] < most:
                 chosen.append(first + at)
                 counts += within[at]
     return chosen

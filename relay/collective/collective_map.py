@@ -6,11 +6,15 @@ from collections.abc import Callable
 from functools import partial
 from typing import Final
 
+from consensus.collective.centre_tree import MAX_CHILDREN
 from crdt.errors import InvalidError
 from crdt.keys.crypto import derive
-from relay.collective.computing import MAX_HOME_VOICES, compute_cell
+from relay.collective.branching import tend_branch
+from relay.collective.computing import compute_cell
 from relay.collective.directory import CellDirectory
 from relay.collective.placing import place_voices
+from relay.collective.splitting import MAX_HOME_VOICES, MapLimits, continue_split
+from relay.collective.upgrading import upgrade
 from relay.open_circles.work import QueuedJob, WorkKind
 from transport.relay.receiving import RelayKeys
 
@@ -19,13 +23,18 @@ _CODE_BYTES: Final = 10
 
 
 def map_jobs(
-    wall_ms: Callable[[], int], max_home_voices: int = MAX_HOME_VOICES
+    wall_ms: Callable[[], int],
+    max_home_voices: int = MAX_HOME_VOICES,
+    max_children: int = MAX_CHILDREN,
 ) -> dict[WorkKind, QueuedJob]:
     """Return the jobs of one worker."""
-    directory = CellDirectory()
+    directory, limits = CellDirectory(), MapLimits(max_home_voices, max_children)
     return {
+        WorkKind.UPGRADE: partial(upgrade, max_children),
         WorkKind.VOICES: partial(place_voices, directory, wall_ms),
-        WorkKind.CELL: partial(compute_cell, directory, wall_ms, max_home_voices),
+        WorkKind.SPLIT: partial(continue_split, directory, limits),
+        WorkKind.BRANCH: partial(tend_branch, max_children),
+        WorkKind.CELL: partial(compute_cell, wall_ms, limits),
     }
 
 

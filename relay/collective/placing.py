@@ -1,18 +1,19 @@
-"""Brings the voices of a circle up to date: new, changed, withdrawn and moved ones.
+"""Brings the voices of a circle up to date: new, changed and withdrawn ones.
 
-Rule: only this job writes the voices of a circle, and one worker does it at a time. So
-a voice that moves to another cell cannot miss its withdrawal.
+Rule: only who has the lock of this job writes the voices of a circle. So a voice that
+moves to another cell cannot miss its withdrawal.
 """
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Final
 
 import msgspec
 
 from consensus.collective.cells import COPIES, vector_of
 from consensus.collective.voices import MAP_PRESETS, Voice, reference_of, voice_record
-from relay.collective import voice_tables
-from relay.collective.directory import CellDirectory, emptying, work_keys
+from relay.collective import branching, upgrading, voice_tables
+from relay.collective.cell_tables import work_keys
+from relay.collective.directory import CellDirectory
 from relay.database.connecting import PostgresConnection
 from relay.open_circles.work import WorkKind, ask_for
 
@@ -33,6 +34,7 @@ class _DueNode(msgspec.Struct, frozen=True):
     people: int
     affirm: int
     dissent: int
+    """The votes on `label`."""
     centroid: Sequence[float]
     meaning: bytes
     """A digest of what makes its record."""
@@ -52,64 +54,67 @@ async def place_voices(
     )
     is_done = row is None or row["sponsor"] is None
     while row is not None and not is_done:
+        due = await _read_due(connection, circle, wall_ms())
+        vectors = [vector_of(each.centroid) for each in due]
+        cells = await _nearest_cells(directory, connection, due, vectors)
+        voices = _voices(circle, due, vectors, cells, (row[0], row[1]))
         async with connection.transaction():
-            await directory.lock(connection)
-            due = await _read_due(connection, circle, wall_ms())
-            first = next((n for n in due if not directory.centres(n.model)), None)
-            if first is None:
-                voices = _voices(directory, circle, due, *row)
-                is_done = await _write(connection, circle, due, voices)
-        if first is not None:
-            await _begin_model(directory, connection, first)
+            is_done = await _write(connection, circle, due, voices)
+
+
+async def _nearest_cells(
+    directory: CellDirectory,
+    connection: PostgresConnection,
+    due: Sequence[_DueNode],
+    vectors: Sequence[bytes],
+) -> dict[int, list[int]]:
+    """Return the cells of each node, by its index."""
+    cells: dict[int, list[int]] = {}
+    for model in {each.model for each in due}:
+        places = [at for at, each in enumerate(due) if each.model == model]
+        some = [vectors[at] for at in places]
+        while not (found := await directory.nearest(connection, model, some, COPIES)):
+            await _begin_model(connection, model, some[0])
+        cells.update(zip(places, found, strict=True))
+    return cells
 
 
 async def _begin_model(
-    directory: CellDirectory, connection: PostgresConnection, first: _DueNode
+    connection: PostgresConnection, model: bytes, centre: bytes
 ) -> None:
-    """Make the first cell of a model."""
-    async with connection.transaction():
-        await directory.lock(connection, adds=True)
-        if directory.centres(first.model) is None:
-            centre = vector_of(first.centroid)
-            await directory.add(connection, None, first.model, [centre])
+    """Make the tree of a model, unless another worker is faster."""
+    if not await upgrading.adopt_cells(connection, model):
+        await branching.add_first_cell(connection, model, centre)
 
 
 async def _read_due(
     connection: PostgresConnection, circle: bytes, now_ms: int
 ) -> list[_DueNode]:
     rows = await connection.fetch(
-        "SELECT node.node_key, model, label, counted_authors, node.affirm,"
-        f" node.dissent, centroid::real[], {_MEANING}, coalesce(since_ms, $2),"
+        "SELECT node.node_key, model, label, counted_authors, label_affirm,"
+        f" label_dissent, centroid::real[], {_MEANING}, coalesce(since_ms, $2),"
         f" CASE WHEN meaning = {_MEANING} THEN changed_ms ELSE $2 END"
         " FROM consensus_node AS node LEFT JOIN circle_voice AS voice"
         " ON voice.circle_id = $1 AND voice.circle_id = node.circle_id"
         " AND voice.node_key = node.node_key"
-        " WHERE node.circle_id = $1 AND model = ANY($3::bytea[]) AND (cells && $4"
-        " OR (meaning, voice.affirm, voice.dissent)"
-        f" IS DISTINCT FROM ({_MEANING}, node.affirm, node.dissent)) LIMIT $5",
+        " WHERE node.circle_id = $1 AND model = ANY($3::bytea[])"
+        " AND (meaning, voice.affirm, voice.dissent)"
+        f" IS DISTINCT FROM ({_MEANING}, label_affirm, label_dissent) LIMIT $4",
         circle,
         now_ms,
         [*MAP_PRESETS],
-        await emptying(connection),
         _AT_ONCE,
     )
     return [_DueNode(*row) for row in rows]
 
 
 def _voices(
-    directory: CellDirectory,
     circle: bytes,
     due: Sequence[_DueNode],
-    sponsor: bytes,
-    name: str,
+    vectors: Sequence[bytes],
+    cells: Mapping[int, list[int]],
+    sponsor_and_name: tuple[bytes, str],
 ) -> list[Voice]:
-    vectors = [vector_of(each.centroid) for each in due]
-    cells: dict[int, list[int]] = {}
-    for model in {each.model for each in due}:
-        places = [at for at, each in enumerate(due) if each.model == model]
-        if (centres := directory.centres(model)) is not None:
-            nearest = centres.nearest([vectors[at] for at in places], COPIES)
-            cells.update(zip(places, nearest, strict=True))
     return [
         Voice(
             voice_record(
@@ -121,8 +126,7 @@ def _voices(
                 vector=vectors[at],
                 changed_ms=node.changed_ms,
             ),
-            sponsor,
-            name,
+            *sponsor_and_name,
             node.people,
             node.affirm,
             node.dissent,
@@ -158,7 +162,7 @@ async def _write(
         references = [reference_of(circle, key) for key, _ in former]
         await voice_tables.remove_voices(connection, left, references)
     if voices:
-        await voice_tables.add_voices(connection, circle, voices)
+        await voice_tables.add_copies(connection, [circle] * len(voices), voices)
         await _note_places(connection, circle, due, voices)
     entered = {cell for voice in voices for cell in voice.cells}
     await ask_for(connection, WorkKind.CELL, work_keys(left | entered))

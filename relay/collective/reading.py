@@ -1,13 +1,18 @@
 """Answers questions about the collective map, from few cells at a time."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Collection, Iterable, Mapping, Sequence
+from itertools import chain
 from typing import Final, Literal
 
 import msgspec
 
 from consensus.collective.cells import COPIES, SEARCHED, closest
+from consensus.collective.centre_tree import root_of
 from consensus.collective.collective_nodes import CollectiveNode
+from consensus.collective.voices import MAP_PRESETS
 from consensus.rule.parameters import BASE
+from relay.collective.branch_tables import read_branches
+from relay.collective.cell_tables import read_cells
 from relay.collective.directory import CellDirectory
 from relay.collective.node_tables import (
     NODE_COLUMNS,
@@ -16,9 +21,13 @@ from relay.collective.node_tables import (
     halfvec_text,
     read_cell,
 )
+from relay.collective.summaries import ChildSummary, Summary, best, read_summaries
 from relay.database.connecting import PostgresConnection
 
 NEIGHBOURS: Final = 8
+_MOST_SPLITS: Final = 2
+_MOST_CELLS: Final = 32
+"""A cell that was split long ago must not stand for a large part of the map."""
 
 
 class NearQuery(msgspec.Struct, frozen=True):
@@ -30,33 +39,83 @@ class NearQuery(msgspec.Struct, frozen=True):
     cells: int = SEARCHED
 
 
-async def read_directory(
-    connection: PostgresConnection, directory: CellDirectory
-) -> CellDirectory:
-    """Return the directory, with the newest cells."""
-    await directory.refresh(connection)
-    return directory
+class Topic(msgspec.Struct, frozen=True):
+    """A child of a branch: a lower branch, or a cell."""
+
+    id: int
+    is_cell: bool
+    centre: bytes
+    nodes: int
+    strongest: CellNode | None
+
+
+class Topics(msgspec.Struct, frozen=True):
+    """A branch of the tree of centres, and what is below each of its children."""
+
+    branch: int
+    parent: int | None
+    model: bytes
+    nodes: int
+    children: Sequence[Topic]
+
+
+async def count_cells(connection: PostgresConnection, models: Iterable[bytes]) -> int:
+    """Return how many cells some models have, by the summaries of their roots."""
+    roots = await read_summaries(connection, [root_of(each) for each in models])
+    return sum(each.cells for each in roots.values())
+
+
+async def read_topics(connection: PostgresConnection, branch_id: int) -> Topics | None:
+    """Return a branch; None if there is none with this id, or if it was split."""
+    found = await read_branches(connection, [branch_id])
+    if not found or found[0].is_split:
+        return None
+    (branch,) = found
+    summary = (await read_summaries(connection, [branch_id])).get(branch_id, Summary())
+    below = {n: summary.children.get(n, ChildSummary()) for n in branch.children}
+    ids = [each.strongest for each in below.values() if each.strongest]
+    nodes = await read_by_ids(connection, ids)
+    children = [
+        Topic(
+            child,
+            branch.height == 1,
+            branch.children[child],
+            each.nodes,
+            nodes.get(each.strongest or b""),
+        )
+        for child, each in below.items()
+    ]
+    return Topics(branch_id, branch.parent_id, branch.model, summary.nodes, children)
+
+
+async def read_branch_of(connection: PostgresConnection, cell: int) -> int | None:
+    """Return the branch of a cell; None if there is none with this id any more."""
+    found = (await read_cells(connection, [cell])).get(cell)
+    return None if found is None or found.is_split else found.branch_id
 
 
 async def read_nearest(
     connection: PostgresConnection, directory: CellDirectory, query: NearQuery
 ) -> list[tuple[CellNode, int]]:
     """Return the closest nodes of the nearest cells, with their similarities."""
-    # One snapshot: a split moves nodes to cells that an older directory lacks.
-    async with connection.transaction(isolation="repeatable_read", readonly=True):
-        await directory.refresh(connection)
-        centres = directory.centres(query.model)
-        if centres is None:
-            return []
+    found = await directory.nearest(
+        connection, query.model, [query.vector], query.cells
+    )
+    if found is None:
+        return []
+
+    async def read(cells: Collection[int]) -> list[CellNode]:
         rows = await connection.fetch(
             f"SELECT {NODE_COLUMNS} FROM collective_node"
             " WHERE cell_id = ANY($1::integer[])"
             " ORDER BY centroid <=> $2::text::halfvec LIMIT $3",
-            centres.nearest([query.vector], query.cells)[0],
+            cells,
             halfvec_text(query.vector),
             2 * query.first,  # two cells can have the same node
         )
-    nodes = [*_distinct(cell_node(*row) for row in rows).values()]
+        return [cell_node(*row) for row in rows]
+
+    nodes = await _read_through_splits(connection, found[0], read)
     vectors = [each.node.vector for each in nodes]
     return [
         (nodes[at], near) for at, near in closest(query.vector, vectors, query.first)
@@ -64,16 +123,34 @@ async def read_nearest(
 
 
 async def read_whole_cell(
-    connection: PostgresConnection, directory: CellDirectory, cell: int
+    connection: PostgresConnection, _: CellDirectory, cell: int
 ) -> list[CollectiveNode]:
     """Return the nodes of a cell by their ids, also if it was split a moment ago."""
-    async with connection.transaction(isolation="repeatable_read", readonly=True):
-        await directory.refresh(connection)
-        cells = [
-            n for n, each in directory.cells.items() if cell in (n, each.parent_id)
-        ]
-        found = [each.node for n in cells for each in await read_cell(connection, n)]
-    return sorted(found, key=lambda node: node.id)
+
+    async def read(cells: Collection[int]) -> list[CellNode]:
+        return [each for n in cells for each in await read_cell(connection, n)]
+
+    found = await _read_through_splits(connection, [cell], read)
+    return sorted((each.node for each in found), key=lambda node: node.id)
+
+
+async def _read_through_splits(
+    connection: PostgresConnection,
+    cells: Collection[int],
+    read: Callable[[Collection[int]], Awaitable[list[CellNode]]],
+) -> list[CellNode]:
+    """Return the nodes of cells, and of the successors of those that were split.
+
+    The nodes are read first, so none is missed without a snapshot; Citus has none.
+    """
+    found = await read(cells)
+    for _ in range(_MOST_SPLITS):
+        known = await read_cells(connection, cells)
+        cells = [n for each in known.values() for n in each.successors][:_MOST_CELLS]
+        if not cells:
+            break
+        found += await read(cells)
+    return [*_distinct(found).values()]
 
 
 async def read_neighbours(
@@ -105,15 +182,13 @@ async def read_highlights(
     connection: PostgresConnection, first: int, kind: Literal["strong", "rising"]
 ) -> list[CellNode]:
     """Return the strongest nodes of the whole map, or those that rise most."""
-    async with connection.transaction(isolation="repeatable_read", readonly=True):
-        rows = await connection.fetch(
-            "SELECT cell_id, node_id FROM highlight WHERE is_rising = $1"
-            " ORDER BY rank DESC, node_id LIMIT $2",
-            kind == "rising",
-            first,
-        )
-        found = await _read_at(connection, [(cell, node) for cell, node in rows])
-    return [found[node] for node in dict.fromkeys(n for _, n in rows) if node in found]
+    roots = await read_summaries(connection, [root_of(each) for each in MAP_PRESETS])
+    lists = (
+        each.rising if kind == "rising" else each.strong for each in roots.values()
+    )
+    ids = [node for _, node in best(chain.from_iterable(lists))[:first]]
+    found = await read_by_ids(connection, ids)
+    return [found[node] for node in ids if node in found]
 
 
 async def _read_at(

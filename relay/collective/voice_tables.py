@@ -39,23 +39,45 @@ async def remove_voices(
     )
 
 
-async def add_voices(
-    connection: PostgresConnection, circle: bytes, voices: Sequence[Voice]
+async def remove_copies(
+    connection: PostgresConnection, voices: Sequence[Voice]
 ) -> None:
-    """Put each voice of a circle into its cells."""
+    """Take voices out of all their cells."""
+    cells = {cell for voice in voices for cell in voice.cells}
+    await remove_voices(connection, cells, [each.record.reference for each in voices])
+
+
+async def add_copies(
+    connection: PostgresConnection, circles: Sequence[bytes], voices: Sequence[Voice]
+) -> None:
+    """Put each voice into its cells; `circles` has the id of its circle."""
     rows = [
-        (cell, voice.record.reference, cell == voice.cells[0], packed)
-        for voice, packed in zip(voices, map(_packed, voices), strict=True)
+        (cell, voice.record.reference, cell == voice.cells[0], packed, circle)
+        for voice, packed, circle in zip(
+            voices, map(_packed, voices), circles, strict=True
+        )
         for cell in voice.cells
     ]
     if rows:
         await connection.execute(
             "INSERT INTO cell_voice (cell_id, reference, is_home, voice, circle_id)"
-            " SELECT *, $5::bytea FROM unnest($1::integer[], $2::bytea[],"
-            " $3::boolean[], $4::bytea[])",
+            " SELECT * FROM unnest($1::integer[], $2::bytea[], $3::boolean[],"
+            " $4::bytea[], $5::bytea[])",
             *zip(*rows, strict=True),
-            circle,
         )
+
+
+async def read_named(
+    connection: PostgresConnection, cell: int, references: Collection[bytes]
+) -> list[Voice]:
+    """Return those of some voices that lie in a cell."""
+    rows = await connection.fetch(
+        "SELECT voice FROM cell_voice WHERE cell_id = $1"
+        " AND reference = ANY($2::bytea[])",
+        cell,
+        references,
+    )
+    return [_unpacked(packed) for (packed,) in rows]
 
 
 async def read_voices(
@@ -79,12 +101,22 @@ async def count_at_home(connection: PostgresConnection, cell: int) -> int:
     return count
 
 
-async def circles_in(connection: PostgresConnection, cell: int) -> list[bytes]:
-    """Return the ids of the circles that have a voice in a cell."""
+async def some_circles_in(
+    connection: PostgresConnection, cell: int, most: int
+) -> list[bytes]:
+    """Return the ids of some circles that have a voice in a cell."""
     rows = await connection.fetch(
-        "SELECT DISTINCT circle_id FROM cell_voice WHERE cell_id = $1", cell
+        "SELECT circle_id FROM cell_voice WHERE cell_id = $1 LIMIT $2", cell, most
     )
-    return [circle for (circle,) in rows]
+    return [*{circle for (circle,) in rows}]
+
+
+async def cells_around(connection: PostgresConnection, cell: int) -> set[int]:
+    """Return the cells that share a voice with one."""
+    rows = await connection.fetch(
+        "SELECT voice FROM cell_voice WHERE cell_id = $1", cell
+    )
+    return {other for (packed,) in rows for other in _DECODER.decode(packed).cells}
 
 
 def _packed(voice: Voice) -> bytes:

@@ -6,6 +6,7 @@ from typing import Final, Literal
 from strawberry.dataloader import DataLoader
 
 from consensus.collective.cells import COPIES
+from consensus.collective.voices import MAP_PRESETS
 from relay.collective import node_tables, reading
 from relay.collective.directory import CellDirectory
 from relay.collective.node_tables import CellNode, CollectiveMoment
@@ -33,9 +34,9 @@ class CollectiveLoader:
         self._nodes = DataLoader(self._read_nodes)
         self._histories: dict[int, DataLoader[bytes, Sequence[CollectiveMoment]]] = {}
 
-    async def directory(self) -> CellDirectory:
-        """Return the present cells."""
-        return await self._reader.read(reading.read_directory, self._directory)
+    async def count_cells(self) -> int:
+        """Return how many cells the map has."""
+        return await self._reader.read(reading.count_cells, MAP_PRESETS)
 
     async def node(self, node: bytes) -> CellNode | None:
         """Return a node, None if there is none with this id."""

@@ -243,7 +243,7 @@ class CollectiveMapObject:
     @described("Cells of similar meaning into which it is divided.")
     async def cells(self, info: AskingInfo) -> int:
         """Return into how many cells it is divided."""
-        return len((await _loader(info).directory()).cells)
+        return await _loader(info).count_cells()
 
     @described("How much the operator has taken off the map.")
     async def removed(self, info: AskingInfo) -> RemovedObject:

@@ -9,6 +9,7 @@ from typing import Final
 
 from aiohttp import web
 
+from consensus.collective.sampling import sample_of
 from consensus.collective.voices import input_lines
 from crdt.errors import StoreError
 from relay.collective import drawing, reading, voice_tables
@@ -94,12 +95,12 @@ class MapWeb:
         return _html(drawing.node_page(placed.node, others, self._wall_ms()))
 
     async def _inputs(self, request: web.Request) -> web.Response:
-        """Return all voices of the node's cell: any of them can have a part in it."""
+        """Return the sample of the cell's voices: any can have a part in it."""
         placed = await self._named(request)
         if placed is None:
             raise web.HTTPNotFound
         voices = await self._reader.read(voice_tables.read_voices, placed.cell)
-        lines = b"".join(input_lines(voices))
+        lines = b"".join(input_lines(await asyncio.to_thread(sample_of, voices)))
         return web.Response(
             body=lines, content_type="application/x-ndjson", headers=_HEADERS
         )

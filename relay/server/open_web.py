@@ -33,6 +33,7 @@ from transport.relay.sharing_messages import (
     NAME_BYTES,
     SHARING_PATH,
     AnchorsHeld,
+    AskBranches,
     AskCells,
     AskNodes,
     BringAnchor,
@@ -147,7 +148,7 @@ class OpenWeb:
         self, member: "SharingMember", address: str, request: SharingRequest
     ) -> SharingAnswer:
         """Answer everybody about the map, and pass other requests on."""
-        if not isinstance(request, AskCells | AskNodes):
+        if not isinstance(request, AskCells | AskBranches | AskNodes):
             return await member.answer(request)
         while not self._questions.take(address, self._access_control.steady_ms()):  # noqa: ASYNC110  # tokens come by the clock
             await asyncio.sleep(1 / QUESTIONS_PER_SECOND)

@@ -18,7 +18,7 @@ import msgspec
 from relay.collective.collective_map import map_jobs
 from relay.database.embedded_server import RESERVE_BYTES
 from relay.open_circles.circle_job import CircleJob
-from relay.open_circles.work import keep_working
+from relay.open_circles.working import keep_working
 from relay.server.workers import WorkerOrder
 
 _NICENESS: Final = 10

@@ -15,11 +15,17 @@ from relay.database.migrating import migrate
 
 PACKAGES: Final = {SCHEMA: "relay.database", OPEN_SCHEMA: "relay.open_circles"}
 """For each schema the package that has its migrations."""
-COLUMNS: Final = ("space_id", "circle_id", "cell_id", "node_id", "word_id")
-"""A table is distributed by the first column of its key, which is one of these."""
-FIRST_MACHINE: Final = frozenset(
-    {"work", "cell", "highlight", "process", "lease", "takedown"}
+COLUMNS: Final = (
+    "space_id",
+    "circle_id",
+    "slice",
+    "cell_id",
+    "branch_id",
+    "node_id",
+    "word_id",
 )
+"""A table is distributed by the first column of its key, which is one of these."""
+FIRST_MACHINE: Final = frozenset({"process", "lease", "takedown"})
 """Small tables that are asked as a whole. They are not distributed."""
 LONG_SECONDS: Final = 30 * 86_400.0
 """The limit for a statement on a whole table; others have a minute."""

@@ -1,7 +1,7 @@
 """Distributes the tables of a relay over the machines of Citus.
 
 Rule: tables with the same column lie together, so one machine has all of a space, a
-circle, a cell or a collective node.
+circle, a cell or a collective node. A slice of the queue lies with its circles.
 """
 
 import msgspec
@@ -11,6 +11,7 @@ from relay.database.connecting import OPEN_SCHEMA, SCHEMA, PostgresConnection
 from relay.database.snapshot import settle_session
 from relay.upkeep.catalog import (
     LONG_SECONDS,
+    RelayTable,
     has_citus,
     make_tables,
     read_distributed,
@@ -71,7 +72,7 @@ async def distribute_tables(connection: PostgresConnection) -> int:
     """Distribute the tables that are not, inside a transaction; return how many."""
     done = await read_distributed(connection)
     tables = [each for each in await read_tables(connection) if each.distributed_by]
-    beside = {each.distributed_by: each.sql for each in tables if each.path in done}
+    beside = {_group(each): each.sql for each in tables if each.path in done}
     new = [each for each in tables if each.path not in done]
     for table in new:
         await connection.execute(
@@ -79,13 +80,18 @@ async def distribute_tables(connection: PostgresConnection) -> int:
             " colocate_with => $3)",
             table.sql,
             table.distributed_by,
-            beside.get(table.distributed_by, "none"),
+            beside.get(_group(table), "none"),
             timeout=LONG_SECONDS,
         )
-        beside.setdefault(table.distributed_by, table.sql)
+        beside.setdefault(_group(table), table.sql)
         # Citus has copied the rows, and would keep them on the first machine, too.
         await connection.execute(
             "SELECT truncate_local_data_after_distributing_table($1::text::regclass)",
             table.sql,
         )
     return len(new)
+
+
+def _group(table: RelayTable) -> str | None:
+    """Return a name for the tables that are colocated with one."""
+    return "circle_id" if table.distributed_by == "slice" else table.distributed_by

@@ -31,15 +31,20 @@ from transport.relay.receiving import RelayKeys
 from transport.relay.relay_address import LINK_PATH, RelayAddress
 from transport.relay.sharing_messages import (
     MAP_PAGE,
+    MAX_BRANCHES,
     MAX_ITEMS,
     MAX_ITEMS_BYTES,
+    MAX_LISTED_CELLS,
     MAX_REQUEST_BYTES,
     NAME_BYTES,
     SHARED,
     SHARING_PATH,
     AnchorsHeld,
+    AskBranches,
     AskCells,
     AskNodes,
+    BranchesHeld,
+    BranchOnMap,
     BringAnchor,
     BringItems,
     CellsHeld,
@@ -65,7 +70,7 @@ ANSWER_SECONDS: Final = 60
 """The relay has this time to check and store what a request brings."""
 IDLE_SECONDS: Final = 60
 """A member has this time for the next request."""
-MAX_CELL_PAGES: Final = 64
+MAX_CELL_PAGES: Final = MAX_LISTED_CELLS // MAP_PAGE
 MAX_NODE_PAGES: Final = 16
 """So that no relay can fill the memory of a device."""
 
@@ -75,6 +80,15 @@ class BroughtItems(msgspec.Struct, frozen=True):
 
     sent: int
     refused: int
+
+
+class MapRoot(msgspec.Struct, frozen=True):
+    """The top of a tree of centres. An empty map has no children."""
+
+    height: int
+    children: Mapping[int, bytes]
+    cells: int
+    """How many are below it, if the relay is right."""
 
 
 class OpenRelay:
@@ -124,14 +138,42 @@ class OpenRelay:
 
     async def cells(self, model: bytes) -> dict[int, bytes]:
         """Return the centres of the collective map, by cell. Raises `RelayError`."""
+        return await self._listed_cells(model, await self._ask(AskCells(model)))
+
+    async def root(self, model: bytes) -> MapRoot:
+        """Return the top of a model's tree of centres. Raises `RelayError`."""
+        answer = await self._ask(AskCells(model, as_tree=True))
+        if not isinstance(answer, BranchesHeld):  # a relay of 0.5.0 has one level
+            centres = await self._listed_cells(model, answer)
+            return MapRoot(1, centres, len(centres))
+        if not answer.branches:
+            return MapRoot(1, {}, 0)
+        top = answer.branches[0]
+        return MapRoot(top.height, dict(top.children), answer.cells)
+
+    async def branches(self, ids: Sequence[int]) -> list[BranchOnMap]:
+        """Return some branches, in that order. Raises `RelayError`."""
+        found: list[BranchOnMap] = []
+        while wanted := ids[len(found) : len(found) + MAX_BRANCHES]:
+            answer = await self._ask(AskBranches(tuple(wanted)))
+            page = answer.branches if isinstance(answer, BranchesHeld) else ()
+            if not page or [each.id for each in page] != [*wanted[: len(page)]]:
+                raise RelayError(RelayFailure.MALFORMED)
+            found += page
+        return found
+
+    async def _listed_cells(
+        self, model: bytes, answer: SharingAnswer
+    ) -> dict[int, bytes]:
+        """Return all cells, given their first page."""
         found: dict[int, bytes] = {}
         for _ in range(MAX_CELL_PAGES):
-            answer = await self._ask(AskCells(model, max(found, default=0)))
             if not isinstance(answer, CellsHeld):
                 break
             found.update(answer.cells)
             if len(answer.cells) < MAP_PAGE:
                 return found
+            answer = await self._ask(AskCells(model, max(found)))
         raise RelayError(RelayFailure.MALFORMED)
 
     async def nodes(self, cell: int) -> list[NodeOnMap]:

@@ -31,6 +31,11 @@ MAX_ANCHORS: Final = 128
 """One of each person of a circle."""
 MAP_PAGE: Final = 400
 """Cells or nodes in one answer."""
+MAX_LISTED_CELLS: Final = 64 * MAP_PAGE
+"""A device of 0.5.0 fetches a list of all cells, if they are fewer."""
+MAX_BRANCHES: Final = 32
+"""In one request."""
+MAX_HEIGHT: Final = 12
 MAX_HOLDERS: Final = 10
 """Of one collective node."""
 
@@ -90,6 +95,14 @@ class AskCells(msgspec.Struct, frozen=True, array_like=True, tag=4):
 
     model: Annotated[bytes, msgspec.Meta(max_length=8)]
     after: _Cell = 0
+    as_tree: bool = False
+    """Asks for the root of their tree instead. Relays before 0.6.0 ignore it."""
+
+
+class AskBranches(msgspec.Struct, frozen=True, array_like=True, tag=7):
+    """Asks for branches of the tree of centres, by ascending id. Anybody may."""
+
+    ids: Annotated[tuple[_Cell, ...], msgspec.Meta(max_length=MAX_BRANCHES)]
 
 
 class AskNodes(msgspec.Struct, frozen=True, array_like=True, tag=5):
@@ -136,6 +149,27 @@ class CellsHeld(msgspec.Struct, frozen=True, array_like=True, tag=4):
     cells: Annotated[
         tuple[tuple[_Cell, _Vector], ...], msgspec.Meta(max_length=MAP_PAGE)
     ]
+
+
+class BranchOnMap(msgspec.Struct, frozen=True, array_like=True):
+    """A branch of the tree of centres."""
+
+    id: _Cell
+    height: Annotated[int, msgspec.Meta(ge=1, le=MAX_HEIGHT)]
+    """1 if its children are cells."""
+    children: Annotated[
+        tuple[tuple[_Cell, _Vector], ...],
+        msgspec.Meta(min_length=1, max_length=MAP_PAGE),
+    ]
+    """Their ids and centres."""
+
+
+class BranchesHeld(msgspec.Struct, frozen=True, array_like=True, tag=7):
+    """The answer to `AskBranches`: the first that fit. Or a root, if there is one."""
+
+    branches: Annotated[tuple[BranchOnMap, ...], msgspec.Meta(max_length=MAX_BRANCHES)]
+    cells: _Count = 0
+    """With a root: how many cells are below it."""
 
 
 class NodesHeld(msgspec.Struct, frozen=True, array_like=True, tag=5):
@@ -188,6 +222,7 @@ SharingRequest: TypeAlias = (
     | BringItems
     | BringAnchor
     | AskCells
+    | AskBranches
     | AskNodes
 )
 SharingAnswer: TypeAlias = (
@@ -197,6 +232,7 @@ SharingAnswer: TypeAlias = (
     | SharingRefused
     | AnchorsHeld
     | CellsHeld
+    | BranchesHeld
     | NodesHeld
 )
 

@@ -2,7 +2,7 @@
 
 Rules of this file:
 
-1. The relay gets only numbers of cells, in ascending order. The device compares.
+1. The relay gets only ids of branches and cells, sorted. The device compares.
 2. Nothing is asked unless the person does so, and a kept result is not updated: else
    the relay would see the same cells again and again.
 """
@@ -13,7 +13,8 @@ from typing import TYPE_CHECKING, Final
 
 import msgspec
 
-from consensus.collective.cells import SEARCHED, CellCentres, closest
+from consensus.collective.cells import SEARCHED, closest
+from consensus.collective.centre_tree import Branch, TreeSearch
 from consensus.embedding.published_models import near_enough
 from crdt.errors import ConflictError
 from crdt.graph.commands import AddNode, Executable, PatchNode, PutEdge
@@ -28,10 +29,11 @@ from transport.relay.relay_address import RelayAddress
 from transport.relay.sharing_messages import NodeOnMap
 
 if TYPE_CHECKING:  # it loads OpenSSL
-    from transport.relay.sharing import OpenRelay
+    from transport.relay.sharing import MapRoot, OpenRelay
 
 NODE_TYPE: Final = "collective"
 _ONE: Final = 10_000
+_ROOT: Final = 0
 _REVEALS_NOTHING: Final = Message(
     "map.fetches_all",
     "This map is small, so all of it is fetched. The relay sees your address, and"
@@ -54,8 +56,9 @@ def what_it_reveals(cells: int) -> str:
     return Message(
         "map.fetches_cells",
         "Your thought and its vector stay on this device. The relay sees your address,"
-        " and which {fetched} of its {cells:,} cells of meaning are fetched. From that"
-        " it can tell the subject of your thought, but not what you say of it.",
+        " and which {fetched} of its {cells:,} cells of meaning are fetched, with the"
+        " branches that lead to them. From that it can tell the subject of your"
+        " thought, but not what you say of it.",
         fetched=SEARCHED,
         cells=cells,
     )
@@ -64,7 +67,7 @@ def what_it_reveals(cells: int) -> str:
 async def count_cells(relay: MapRelay, model: bytes) -> int:
     """Return how many cells a map has for a model. Raises `ConflictError`."""
     async with _visiting(relay) as visit:
-        return len(await visit.cells(model))
+        return _cells_below(await visit.root(model))
 
 
 async def nodes_near(
@@ -76,19 +79,14 @@ async def nodes_near(
     question would reveal much more by now.
     """
     async with _visiting(relay) as visit:
-        centres = await visit.cells(thought.model)
-        _check_vectors(centres.values(), thought)
-        if cells is not None and len(centres) > _most_told_by(cells):
+        root = await visit.root(thought.model)
+        if cells is not None and _cells_below(root) > _most_told_by(cells):
             message = Message(
                 "map.grown",
                 "The map has grown, so this would reveal more. Nothing was asked.",
             )
             raise ConflictError(message, "cells")
-        chosen = (
-            CellCentres(centres).nearest([thought.vector], SEARCHED)[0]
-            if centres
-            else []
-        )
+        chosen = await _nearest_cells(visit, root, thought) if root.children else []
         found = [node for cell in sorted(chosen) for node in await visit.nodes(cell)]
         _check_vectors((each.vector for each in found), thought)
     nodes = [*{each.id: each for each in found}.values()]
@@ -113,6 +111,26 @@ def keeping(
     ]
 
 
+async def _nearest_cells(
+    visit: "OpenRelay", root: "MapRoot", thought: Embedding
+) -> list[int]:
+    """Search the tree of centres, fetching one level at a time."""
+    search = TreeSearch(_ROOT, [thought.vector], SEARCHED)
+    level = {_ROOT: root.children}
+    for height in range(root.height, 0, -1):
+        for children in level.values():
+            _check_vectors(children.values(), thought)
+        search.descend({n: Branch(height, children) for n, children in level.items()})
+        fetched = await visit.branches(search.wanted())
+        level = {each.id: dict(each.children) for each in fetched}
+    return search.nearest[0]
+
+
+def _cells_below(root: "MapRoot") -> int:
+    """Return the size of a map. No relay can pass a tree off as fetched whole."""
+    return len(root.children) if root.height == 1 else max(root.cells, SEARCHED + 1)
+
+
 def _most_told_by(cells: int) -> int:
     """Return for how many cells `what_it_reveals` of so many is still about right."""
     return SEARCHED if cells <= SEARCHED else 2 * cells
@@ -135,10 +153,17 @@ async def _visiting(relay: MapRelay) -> "AsyncIterator[OpenRelay]":
             _check_key(relay, visit.public_key)
             yield visit
     except RelayError as error:
-        message = Message(
-            "map.no_answer",
-            "The map did not answer: {reason}. Its relay must run 0.4.0 or newer, with"
-            " --open-circles.",
-            reason=error.failure,
-        )
+        if error.failure in (RelayFailure.NO_RELAY, RelayFailure.MALFORMED):
+            message = Message(
+                "map.not_served",
+                "The map did not answer: {reason}. Its relay must run 0.4.0 or newer,"
+                " with --open-circles.",
+                reason=error.failure,
+            )
+        else:
+            message = Message(
+                "map.no_answer",
+                "The map did not answer: {reason}.",
+                reason=error.failure,
+            )
         raise ConflictError(message) from None

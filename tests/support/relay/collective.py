@@ -9,13 +9,13 @@ from struct import pack, unpack
 
 from consensus.embedding.published_models import ENGLISH
 from relay.collective import node_tables
+from relay.collective.cell_tables import read_cell_page
 from relay.collective.collective_map import map_jobs
-from relay.collective.directory import CellDirectory
 from relay.database.connecting import PostgresConnection, connect
 from relay.open_circles.preparing import prepare
 from relay.open_circles.record_tables import NewCircle, add_circle
 from relay.open_circles.result_tables import NewResult, NodeState, store_result
-from relay.open_circles.work import work_once
+from relay.open_circles.working import work_once
 from tests.support.relay.open_circles import Clock
 
 
@@ -30,11 +30,12 @@ class World:
 
     connection: PostgresConnection
     max_home_voices: int
+    max_children: int = 64
     clock: Clock = field(default_factory=Clock)
     held: dict[str, set[bytes]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.jobs = map_jobs(self.clock, self.max_home_voices)
+        self.jobs = map_jobs(self.clock, self.max_home_voices, self.max_children)
 
     async def hold(
         self,
@@ -78,9 +79,8 @@ class World:
 
     async def cells(self) -> list[int]:
         """Return the present cells."""
-        directory = CellDirectory()
-        await directory.refresh(self.connection)
-        return [*directory.cells]
+        page = await read_cell_page(self.connection, ENGLISH.tag, 0, 10_000)
+        return [cell for cell, _ in page]
 
     async def nodes(self) -> list[node_tables.CellNode]:
         """Return the nodes of all cells."""
@@ -107,6 +107,7 @@ def _state(circle: str, label: str, vector: bytes, affirm: int) -> NodeState:
         contributor_count=3,
         members=tuple(sorted(named(circle, label, each) for each in range(3))),
         affirm=affirm,
+        label_affirm=affirm,
         dissent=0,
         centroid=pack(f"<{len(vector)}h", *(16 * each for each in numbers)),
         near=(),
@@ -114,11 +115,13 @@ def _state(circle: str, label: str, vector: bytes, affirm: int) -> NodeState:
 
 
 @asynccontextmanager
-async def world(dsn: str, max_home_voices: int = 500) -> AsyncIterator[World]:
+async def world(
+    dsn: str, max_home_voices: int = 500, max_children: int = 64
+) -> AsyncIterator[World]:
     """Make the tables of open circles in a database, if they are missing."""
     connection = await connect(dsn)
     try:
         await prepare(connection)
-        yield World(connection, max_home_voices)
+        yield World(connection, max_home_voices, max_children)
     finally:
         await connection.close()

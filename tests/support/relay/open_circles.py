@@ -12,7 +12,8 @@ from relay.database.mailbox import Mailbox
 from relay.open_circles.circle_job import CircleJob
 from relay.open_circles.open_circles import OpenCircles
 from relay.open_circles.tables import OpenCircleTables
-from relay.open_circles.work import WorkKind, ask_for, work_once
+from relay.open_circles.work import WorkKind, ask_for
+from relay.open_circles.working import work_once
 from tests.support.circles.contributions import MODELS, reference, vector
 from tests.support.circles.people import Circle
 from tests.support.circles.records import Writer, writer

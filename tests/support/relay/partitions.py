@@ -22,6 +22,11 @@ PARTITIONS: Final = 8
 OVER_ALL_MACHINES: Final = {
     "spaces.spaces_of": "when a person recovers from the 24 words",
     "boxes._delete_expired": "when boxes that nobody visits are deleted",
+    "working._survey": "once a second by each worker, for the first jobs",
+    "work.measure_queue": "when the metrics are read",
+    "cell_tables.read_cell_page": "when a device of 0.5.0 asks the map",
+    "upgrading.upgrade": "once, after the upgrade from 0.5.0",
+    "upgrading.adopt_cells": "once for each model",
     "archiving.oldest_month": "when the history is archived",
     "archiving.export_month": "when the history is archived",
     "archiving.drop_month": "when the history is archived",
@@ -35,7 +40,7 @@ _REFUSED: Final = re.compile(
     r"|\bSET \w+ = \(\$\d+::\w+\[\]\)\["  # an element of an array: Citus 14 crashes
 )
 """What Citus refuses and no plan shows, such as a row that moves to another machine."""
-_PARTITION: Final = re.compile(r"\bon \w+?_by_(\w+_id)_(\d+)\b")
+_PARTITION: Final = re.compile(r"\bon \w+?_by_(\w+_id|slice)_(\d+)\b")
 
 
 class Sent(NamedTuple):

@@ -20,14 +20,14 @@ from tests.support.relay.collective import world
 from tests.unit.relay.collective.test_collective_map import subjects
 from tests.unit.relay.server.test_open_web import relay_at
 from transport.relay.relay_address import parse_relay_address
-from transport.relay.sharing_messages import AskCells, CellsHeld
+from transport.relay.sharing_messages import AskBranches, AskCells, AskNodes, CellsHeld
 
 THOUGHT = Embedding(subjects(40, 9)["subject 07"], ENGLISH.tag)
 
 
 async def test_the_relay_hears_only_cells(tmp_path: Path, dsn: str) -> None:
     """Sixteen, in the order of their ids; and none if the person was told of fewer."""
-    async with world(dsn, max_home_voices=6) as there:
+    async with world(dsn, max_home_voices=6, max_children=4) as there:
         for circle in range(3):
             await there.hold(f"circle {circle}", subjects(40, circle))
         await there.settle()
@@ -43,11 +43,15 @@ async def test_the_relay_hears_only_cells(tmp_path: Path, dsn: str) -> None:
         with patch.object(MapForDevices, "answer", hearing):
             with pytest.raises(ConflictError, match="has grown"):
                 await nodes_near(relay, THOUGHT, 5, SEARCHED)
-            assert heard == [AskCells(ENGLISH.tag)]
+            assert heard == [AskCells(ENGLISH.tag, as_tree=True)]
             found = await nodes_near(relay, THOUGHT, 5, cells)
 
     assert [(node.label, node.circles) for node, _ in found] == [("subject 07", 3)]
-    asked = [each.cell for each in heard[2:]]
+    asked = [each.cell for each in heard if isinstance(each, AskNodes)]
+    levels = [each.ids for each in heard if isinstance(each, AskBranches)]
+    assert len(heard) == 2 + len(levels) + len(asked)
+    assert levels
+    assert all([*ids] == sorted(ids) for ids in levels)
     assert (len(asked), asked) == (SEARCHED, sorted(asked))
     assert f"which 16 of its {cells} cells" in what_it_reveals(cells)
 

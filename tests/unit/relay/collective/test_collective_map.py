@@ -13,9 +13,10 @@ from consensus.rule.parameters import Preset
 from consensus.verify import verify
 from crdt.index.quantised_vectors import quantise
 from relay.collective import reading, voice_tables
-from relay.collective.directory import CellDirectory
+from relay.collective.branching import add_root
+from relay.collective.cell_tables import add_cells
 from relay.database.connecting import connect
-from relay.open_circles.work import work_once
+from relay.open_circles.working import work_once
 from tests.support.circles.contributions import turned, vector
 from tests.support.relay.collective import World, named, world
 
@@ -79,21 +80,26 @@ async def test_a_node_reaches_across_a_border(dsn: str) -> None:
     """Its voices are at home in two cells, and it is there once."""
     async with world(dsn) as there:
         centres = [turned(0), turned(90), *map(vector, range(6))]
-        await CellDirectory().add(there.connection, None, ENGLISH.tag, centres)
+        async with there.connection.transaction():
+            cells = await add_cells(there.connection, ENGLISH.tag, centres, 0)
+            await add_root(there.connection, ENGLISH.tag, cells)
+        near, far, *_ = cells
         for degrees in (35, 42, 55):
             await there.hold(f"circle {degrees}", {"border": turned(degrees)})
         await there.settle()
 
-        homes = [await voice_tables.count_at_home(there.connection, n) for n in (1, 2)]
+        homes = [
+            await voice_tables.count_at_home(there.connection, n) for n in (near, far)
+        ]
         assert homes == [2, 1]
         assert [(each.cell, each.node.circles) for each in await there.nodes()] == [
-            (1, 3)
+            (near, 3)
         ]
 
 
 async def test_cells_split_without_a_pause(dsn: str) -> None:
     """After each single job all nodes are there, and are found by their ids."""
-    async with world(dsn, max_home_voices=12) as there:
+    async with world(dsn, max_home_voices=12, max_children=4) as there:
         for circle in range(3):
             await there.hold(f"first {circle}", subjects(4, circle))
         await there.settle()
@@ -116,12 +122,12 @@ async def test_cells_split_without_a_pause(dsn: str) -> None:
 
 async def test_workers_at_once_lose_and_keep_nothing(dsn: str) -> None:
     """Circles change and withdraw while cells split. Then only what stands is there."""
-    async with world(dsn, max_home_voices=10) as there:
+    async with world(dsn, max_home_voices=10, max_children=4) as there:
         is_over = asyncio.Event()
 
         async def work() -> None:
             connection = await connect(dsn)
-            jobs = World(connection, 10).jobs
+            jobs = World(connection, 10, 4).jobs
             while await work_once(connection, jobs) or not is_over.is_set():
                 pass
             await connection.close()
@@ -187,7 +193,7 @@ async def test_a_score_decays_and_a_gain_passes(dsn: str) -> None:
 
 
 def test_equal_vectors_are_not_split() -> None:
-    """Else a cell would be split for ever. Ties go to the older cell."""
+    """Else a cell would be split for ever. Ties go to the smaller id."""
     assert halves([vector(1)] * 50) is None
     assert {*halves([vector(1)] * 30 + [vector(2)] * 20)} == {vector(1), vector(2)}
     centres = CellCentres({7: vector(1), 3: vector(2), 5: vector(3)})

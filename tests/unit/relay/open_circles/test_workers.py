@@ -13,7 +13,8 @@ from relay.database.connecting import PostgresConnection, connect
 from relay.database.mailbox import Mailbox
 from relay.open_circles import change_tables, circle_job, work
 from relay.open_circles.circle_job import CircleJob
-from relay.open_circles.work import WorkKind, ask_for, keep_working, work_once
+from relay.open_circles.work import WorkKind, ask_for
+from relay.open_circles.working import keep_working, work_once
 from tests.support.circles.people import Circle
 from tests.support.circles.records import writer
 from tests.support.relay.open_circles import Town, thought, town
@@ -165,7 +166,7 @@ async def test_one_circle_does_not_stop_the_others(
             while not await run_sql(dsn, NODES):
                 await computed.wait()
                 computed.clear()
-    assert await connection.fetchval("SELECT count(*) FROM work WHERE key = 'fails'")
+    assert await connection.fetchval("SELECT count(*) FROM job WHERE key = 'fails'")
 
 
 @pytest.mark.usefixtures("server_dsn")  # Citus has no triggers

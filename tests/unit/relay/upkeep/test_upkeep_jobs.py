@@ -118,12 +118,12 @@ async def test_a_backup_is_of_one_moment(place: RelayPlace, tmp_path: Path) -> N
                 for statement in (
                     "INSERT INTO statement VALUES (int8send($1), '', 0, '')",
                     "INSERT INTO anchor VALUES (int8send(-$1::bigint), '', 0, '')",
-                    "INSERT INTO work (kind, key) VALUES (99, int8send($1))",
+                    "INSERT INTO job (slice, kind, key) VALUES ('', 99, int8send($1))",
                 ):
                     await connection.execute(statement, number)
             has_begun.set()
 
-    waiting = await run_sql(place.dsn, "SELECT count(*) FROM open_circles.work")
+    waiting = await run_sql(place.dsn, "SELECT count(*) FROM open_circles.job")
     async with asyncio.TaskGroup() as tasks:
         tasks.create_task(write())
         await has_begun.wait()
@@ -134,7 +134,7 @@ async def test_a_backup_is_of_one_moment(place: RelayPlace, tmp_path: Path) -> N
 
     assert 0 < saved["relay.statement"].rows < written
     assert saved["relay.statement"].rows == saved["open_circles.anchor"].rows
-    assert saved["relay.statement"].rows == saved["open_circles.work"].rows - waiting
+    assert saved["relay.statement"].rows == saved["open_circles.job"].rows - waiting
 
 
 async def test_a_refusal_changes_nothing(place: RelayPlace, tmp_path: Path) -> None:
