@@ -14,6 +14,7 @@ from relay.collective.computing import compute_cell
 from relay.collective.directory import CellDirectory
 from relay.collective.placing import place_voices
 from relay.collective.splitting import MAX_HOME_VOICES, MapLimits, continue_split
+from relay.collective.takedowns import KnownTakedowns
 from relay.collective.upgrading import upgrade
 from relay.open_circles.work import QueuedJob, WorkKind
 from transport.relay.receiving import RelayKeys
@@ -31,7 +32,7 @@ def map_jobs(
     directory, limits = CellDirectory(), MapLimits(max_home_voices, max_children)
     return {
         WorkKind.UPGRADE: partial(upgrade, max_children),
-        WorkKind.VOICES: partial(place_voices, directory, wall_ms),
+        WorkKind.VOICES: partial(place_voices, directory, KnownTakedowns(), wall_ms),
         WorkKind.SPLIT: partial(continue_split, directory, limits),
         WorkKind.BRANCH: partial(tend_branch, max_children),
         WorkKind.CELL: partial(compute_cell, wall_ms, limits),

@@ -1,7 +1,12 @@
 """Brings the voices of a circle up to date: new, changed and withdrawn ones.
 
-Rule: only who has the lock of this job writes the voices of a circle. So a voice that
-moves to another cell cannot miss its withdrawal.
+Rules of this file:
+
+1. Only who has the lock of this job writes the voices of a circle. So a voice that
+   moves to another cell cannot miss its withdrawal.
+2. A voice that was taken down lies in no cell. So nothing that is public has it.
+3. The takedowns are read again after the last write. So either this job sees a new
+   one, or the command that made it sees these voices.
 """
 
 from collections.abc import Callable, Mapping, Sequence
@@ -11,9 +16,10 @@ import msgspec
 
 from consensus.collective.cells import COPIES, vector_of
 from consensus.collective.voices import MAP_PRESETS, Voice, reference_of, voice_record
-from relay.collective import branching, upgrading, voice_tables
+from relay.collective import branching, takedown_marks, upgrading, voice_tables
 from relay.collective.cell_tables import work_keys
 from relay.collective.directory import CellDirectory
+from relay.collective.takedowns import KnownTakedowns
 from relay.database.connecting import PostgresConnection
 from relay.open_circles.work import WorkKind, ask_for
 
@@ -44,34 +50,48 @@ class _DueNode(msgspec.Struct, frozen=True):
 
 async def place_voices(
     directory: CellDirectory,
+    known: KnownTakedowns,
     wall_ms: Callable[[], int],
     connection: PostgresConnection,
     circle: bytes,
 ) -> None:
     """Let the cells have what the circle holds now, and ask for those that change."""
     row = await connection.fetchrow(
-        "SELECT sponsor, name FROM open_circle WHERE circle_id = $1", circle
+        "SELECT sponsor, name, takedown_edition FROM open_circle WHERE circle_id = $1",
+        circle,
     )
-    is_done = row is None or row["sponsor"] is None
-    while row is not None and not is_done:
+    if row is None or row["sponsor"] is None:
+        return
+    sponsor, name, edition = row
+    is_done = False
+    while True:
+        takedowns = await known.present(connection)
+        if takedowns.edition != edition:
+            await takedown_marks.mark_due(connection, takedowns, circle, sponsor)
+            edition = takedowns.edition
+        elif is_done:
+            return
         due = await _read_due(connection, circle, wall_ms())
         vectors = [vector_of(each.centroid) for each in due]
-        cells = await _nearest_cells(directory, connection, due, vectors)
-        voices = _voices(circle, due, vectors, cells, (row[0], row[1]))
+        said = [(n.label, n.model, v) for n, v in zip(due, vectors, strict=True)]
+        reasons = takedown_marks.reasons_against(takedowns, circle, sponsor, said)
+        allowed = {at: vectors[at] for at, one in enumerate(reasons) if one is None}
+        cells = await _nearest_cells(directory, connection, due, allowed)
+        voices = _voices(circle, due, vectors, cells, (sponsor, name))
         async with connection.transaction():
-            is_done = await _write(connection, circle, due, voices)
+            is_done = await _write(connection, circle, due, voices, reasons)
 
 
 async def _nearest_cells(
     directory: CellDirectory,
     connection: PostgresConnection,
     due: Sequence[_DueNode],
-    vectors: Sequence[bytes],
+    vectors: Mapping[int, bytes],
 ) -> dict[int, list[int]]:
-    """Return the cells of each node, by its index."""
+    """Return the cells of some nodes. Nodes, vectors and cells go by one index."""
     cells: dict[int, list[int]] = {}
-    for model in {each.model for each in due}:
-        places = [at for at, each in enumerate(due) if each.model == model]
+    for model in {due[at].model for at in vectors}:
+        places = [at for at in vectors if due[at].model == model]
         some = [vectors[at] for at in places]
         while not (found := await directory.nearest(connection, model, some, COPIES)):
             await _begin_model(connection, model, some[0])
@@ -98,8 +118,8 @@ async def _read_due(
         " ON voice.circle_id = $1 AND voice.circle_id = node.circle_id"
         " AND voice.node_key = node.node_key"
         " WHERE node.circle_id = $1 AND model = ANY($3::bytea[])"
-        " AND (meaning, voice.affirm, voice.dissent)"
-        f" IS DISTINCT FROM ({_MEANING}, label_affirm, label_dissent) LIMIT $4",
+        " AND (is_due OR (meaning, voice.affirm, voice.dissent)"
+        f" IS DISTINCT FROM ({_MEANING}, label_affirm, label_dissent)) LIMIT $4",
         circle,
         now_ms,
         [*MAP_PRESETS],
@@ -132,7 +152,7 @@ def _voices(
             node.dissent,
             node.since_ms,
             node.changed_ms,
-            tuple(cells[at]),
+            tuple(cells.get(at, ())),
         )
         for at, node in enumerate(due)
     ]
@@ -143,6 +163,7 @@ async def _write(
     circle: bytes,
     due: Sequence[_DueNode],
     voices: Sequence[Voice],
+    reasons: Sequence[str | None],
 ) -> bool:
     """Replace some voices, remove some that are gone; return whether that was all."""
     gone = await connection.fetch(
@@ -163,7 +184,7 @@ async def _write(
         await voice_tables.remove_voices(connection, left, references)
     if voices:
         await voice_tables.add_copies(connection, [circle] * len(voices), voices)
-        await _note_places(connection, circle, due, voices)
+        await _note_places(connection, circle, due, voices, reasons)
     entered = {cell for voice in voices for cell in voice.cells}
     await ask_for(connection, WorkKind.CELL, work_keys(left | entered))
     return max(len(due), len(gone)) < _AT_ONCE
@@ -174,6 +195,7 @@ async def _note_places(
     circle: bytes,
     due: Sequence[_DueNode],
     voices: Sequence[Voice],
+    reasons: Sequence[str | None],
 ) -> None:
     rows = [
         (n.key, n.meaning, n.affirm, n.dissent, n.since_ms, n.changed_ms, _array(v))
@@ -181,11 +203,14 @@ async def _note_places(
     ]
     await connection.execute(
         "INSERT INTO circle_voice (circle_id, node_key, meaning, affirm, dissent,"
-        " since_ms, changed_ms, cells) SELECT $1::bytea, a, b, c, d, e, f, g::integer[]"
+        " since_ms, changed_ms, cells, taken_down_by)"
+        " SELECT $1::bytea, a, b, c, d, e, f, g::integer[], h"
         " FROM unnest($2::bytea[], $3::bytea[], $4::integer[], $5::integer[],"
-        " $6::bigint[], $7::bigint[], $8::text[]) AS given (a, b, c, d, e, f, g)",
+        " $6::bigint[], $7::bigint[], $8::text[], $9::text[])"
+        " AS given (a, b, c, d, e, f, g, h)",
         circle,
         *zip(*rows, strict=True),
+        reasons,
     )
 
 

@@ -90,7 +90,7 @@ class TakedownFilter:
     def of_voices(self, voices: Sequence[tuple[str, bytes, bytes]]) -> list[str | None]:
         """Return for each (label, model, vector) the id of a decision against it."""
         found = [self._texts.get(plain(label)) for label, _, _ in voices]
-        for model in {model for _, model, _ in voices}:
+        for model in {meaning.model for meaning, _ in self._meanings}:
             meanings = [each for each in self._meanings if each[0].model == model]
             centres = [meaning.vector for meaning, _ in meanings]
             least = MAP_PRESETS[model].value.join

@@ -14,6 +14,7 @@ from crdt.ids import AuthorKey, CircleId
 from crdt.roster.circle_roster import decode_founding, reading_relay
 from relay.collective.collective_map import sponsor_of
 from relay.collective.directory import CellDirectory
+from relay.collective.takedowns import is_revoked
 from relay.graphql.objects import circle_of
 from relay.graphql.serving import PATH, MapView
 from relay.open_circles.anchor_tables import NewAnchor
@@ -218,7 +219,7 @@ class SharingMember:
         circle = CircleId(statement.hash)
         admission = await self._circles.tables.admission(circle)
         if admission is None:
-            found = self._admit(circle, code, is_on_map=reader.is_on_map)
+            found = await self._admit(circle, code, is_on_map=reader.is_on_map)
             if isinstance(found, RefusalCause):
                 return SharingRefused(found)
             admission = found
@@ -227,7 +228,7 @@ class SharingMember:
         receipt = receipt_of(keys, admission)
         return SharingDone(await self._sums(circle), receipt=receipt)
 
-    def _admit(
+    async def _admit(
         self, circle: CircleId, code: str, *, is_on_map: bool
     ) -> CircleAdmission | RefusalCause:
         """Judge the code that comes with a circle that the relay does not keep."""
@@ -235,6 +236,9 @@ class SharingMember:
         if (earlier := admission_by(keys, circle, code)) is not None:
             return earlier
         sponsor = sponsor_of(keys, code) if is_on_map else None
+        if sponsor is not None:
+            is_over = await self._circles.tables.reader.read(is_revoked, sponsor)
+            sponsor = None if is_over else sponsor
         # Many have the access code, so it brings no circle to the map.
         given = "" if is_on_map else code
         refusal = self._access_control.judge_code(

@@ -14,6 +14,7 @@ from typing import Final
 import msgspec
 
 from crdt.confidential import Confidential
+from relay.database.connecting import connect, database_errors
 from relay.database.leases import Leases
 from relay.database.mailbox import open_mailbox
 from relay.database.standby import StandbyOptions
@@ -197,9 +198,22 @@ async def _open_circles(
         OpenCircles(tables, _wall_ms, archive=archive) as circles,
         running_workers(WorkerOrder(mailbox.dsn, disk), options.workers),
     ):
+        await _settle_takedowns(mailbox.dsn, options.folder)
         is_behind_proxy = options.is_behind_proxy
         web = OpenWeb(access_control, circles, is_behind_proxy=is_behind_proxy)
         yield MoreWeb(web.routes(_wall_ms), web.figures)
+
+
+async def _settle_takedowns(dsn: str, folder: Path) -> None:
+    """Apply takedowns that the database lacks: other tools can restore it, too."""
+    from relay.upkeep.takedown_file import settle_takedowns
+
+    with database_errors():
+        connection = await connect(dsn)
+        try:
+            await settle_takedowns(connection, folder)
+        finally:
+            await connection.close()
 
 
 def _clocks() -> RelayClocks:

@@ -17,6 +17,7 @@ from crdt.errors import StoreError, StoreInUseError
 from crdt.store.private_files import write_private
 from fractality_client import platform
 from relay.database.connecting import (
+    OPEN_SCHEMA,
     PostgresConnection,
     check_server,
     connect,
@@ -36,6 +37,7 @@ from relay.upkeep.backup_folder import (
     damaged,
     new_backup,
 )
+from relay.upkeep.takedown_file import save_takedowns, settle_takedowns
 
 _NO_ROOM: Final = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)
 _RUNS: Final = (
@@ -53,8 +55,8 @@ class RelayPlace(msgspec.Struct, frozen=True):
     programs: Path | None = None
 
 
-async def back_up(place: RelayPlace, target: Path) -> BackupContents:
-    """Make the new folder `target` a backup of a relay, which may be running."""
+def check_place(place: RelayPlace) -> None:
+    """Raise `StoreError` unless a relay of this account has run there."""
     home = RelayHome(place.folder)
     with _file_errors():
         _check_owner(place.folder)
@@ -67,19 +69,27 @@ async def back_up(place: RelayPlace, target: Path) -> BackupContents:
                 f"The relay in {place.folder} has no database of its own. Give the same"
                 " --dsn as to 'fractality relay run'."
             )
-        with new_backup(target) as folder:
-            for name in (KEYS_FILE, CODE_FILE):
-                if (place.folder / name).exists():
-                    copy_file(place.folder / name, folder / name)
-            async with _database(place, is_alone=False) as (connection, dsn):
-                archive = place.folder / ARCHIVE
-                return await backing_up.back_up(connection, dsn, archive, folder)
+
+
+async def back_up(place: RelayPlace, target: Path) -> BackupContents:
+    """Make the new folder `target` a backup of a relay, which may be running."""
+    check_place(place)
+    with _file_errors(), new_backup(target) as folder:
+        for name in (KEYS_FILE, CODE_FILE):
+            if (place.folder / name).exists():
+                copy_file(place.folder / name, folder / name)
+        async with relay_database(place, is_alone=False) as (connection, dsn):
+            archive = place.folder / ARCHIVE
+            return await backing_up.back_up(connection, dsn, archive, folder)
 
 
 async def restore(
     place: RelayPlace, backup: Path, *, may_replace: bool
 ) -> BackupContents:
-    """Make a relay that is stopped, or a new one, what a backup says."""
+    """Make a relay that is stopped, or a new one, what a backup says.
+
+    Takedowns that the folder or the replaced database knows stay in force.
+    """
     with _file_errors(), _in_todays_format(backup, place) as folder:
         _check_owner(place.folder)
         contents = checked_contents(folder)
@@ -90,24 +100,30 @@ async def restore(
         if not may_replace and own.exists() and own.read_bytes() != keys:
             raise _in_the_way(f"{place.folder} has the keys of another relay")
         place.folder.mkdir(mode=0o755, parents=True, exist_ok=True)
-        async with _database(place, is_alone=True) as (connection, _):
+        async with relay_database(place, is_alone=True) as (connection, _):
             if not may_replace and await restoring.has_rows(connection):
                 raise _in_the_way("The relay's database is not empty")
+            await save_takedowns(connection, place.folder)
             await restoring.restore(connection, folder, contents)
             _put_files(folder, contents, place.folder)
+            if OPEN_SCHEMA in contents.versions:
+                await settle_takedowns(connection, place.folder)
     return contents
 
 
 async def distribute(dsn: str, *, has_open_circles: bool) -> distributing.Distribution:
     """Distribute the tables of a relay that is stopped, or of a new one."""
-    async with _database(RelayPlace(Path(), dsn), is_alone=True) as (connection, _):
+    async with relay_database(RelayPlace(Path(), dsn), is_alone=True) as (
+        connection,
+        _,
+    ):
         return await distributing.distribute(
             connection, has_open_circles=has_open_circles
         )
 
 
 @asynccontextmanager
-async def _database(
+async def relay_database(
     place: RelayPlace, *, is_alone: bool
 ) -> AsyncIterator[tuple[PostgresConnection, str]]:
     """Yield a connection and its address; the embedded server runs meanwhile."""

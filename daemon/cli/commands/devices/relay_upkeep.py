@@ -12,13 +12,19 @@ if TYPE_CHECKING:
     from relay.upkeep.backup_folder import BackupContents
 
 Command = TypeVar("Command", bound=Callable[..., Any])
-_VARIABLES: Final = {"auto_envvar_prefix": "FRACTALITY_RELAY"}
+RELAY_VARIABLES: Final = {"auto_envvar_prefix": "FRACTALITY_RELAY"}
 _DSN_HELP: Final = (
     "PostgreSQL database, as for 'relay run'. Prefer FRACTALITY_RELAY_DSN."
 )
+_OPEN_CIRCLES_WARNING: Final = (
+    "Texts that were withdrawn from open circles after this backup are public again"
+    " until a device of a member has visited the relay. Takedowns after this backup"
+    " hold only if the relay's folder or database was kept: check 'fractality relay"
+    " takedowns'."
+)
 
 
-def _place_options(command: Command) -> Command:
+def place_options(command: Command) -> Command:
     """Add the options that say where a relay keeps everything."""
     folder = click.Path(path_type=Path, file_okay=False)
     for option in (
@@ -42,10 +48,10 @@ def _place_options(command: Command) -> Command:
 @click.command(
     name="backup",
     short_help="Back up the relay on this machine.",
-    context_settings=_VARIABLES,
+    context_settings=RELAY_VARIABLES,
 )
 @click.argument("target", type=click.Path(path_type=Path))
-@_place_options
+@place_options
 def back_up_relay(
     *, target: Path, folder: Path, dsn: str | None, programs: Path | None
 ) -> None:
@@ -67,10 +73,10 @@ def back_up_relay(
 @click.command(
     name="restore",
     short_help="Restore a relay on this machine from a backup.",
-    context_settings=_VARIABLES,
+    context_settings=RELAY_VARIABLES,
 )
 @click.argument("backup", type=click.Path(path_type=Path, exists=True, file_okay=False))
-@_place_options
+@place_options
 @click.option(
     "--replace",
     is_flag=True,
@@ -92,12 +98,14 @@ def restore_relay(
     place = RelayPlace(folder, dsn, programs)
     contents = asyncio.run(restore(place, backup, may_replace=replace))
     click.echo(f"Restored and checked {_sizes(contents)}. Start the relay now.")
+    if (circles := contents.tables.get("open_circles.open_circle")) and circles.rows:
+        click.echo(_OPEN_CIRCLES_WARNING, err=True)
 
 
 @click.command(
     name="distribute",
     short_help="Distribute a relay's tables across Citus workers.",
-    context_settings=_VARIABLES,
+    context_settings=RELAY_VARIABLES,
 )
 @click.option("--dsn", required=True, help=_DSN_HELP)
 @click.option(

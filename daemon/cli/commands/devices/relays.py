@@ -13,6 +13,12 @@ from daemon.cli.commands.devices.folders import (
     folder_row,
     remove_folder,
 )
+from daemon.cli.commands.devices.relay_moderation import (
+    list_takedowns,
+    revoke_code,
+    take_down,
+    undo_takedown,
+)
 from daemon.cli.commands.devices.relay_running import run, show_map_code, work
 from daemon.cli.commands.devices.relay_upkeep import (
     back_up_relay,
@@ -52,6 +58,10 @@ def relay() -> None:
 
 relay.add_command(run)
 relay.add_command(show_map_code)
+relay.add_command(revoke_code)
+relay.add_command(take_down)
+relay.add_command(list_takedowns)
+relay.add_command(undo_takedown)
 relay.add_command(back_up_relay)
 relay.add_command(restore_relay)
 relay.add_command(distribute_relay)
