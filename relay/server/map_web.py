@@ -1,36 +1,37 @@
-"""The addresses of the collective map: its pages, inputs of nodes, and whole cells."""
+"""The addresses of the collective map: its pages, its search, and inputs of nodes."""
 
 import asyncio
-import base64
-import hashlib
 import re
 from collections.abc import Awaitable, Callable
+from http import HTTPStatus
 from typing import Final
 
 from aiohttp import web
 
 from consensus.collective.sampling import sample_of
-from consensus.collective.voices import input_lines
-from crdt.errors import StoreError
-from relay.collective import drawing, reading, voice_tables
+from consensus.collective.voices import Voice, input_lines
+from crdt.errors import InvalidError, StoreError
+from relay.collective import browsing, pages, reading, searching, voice_tables
+from relay.collective.browsing import MapArea, MapOverview
 from relay.collective.directory import CellDirectory
+from relay.collective.frame import PAGE_HEADERS
 from relay.collective.node_tables import CellNode
+from relay.collective.takedowns import is_taken_down
 from relay.database.reader import AnyReader
-from relay.server.web import Routes
+from relay.server.web import Routes, html_response
 
-_DRAWN: Final = 100
+FOUND: Final = 20
+"""Nodes on a page of a search."""
 _KEPT_MS: Final = 2_000
-"""So long all visitors get the same page of the whole map."""
+"""So long all visitors get the same overview, and the same page of the whole map."""
 _COST_OF_INPUTS: Final = 20
 """In questions: they can have some megabytes."""
+_COST_OF_DRAWING: Final = 4
+_COST_OF_SEARCH: Final = 2
 _ID: Final = re.compile(r"[0-9a-f]{32}")
-_STYLE: Final = base64.b64encode(hashlib.sha256(drawing.STYLE.encode()).digest())
-_HEADERS: Final = {
-    "Content-Security-Policy": "default-src 'none'; base-uri 'none';"
-    f" form-action 'none'; style-src 'sha256-{_STYLE.decode()}'",
-    "X-Content-Type-Options": "nosniff",
-    "Referrer-Policy": "no-referrer",
-}
+_NUMBER: Final = "{number:[0-9]{1,10}}"
+_NUMBERS: Final = range(2**31)
+"""Those that a branch or a cell can have."""
 _Handler = Callable[[web.Request], Awaitable[web.Response]]
 
 
@@ -49,19 +50,25 @@ class MapWeb:
         self._cells = cells
         self._wall_ms = wall_ms
         self._charge = charge
+        self._reading = asyncio.Lock()
+        self._read: tuple[int, MapOverview] | None = None
         self._drawing = asyncio.Lock()
-        self._drawn = (0, "")
+        """Drawings take one thread at most, however many visitors there are."""
+        self._drawn: tuple[MapOverview, str] | None = None
 
     def routes(self) -> Routes:
         """Return the routes to add to those of the relay."""
-        return [
-            web.get("/map", self._guarded(self._whole, 1)),
-            web.get("/map/{id}", self._guarded(self._node, 1)),
-            web.get(
-                "/v1/map/nodes/{id}/inputs",
-                self._guarded(self._inputs, _COST_OF_INPUTS),
-            ),
-        ]
+        handlers: dict[str, tuple[_Handler, int]] = {
+            "/": (self._front, 1),
+            "/map": (self._whole, 1),
+            "/map/": (self._whole, 1),
+            "/map/search": (self._search, _COST_OF_SEARCH),
+            f"/map/topics/{_NUMBER}": (self._branch, _COST_OF_DRAWING),
+            f"/map/cells/{_NUMBER}": (self._cell, _COST_OF_DRAWING),
+            "/map/{id:.+}": (self._node, 1),
+            "/v1/map/nodes/{id}/inputs": (self._inputs, _COST_OF_INPUTS),
+        }
+        return [web.get(path, self._guarded(*x)) for path, x in handlers.items()]
 
     def _guarded(self, handler: _Handler, cost: int) -> _Handler:
         async def answer(request: web.Request) -> web.Response:
@@ -74,46 +81,120 @@ class MapWeb:
 
         return answer
 
+    async def _overview(self) -> MapOverview:
+        async with self._reading:
+            if self._read is None or abs(self._wall_ms() - self._read[0]) > _KEPT_MS:
+                overview = await self._reader.read(browsing.read_overview)
+                self._read = self._wall_ms(), overview
+            return self._read[1]
+
+    async def _front(self, _: web.Request) -> web.Response:
+        return html_response(pages.front_page(await self._overview()))
+
     async def _whole(self, _: web.Request) -> web.Response:
+        overview = await self._overview()
+        if not overview.roots:
+            return html_response(pages.empty_page(overview))
         async with self._drawing:
-            now_ms, read = self._wall_ms(), self._reader.read
-            if abs(now_ms - self._drawn[0]) > _KEPT_MS:
-                strong = await read(reading.read_highlights, _DRAWN, "strong")
-                rising = await read(reading.read_highlights, _DRAWN, "rising")
-                page = await asyncio.to_thread(drawing.map_page, strong, rising, now_ms)
-                self._drawn = self._wall_ms(), page
-        return _html(self._drawn[1])
+            if self._drawn is None or self._drawn[0] is not overview:
+                root = overview.roots[0].branch
+                area = await self._branch_area(root) or MapArea(None)
+                page = await asyncio.to_thread(
+                    pages.root_page, overview, root, area, self._wall_ms()
+                )
+                self._drawn = overview, page
+            return html_response(self._drawn[1])
+
+    async def _branch(self, request: web.Request) -> web.Response:
+        branch = int(request.match_info["number"])
+        area = await self._branch_area(branch) if branch in _NUMBERS else None
+        if area is None:
+            return await self._no_topic()
+        if area.parent is None:
+            return await self._draw(pages.root_page, branch, area, self._wall_ms())
+        return await self._draw(pages.area_page, area)
+
+    async def _branch_area(self, branch: int) -> MapArea | None:
+        return await self._reader.read(browsing.read_branch_area, self._cells, branch)
+
+    async def _cell(self, request: web.Request) -> web.Response:
+        cell = int(request.match_info["number"])
+        if cell not in _NUMBERS:
+            return await self._no_topic()
+        area = await self._reader.read(browsing.read_cell_area, self._cells, cell)
+        if area is None:
+            return await self._no_topic()
+        chosen = _id_in(request.query.get("node", ""))
+        return await self._draw(pages.area_page, area, chosen)
+
+    async def _draw(self, write: Callable[..., str], *parts: object) -> web.Response:
+        overview = await self._overview()
+        async with self._drawing:
+            return html_response(await asyncio.to_thread(write, overview, *parts))
+
+    async def _search(self, request: web.Request) -> web.Response:
+        words, after = request.query.get("words", ""), request.query.get("after")
+        overview = await self._overview()
+        try:
+            query = searching.word_query(words, FOUND, after)
+        except InvalidError as error:
+            what = "The search" if error.field == "words" else "`after` in the address"
+            text = f"{what} {error.detail}."
+            page = pages.notice_page(overview, "Nothing was searched", text, words)
+            return html_response(page, HTTPStatus.BAD_REQUEST)
+        found = await self._reader.read(searching.read_matches, query)
+        return html_response(pages.search_page(overview, words, query.phrases, found))
 
     async def _node(self, request: web.Request) -> web.Response:
         placed = await self._named(request)
         if placed is None:
-            return _html(drawing.gone_page(), status=404)
+            if await self._is_taken_down(request):
+                text = "The operator of this relay has taken this node off the map."
+                return await self._notice(HTTPStatus.GONE, "This was removed", text)
+            title = "This is not on the map, or not any more"
+            text = "A node leaves the map when fewer than three circles have its texts."
+            return await self._notice(HTTPStatus.NOT_FOUND, title, text)
         near = await self._reader.read(
             reading.read_neighbours, self._cells, placed.node
         )
-        others = [each.node for each, _ in near]
-        return _html(drawing.node_page(placed.node, others, self._wall_ms()))
+        others, overview = [each.node for each, _ in near], await self._overview()
+        return html_response(pages.node_page(overview, placed, others, self._wall_ms()))
+
+    async def _no_topic(self) -> web.Response:
+        title = "This topic is not on the map, or not any more"
+        text = "Topics are divided as the map grows. Their nodes keep their addresses."
+        return await self._notice(HTTPStatus.NOT_FOUND, title, text)
+
+    async def _notice(self, status: HTTPStatus, title: str, text: str) -> web.Response:
+        page = pages.notice_page(await self._overview(), title, text)
+        return html_response(page, status)
 
     async def _inputs(self, request: web.Request) -> web.Response:
-        """Return the sample of the cell's voices: any can have a part in it."""
+        """Return the voices of the node's cell on which the rule has run."""
         placed = await self._named(request)
         if placed is None:
-            raise web.HTTPNotFound
+            is_gone = await self._is_taken_down(request)
+            raise web.HTTPGone if is_gone else web.HTTPNotFound
         voices = await self._reader.read(voice_tables.read_voices, placed.cell)
-        lines = b"".join(input_lines(await asyncio.to_thread(sample_of, voices)))
+        lines = await asyncio.to_thread(_sampled_lines, voices)
         return web.Response(
-            body=lines, content_type="application/x-ndjson", headers=_HEADERS
+            body=lines, content_type="application/x-ndjson", headers=PAGE_HEADERS
         )
 
     async def _named(self, request: web.Request) -> CellNode | None:
-        name = request.match_info["id"]
-        if not _ID.fullmatch(name):
+        node = _id_in(request.match_info["id"])
+        if node is None:
             return None
-        found = await self._reader.read(reading.read_by_ids, [bytes.fromhex(name)])
-        return found.get(bytes.fromhex(name))
+        return (await self._reader.read(reading.read_by_ids, [node])).get(node)
+
+    async def _is_taken_down(self, request: web.Request) -> bool:
+        node = _id_in(request.match_info["id"])
+        return node is not None and await self._reader.read(is_taken_down, node)
 
 
-def _html(page: str, status: int = 200) -> web.Response:
-    return web.Response(
-        text=page, status=status, content_type="text/html", headers=_HEADERS
-    )
+def _id_in(text: str) -> bytes | None:
+    return bytes.fromhex(text) if _ID.fullmatch(text) else None
+
+
+def _sampled_lines(voices: list[Voice]) -> bytes:
+    return b"".join(input_lines(sample_of(voices)))

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Mapping, Sequence
 from contextlib import aclosing, asynccontextmanager, suppress
 from functools import partial
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any, Final, TypeAlias
 
@@ -15,6 +16,7 @@ from aiohttp import web
 
 from crdt.errors import FractalityError, StoreError
 from crdt.ids import SpaceId
+from relay.collective.frame import PAGE_HEADERS, relay_page
 from relay.mailbox.spaces import Spaces
 from relay.server.access_control import AccessControl
 from relay.server.dispatching import Dispatcher
@@ -57,12 +59,13 @@ class MoreWeb(msgspec.Struct, frozen=True):
     """What open circles add."""
 
     routes: Routes
+    """The front page is among them."""
     figures: Callable[[], Awaitable[dict[str, float]]]
     """Returns more counts for `/metrics`, or raises `StoreError`."""
 
 
 class RelayWeb:
-    """Serves links, `/healthz` and `/metrics`."""
+    """Serves links, a front page, `/healthz` and `/metrics`."""
 
     def __init__(
         self,
@@ -120,7 +123,11 @@ class RelayWeb:
         `phone_app` has the files of the app for phones by their names, to serve them.
         """
         app = web.Application(client_max_size=MAX_REQUEST_BYTES)
-        app.router.add_routes(self._more.routes if self._more else ())
+        if self._more is None:
+            front = relay_page(has_phone_app=phone_app is not None)
+            app.router.add_get("/", partial(_fixed_page, front))
+        else:
+            app.router.add_routes(self._more.routes)
         app.router.add_get(LINK_PATH, self._link)
         app.router.add_get(PASS_PATH, self._pass)
         app.router.add_get(PHONE_PATH, self._phone)
@@ -292,6 +299,17 @@ class RelayWeb:
                 figures |= await asyncio.wait_for(self._more.figures(), HEALTH_SECONDS)
         text = "".join(f"{name} {value}\n" for name, value in figures.items())
         return web.Response(text=text, content_type="text/plain")
+
+
+def html_response(page: str, status: HTTPStatus = HTTPStatus.OK) -> web.Response:
+    """Return a public page, with the headers that forbid all scripts."""
+    return web.Response(
+        text=page, status=status, content_type="text/html", headers=PAGE_HEADERS
+    )
+
+
+async def _fixed_page(page: str, _: web.Request) -> web.Response:
+    return html_response(page)
 
 
 async def _to_app(_: web.Request) -> web.Response:

@@ -86,7 +86,7 @@ def test_anybody_sees_it_and_computes_it_again(browser: Browser, town) -> None:
         page.goto(f"http://{relay.name}/map")
         assert barriers(page) == []
         page.get_by_role("link", name=node["label"]).first.click()
-        expect(page.locator("bdi")).to_have_count(3)
+        expect(page.locator("li bdi")).to_have_count(3)
         assert barriers(page) == []
         with page.expect_download() as inputs:
             page.get_by_role("link", name="its inputs").click()

@@ -1,0 +1,112 @@
+"""Reads what one page of the collective map shows, at any depth of its tree."""
+
+from collections.abc import Sequence
+from typing import Final
+
+import msgspec
+
+from consensus.collective.centre_tree import root_of
+from consensus.collective.collective_nodes import CollectiveNode
+from consensus.collective.voices import MAP_PRESETS
+from relay.collective import reading
+from relay.collective.directory import CellDirectory
+from relay.collective.node_tables import CellNode
+from relay.collective.takedowns import Takedowns, read_takedowns
+from relay.database.connecting import PostgresConnection
+
+LISTED: Final = 5
+FEW_TOPICS: Final = 16
+"""Fewer make a poor drawing, so a page shows what is in them."""
+FEW_NODES: Final = 300
+"""So many nodes of several cells are shown on one page."""
+
+
+class MapOverview(msgspec.Struct, frozen=True):
+    """What is said of the whole map."""
+
+    roots: Sequence[reading.Topics]
+    """Of the models that have nodes, the largest first."""
+    strongest: Sequence[CellNode]
+    rising: Sequence[CellNode]
+    takedowns: Takedowns
+
+
+class MapArea(msgspec.Struct, frozen=True):
+    """A branch or a cell, with either its topics or its nodes."""
+
+    parent: int | None
+    """The branch to which one zooms out; None at a root."""
+    topics: Sequence[reading.Topic] = ()
+    """Those that have nodes, the largest first."""
+    nodes: Sequence[CollectiveNode] = ()
+    """The strongest first."""
+
+
+async def read_overview(connection: PostgresConnection) -> MapOverview:
+    """Return the roots and highlights of the map, and what was taken off it."""
+    roots = [await reading.read_topics(connection, root_of(x)) for x in MAP_PRESETS]
+    return MapOverview(
+        roots=sorted((x for x in roots if x and x.nodes), key=lambda x: -x.nodes),
+        strongest=await reading.read_highlights(connection, LISTED, "strong"),
+        rising=await reading.read_highlights(connection, LISTED, "rising"),
+        takedowns=await read_takedowns(connection),
+    )
+
+
+async def read_branch_area(
+    connection: PostgresConnection, directory: CellDirectory, branch: int
+) -> MapArea | None:
+    """Return the topics of a branch, or its nodes if they are few."""
+    found = await reading.read_topics(connection, branch)
+    if found is None:
+        return None
+    topics = await _opened(connection, _filled(found.children))
+    is_small = len(topics) < FEW_TOPICS and sum(x.nodes for x in topics) <= FEW_NODES
+    if all(each.is_cell for each in topics) and (is_small or len(topics) == 1):
+        nodes = await _read_nodes(connection, directory, [x.id for x in topics])
+        return MapArea(found.parent, nodes=nodes)
+    return MapArea(found.parent, topics=topics)
+
+
+async def _opened(
+    connection: PostgresConnection, topics: list[reading.Topic]
+) -> list[reading.Topic]:
+    """Replace the largest branches by their children, until there are enough topics."""
+    for _ in range(FEW_TOPICS):
+        largest = next((each for each in topics if not each.is_cell), None)
+        if largest is None or len(topics) >= FEW_TOPICS:
+            break
+        below = await reading.read_topics(connection, largest.id)
+        # The summary of a branch that was just split can lag behind its parent's.
+        if below is None or not below.nodes:
+            break
+        topics.remove(largest)
+        topics = _filled([*topics, *below.children])
+    return topics
+
+
+def _filled(topics: Sequence[reading.Topic]) -> list[reading.Topic]:
+    return sorted((x for x in topics if x.nodes), key=lambda x: (-x.nodes, x.id))
+
+
+async def read_cell_area(
+    connection: PostgresConnection, directory: CellDirectory, cell: int
+) -> MapArea | None:
+    """Return the nodes of a cell; None if there is no such cell any more."""
+    parent = await reading.read_branch_of(connection, cell)
+    if parent is None:
+        return None
+    return MapArea(parent, nodes=await _read_nodes(connection, directory, [cell]))
+
+
+async def _read_nodes(
+    connection: PostgresConnection, directory: CellDirectory, cells: Sequence[int]
+) -> list[CollectiveNode]:
+    found = [
+        node
+        for cell in cells
+        for node in await reading.read_whole_cell(connection, directory, cell)
+    ]
+    # Of two cells with the same node, that which has more of it gives it.
+    distinct = {each.id: each for each in sorted(found, key=lambda x: x.circles)}
+    return sorted(distinct.values(), key=lambda each: (-each.strength, each.id))

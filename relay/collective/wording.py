@@ -1,0 +1,60 @@
+"""Puts the figures of the collective map into words, for its pages.
+
+Rule: a number of votes stands only beside the text on which they were cast. Circles and
+people are said to have written similar texts, never to agree.
+"""
+
+from datetime import UTC, datetime
+from typing import Final
+
+from consensus.collective.collective_nodes import CollectiveNode
+from relay.collective.takedowns import Takedowns
+
+NO_AGREEMENT: Final = (
+    "Similar is not the same: texts for and against a thing can be close on this map."
+    " Votes count only for the text beside which they stand."
+)
+
+
+def counted(count: int, noun: str) -> str:
+    """Return `1 node`, `2,048 nodes`."""
+    plural = "people" if noun == "person" else f"{noun}s"
+    return f"{count:,} {noun if count == 1 else plural}"
+
+
+def writers(node: CollectiveNode) -> str:
+    """Return who wrote something like the label of a node."""
+    people, circles = counted(node.people, "person"), counted(node.circles, "circle")
+    return f"Similar texts by {people} in {circles}."
+
+
+def votes(node: CollectiveNode, affirm: int, dissent: int) -> str:
+    """Return the votes on one text of a node."""
+    if not node.label_circles:  # release 0.5.0 stored sums over different texts
+        return "Votes are being counted again."
+    if not (affirm or dissent):
+        return "No votes on this text."
+    return f"Votes on this text: {affirm:,} for, {dissent:,} against."
+
+
+def removals(takedowns: Takedowns) -> str:
+    """Return what the operator has taken off the map, or nothing."""
+    counts = {
+        "text": takedowns.texts,
+        "node": takedowns.nodes,
+        "circle": takedowns.circles,
+    }
+    removed = [counted(count, noun) for noun, count in counts.items() if count]
+    deeds = []
+    if removed:
+        listed = " and ".join(filter(None, (", ".join(removed[:-1]), removed[-1])))
+        deeds.append(f"removed {listed} from this map")
+    if takedowns.codes:
+        deeds.append(f"revoked {counted(takedowns.codes, 'map code')}")
+    if not deeds:
+        return ""
+    said = f"The operator has {', and '.join(deeds)}"
+    if takedowns.last_ms is None:
+        return f"{said}."
+    last = datetime.fromtimestamp(takedowns.last_ms / 1000, UTC)
+    return f"{said}, most recently on {last:%Y-%m-%d}."
