@@ -20,7 +20,7 @@ LEAF_BEAM: Final = 32
 _ROOTS: Final = {ENGLISH.tag: 1, MULTILINGUAL.tag: 2}
 
 
-class Branch:
+class BranchCentres:
     """The centres of some cells, or of some lower branches."""
 
     def __init__(self, height: int, children: Mapping[int, bytes]) -> None:
@@ -51,7 +51,7 @@ class TreeSearch:
             return []
         return sorted({branch for beam in self.nearest for branch in beam})
 
-    def descend(self, branches: Mapping[int, Branch]) -> None:
+    def descend(self, branches: Mapping[int, BranchCentres]) -> None:
         """Go down one level, given the wanted branches."""
         height = branches[self.nearest[0][0]].height
         width = {1: self._count, 2: LEAF_BEAM}.get(height, BEAM)

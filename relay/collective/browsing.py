@@ -9,7 +9,6 @@ from consensus.collective.centre_tree import root_of
 from consensus.collective.collective_nodes import CollectiveNode
 from consensus.collective.voices import MAP_PRESETS
 from relay.collective import reading
-from relay.collective.directory import CellDirectory
 from relay.collective.node_tables import CellNode
 from relay.collective.takedowns import Takedowns, read_takedowns
 from relay.database.connecting import PostgresConnection
@@ -24,7 +23,7 @@ FEW_NODES: Final = 300
 class MapOverview(msgspec.Struct, frozen=True):
     """What is said of the whole map."""
 
-    roots: Sequence[reading.Topics]
+    roots: Sequence[reading.CollectiveTopics]
     """Of the models that have nodes, the largest first."""
     strongest: Sequence[CellNode]
     rising: Sequence[CellNode]
@@ -36,7 +35,7 @@ class MapArea(msgspec.Struct, frozen=True):
 
     parent: int | None
     """The branch to which one zooms out; None at a root."""
-    topics: Sequence[reading.Topic] = ()
+    topics: Sequence[reading.CollectiveTopic] = ()
     """Those that have nodes, the largest first."""
     nodes: Sequence[CollectiveNode] = ()
     """The strongest first."""
@@ -54,7 +53,7 @@ async def read_overview(connection: PostgresConnection) -> MapOverview:
 
 
 async def read_branch_area(
-    connection: PostgresConnection, directory: CellDirectory, branch: int
+    connection: PostgresConnection, branch: int
 ) -> MapArea | None:
     """Return the topics of a branch, or its nodes if they are few."""
     found = await reading.read_topics(connection, branch)
@@ -63,14 +62,14 @@ async def read_branch_area(
     topics = await _opened(connection, _filled(found.children))
     is_small = len(topics) < FEW_TOPICS and sum(x.nodes for x in topics) <= FEW_NODES
     if all(each.is_cell for each in topics) and (is_small or len(topics) == 1):
-        nodes = await _read_nodes(connection, directory, [x.id for x in topics])
+        nodes = await _read_nodes(connection, [x.id for x in topics])
         return MapArea(found.parent, nodes=nodes)
     return MapArea(found.parent, topics=topics)
 
 
 async def _opened(
-    connection: PostgresConnection, topics: list[reading.Topic]
-) -> list[reading.Topic]:
+    connection: PostgresConnection, topics: list[reading.CollectiveTopic]
+) -> list[reading.CollectiveTopic]:
     """Replace the largest branches by their children, until there are enough topics."""
     for _ in range(FEW_TOPICS):
         largest = next((each for each in topics if not each.is_cell), None)
@@ -85,27 +84,25 @@ async def _opened(
     return topics
 
 
-def _filled(topics: Sequence[reading.Topic]) -> list[reading.Topic]:
+def _filled(topics: Sequence[reading.CollectiveTopic]) -> list[reading.CollectiveTopic]:
     return sorted((x for x in topics if x.nodes), key=lambda x: (-x.nodes, x.id))
 
 
-async def read_cell_area(
-    connection: PostgresConnection, directory: CellDirectory, cell: int
-) -> MapArea | None:
+async def read_cell_area(connection: PostgresConnection, cell: int) -> MapArea | None:
     """Return the nodes of a cell; None if there is no such cell any more."""
     parent = await reading.read_branch_of(connection, cell)
     if parent is None:
         return None
-    return MapArea(parent, nodes=await _read_nodes(connection, directory, [cell]))
+    return MapArea(parent, nodes=await _read_nodes(connection, [cell]))
 
 
 async def _read_nodes(
-    connection: PostgresConnection, directory: CellDirectory, cells: Sequence[int]
+    connection: PostgresConnection, cells: Sequence[int]
 ) -> list[CollectiveNode]:
     found = [
         node
         for cell in cells
-        for node in await reading.read_whole_cell(connection, directory, cell)
+        for node in await reading.read_whole_cell(connection, cell)
     ]
     # Of two cells with the same node, that which has more of it gives it.
     distinct = {each.id: each for each in sorted(found, key=lambda x: x.circles)}

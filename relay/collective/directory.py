@@ -8,7 +8,7 @@ from collections import OrderedDict
 from collections.abc import Sequence
 from typing import Final
 
-from consensus.collective.centre_tree import Branch, TreeSearch, root_of
+from consensus.collective.centre_tree import BranchCentres, TreeSearch, root_of
 from relay.collective import branch_tables
 from relay.database.connecting import PostgresConnection
 
@@ -22,7 +22,7 @@ class CellDirectory:
     def __init__(self, max_centres: int = MAX_CENTRES) -> None:
         """Know no branch yet."""
         self._max_centres = max_centres
-        self._branches: OrderedDict[int, tuple[int, Branch]] = OrderedDict()
+        self._branches: OrderedDict[int, tuple[int, BranchCentres]] = OrderedDict()
         self._centres = 0
 
     async def nearest(
@@ -43,7 +43,7 @@ class CellDirectory:
 
     async def _present(
         self, connection: PostgresConnection, ids: Sequence[int]
-    ) -> dict[int, Branch]:
+    ) -> dict[int, BranchCentres]:
         """Return those of some branches that exist, as they are now."""
         editions = await branch_tables.read_editions(connection, ids)
         found = {}
@@ -54,11 +54,11 @@ class CellDirectory:
                 self._branches.move_to_end(branch)
         if stale := editions.keys() - found.keys():
             for each in await branch_tables.read_branches(connection, stale):
-                found[each.branch_id] = Branch(each.height, each.children)
+                found[each.branch_id] = BranchCentres(each.height, each.children)
                 self._keep(each.branch_id, each.edition, found[each.branch_id])
         return found
 
-    def _keep(self, branch_id: int, edition: int, branch: Branch) -> None:
+    def _keep(self, branch_id: int, edition: int, branch: BranchCentres) -> None:
         if former := self._branches.pop(branch_id, None):
             self._centres -= len(former[1].children)
         self._branches[branch_id] = edition, branch

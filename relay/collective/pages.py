@@ -12,7 +12,7 @@ from relay.collective.browsing import LISTED, MapArea, MapOverview
 from relay.collective.drawing import MOST_MARKS, DrawnMark, draw
 from relay.collective.frame import page, search_form, text_html
 from relay.collective.node_tables import CellNode
-from relay.collective.reading import Topic
+from relay.collective.reading import CollectiveTopic
 from relay.collective.searching import FoundNodes
 from relay.collective.wording import NO_AGREEMENT, counted, removals, votes, writers
 from relay.collective.words import Phrase, phrases_in, spans_in
@@ -208,11 +208,11 @@ def _everything(area: MapArea) -> str:
     )
 
 
-def _topic_path(topic: Topic) -> str:
+def _topic_path(topic: CollectiveTopic) -> str:
     return paths.cell_path(topic.id) if topic.is_cell else paths.branch_path(topic.id)
 
 
-def _topic_label(topic: Topic) -> str:
+def _topic_label(topic: CollectiveTopic) -> str:
     return topic.strongest.node.label if topic.strongest else "A new topic"
 
 

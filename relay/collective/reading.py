@@ -39,7 +39,7 @@ class NearQuery(msgspec.Struct, frozen=True):
     cells: int = SEARCHED
 
 
-class Topic(msgspec.Struct, frozen=True):
+class CollectiveTopic(msgspec.Struct, frozen=True):
     """A child of a branch: a lower branch, or a cell."""
 
     id: int
@@ -49,14 +49,14 @@ class Topic(msgspec.Struct, frozen=True):
     strongest: CellNode | None
 
 
-class Topics(msgspec.Struct, frozen=True):
+class CollectiveTopics(msgspec.Struct, frozen=True):
     """A branch of the tree of centres, and what is below each of its children."""
 
     branch: int
     parent: int | None
     model: bytes
     nodes: int
-    children: Sequence[Topic]
+    children: Sequence[CollectiveTopic]
 
 
 async def count_cells(connection: PostgresConnection, models: Iterable[bytes]) -> int:
@@ -65,7 +65,9 @@ async def count_cells(connection: PostgresConnection, models: Iterable[bytes]) -
     return sum(each.cells for each in roots.values())
 
 
-async def read_topics(connection: PostgresConnection, branch_id: int) -> Topics | None:
+async def read_topics(
+    connection: PostgresConnection, branch_id: int
+) -> CollectiveTopics | None:
     """Return a branch; None if there is none with this id, or if it was split."""
     found = await read_branches(connection, [branch_id])
     if not found or found[0].is_split:
@@ -76,7 +78,7 @@ async def read_topics(connection: PostgresConnection, branch_id: int) -> Topics 
     ids = [each.strongest for each in below.values() if each.strongest]
     nodes = await read_by_ids(connection, ids)
     children = [
-        Topic(
+        CollectiveTopic(
             child,
             branch.height == 1,
             branch.children[child],
@@ -85,7 +87,9 @@ async def read_topics(connection: PostgresConnection, branch_id: int) -> Topics 
         )
         for child, each in below.items()
     ]
-    return Topics(branch_id, branch.parent_id, branch.model, summary.nodes, children)
+    return CollectiveTopics(
+        branch_id, branch.parent_id, branch.model, summary.nodes, children
+    )
 
 
 async def read_branch_of(connection: PostgresConnection, cell: int) -> int | None:
@@ -123,7 +127,7 @@ async def read_nearest(
 
 
 async def read_whole_cell(
-    connection: PostgresConnection, _: CellDirectory, cell: int
+    connection: PostgresConnection, cell: int
 ) -> list[CollectiveNode]:
     """Return the nodes of a cell by their ids, also if it was split a moment ago."""
 

@@ -14,12 +14,11 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Final
 
-import asyncpg
-
 from relay.database.connecting import (
     PostgresConnection,
     connect,
     end_when_silent,
+    is_of_other_machine,
     share,
 )
 from relay.open_circles.slices import all_slices
@@ -79,8 +78,8 @@ class QueueCursor:
                 _SURVEYED,
             )
             rows = [(name, kind) for name, kind in found]
-        except asyncpg.PostgresConnectionError:
-            if self._connection.is_closed():
+        except Exception as error:
+            if not await is_of_other_machine(self._connection, error):
                 raise
             rows = [(name, WorkKind.UPGRADE) for name in all_slices()]
         # So that workers do not all begin with the same slice.
@@ -112,8 +111,8 @@ class QueueCursor:
                 name,
                 _CANDIDATES,
             )
-        except asyncpg.PostgresConnectionError:
-            if self._connection.is_closed():
+        except Exception as error:
+            if not await is_of_other_machine(self._connection, error):
                 raise
             return []
         return [(WorkKind(k), key, waited.total_seconds()) for k, key, waited in rows]

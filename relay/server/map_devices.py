@@ -10,7 +10,6 @@ from consensus.collective.collective_nodes import CollectiveNode
 from relay.collective import reading
 from relay.collective.branch_tables import read_branches
 from relay.collective.cell_tables import read_cell_page
-from relay.collective.directory import CellDirectory
 from relay.database.reader import AnyReader
 from transport.relay.greeting import RefusalCause
 from transport.relay.sharing_messages import (
@@ -38,7 +37,6 @@ class MapForDevices(msgspec.Struct, frozen=True):
     """Answers the requests about the map."""
 
     reader: AnyReader
-    cells: CellDirectory
     wall_ms: Callable[[], int]
 
     async def answer(self, request: AskCells | AskBranches | AskNodes) -> SharingAnswer:
@@ -71,8 +69,7 @@ class MapForDevices(msgspec.Struct, frozen=True):
         return BranchesHeld(tuple(page), cells)
 
     async def _nodes(self, request: AskNodes) -> NodesHeld:
-        read = reading.read_whole_cell
-        whole = await self.reader.read(read, self.cells, request.cell)
+        whole = await self.reader.read(reading.read_whole_cell, request.cell)
         later = [each for each in whole if each.id > request.after]
         now_ms, holders = self.wall_ms(), MAX_HOLDERS if request.with_holders else 0
         page: list[NodeOnMap] = []

@@ -115,13 +115,13 @@ class MapWeb:
         return await self._draw(pages.area_page, area)
 
     async def _branch_area(self, branch: int) -> MapArea | None:
-        return await self._reader.read(browsing.read_branch_area, self._cells, branch)
+        return await self._reader.read(browsing.read_branch_area, branch)
 
     async def _cell(self, request: web.Request) -> web.Response:
         cell = int(request.match_info["number"])
         if cell not in _NUMBERS:
             return await self._no_topic()
-        area = await self._reader.read(browsing.read_cell_area, self._cells, cell)
+        area = await self._reader.read(browsing.read_cell_area, cell)
         if area is None:
             return await self._no_topic()
         chosen = _id_in(request.query.get("node", ""))

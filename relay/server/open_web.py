@@ -88,7 +88,7 @@ class OpenWeb:
     def routes(self, wall_ms: Callable[[], int]) -> Routes:
         """Return the routes to add to those of the relay."""
         view = MapView(self._circles, wall_ms, self._cells)
-        self._map = MapForDevices(self._circles.tables.maps, self._cells, wall_ms)
+        self._map = MapForDevices(self._circles.tables.maps, wall_ms)
         pages = MapWeb(
             self._circles.tables.maps, self._cells, wall_ms, self._check_rate
         )

@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 
 from consensus.collective.cells import SEARCHED, closest
-from consensus.collective.centre_tree import Branch, TreeSearch
+from consensus.collective.centre_tree import BranchCentres, TreeSearch
 from consensus.embedding.published_models import near_enough
 from crdt.errors import ConflictError
 from crdt.graph.commands import AddNode, Executable, PatchNode, PutEdge
@@ -120,7 +120,9 @@ async def _nearest_cells(
     for height in range(root.height, 0, -1):
         for children in level.values():
             _check_vectors(children.values(), thought)
-        search.descend({n: Branch(height, children) for n, children in level.items()})
+        search.descend(
+            {n: BranchCentres(height, children) for n, children in level.items()}
+        )
         fetched = await visit.branches(search.wanted())
         level = {each.id: dict(each.children) for each in fetched}
     return search.nearest[0]
