@@ -15,12 +15,22 @@ from daemon.circles.publishing.asking_map import (
     what_it_reveals,
 )
 from daemon.meaning.meaning import Embedding
+from relay.server import map_devices
 from relay.server.map_devices import MapForDevices
 from tests.support.relay.collective import world
 from tests.unit.relay.collective.test_collective_map import subjects
 from tests.unit.relay.server.test_open_web import relay_at
+from transport.relay.failures import RelayError
 from transport.relay.relay_address import parse_relay_address
-from transport.relay.sharing_messages import AskBranches, AskCells, AskNodes, CellsHeld
+from transport.relay.sharing import visiting_open_relay
+from transport.relay.sharing_messages import (
+    AskBranches,
+    AskCells,
+    AskNodes,
+    BranchesHeld,
+    BranchOnMap,
+    CellsHeld,
+)
 
 THOUGHT = Embedding(subjects(40, 9)["subject 07"], ENGLISH.tag)
 
@@ -79,3 +89,50 @@ async def test_a_false_relay_is_told(tmp_path: Path, dsn: str, key, cells) -> No
             pytest.raises(ConflictError, match="did not answer"),
         ):
             await nodes_near(relay, THOUGHT, 5, None)
+
+
+@pytest.mark.parametrize(
+    "below",
+    [
+        (),
+        (BranchOnMap(6, 1, ((1, THOUGHT.vector),)),),
+        (BranchOnMap(5, 1, ((1, b"\x7f"),)),),
+    ],
+    ids=["no branch", "another branch", "short vector"],
+)
+async def test_a_false_tree_is_told(tmp_path: Path, dsn: str, below) -> None:
+    """And a tree that claims to be small is not taken for a map fetched whole."""
+
+    async def lying(_, request):
+        root = BranchOnMap(1, 2, ((5, THOUGHT.vector),))
+        return BranchesHeld((root,) if isinstance(request, AskCells) else below, 1)
+
+    async with relay_at(tmp_path, dsn) as running:
+        relay = MapRelay(parse_relay_address(f"127.0.0.1:{running.port}"), None)
+        with patch.object(MapForDevices, "answer", lying):
+            assert await count_cells(relay, ENGLISH.tag) > SEARCHED
+            with pytest.raises(ConflictError, match="did not answer"):
+                await nodes_near(relay, THOUGHT, 5, None)
+
+
+async def test_the_flat_list_is_served_while_0_5_0_can_take_it(
+    tmp_path: Path, dsn: str, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """It has the cells of all branches."""
+    async with world(dsn, max_home_voices=6, max_children=4) as there:
+        for circle in range(3):
+            await there.hold(f"circle {circle}", subjects(20, circle))
+        await there.settle()
+        cells = await there.cells()
+
+    async def listed(port: int) -> list[int]:
+        address = parse_relay_address(f"127.0.0.1:{port}")
+        async with visiting_open_relay(address) as visit:
+            return [*await visit.cells(ENGLISH.tag)]
+
+    async with relay_at(tmp_path, dsn) as running:
+        monkeypatch.setattr(map_devices, "MAX_LISTED_CELLS", len(cells) + 1)
+        assert await listed(running.port) == cells
+        monkeypatch.setattr(map_devices, "MAX_LISTED_CELLS", len(cells))
+        with pytest.raises(RelayError):
+            await listed(running.port)

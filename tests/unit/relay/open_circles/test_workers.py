@@ -11,8 +11,9 @@ from crdt.errors import StoreError
 from crdt.ids import CircleId, SpaceId
 from relay.database.connecting import PostgresConnection, connect
 from relay.database.mailbox import Mailbox
-from relay.open_circles import change_tables, circle_job, work
+from relay.open_circles import change_tables, circle_job, work, working
 from relay.open_circles.circle_job import CircleJob
+from relay.open_circles.preparing import prepare
 from relay.open_circles.work import WorkKind, ask_for
 from relay.open_circles.working import keep_working, work_once
 from tests.support.circles.people import Circle
@@ -167,6 +168,54 @@ async def test_one_circle_does_not_stop_the_others(
                 await computed.wait()
                 computed.clear()
     assert await connection.fetchval("SELECT count(*) FROM job WHERE key = 'fails'")
+
+
+async def test_a_circle_goes_before_cells_that_were_earlier(
+    dsn: str, connection: PostgresConnection
+) -> None:
+    """Also if it comes while the worker is busy with them."""
+    done: list[bytes] = []
+    cells, is_over = [each.to_bytes(4) for each in range(40)], asyncio.Event()
+
+    async def job(worker: PostgresConnection, key: bytes) -> None:
+        done.append(key)
+        if len(done) == 5:
+            await ask_for(worker, WorkKind.CIRCLE, [b"late"])
+        if len(done) == len(cells) + 2:
+            is_over.set()
+
+    await prepare(connection)
+    await ask_for(connection, WorkKind.CELL, cells)
+    await ask_for(connection, WorkKind.CIRCLE, [b"early"])
+    async with asyncio.timeout(60), AsyncExitStack() as parts:
+        jobs = {WorkKind.CIRCLE: job, WorkKind.CELL: job}
+        await run_with(parts, keep_working(dsn, jobs))
+        await is_over.wait()
+    assert (done[0], done[5]) == (b"early", b"late")
+    assert sorted(done) == sorted([*cells, b"early", b"late"])
+
+
+async def test_circles_do_not_starve_the_map(
+    dsn: str, connection: PostgresConnection, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """A cell gets its turn though a circle is always waiting."""
+    monkeypatch.setattr(working, "TURN_SECONDS", 0.05)
+    has_turn = asyncio.Event()
+
+    async def again(worker: PostgresConnection, key: bytes) -> None:
+        await ask_for(worker, WorkKind.CIRCLE, [key])
+
+    async def cell(*_: object) -> None:
+        has_turn.set()
+
+    await prepare(connection)
+    await ask_for(connection, WorkKind.CIRCLE, [b"busy"])
+    await ask_for(connection, WorkKind.CELL, [b"cell"])
+    async with asyncio.timeout(20), AsyncExitStack() as parts:
+        jobs = {WorkKind.CIRCLE: again, WorkKind.CELL: cell}
+        await run_with(parts, keep_working(dsn, jobs))
+        await has_turn.wait()
+    assert await connection.fetchval("SELECT count(*) FROM job WHERE key = 'busy'")
 
 
 @pytest.mark.usefixtures("server_dsn")  # Citus has no triggers
