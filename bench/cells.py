@@ -16,6 +16,7 @@ from typing import Final
 
 import numpy as np
 
+from bench.grown_tree import measure_tree
 from bench.public_data import ARGKP, BANKING77, CLINC150, POLIS_COMMENTS, DataParser
 from bench.report import Figure, machine
 from bench.resonance import embed, published, read_rows
@@ -113,6 +114,7 @@ def measure_cells(real: Vectors) -> Iterator[Figure]:
         for at, _ in closest(question, found, _NEAR)
     )
     yield Figure(f"recall@{_NEAR} of a search in {SEARCHED} cells", count, "", recall)
+    yield from measure_tree(vectors, questions)
 
 
 def _kept(

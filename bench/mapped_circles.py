@@ -5,6 +5,7 @@ subject with some noise. Ten members of a circle say each subject that it has.
 """
 
 import os
+from collections import defaultdict
 from collections.abc import Sequence
 from functools import cache
 from typing import Final
@@ -12,8 +13,12 @@ from typing import Final
 import numpy as np
 import numpy.typing as npt
 
+from consensus.circle_sets.forms import FORMS
 from consensus.embedding.published_models import ENGLISH
 from consensus.records.contribution import contribute, sign_contribution
+from consensus.records.vote import Choice, cast_vote, sign_vote
+from crdt.circle_records.items import ItemKind, ItemName
+from crdt.circle_records.lww_map import StoredItem
 from crdt.ids import CircleId, SpaceId
 from crdt.index.quantised_vectors import Vectors, quantise
 from crdt.keys.identity import Identity, new_identity
@@ -31,6 +36,7 @@ SAYING: Final = 10
 """Contributions of a circle on one subject."""
 _APART: Final = 0.9
 _NOISE: Final = 0.35
+_DRAWN: Final = 0.75
 _EPOCH: Final = 2970
 _Units = npt.NDArray[np.float32]
 
@@ -40,6 +46,20 @@ def subjects(real: Vectors, count: int, rng: np.random.Generator) -> _Units:
     return _moved(
         real[rng.integers(0, len(real), count)].astype(np.float32), _APART, rng
     )
+
+
+def region(real: Vectors) -> Vectors:
+    """Return the real vectors as a small part of a much larger map.
+
+    They keep their shape, but are rotated, and drawn towards the first of them.
+    """
+    units = _unit(real.astype(np.float32))
+    return quantise(_DRAWN * units[0] + np.roll(units, 1, axis=1))
+
+
+def said_again(said: _Units, rng: np.random.Generator) -> Vectors:
+    """Return the vector of one contribution for each subject."""
+    return quantise(_moved(said, _NOISE, rng))
 
 
 def _moved(rows: _Units, distance: float, rng: np.random.Generator) -> _Units:
@@ -79,12 +99,32 @@ class MappedCircle:
             )
         self.statements: Final = [e.encoded for e in membership.statements.values()]
         self._authors = [(each.author_key, each.author.signing_key()) for each in who]
+        self.items: Final = defaultdict[ItemKind, dict[ItemName, bytes]](dict)
+        """What its members have, by name."""
+        self.items[ItemKind.STATEMENT] = {
+            ItemName(0, each.hash): each.encoded
+            for each in membership.statements.values()
+        }
+
+    def add(self, kind: ItemKind, contents: Sequence[bytes]) -> None:
+        """Let its members have some more records."""
+        for each in contents:
+            placed = FORMS[kind].read(each).placed
+            self.items[kind][StoredItem(kind, placed, each).entry.name] = each
+
+    def vote(self, member: int, node: Sequence[bytes], sequence: int) -> bytes:
+        """Return a vote on a node, which is given by its key and its label's id."""
+        author, key = self._authors[member]
+        made = cast_vote(
+            self.id, author, node[0], sequence, Choice.AFFIRM, names=node[1:]
+        )
+        return made.encoded + sign_vote(key, made)
 
     def records(
         self, said: _Units, rng: np.random.Generator, sequence: int = 1
     ) -> Sequence[bytes]:
         """Return the contributions on some subjects; a later sequence replaces them."""
-        vectors = quantise(_moved(np.repeat(said, SAYING, axis=0), _NOISE, rng))
+        vectors = said_again(np.repeat(said, SAYING, axis=0), rng)
         made = []
         for number, vector in enumerate(vectors):
             author, key = self._authors[number % len(self._authors)]

@@ -13,18 +13,17 @@ import random
 import sys
 import time
 from collections.abc import AsyncIterator, Callable, Sequence
-from contextlib import AsyncExitStack, suppress
+from contextlib import AsyncExitStack
 from typing import TYPE_CHECKING, Final, TypeVar, cast
 
 import apsw
-import msgspec
 import numpy as np
 
-from bench.collective_map import _processor_seconds, _Relay, _relay
 from bench.mapped_circles import SAYING, MappedCircle
 from bench.report import Figure, machine
+from bench.running_relay import RelayMeter, RunningRelay, running_relay
 from consensus.circle_sets.forms import FORMS
-from consensus.records.vote import VOTES_OF_AN_AUTHOR, Choice, cast_vote, sign_vote
+from consensus.records.vote import VOTES_OF_AN_AUTHOR
 from crdt.circle_records.items import Item, ItemKind, ItemName
 from crdt.circle_records.lww_map import StoredItem
 from crdt.ids import DeviceId
@@ -49,16 +48,6 @@ _WINDOW_SECONDS: Final = PACE.check_delays[1] + PACE.gather + 1
 """After a vote; all who check it have come by then."""
 _IDLE_SECONDS: Final = 10
 _ALL_DONE: Final = "NOT EXISTS (SELECT FROM job)"
-
-
-class _VotingCircle(MappedCircle):
-    def vote(self, member: int, node: Sequence[bytes], sequence: int) -> bytes:
-        """Return a vote on a node, which is given by its key and its label's id."""
-        author, key = self._authors[member]
-        made = cast_vote(
-            self.id, author, node[0], sequence, Choice.AFFIRM, names=node[1:]
-        )
-        return made.encoded + sign_vote(key, made)
 
 
 class _Records:
@@ -95,49 +84,6 @@ class _Records:
         write(self._store)
 
 
-class _Cost(msgspec.Struct, frozen=True):
-    seconds: float
-    kilobytes: float
-    visits: float
-
-    def since(self, before: "_Cost") -> "_Cost":
-        return _Cost(
-            self.seconds - before.seconds,
-            self.kilobytes - before.kilobytes,
-            self.visits - before.visits,
-        )
-
-
-class _Meter:
-    """Passes connections on to the relay, and counts what it has spent."""
-
-    def __init__(self, relay: _Relay) -> None:
-        self._relay = relay
-        self._bytes = self._visits = 0
-
-    def reading(self) -> _Cost:
-        seconds = _processor_seconds(self._relay.process)
-        return _Cost(seconds, self._bytes / 1000, self._visits)
-
-    async def serve(
-        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
-    ) -> None:
-        self._visits += 1
-        port = int(str(self._relay.address).rpartition(":")[2])
-        answers, requests = await asyncio.open_connection("127.0.0.1", port)
-        await asyncio.gather(self._copy(reader, requests), self._copy(answers, writer))
-
-    async def _copy(
-        self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
-    ) -> None:
-        with suppress(ConnectionError):
-            while data := await reader.read(2**16):
-                self._bytes += len(data)
-                writer.write(data)
-                await writer.drain()
-        writer.close()
-
-
 def main() -> None:
     """Measure and print the figures."""
     parser = argparse.ArgumentParser("bench.one_vote", description=__doc__)
@@ -151,7 +97,7 @@ def main() -> None:
 
 
 async def _print(arguments: argparse.Namespace) -> None:
-    async with _relay() as relay, AsyncExitStack() as stack:
+    async with running_relay() as relay, AsyncExitStack() as stack:
         async for case, unit, value in _measure(relay, stack, arguments):
             figure = Figure(case, arguments.contributions, unit, value)
             sys.stdout.write(figure.line() + "\n")
@@ -159,14 +105,14 @@ async def _print(arguments: argparse.Namespace) -> None:
 
 
 async def _measure(
-    relay: _Relay, stack: AsyncExitStack, arguments: argparse.Namespace
+    relay: RunningRelay, stack: AsyncExitStack, arguments: argparse.Namespace
 ) -> AsyncIterator[tuple[str, str, float]]:
-    meter, keys = _Meter(relay), RelayHome(relay.folder / "relay").keys()
+    meter, keys = RelayMeter(relay), RelayHome(relay.folder / "relay").keys()
     server = await asyncio.start_server(meter.serve, "127.0.0.1", 0)
     stack.callback(server.close)
     address = f"127.0.0.1:{server.sockets[0].getsockname()[1]}"
     reader = ReadingRelay(address, keys.public_key, is_on_map=True)
-    circle = _VotingCircle("full", _MEMBERS, reader)
+    circle = MappedCircle("full", _MEMBERS, reader)
     async with visiting_open_relay(relay.address) as visit:
         await visit.open(circle.founding, map_code(keys, "bench"))
     records = _Records(circle)
@@ -209,8 +155,8 @@ async def _measure(
 
 
 async def _fill(
-    relay: _Relay,
-    circle: _VotingCircle,
+    relay: RunningRelay,
+    circle: MappedCircle,
     records: _Records,
     member: Callable[[], OpenSharing],
     arguments: argparse.Namespace,
@@ -239,7 +185,7 @@ async def _fill(
 
 
 async def _spread(
-    relay: _Relay, members: Sequence[OpenSharing], new: Sequence[Item]
+    relay: RunningRelay, members: Sequence[OpenSharing], new: Sequence[Item]
 ) -> None:
     """Tell all of a vote of the first member, and wait for what follows from it."""
     author, *others = members

@@ -16,7 +16,7 @@ from transport.lifetime import run_with
 _log: Final = logging.getLogger(__name__)
 
 _PAUSE_SECONDS: Final = 1.0
-_ONE_THREAD: Final = dict.fromkeys(
+ONE_THREAD: Final = dict.fromkeys(
     ("OPENBLAS_NUM_THREADS", "OMP_NUM_THREADS", "MKL_NUM_THREADS"), "1"
 )
 """More cores are used by more workers."""
@@ -55,7 +55,7 @@ async def _run_one(order: WorkerOrder) -> int:
         *(sys.executable, "-P", "-m", "relay.server.worker"),
         stdin=asyncio.subprocess.PIPE,
         stdout=asyncio.subprocess.DEVNULL,
-        env=os.environ | _ONE_THREAD,
+        env=os.environ | ONE_THREAD,
         process_group=0,  # Ctrl-C is for the parent
     )
     assert process.stdin is not None  # noqa: S101  # for the type checker
