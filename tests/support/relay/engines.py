@@ -70,8 +70,9 @@ async def _citus_template(machines: list[str], *, is_distributed: bool) -> str:
 
 
 async def _drop(machines: list[str], name: str) -> None:
-    drop = f"DROP DATABASE IF EXISTS {name} WITH (FORCE)"
-    await asyncio.gather(*(run_sql(machine, drop) for machine in machines))
+    # In turn: else Citus's daemon on one machine can wait for the lock of another drop.
+    for machine in machines:
+        await run_sql(machine, f"DROP DATABASE IF EXISTS {name} WITH (FORCE)")
 
 
 async def workers_of(dsn: str) -> list[tuple[str, int]]:

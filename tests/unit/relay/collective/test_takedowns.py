@@ -274,6 +274,7 @@ async def test_what_is_not_there_is_refused(place: RelayPlace, there: World) -> 
     assert await there.labels() == ["baker", "mill"]
 
 
+@pytest.mark.usefixtures("server_dsn")  # another engine is not empty
 async def test_a_relay_without_a_map_says_so(place: RelayPlace) -> None:
     """It has never run with open circles."""
     with pytest.raises(StoreError, match="no collective map"):
