@@ -164,7 +164,9 @@ def _curve(ring: list[PlanePoint]) -> str:
     return f"M{middles[-1]}Q{' '.join(bends)}Z"
 
 
-def _regions(marks: Sequence[DrawnMark], land: _Land) -> Iterator[tuple[str, PlanePoint]]:
+def _regions(
+    marks: Sequence[DrawnMark], land: _Land
+) -> Iterator[tuple[str, PlanePoint]]:
     """Yield a keyword and the centre of each dense group of marks."""
     points, free = land.points, set(range(len(marks)))
     around = [

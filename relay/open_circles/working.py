@@ -3,7 +3,7 @@
 Rules of this file:
 
 1. Circles come before cells, but do not starve them.
-2. A machine that is down stops only the jobs in its slices.
+2. A machine that refuses connections stops only the jobs in its slices.
 """
 
 import asyncio

@@ -198,20 +198,22 @@ async def _open_circles(
         OpenCircles(tables, _wall_ms, archive=archive) as circles,
         running_workers(WorkerOrder(mailbox.dsn, disk), options.workers),
     ):
-        await _settle_takedowns(mailbox.dsn, options.folder)
+        await _check_database(mailbox.dsn, options.folder)
         is_behind_proxy = options.is_behind_proxy
         web = OpenWeb(access_control, circles, is_behind_proxy=is_behind_proxy)
         yield MoreWeb(web.routes(_wall_ms), web.figures)
 
 
-async def _settle_takedowns(dsn: str, folder: Path) -> None:
-    """Apply takedowns that the database lacks: other tools can restore it, too."""
+async def _check_database(dsn: str, folder: Path) -> None:
+    """Mend or tell what an upgrade, or a restore by other tools, has left undone."""
+    from relay.upkeep.distributing import warn_of_undistributed
     from relay.upkeep.takedown_file import settle_takedowns
 
     with database_errors():
         connection = await connect(dsn)
         try:
             await settle_takedowns(connection, folder)
+            await warn_of_undistributed(connection)
         finally:
             await connection.close()
 

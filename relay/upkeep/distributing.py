@@ -4,6 +4,8 @@ Rule: tables with the same column lie together, so one machine has all of a spac
 circle, a cell or a collective node. A slice of the queue lies with its circles.
 """
 
+import logging
+
 import msgspec
 
 from crdt.errors import StoreError
@@ -18,6 +20,8 @@ from relay.upkeep.catalog import (
     read_tables,
     read_versions,
 )
+
+logger = logging.getLogger(__name__)
 
 
 class Distribution(msgspec.Struct, frozen=True):
@@ -55,6 +59,18 @@ async def distribute(
         new = await distribute_tables(connection)
     spread = [each for each in await read_tables(connection) if each.distributed_by]
     return Distribution(len(spread), new, machines)
+
+
+async def warn_of_undistributed(connection: PostgresConnection) -> None:
+    """Log the tables that an upgrade has added to a distributed database."""
+    done = await read_distributed(connection)
+    tables = await read_tables(connection) if done else []
+    if left := [x.name for x in tables if x.distributed_by and x.path not in done]:
+        logger.warning(
+            "These tables are on the coordinator of Citus alone: %s. Stop the relay,"
+            " and run 'fractality relay distribute'.",
+            ", ".join(left),
+        )
 
 
 async def count_machines(connection: PostgresConnection) -> int:

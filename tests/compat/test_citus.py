@@ -300,6 +300,7 @@ def test_a_database_of_the_last_release_is_upgraded(
         assert relay.nodes() == nodes
         assert relay.wisdom(ada) == [3]
         relay.stop()
+    assert ("coordinator of Citus alone" in relay.log) == (way == "run first")
     if way == "restore":
         relay.command("restore", relay.folder / "backup", "--replace")
     else:
