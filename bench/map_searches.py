@@ -31,7 +31,7 @@ from relay.server.workers import ONE_THREAD
 from transport.relay.relay_address import parse_relay_address
 
 CELLS_OF_A_BILLION: Final = 279_000
-_QUESTIONS: Final = 50
+_QUESTIONS: Final = 200
 _NEAR: Final = 20
 _PLACED: Final = 2_000
 _WIDE_CIRCLES: Final = 20

@@ -15,7 +15,7 @@ from crdt.index.quantised_vectors import from_bytes, quantise
 
 COPIES: Final = 4
 """A voice lies in so many cells, so that those on two sides of a border meet."""
-SEARCHED: Final = 16
+SEARCHED: Final = 32
 """A search asks so many cells."""
 _AT_ONCE: Final = 2**21
 """Similarities in memory."""
