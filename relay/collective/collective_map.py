@@ -13,6 +13,7 @@ from relay.collective.branching import tend_branch
 from relay.collective.computing import compute_cell
 from relay.collective.directory import CellDirectory
 from relay.collective.placing import place_voices
+from relay.collective.recounting import check_votes
 from relay.collective.splitting import MAX_HOME_VOICES, MapLimits, continue_split
 from relay.collective.takedowns import KnownTakedowns
 from relay.collective.upgrading import upgrade
@@ -36,6 +37,7 @@ def map_jobs(
         WorkKind.SPLIT: partial(continue_split, directory, limits),
         WorkKind.BRANCH: partial(tend_branch, max_children),
         WorkKind.CELL: partial(compute_cell, wall_ms, limits),
+        WorkKind.VOTES: check_votes,
     }
 
 

@@ -174,19 +174,26 @@ async def _write(
     )
     former = await connection.fetch(
         "DELETE FROM circle_voice WHERE circle_id = $1 AND node_key = ANY($2::bytea[])"
-        " RETURNING node_key, cells",
+        " RETURNING node_key, cells, meaning",
         circle,
         [*(each.key for each in due), *(key for (key,) in gone)],
     )
-    left = {cell for _, cells in former for cell in cells}
+    left = {cell for row in former for cell in row["cells"]}
     if left:
-        references = [reference_of(circle, key) for key, _ in former]
+        references = [reference_of(circle, row["node_key"]) for row in former]
         await voice_tables.remove_voices(connection, left, references)
     if voices:
         await voice_tables.add_copies(connection, [circle] * len(voices), voices)
         await _note_places(connection, circle, due, voices, reasons)
-    entered = {cell for voice in voices for cell in voice.cells}
-    await ask_for(connection, WorkKind.CELL, work_keys(left | entered))
+    # A voice with the same meaning in the same cells differs only in its votes.
+    before = {(key, meaning, *cells): cells for key, cells, meaning in former}
+    now = {
+        (n.key, n.meaning, *v.cells): v.cells for n, v in zip(due, voices, strict=True)
+    }
+    either = before | now
+    changed = {cell for each in before.keys() ^ now.keys() for cell in either[each]}
+    await ask_for(connection, WorkKind.CELL, work_keys(changed))
+    await ask_for(connection, WorkKind.VOTES, work_keys(left - changed))
     return max(len(due), len(gone)) < _AT_ONCE
 
 

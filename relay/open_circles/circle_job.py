@@ -10,7 +10,7 @@ import os
 from collections import OrderedDict
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from consensus.records.contribution import Contribution, epoch_at
 from consensus.rule.resonance import Resonance
@@ -23,6 +23,9 @@ from relay.open_circles.comparing import MapComparer
 from relay.open_circles.held_circle import HeldCircle
 from relay.open_circles.result_tables import NewResult
 from relay.open_circles.work import QueuedJob, WorkKind, ask_for, give_up, prefer
+
+if TYPE_CHECKING:
+    from consensus.rule.result import Result
 
 MAX_WEIGHT: Final = 72_000
 """Contributions in the memory of a worker: a full circle, and some small ones."""
@@ -40,12 +43,16 @@ class _Computed:
         self.preferred_by: PostgresConnection | None = None
         self.comparer = MapComparer(held.circle, {})
         self._resonance = Resonance(held.circle, held.preset)
+        self._last: tuple[int, Result] | None = None
+        """The consensus and its epoch, as long as only votes have come since."""
         self._put(records)
 
     def catch_up(self, later: LaterRecords) -> bool:
         """Take what came later; return False if all has to be read again instead."""
         if not self.held.catch_up(later):
             return False
+        if later.statements or later.contributions or later.former_members:
+            self._last = None
         for author in later.former_members:
             self._resonance.forget(author)
         self._put(later.contributions)
@@ -53,11 +60,12 @@ class _Computed:
 
     def result(self, now_ms: int) -> NewResult:
         """Return how the present consensus differs from the last one."""
-        sets = self.held.sets
-        result = self._resonance.result(self.held.tree, epoch_at(now_ms))
+        sets, epoch = self.held.sets, epoch_at(now_ms)
+        if self._last is None or self._last[0] != epoch:
+            self._last = epoch, self._resonance.result(self.held.tree, epoch)
         standing = sets.maps[ItemKind.CONTRIBUTION]
         return self.comparer.compare(
-            result,
+            self._last[1],
             sets.votes,
             standing,
             held=standing.sum,

@@ -4,6 +4,8 @@ from collections.abc import Collection, Container, Mapping
 from datetime import datetime
 from typing import Final
 
+from msgspec.structs import replace
+
 from consensus.opinions.stances import StanceCount, stances_of
 from consensus.records.agreement import tally, votes_by_node
 from consensus.records.vote import Vote
@@ -33,6 +35,7 @@ class MapComparer:
         self._circle = circle
         self._stored = stored
         self._related = RelatedNodes(NEAR, LEAST_NEAR)
+        self._result: Result | None = None
 
     def compare(
         self,
@@ -45,8 +48,10 @@ class MapComparer:
         now: datetime,
     ) -> NewResult:
         """Return what must be stored; `standing` has the ids of the contributions."""
-        former = self._stored
-        self._stored = _node_states(result, votes, standing, self._related)
+        former = nodes = self._stored
+        if result is not self._result:
+            self._result, nodes = result, _node_states(result, self._related)
+        self._stored = _with_votes(nodes.values(), votes, standing)
         return _new_result(
             self._circle,
             result,
@@ -58,25 +63,11 @@ class MapComparer:
         )
 
 
-def _node_states(
-    result: Result,
-    votes: Collection[Vote],
-    standing: Container[bytes],
-    related: RelatedNodes,
-) -> dict[bytes, NodeState]:
-    """Return the nodes of a result with their votes, by their keys.
-
-    `standing` has the ids of the contributions that stand.
-    """
-    place = {id_: node.key for node in result.nodes for id_ in node.members}
-    by_node = votes_by_node(votes, place, standing)
-    on_labels = stances_of(votes, {node.label_id for node in result.nodes})
+def _node_states(result: Result, related: RelatedNodes) -> dict[bytes, NodeState]:
+    """Return the nodes of a result without their votes, by their keys."""
     near = related.of(result.nodes)
-    found = {}
-    for node in result.nodes:
-        count = tally(by_node.get(node.key, {}))
-        on_label = StanceCount.of(on_labels.get(node.label_id, {}).values())
-        found[node.key] = NodeState(
+    return {
+        node.key: NodeState(
             key=node.key,
             model=node.model,
             label_id=node.label_id,
@@ -85,10 +76,30 @@ def _node_states(
             counted_authors=node.counted_authors,
             contributor_count=node.contributor_count,
             members=node.members,
-            affirm=count.affirm,
-            dissent=count.dissent,
+            affirm=0,
+            dissent=0,
             centroid=as_stored(node.centroid),
             near=near[node.key],
+        )
+        for node in result.nodes
+    }
+
+
+def _with_votes(
+    nodes: Collection[NodeState], votes: Collection[Vote], standing: Container[bytes]
+) -> dict[bytes, NodeState]:
+    """Return nodes with the votes counted; `standing` has the contributions' ids."""
+    place = {id_: node.key for node in nodes for id_ in node.members}
+    by_node = votes_by_node(votes, place, standing)
+    on_labels = stances_of(votes, {node.label_id for node in nodes})
+    found = {}
+    for node in nodes:
+        count = tally(by_node.get(node.key, {}))
+        on_label = StanceCount.of(on_labels.get(node.label_id, {}).values())
+        found[node.key] = replace(
+            node,
+            affirm=count.affirm,
+            dissent=count.dissent,
             label_affirm=on_label.affirm,
             label_dissent=on_label.dissent,
         )

@@ -41,7 +41,9 @@ class WorkKind(IntEnum):
     """The size and highlights of a branch of the tree of centres, likewise."""
     CELL = 5
     """The collective nodes of a cell, likewise."""
-    INDEX = 6
+    VOTES = 6
+    """The votes that the nodes of a cell show, likewise."""
+    INDEX = 7
     """The approximate index of the contributions of a large circle, by its id."""
 
 
@@ -105,8 +107,8 @@ async def hold_off(
 
 def _lock(kind: int, key: bytes) -> int:
     """Return the number of the lock on some work; its negative is the preference."""
-    # One job at a time writes the nodes of a cell.
-    subject = WorkKind.CELL if kind == WorkKind.SPLIT else kind
+    # One job at a time writes or checks the nodes of a cell.
+    subject = WorkKind.CELL if kind in (WorkKind.SPLIT, WorkKind.VOTES) else kind
     return int.from_bytes(hashlib.sha256(bytes([subject]) + key).digest()[:7])
 
 

@@ -34,7 +34,13 @@ _SILENT_SECONDS: Final = 600
 """No job computes for so long: the worker hangs, and another one gets its work."""
 TURN_SECONDS: Final = 5.0
 """Once in so long, the map gets a job done even if circles wait."""
-_OF_THE_MAP: Final = WorkKind.VOICES, WorkKind.SPLIT, WorkKind.BRANCH, WorkKind.CELL
+_OF_THE_MAP: Final = (
+    WorkKind.VOICES,
+    WorkKind.SPLIT,
+    WorkKind.BRANCH,
+    WorkKind.CELL,
+    WorkKind.VOTES,
+)
 _DUE: Final = "kind = ANY($1::smallint[]) AND due_at <= now()"
 
 

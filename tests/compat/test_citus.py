@@ -289,7 +289,6 @@ def test_a_database_of_the_last_release_is_upgraded(
     nodes, labels = relay.nodes(), {x: relay.label(x) for x in relay.strongest()}
     relay.stop()
     relay.command("backup", relay.folder / "backup")
-    assert len(nodes) == SPLITTING
     assert {"work", "cell", "highlight"} < database.undistributed()
     rows = relay.rows()
 
@@ -310,7 +309,7 @@ def test_a_database_of_the_last_release_is_upgraded(
     relay.start()
     relay.settle()
 
-    assert relay.nodes() == nodes
+    assert (relay.nodes(), len(nodes)) == (nodes, SPLITTING)
     assert {each: relay.label(each) for each in labels} == labels
     assert [*relay.strongest().values()] == [3] * 100
     assert min(labels) in relay.found(relay.number_in(min(labels)))

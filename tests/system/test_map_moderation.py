@@ -1,6 +1,7 @@
 """An operator takes things off the map of a real relay, by its commands."""
 
 import json
+import re
 import urllib.request
 from urllib.error import HTTPError
 
@@ -30,6 +31,7 @@ def showing(relay, asker, node: dict) -> dict[str, bool]:
         "strongest": on_map(relay),
         "node": of_map(relay, f'node(id: "{node["id"]}") {{ label }}'),
         "search": of_map(relay, 'search(words: "school") { nodes { label } }'),
+        "found": re.sub("</?mark>", "", page(relay, "/map/search?words=school")),
         "device": ask(asker, "POST", "/v1/nodes/path/collective", {}),
     }
     forms = WORDS, WORDS.encode().hex()  # inputs are in hex
@@ -77,3 +79,27 @@ def test_a_takedown_holds_until_it_is_undone() -> None:
         wait_until(lambda: on_map(relay), 60)
         assert all(showing(relay, ada, node).values())
         assert WORDS not in relay.log
+
+
+def test_a_node_a_circle_and_a_code_are_taken_down_by_commands() -> None:
+    """The operator copies the address and the circle's id from the node's page."""
+    with town_on_map() as (relay, (ada, *_)):
+        (node,) = on_map(relay)
+        address = f"http://{relay.name}/map/{node['id']}"
+        circle = re.findall("[0-9a-f]{64}", page(relay, f"/map/{node['id']}"))[-1]
+
+        for kind, subject in (("node", address), ("circle", circle)):
+            said = operator(relay, "take-down", kind, subject)
+            assert not any(showing(relay, ada, node).values())
+            assert of_map(relay, f"removed {{ {kind}s }}")["removed"] == {f"{kind}s": 1}
+            operator(
+                relay, "undo-takedown", re.findall(r"undo-takedown (\w+)", said)[0]
+            )
+            wait_until(lambda: on_map(relay), 60)
+            (node,) = on_map(relay)
+
+        code = re.findall(r"late\.\w+", operator(relay, "map-code", "late"))[0]
+        operator(relay, "revoke-code", "late")
+        wish = {"name": "late", "open_at": f"{relay.name}#{code}", "on_map": True}
+        refused = ada.api.request("POST", "/v1/circles", wish)
+        assert (refused.status, "code" in refused.document["detail"]) == (409, True)

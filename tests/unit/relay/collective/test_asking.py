@@ -36,10 +36,10 @@ THOUGHT = Embedding(subjects(40, 9)["subject 07"], ENGLISH.tag)
 
 
 async def test_the_relay_hears_only_cells(tmp_path: Path, dsn: str) -> None:
-    """Sixteen, in the order of their ids; and none if the person was told of fewer."""
+    """By their ids, in order; and none if the person was told of fewer."""
     async with world(dsn, max_home_voices=6, max_children=4) as there:
         for circle in range(3):
-            await there.hold(f"circle {circle}", subjects(40, circle))
+            await there.hold(f"circle {circle}", subjects(70, circle))
         await there.settle()
     heard, answer = [], MapForDevices.answer
 
@@ -63,7 +63,7 @@ async def test_the_relay_hears_only_cells(tmp_path: Path, dsn: str) -> None:
     assert levels
     assert all([*ids] == sorted(ids) for ids in levels)
     assert (len(asked), asked) == (SEARCHED, sorted(asked))
-    assert f"which 16 of its {cells} cells" in what_it_reveals(cells)
+    assert f"which {SEARCHED} of its {cells} cells" in what_it_reveals(cells)
 
 
 @pytest.mark.parametrize(

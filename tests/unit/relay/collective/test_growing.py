@@ -1,5 +1,7 @@
 """What holds as a map grows: one node for an idea, and a balanced tree of centres."""
 
+from random import Random
+
 from consensus.collective.cells import CellCentres
 from consensus.collective.centre_tree import root_of
 from consensus.collective.sampling import MAX_NEIGHBOURS, sample_of
@@ -10,7 +12,12 @@ from consensus.verify import verify
 from relay.collective import reading, voice_tables
 from relay.collective.branch_tables import read_branches
 from relay.collective.branching import add_root
-from relay.collective.cell_tables import add_cells, read_cell_page, read_cells
+from relay.collective.cell_tables import (
+    add_cells,
+    read_cell_page,
+    read_cells,
+    work_keys,
+)
 from relay.collective.directory import CellDirectory
 from relay.open_circles.work import WorkKind, ask_for
 from tests.support.relay.collective import World, world
@@ -115,3 +122,38 @@ async def test_the_upgrade_merges_the_cells_of_one_idea(dsn: str) -> None:
         assert [each.node.circles for each in await there.nodes()] == [30, 30]
         assert await sql.fetchval("SELECT count(*) FROM collective_node") == 2
         assert await sql.fetchval("SELECT count(*) FROM cell_voice") == 2 * 2 * 30
+
+
+async def test_votes_are_shown_as_if_all_cells_were_computed(dsn: str) -> None:
+    """Only cells that show a changed vote are, not all that have its voice."""
+    dice, computed = Random(1), []
+    held = [
+        {f"{text} {circle % 2}": v for text, v in subjects(8, circle).items()}
+        for circle in range(5)
+    ]
+    async with world(dsn, max_home_voices=6) as there:
+        for circle, nodes in enumerate(held):
+            await there.hold(f"circle {circle}", nodes)
+        await there.hold("alone", dict([*subjects(9, 9).items()][8:]))
+        await there.settle()
+        compute = there.jobs[WorkKind.CELL]
+
+        async def counted(connection, key):
+            computed.append(key)
+            await compute(connection, key)
+
+        there.jobs[WorkKind.CELL] = counted
+        await there.hold("alone", dict([*subjects(9, 9).items()][8:]), affirm=2)
+        await there.settle()
+        assert computed == []
+
+        for votes in range(1, 5):
+            circle, before = dice.randrange(len(held)), await there.nodes()
+            await there.hold(f"circle {circle}", held[circle], affirm=votes)
+            await there.settle()
+            shown = await there.nodes()
+            await ask_for(
+                there.connection, WorkKind.CELL, work_keys(await there.cells())
+            )
+            await there.settle()
+            assert before != shown == await there.nodes()
