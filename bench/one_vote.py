@@ -3,7 +3,7 @@
 The relay, its worker and its database are real processes with default settings. The 128
 members run the device's own code for visits, at its own pace. They share one copy of
 the records, as if each change reached all of them at once. Bytes are those of TCP in
-both directions, with handshakes and without packet headers. It takes four minutes.
+both directions, with handshakes and without packet headers. It takes eight minutes.
 """
 
 import argparse

@@ -50,10 +50,15 @@ def votes_by_node(
 ) -> Mapping[ConsensusKey, NodeVotes]:
     """Return for each node the votes that count, given those of present members."""
     found: defaultdict[ConsensusKey, dict[Author, Vote]] = defaultdict(dict)
+    # Members who vote on one node mostly name the same contributions.
+    named: dict[bytes, list[ConsensusKey]] = {}
     for vote in votes:
-        for key in nodes_of(vote.names, place, standing):
-            on_it = found[key]
-            on_it[vote.author] = min(on_it.get(vote.author, vote), vote, key=_age)
+        if vote.joined_names not in named:
+            named[vote.joined_names] = nodes_of(vote.names, place, standing)
+        for key in named[vote.joined_names]:
+            former = found[key].get(vote.author)
+            if former is None or _age(vote) < _age(former):
+                found[key][vote.author] = vote
     return found
 
 
