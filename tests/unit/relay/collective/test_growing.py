@@ -73,6 +73,7 @@ async def test_a_popular_idea_is_one_node(dsn: str) -> None:
 
 
 async def test_the_tree_has_each_cell_once_and_sums_up_the_map(dsn: str) -> None:
+    """It is balanced, no branch is overfull, and each child names its parent."""
     async with world(dsn, max_home_voices=6, max_children=4) as there:
         await grow(there, 60)
         await there.hold("one more", dict([*subjects(60, 9).items()][7:8]))
