@@ -192,7 +192,9 @@ async def _serve_until(
                 await _run(service, url, stop)
         # No client can write any more, so all that one was told is handed over.
         notify(os.environ, patience(_STOP_SECONDS))
-        await service.peering.handover.before_stop()
+        await asyncio.gather(
+            service.peering.handover.before_stop(), service.spaces.close()
+        )
     if not service.peering.joiner.has_joined.is_set():
         return None
     config = msgspec.structs.replace(config, port=server.port, peer_port=peer_port)

@@ -63,7 +63,7 @@ class _Batch:
 
 
 class Embedder:
-    """Embeds texts with the model in one folder, while its context is open."""
+    """Embeds texts with the model in one folder, while anybody has its context open."""
 
     def __init__(
         self,
@@ -89,10 +89,13 @@ class Embedder:
         self._can_approximate: bool | None = None
         """Whether the process survived its first such batch: native code may crash."""
         self.life = WorkerLife(idle_ms)
+        self._users = 0
 
     async def __aenter__(self) -> Self:
         """Begin to serve batches."""
-        self._serving = asyncio.create_task(self._serve())
+        self._users += 1
+        if self._users == 1:
+            self._serving = asyncio.create_task(self._serve())
         return self
 
     async def __aexit__(
@@ -101,7 +104,10 @@ class Embedder:
         error: BaseException | None,
         trace: TracebackType | None,
     ) -> None:
-        """Kill the process and cancel those who wait for vectors."""
+        """After the last user, kill the process and cancel those who wait."""
+        self._users -= 1
+        if self._users:
+            return
         self._serving.cancel()
         with suppress(asyncio.CancelledError):
             await self._serving

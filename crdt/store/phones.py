@@ -26,6 +26,8 @@ class Phone(Confidential, frozen=True, array_like=True):
     """Time of its last request, exact to an hour; or that of its end."""
     is_ended: bool = False
     """Such a phone is kept for a while, to tell it so."""
+    spaces: tuple[str, ...] = ()
+    """The ids of the shared spaces that it may use, beside the personal one."""
 
     @property
     def id(self) -> str:

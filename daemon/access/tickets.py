@@ -1,7 +1,7 @@
 """Short-lived access tickets for browsers that cannot send the token in a header.
 
-A ticket gives access to one path for an hour, any number of times, so a connection that
-breaks can be made again. Rules of this file:
+A ticket gives access to one path of one space for an hour, any number of times, so a
+connection that breaks can be made again. Rules of this file:
 
 1. `now_ms` and randomness come from outside.
 2. Only the hash of a ticket is kept, and it is compared in constant time.
@@ -35,6 +35,7 @@ class _Issued(msgspec.Struct, frozen=True):
     path: str
     expires_ms: int
     holder: str
+    space: str
 
 
 class AccessTickets:
@@ -44,7 +45,9 @@ class AccessTickets:
         self._randomness = randomness
         self._issued: deque[_Issued] = deque(maxlen=MAX_TICKETS)
 
-    def issue(self, path: str, now_ms: int, holder: str = "") -> AccessTicket:
+    def issue(
+        self, path: str, now_ms: int, holder: str = "", space: str = ""
+    ) -> AccessTicket:
         """Return a new ticket for a path, percent-encoded or not.
 
         `holder` is the id of the browser that asks, if one does.
@@ -52,20 +55,28 @@ class AccessTickets:
         secret = secret_text(self._randomness(TOKEN_BYTES))
         ticket = AccessTicket(secret, now_ms + LIFE_MS)
         self._issued.append(
-            _Issued(secret_hash(secret), unquote(path), ticket.expires_ms, holder)
+            _Issued(
+                secret_hash(secret), unquote(path), ticket.expires_ms, holder, space
+            )
         )
         return ticket
 
-    def holder(self, secret: str, path: str, now_ms: int) -> str | None:
+    def holder(
+        self, secret: str, path: str, now_ms: int, space: str = ""
+    ) -> str | None:
         """Return the id of the browser that got a ticket, empty if none did.
 
         Returns None if `secret` is no valid ticket for this path.
         """
-        given, wanted = secret_hash(secret), unquote(path)
+        given, wanted = secret_hash(secret), (unquote(path), space)
         holder = None
         for each in self._issued:
             is_same = hmac.compare_digest(each.digest, given)
-            if is_same and each.path == wanted and now_ms < each.expires_ms:
+            if (
+                is_same
+                and (each.path, each.space) == wanted
+                and now_ms < each.expires_ms
+            ):
                 holder = each.holder
         return holder
 

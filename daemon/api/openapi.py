@@ -13,6 +13,10 @@ from daemon.api.problems import CONTENT_TYPE, Problem
 from daemon.api.routing import Call, Route, route
 
 _REFERENCE: Final = "#/components/schemas/{name}"
+_SPACE: Final = {
+    "space": {"anyOf": [{"type": "string"}, {"type": "null"}], "default": None}
+}
+"""Every route takes it."""
 _PATH_NAME: Final = re.compile(r"\{(\w+)\}")
 
 
@@ -101,7 +105,7 @@ def _query_parameters(schema: dict[str, Any]) -> list[dict[str, Any]]:
     required = schema.get("required", ())
     return [
         {"name": name, "in": "query", "required": name in required, "schema": kind}
-        for name, kind in schema["properties"].items()
+        for name, kind in (schema["properties"] | _SPACE).items()
     ]
 
 

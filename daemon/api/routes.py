@@ -9,7 +9,16 @@ from typing import Final, NoReturn
 import msgspec
 
 from crdt.errors import ConflictError
-from daemon.api import backups, files, first_run, models, notes_folders, openapi, state
+from daemon.api import (
+    backups,
+    files,
+    first_run,
+    models,
+    notes_folders,
+    openapi,
+    spaces,
+    state,
+)
 from daemon.api.access import phones, programs, sessions, tickets
 from daemon.api.circles import circles, collective, consensus, contributions, opinions
 from daemon.api.devices import (
@@ -51,16 +60,41 @@ def _declared(*modules: ModuleType) -> list[Route]:
     return [each for each in values if isinstance(each, Route)]
 
 
-ROUTES: Final = (
+_DECLARED: Final = (
     *_declared(state, openapi, tickets, sessions, programs, first_run, models),
     *_declared(nodes, named, bodies, history, numbers, networks, land, edges),
     *_declared(batch, thoughts, links, search, transfer, files, notes_folders),
     *_declared(tree, mind_maps, daily_notes, packed_notes, backups, erasures),
     *_declared(arranging, note_export),
-    *_declared(phones),
+    *_declared(phones, spaces),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_declared(circles, contributions, consensus, opinions, collective),
 )
+_OF_THE_DAEMON: Final = (
+    *_declared(sessions, first_run, models, outer_address, spaces),
+    *(each for each in _declared(phones) if not each.phones),
+    state.put_model,
+)
+_PERSONAL: Final = (
+    *(
+        each
+        for each in _declared(circles, contributions, consensus, opinions, collective)
+        if each.method != "GET"
+    ),
+    pairing.post_pairing,
+    pairing.post_join,
+)
+
+
+def _scoped(route: Route) -> Route:
+    if route in _OF_THE_DAEMON:
+        return msgspec.structs.replace(route, scope="daemon")
+    if route in _PERSONAL:
+        return msgspec.structs.replace(route, scope="personal")
+    return route
+
+
+ROUTES: Final = tuple(map(_scoped, _DECLARED))
 
 
 async def refuse_without_device(_: Call) -> NoReturn:
@@ -80,5 +114,5 @@ def _without_device(route: Route) -> Route:
     return msgspec.structs.replace(route, handler=refuse_without_device, body=None)
 
 
-ROUTES_WITHOUT_DEVICE: Final = tuple(map(_without_device, ROUTES))
+ROUTES_WITHOUT_DEVICE: Final = tuple(map(_without_device, _DECLARED))
 """What is served until the home has its device."""

@@ -1,7 +1,8 @@
 """Checks and decodes each request, calls its handler, and turns errors into answers.
 
-Every request passes these steps in this order: Host and origin, URL, token, query,
-body, handler. If a step fails, the answer is a problem document and no later step runs.
+Every request passes these steps in this order: Host and origin, URL, token, space,
+query, body, handler. If a step fails, the answer is a problem document and no later
+step runs.
 """
 
 import asyncio
@@ -9,20 +10,20 @@ import logging
 import re
 from collections.abc import Awaitable, Callable, Mapping
 from http import HTTPStatus
-from typing import Any, Final, TypeAlias
+from typing import Any, Final, Literal, TypeAlias
 from urllib.parse import unquote_to_bytes
 
 import msgspec
 from aiohttp import hdrs, web
 from aiohttp.typedefs import Middleware
 
-from crdt.errors import FractalityError
-from crdt.store.browsers import BrowserSession
+from crdt.errors import ConflictError, FractalityError
 from crdt.store.phones import Phone
 from crdt.store.programs import Program
-from daemon.access.access import MAX_CONNECTIONS, Holder
+from daemon.access.access import Holder
 from daemon.access.programs import NotGrantedError, ProgramRight
 from daemon.api import program_calls
+from daemon.api.credentials import check_access, check_space
 from daemon.api.problems import ProblemError, problem_response
 from daemon.api.service import Service
 from daemon.api.shapes import NoQuery, TicketQuery
@@ -80,6 +81,9 @@ class Route(msgspec.Struct, frozen=True):
     """Whether a request with an `Idempotency-Key` is carried out only once. Others run
     in parts, or do something new each time."""
     max_body_bytes: int = MAX_BODY_BYTES
+    scope: Literal["space", "personal", "daemon"] = "space"
+    """Whether it acts on the space that a request names, is refused in a shared space,
+    or is the same for all spaces."""
 
 
 def route(
@@ -164,7 +168,6 @@ def aiohttp_handler(
         query = without_query
         if query is None or "?" in request.raw_path:
             query = _decoded_query(request, route.query)
-        _check_space(service, query)
         given = {"query": query} if takes_query else {}
         if decode is not None:
             given["body"] = await _decoded_body(request, decode, route.max_body_bytes)
@@ -172,19 +175,33 @@ def aiohttp_handler(
         return await route.handler(call, **given)
 
     async def handle(request: web.Request) -> web.StreamResponse:
-        holder = None
-        if route.needs_token:
-            holder = _check_access(request, service, route, prove)
+        if not route.needs_token:
+            await check_space(request, service)
+            return await serve(service, request, None)
+        holder, space = await check_access(
+            request, service, prove, takes_ticket=route.takes_ticket
+        )
+        _check_route(route, holder, is_shared=space is not None)
+        # A program of a shared space never gets the personal one.
+        is_of_daemon = route.scope == "daemon" and not isinstance(holder, Program)
+        if space is None or is_of_daemon:
+            return await serve(service, request, holder)
+        with space.using() as shared:
+            return await serve(shared, request, holder)
+
+    async def serve(
+        chosen: Service, request: web.Request, holder: Holder | None
+    ) -> web.StreamResponse:
         if isinstance(holder, Program):
             return await program_calls.serve_program(
                 holder,
-                service,
+                chosen,
                 request,
                 route.programs,
                 lambda seen, shown: answer(seen, shown, request, holder),
                 is_endless="text/event-stream" in route.answers.values(),
             )
-        return await answer(service, set(), request, holder)
+        return await answer(chosen, set(), request, holder)
 
     return handle
 
@@ -282,96 +299,18 @@ def _check_address(request: web.Request) -> None:
         )
 
 
-def _check_access(
-    request: web.Request,
-    service: Service,
-    route: Route,
-    prove: Callable[[asyncio.Transport | None], None],
-) -> Holder | None:
-    """Return who asks, None for clients with the home's own token.
-
-    Raises `ProblemError` for a request without a valid token or ticket, and for a
-    program with too many connections; `NotGrantedError` for what no phone may ask.
-    """
-    ticket = request.query.get("ticket") if route.takes_ticket else None
-    if ticket is None or hdrs.AUTHORIZATION in request.headers:
-        holder = _check_token(request, service)
-    else:
-        holder = _check_ticket(request, service, ticket)
-    if holder is not None and not service.access.note_connection(
-        holder, request.transport
-    ):
-        raise ProblemError(
-            HTTPStatus.TOO_MANY_REQUESTS,
-            Message(
-                "program.too_many_connections",
-                "This program has {limit} connections open, and may have no more."
-                " Close one of them.",
-                limit=MAX_CONNECTIONS,
-            ),
-            headers={hdrs.CONNECTION: "close"},
-        )
-    prove(request.transport)
+def _check_route(route: Route, holder: Holder | None, *, is_shared: bool) -> None:
     if isinstance(holder, Phone) and not route.phones:
         message = Message(
             "phone.forbidden", "A phone may not do this. Do it on your computer."
         )
         raise NotGrantedError(message)
-    return holder
-
-
-def _check_ticket(
-    request: web.Request, service: Service, ticket: str
-) -> BrowserSession | None:
-    access, now_ms = service.access, service.wall_ms()
-    holder = access.tickets.holder(ticket, request.rel_url.raw_path, now_ms)
-    if holder is None:
-        raise ProblemError(
-            HTTPStatus.UNAUTHORIZED,
-            Message(
-                "ticket.invalid",
-                "The ticket is for another path, or it is older than an hour. Get a"
-                " new one with POST /v1/tickets.",
-            ),
-            headers={hdrs.WWW_AUTHENTICATE: "Bearer"},
+    if is_shared and route.scope == "personal":
+        message = Message(
+            "space.personal_only",
+            "This is only possible in your personal space, not in a shared one.",
         )
-    return access.browsers.find(holder, now_ms)
-
-
-def _token(request: web.Request) -> str:
-    """Return the token that was sent, an empty string if there is none."""
-    scheme, _, token = request.headers.get(hdrs.AUTHORIZATION, "").partition(" ")
-    return token.strip() if scheme.lower() == "bearer" else ""
-
-
-def _check_token(request: web.Request, service: Service) -> Holder | None:
-    given = _token(request)
-    if given:
-        if service.is_home_token(given):
-            return None
-        holder = service.access.holder(given, service.wall_ms())
-        if holder is not None:
-            return holder
-    raise ProblemError(
-        HTTPStatus.UNAUTHORIZED,
-        Message(
-            "request.invalid_token",
-            "The token is missing or wrong. Send the header 'Authorization: Bearer"
-            " TOKEN'. 'fractality token' prints the token.",
-        ),
-        headers={hdrs.WWW_AUTHENTICATE: "Bearer"},
-    )
-
-
-def _check_space(service: Service, query: Any) -> None:
-    space = getattr(query, "space", None)
-    if space is not None and space != service.space:
-        raise ProblemError(
-            HTTPStatus.NOT_FOUND,
-            Message(
-                "request.foreign_space", "This device does not belong to that space."
-            ),
-        )
+        raise ConflictError(message)
 
 
 def _without_query(kind: type[msgspec.Struct]) -> msgspec.Struct | None:
@@ -392,8 +331,9 @@ def _decoded_query(request: web.Request, kind: type[msgspec.Struct]) -> msgspec.
                 "A query parameter is given more than once.",
             ),
         )
+    rest = {name: value for name, value in given.items() if name != "space"}
     try:
-        return msgspec.convert(dict(given), kind, strict=False)
+        return msgspec.convert(rest, kind, strict=False)
     except msgspec.ValidationError as error:
         raise decoding_fault(error) from None
 

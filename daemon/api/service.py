@@ -43,6 +43,8 @@ from daemon.phones.server import PhoneServer
 from daemon.shared_folders.handover import Handover
 from daemon.shared_folders.shared_folders import SharedFolders
 from daemon.shown_numbers import ShownNumbers
+from daemon.spaces.joining import SpaceJoiner
+from daemon.spaces.spaces import Spaces
 from daemon.wikilinks.link_reader import LinkReader
 from daemon.wikilinks.wikilinks import Wikilinks
 from transport.rate_limit import TokenBucket
@@ -59,7 +61,7 @@ class ServedHome(msgspec.Struct, kw_only=True, eq=False):
     is_home_token: Callable[[str], bool]
     """Whether a text is the token of the home itself."""
     space: str
-    """Id of the person's own space, as text; empty if there is no device."""
+    """Id of the space, as text; empty if there is no device."""
     access: Access
     metrics: Metrics
     wall_ms: Callable[[], int]
@@ -87,8 +89,13 @@ class Peering(msgspec.Struct, frozen=True):
 
 
 class Service(ServedHome, kw_only=True):
-    """The parts of a running daemon that the handlers use."""
+    """The parts of a running daemon that the handlers use, for one space."""
 
+    is_shared: bool
+    """Whether it is a shared space. Then `home` is its folder in the home."""
+    spaces: Spaces["Service"]
+    """All shared spaces of the daemon."""
+    space_joiner: SpaceJoiner["Service"]
     identity: Identity
     key_source: KeySource
     owner: Owner
@@ -97,6 +104,8 @@ class Service(ServedHome, kw_only=True):
     meaning: Meaning
     use_present_model: Callable[[], Awaitable[str | None]]
     """Lets search use the model that the settings name now; returns that name."""
+    wanted_model: Callable[[], str | None]
+    """Returns that name without using it; None if embeddings are off."""
     downloads: ModelDownloads
     land: Land
     thoughts: Thoughts
@@ -136,7 +145,8 @@ class Service(ServedHome, kw_only=True):
 
     def end_streams(self) -> None:
         """End what would keep the server from stopping."""
-        self.live_bodies.stop()
+        for each in (self, *self.spaces.opened):
+            each.live_bodies.stop()
 
     @property
     def mesh(self) -> Mesh:

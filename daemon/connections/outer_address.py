@@ -9,8 +9,8 @@ Rules of this file:
 """
 
 import asyncio
-from collections.abc import Callable, Sequence
-from contextlib import AsyncExitStack, suppress
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import AsyncExitStack, contextmanager, suppress
 from typing import Final
 
 import msgspec
@@ -73,8 +73,7 @@ class OuterAddress(RunningPart, MeshListener):
         """`port` is the peer port, `secret` this device's; `keep` stores a wish."""
         self.wish = wish
         self.state = OuterState()
-        self.on_change: Callable[[], None] = lambda: None
-        """Is called when the address is another one."""
+        self._watchers: list[Callable[[], None]] = []
         self._port = port
         self._secret = secret
         self._keep = keep
@@ -90,6 +89,15 @@ class OuterAddress(RunningPart, MeshListener):
     async def _start(self, parts: AsyncExitStack) -> None:
         parts.push_async_callback(self._unmap)
         await run_with(parts, self._keep_up())
+
+    @contextmanager
+    def watched(self, changed: Callable[[], None]) -> Iterator[None]:
+        """Call `changed` for each new address, until the block ends."""
+        self._watchers.append(changed)
+        try:
+            yield
+        finally:
+            self._watchers.remove(changed)
 
     def among(self, local: Sequence[IpAddress], port: int) -> list[Address]:
         """Return this device's addresses. Lists get cut, so the outer is second."""
@@ -186,7 +194,8 @@ class OuterAddress(RunningPart, MeshListener):
                 state = OuterState(named, error.cause)
         before, self.state = self.state, state
         if before.address != state.address:
-            self.on_change()
+            for each in self._watchers:
+                each()
         self.listener = (
             await self._map_listener_port(state.address) if mapped else state.address
         )

@@ -49,7 +49,7 @@ class DeviceAddresses:
         self.book = book
         self.peer_port = peer_port
         self._outer = outer
-        self._announce = outer.on_change = announce
+        self._announce = announce
         self._tell_change = network_changed
         self._discovery: Discovery | None = None
 
@@ -122,7 +122,7 @@ class DeviceAddresses:
         Also calls `each_time` every few seconds.
         """
         steady_ms, awake_ms = self._clocks.steady_ms, self._clocks.awake_ms
-        with AddressWatch() as addresses:
+        with AddressWatch() as addresses, self._outer.watched(self._announce):
             asleep_ms, announced_ms = steady_ms() - awake_ms(), steady_ms()
             while True:
                 await addresses.wait(_LOOK_SECONDS)

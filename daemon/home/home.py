@@ -20,6 +20,7 @@ given-backup           a backup that the browser sent, until a device is made fr
 backed-up              its time is that of the last complete backup
 unfinished             the store of a new device that is being made
 joined                 the complete store of a device that joined; replaces the store
+spaces/ID              a shared space: a small home   daemon.spaces
 before-upgrade         the store as it was before each upgrade
 """
 

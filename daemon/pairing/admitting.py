@@ -24,7 +24,7 @@ from transport.pairing.messages import DeviceProvisioning, Newcomer, Proposal
 
 
 class RosterAdmission(msgspec.Struct, frozen=True):
-    """Adds devices to the person's own space, all of them as admins."""
+    """Adds devices: to a personal space as admins, to a shared one with a role."""
 
     owner: Owner
     identity: Identity
@@ -35,6 +35,7 @@ class RosterAdmission(msgspec.Struct, frozen=True):
     randomness: Callable[[int], bytes]
     tell: Callable[[RosterChange], None]
     """Called on the event loop after each statement, so that peers get it."""
+    is_shared: bool = False
 
     async def proposal(self) -> Proposal:
         """Return the space and the person that a device would join."""
@@ -54,6 +55,9 @@ class RosterAdmission(msgspec.Struct, frozen=True):
         Raises `ConflictError` if the rules of the roster forbid it, `ForgedError` if
         the device has not signed its consent.
         """
+        if bool(newcomer.role) != self.is_shared:
+            message = "only a shared space takes members, and only members"
+            raise ValueError(message)
         change, provisioning = await self.owner.run(
             lambda each: self._admit(each, newcomer)
         )
@@ -77,7 +81,7 @@ class RosterAdmission(msgspec.Struct, frozen=True):
         )
         change = replica.make_statement(
             lambda roster, identity, keys: add(
-                roster, identity, keys, applicant, Role.ADMIN
+                roster, identity, keys, applicant, Role(newcomer.role or Role.ADMIN)
             ),
             self.wall_ms(),
         )

@@ -90,11 +90,29 @@ class JoinDeps(msgspec.Struct, frozen=True):
 class JoiningDevice(msgspec.Struct, frozen=True):
     """A new device that wants to join, and the means to store it."""
 
-    name: str
+    agree: Callable[[Proposal], Awaitable[str]]
+    """Returns the name of the new device, or raises to decline."""
     randomness: Callable[[int], bytes]
     keep: Callable[[CheckedProvisioning], Awaitable[None]]
     """Stores the device durably, but does not make it this home's device yet."""
     deps: JoinDeps
+
+
+def as_own_device(name: str) -> Callable[[Proposal], Awaitable[str]]:
+    """Return what agrees to join a person's devices, and to nothing else."""
+
+    async def agree(proposal: Proposal) -> str:
+        if proposal.role:
+            message = Message(
+                "pairing.shared_code",
+                "That code is for the shared space {name}, not for your own devices."
+                " Nothing was changed. Use: fractality space join CODE",
+                name=proposal.person_name,
+            )
+            raise ConflictError(message)
+        return name
+
+    return agree
 
 
 async def join(
@@ -172,7 +190,7 @@ class _Attempt(msgspec.Struct, frozen=True):
             identity = new_device_identity(
                 proposal,
                 self.applicant.randomness(DEVICE_RANDOMNESS_BYTES),
-                self.applicant.name,
+                await self._agreed_name(proposal),
             )
             introduction = self.joining.introduce(newcomer(proposal, identity, VERSION))
             given = await self._provisioning(introduction, proposal)
@@ -191,6 +209,13 @@ class _Attempt(msgspec.Struct, frozen=True):
         except PeerError as error:
             raise PairingLostError(join_messages((message_of(error), _AGAIN))) from None
         return joined
+
+    async def _agreed_name(self, proposal: Proposal) -> str:
+        try:
+            return await self.applicant.agree(proposal)
+        except BaseException:
+            await self._tell(self.joining.refuse(PairingFault.CANCELLED))
+            raise
 
     async def _provisioning(
         self, introduction: AskInviter, proposal: Proposal

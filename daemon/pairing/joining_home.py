@@ -45,7 +45,7 @@ from daemon.home.setup import (
 from daemon.home.upgrade import upgrade_home
 from daemon.owner.owner import Owner
 from daemon.pairing.afar import TypedPlace
-from daemon.pairing.joining import JoinDeps, JoiningDevice, join
+from daemon.pairing.joining import JoinDeps, JoiningDevice, as_own_device, join
 from fractality_client.messages import Message
 from transport.pairing.pairing_code import PairingLink
 from transport.pairing.provisioning import CheckedProvisioning
@@ -170,7 +170,7 @@ async def join_home(
                 write_device(folder, key.key, made, _wall_ms())
 
             applicant = JoiningDevice(
-                name or machine_name(), secrets.token_bytes, keep, deps
+                as_own_device(name or machine_name()), secrets.token_bytes, keep, deps
             )
             joined = await join(applicant, link, address)
             mark_joined(home)
@@ -225,7 +225,9 @@ class HomeJoiner(msgspec.Struct):
                     # Later writes would be lost with the old store, so refuse them.
                     await self.owner.retire(prepare)
 
-                applicant = JoiningDevice(name, secrets.token_bytes, keep, self.deps)
+                applicant = JoiningDevice(
+                    as_own_device(name), secrets.token_bytes, keep, self.deps
+                )
                 try:
                     joined = await join(applicant, link, address)
                     mark_joined(self.home)

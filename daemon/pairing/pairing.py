@@ -2,7 +2,7 @@
 
 Rules of this file:
 
-1. There is one invitation at a time; opening another ends the one before.
+1. A daemon has one invitation at a time; opening another ends the one before.
 2. Messages are answered one after the other. So an admission is durable before its
    answer, and a repeated message waits for the answer to the first one.
 3. While no invitation is open, a stranger's message costs at most its decoding.
@@ -12,7 +12,7 @@ import asyncio
 import logging
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, ExitStack
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol, TypeAlias, cast
 
 import msgspec
 
@@ -20,6 +20,7 @@ from crdt.confidential import Confidential
 from crdt.errors import ConflictError, FractalityError, PeerError, RefusedError
 from crdt.ids import format_id
 from crdt.keys.crypto import device_id
+from crdt.roster.roster import Role
 from daemon.faults import places
 from daemon.pairing.afar import WaitingAtRelays
 from fractality_client.messages import Message
@@ -38,6 +39,7 @@ from transport.pairing.inviter import (
 from transport.pairing.messages import (
     DeviceProvisioning,
     Newcomer,
+    OfferedRole,
     PairingFault,
     Proposal,
 )
@@ -73,6 +75,24 @@ class DeviceAdmission(Protocol):
 
     async def dismiss(self, newcomer: Newcomer) -> None:
         """Remove a device that was added but did not keep its keys."""
+
+
+class MemberOffer(msgspec.Struct, frozen=True):
+    """Whom an invitation to a shared space is for."""
+
+    member: str
+    role: Role
+
+
+class PairingPort:
+    """Passes joiners on to the space that invited last. They do not name one."""
+
+    def __init__(self) -> None:
+        self.inviting: Pairing | None = None
+
+    async def answer(self, message: bytes, address: str) -> bytes | None:
+        """Return what `Pairing.answer` does."""
+        return await self.inviting.answer(message, address) if self.inviting else None
 
 
 class OpenInvitation(Confidential, frozen=True):
@@ -123,6 +143,7 @@ class Pairing:
         randomness: Callable[[int], bytes],
         offering: Offering | None = None,
         at_relays: WaitingAtRelays | None = None,
+        port: PairingPort | None = None,
     ) -> None:
         """Open no invitation yet; `addresses` returns those of this device."""
         self._admission = admission
@@ -131,6 +152,7 @@ class Pairing:
         """None if this device cannot be discovered on the local network."""
         self._offered = ExitStack()
         self._at_relays = at_relays
+        self._port = port or PairingPort()
         self._monotonic_ms = monotonic_ms
         self._randomness = randomness
         self._invitation: DeviceInvitation | None = None
@@ -138,22 +160,23 @@ class Pairing:
         self._revision = 0
         self._changed = asyncio.Event()
 
-    async def open(self) -> OpenInvitation:
+    async def open(self, offer: MemberOffer | None = None) -> OpenInvitation:
         """Open an invitation, in place of one that is open.
 
         Raises `ConflictError` while a device is just taking its keys.
         """
+        while (other := self._port.inviting) and other is not self:
+            await other.give_way()
+        self._port.inviting = self
         async with self._lock:
-            if self._state() is InvitationState.ADDED:
-                message = Message(
-                    "pairing.device_joining",
-                    "A device is joining now. Wait until it has finished, at most"
-                    " {minutes} minutes; then invite again.",
-                    minutes=FINISH_MS // 60000,
-                )
-                raise ConflictError(message)
+            self._check_nobody_joins()
             await asyncio.to_thread(load_spake2)
             proposal = await self._admission.proposal()
+            if offer is not None:
+                role = cast("OfferedRole", offer.role.value)
+                proposal = msgspec.structs.replace(
+                    proposal, role=role, member=offer.member
+                )
             code, relays = await self._new_code()
             self._invitation = DeviceInvitation(
                 code, proposal, self._randomness, self._monotonic_ms()
@@ -170,6 +193,27 @@ class Pairing:
             lifetime_ms=LIFETIME_MS,
             relay=next(iter(relays), None),
         )
+
+    async def give_way(self) -> None:
+        """End the invitation for that of another space, or raise `ConflictError`."""
+        await self.cancel()
+        self._check_nobody_joins()
+        self.leave_port()
+
+    def leave_port(self) -> None:
+        """Answer no more joiners at the port."""
+        if self._port.inviting is self:
+            self._port.inviting = None
+
+    def _check_nobody_joins(self) -> None:
+        if self._state() is InvitationState.ADDED:
+            message = Message(
+                "pairing.device_joining",
+                "A device is joining now. Wait until it has finished, at most"
+                " {minutes} minutes; then invite again.",
+                minutes=FINISH_MS // 60000,
+            )
+            raise ConflictError(message)
 
     async def _new_code(self) -> tuple[PairingCode, Sequence[str]]:
         """Return a code, and the relays at which this device waits under its number."""

@@ -83,5 +83,6 @@ def _make_circles(
         on_open=lambda circle: checkers.opened(circle.records),
         on_change=results.changed,
     )
-    mesh.register(circles)
+    if store.personal is None:  # other members must not announce circles to it
+        mesh.register(circles)
     return circles

@@ -81,7 +81,7 @@ async def open_meaning(store: OpenStore, mesh: Mesh) -> Meaning:
     reader = parts.enter_context(VectorSearch(store.database, owner.replica.index))
     threads = ended_with(parts, ThreadPoolExecutor(1, "meaning"))
     folder, cause = model_of(store.config)
-    embedder = partial(make_embedder, store)
+    embedder = partial(_embedder_for_search, store)
     sharing = VectorSharing(
         store.held.identity.device,
         mesh,
@@ -106,6 +106,14 @@ async def open_meaning(store: OpenStore, mesh: Mesh) -> Meaning:
     await parts.enter_async_context(meaning)
     store.listeners.append(meaning.committed)
     return meaning
+
+
+def _embedder_for_search(store: OpenStore, folder: Path) -> Embedder:
+    """Return a new embedder; to a shared space, that of the personal one."""
+    known = store.common.embedders
+    if store.personal is None:
+        known[folder] = make_embedder(store, folder)
+    return known.get(folder) or make_embedder(store, folder)
 
 
 def make_embedder(store: OpenStore, folder: Path) -> Embedder:

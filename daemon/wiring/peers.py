@@ -16,6 +16,7 @@ from daemon.attachments.relay_visit import RelayedDeps
 from daemon.circles.members.circles import Circles
 from daemon.connections.answering import link_stream
 from daemon.connections.outer_address import OuterAddress, OuterWish
+from daemon.connections.peer_port import PortHandlers
 from daemon.devices.checkpoint_spool import CheckpointSpool
 from daemon.devices.mesh import Mesh, MeshDeps
 from daemon.devices.notices import Notices
@@ -57,7 +58,7 @@ async def make_mesh(store: OpenStore, notices: Notices) -> Mesh:
         clocks=store.clocks,
         servers=store.config.ice,
         peer_port=store.peer_port,
-        outer=_outer_address(store),
+        outer=store.personal.mesh.outer if store.personal else _outer_address(store),
     )
     mesh = Mesh(deps, await store.owner.run(read_start_state), tell=notices.tell)
     store.listeners.append(mesh.committed)
@@ -87,7 +88,8 @@ async def serve_peers(
     by_relays = FilesByRelays(files, _relayed_deps(store, mesh))
     mesh.register(by_relays)
     await enter(mesh)
-    await enter(mesh.outer)
+    if store.personal is None:
+        await enter(mesh.outer)
     await enter(circles)
     step = partial(_files_by_folder, store, files)
     folders = await enter(
@@ -96,7 +98,8 @@ async def serve_peers(
     discovery = _discovery(store) if store.config.discovery else None
     at_relays = await enter(WaitingAtRelays(mesh.relays.meetings))
     pairing = _pairing(store, mesh, discovery, at_relays)
-    await enter(_endpoint(store, mesh, circles, files, pairing))
+    store.parts.callback(pairing.leave_port)
+    await _answer_at_port(store, mesh, circles, files)
     overview = Overview(mesh, owner, clocks.wall_ms, clocks.randomness)
     carrying = CarryingOver(home, store.key, owner, overview.is_in_step, clocks)
     await run_with(
@@ -110,10 +113,10 @@ async def serve_peers(
     return Peering(mesh, overview, pairing, joiner, folders, handover)
 
 
-def _endpoint(
-    store: OpenStore, mesh: Mesh, circles: Circles, files: Attachments, pairing: Pairing
-) -> Endpoint:
-    """Return what answers other devices at the port for peers."""
+async def _answer_at_port(
+    store: OpenStore, mesh: Mesh, circles: Circles, files: Attachments
+) -> None:
+    """Begin to answer other devices at the port for peers."""
 
     def link(offer: bytes) -> Stream | None:
         return link_stream((mesh.switchboard, *circles.switchboards()), offer)
@@ -121,9 +124,15 @@ def _endpoint(
     async def recover(asked: bytes, _source: str) -> bytes | None:
         return answer_recovery(store.held.identity, mesh.view.holding.roster, asked)
 
-    own = {HANDLER_NAME: pairing.answer, RECOVER: recover, **mesh.handlers}
+    port, own = store.common.peer_port, {RECOVER: recover, **mesh.handlers}
     streams = {"files": files.exchange.pipe_of, LINK: link}
-    return Endpoint(store.for_peers, circles.handlers(own), streams=streams)
+    if store.personal is not None:
+        store.parts.enter_context(port.serving(PortHandlers(own, streams)))
+        return
+    own[HANDLER_NAME] = store.common.pairing.answer
+    served = port.with_shared(PortHandlers(circles.handlers(own), streams))
+    endpoint = Endpoint(store.for_peers, served.handlers, streams=served.streams)
+    await store.parts.enter_async_context(endpoint)
 
 
 def _relayed_deps(store: OpenStore, mesh: Mesh) -> RelayedDeps:
@@ -185,6 +194,7 @@ def _pairing(
         wall_ms=clocks.wall_ms,
         randomness=clocks.randomness,
         tell=mesh.roster_changed,
+        is_shared=store.personal is not None,
     )
     return Pairing(
         admission,
@@ -192,6 +202,7 @@ def _pairing(
         monotonic_ms=clocks.awake_ms,
         randomness=clocks.randomness,
         at_relays=at_relays,
+        port=store.common.pairing,
         offering=None
         if discovery is None
         else lambda nameplate: discovery.offering(

@@ -1,20 +1,33 @@
 """Opens all parts of the daemon in order, and closes them in reverse."""
 
+import asyncio
 import os
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
 from functools import cache
+from pathlib import Path
 
+from msgspec.structs import replace
+
+from crdt.errors import DamagedError, StoreError
 from crdt.ids import format_id
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.graph_snapshot import GraphSnapshot
+from crdt.store.database import store_errors
 from daemon.api.openapi import openapi_document
 from daemon.api.routes import ROUTES
 from daemon.api.service import Service
 from daemon.devices.notices import Notices
-from daemon.home.home import home_token_check
+from daemon.home.config import Config, load_config
+from daemon.home.home import has_store, home_token_check, locked
+from daemon.home.home_exchange import install_joined_device
+from daemon.home.upgrade import upgrade_home
 from daemon.meaning.model_choice import ModelChoice
 from daemon.meaning.model_downloads import ModelDownloads
+from daemon.owner.owner import Owner
+from daemon.pairing.nearby import nearby_deps
+from daemon.spaces.joining import SpaceJoiner
+from daemon.spaces.spaces import Spaces
 from daemon.version import VERSION
 from daemon.wiring.circles import connect_circles
 from daemon.wiring.graph import (
@@ -29,67 +42,153 @@ from daemon.wiring.graph import (
     open_wikilinks,
 )
 from daemon.wiring.peers import make_mesh, make_phone_server, serve_peers
-from daemon.wiring.store import DaemonStart, open_api_access, open_store
+from daemon.wiring.store import (
+    CommonParts,
+    DaemonStart,
+    OpenStore,
+    open_api_access,
+    open_store,
+)
+from fractality_client.messages import Message
+from transport.lifetime import run_with
 
 
 @asynccontextmanager
 async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
     """Open all parts, serve other devices, and yield what the API uses."""
+    common = CommonParts()
+    spaces: Spaces[Service] = Spaces(
+        start.home,
+        start.key.key,
+        lambda folder: _open_shared(start, common, personal, folder),
+    )
+    joiner = SpaceJoiner(spaces, nearby_deps(), start.clocks.wall_ms)
     async with AsyncExitStack() as parts:
-        store = await open_store(parts, start)
-        access = await open_api_access(store)
-        notices = Notices(store.events.is_awaited)
-        mesh = await make_mesh(store, notices)
-        wikilinks = await open_wikilinks(store, mesh)
-        link_reader = await open_link_reader(store)
-        live = await open_live(store, mesh)
-        meaning = await open_meaning(store, mesh)
-        land = await open_land(store, meaning)
-        circles = await connect_circles(store, mesh, meaning)
-        attachments = await open_attachments(store, mesh)
-        notes = await open_notes_folders(store, attachments)
-        peering = await serve_peers(
-            store, mesh, notices, circles.circles, attachments, notes=notes
-        )
-        erasing = await open_erasing(store, attachments)
-        model = ModelChoice(meaning, store.config, store.read_config)
-        downloads = ModelDownloads(os.environ, model.wanted, model.use_present)
+        store = await open_store(parts, start, common, None)
+        personal = await _open_service(store, spaces, joiner)
+        await parts.enter_async_context(spaces)
+        parts.push_async_callback(joiner.close)
+        yield personal
+
+
+@asynccontextmanager
+async def _open_shared(
+    daemon: DaemonStart, common: CommonParts, personal: Service, folder: Path
+) -> AsyncIterator[Service]:
+    """Open a shared space. A fault in any of its parts is raised from the block."""
+
+    def with_own_settings(config: Config) -> Config:
+        return replace(config, backup_folder=load_config(folder, {}, {}).backup_folder)
+
+    start = replace(
+        daemon,
+        home=folder,
+        config=with_own_settings(replace(daemon.config, model=personal.wanted_model())),
+        read_config=lambda: with_own_settings(daemon.read_config()),
+        browsers=None,
+    )
+    with locked(folder), store_errors():
+        await asyncio.to_thread(_prepare, folder, start.key.key)
+        async with AsyncExitStack() as parts:
+            store = await open_store(parts, start, common, personal)
+            service = await _open_service(store, personal.spaces, personal.space_joiner)
+            await run_with(
+                parts,
+                _fail_with(store.owner),
+                service.peering.pairing.keep_time(),
+                service.backups.keep(),
+            )
+            yield service
+            await service.peering.handover.before_stop()
+
+
+def _prepare(folder: Path, key: bytes) -> None:
+    install_joined_device(folder)
+    if not has_store(folder):  # opening would make an empty one
+        raise DamagedError(Message("space.no_store", "Its store is missing."))
+    upgrade_home(folder, key, lambda text, has_steps: None)
+
+
+async def _fail_with(owner: Owner) -> None:
+    await owner.wait_ended()
+    raise StoreError(Message("space.store_failed", "Its store has failed."))
+
+
+async def _open_service(
+    store: OpenStore, spaces: Spaces[Service], joiner: SpaceJoiner[Service]
+) -> Service:
+    """Open the parts of one space."""
+    parts, personal = store.parts, store.personal
+    access = await open_api_access(store)
+    notices = Notices(store.events.is_awaited)
+    mesh = await make_mesh(store, notices)
+    wikilinks = await open_wikilinks(store, mesh)
+    link_reader = await open_link_reader(store)
+    live = await open_live(store, mesh)
+    meaning = await open_meaning(store, mesh)
+    land = await open_land(store, meaning)
+    circles = await connect_circles(store, mesh, meaning)
+    attachments = await open_attachments(store, mesh)
+    notes = await open_notes_folders(store, attachments)
+    peering = await serve_peers(
+        store, mesh, notices, circles.circles, attachments, notes=notes
+    )
+    erasing = await open_erasing(store, attachments)
+    model = ModelChoice(meaning, store.config, store.read_config)
+
+    async def use_present_model() -> str | None:
+        name = await model.use_present()
+        for each in () if personal else spaces.opened:
+            await each.use_present_model()
+        return name
+
+    if personal is None:
+        downloads = ModelDownloads(os.environ, model.wanted, use_present_model)
         parts.push_async_callback(downloads.close)
-        database, index = store.database, store.owner.replica.index
-        yield Service(
-            home=store.home,
-            is_home_token=home_token_check(store.home),
-            space=format_id(store.held.keys.space_id),
-            identity=store.held.identity,
-            key_source=store.key.source,
-            owner=store.owner,
-            live_bodies=live,
-            files=attachments,
-            meaning=meaning,
-            use_present_model=model.use_present,
-            downloads=downloads,
-            land=land,
-            thoughts=circles.thoughts,
-            circles=circles.circles,
-            publishing=circles.publishing,
-            bridge=circles.bridge,
-            checks=circles.checkers.status,
-            reader=parts.enter_context(GraphReader(database, index)),
-            slow_reader=store.slow_reader,
-            threads=store.threads,
-            events=store.events,
-            access=access,
-            metrics=store.metrics,
-            peering=peering,
-            phones=make_phone_server(store, access, mesh),
-            notes_folders=notes,
-            wikilinks=wikilinks,
-            link_reader=link_reader,
-            openapi=cache(lambda: openapi_document(ROUTES, VERSION)),
-            wall_ms=store.clocks.wall_ms,
-            started_ms=store.started_ms,
-            snapshot=lambda: GraphSnapshot(database, index, store.held.identity.device),
-            erasing=erasing,
-            file_copies=attachments.safe_on,
-            backups=make_backup_schedule(store),
-        )
+        is_home_token = home_token_check(store.home)
+        phones = make_phone_server(store, access, mesh)
+    else:
+        downloads, phones = personal.downloads, personal.phones
+        is_home_token = personal.is_home_token
+    database, index = store.database, store.owner.replica.index
+    return Service(
+        home=store.home,
+        is_shared=personal is not None,
+        spaces=spaces,
+        space_joiner=joiner,
+        is_home_token=is_home_token,
+        space=format_id(store.held.keys.space_id),
+        identity=store.held.identity,
+        key_source=store.key.source,
+        owner=store.owner,
+        live_bodies=live,
+        files=attachments,
+        meaning=meaning,
+        use_present_model=use_present_model,
+        wanted_model=model.wanted,
+        downloads=downloads,
+        land=land,
+        thoughts=circles.thoughts,
+        circles=circles.circles,
+        publishing=circles.publishing,
+        bridge=circles.bridge,
+        checks=circles.checkers.status,
+        reader=parts.enter_context(GraphReader(database, index)),
+        slow_reader=store.slow_reader,
+        threads=store.threads,
+        events=store.events,
+        access=access,
+        metrics=store.metrics,
+        peering=peering,
+        phones=phones,
+        notes_folders=notes,
+        wikilinks=wikilinks,
+        link_reader=link_reader,
+        openapi=cache(lambda: openapi_document(ROUTES, VERSION)),
+        wall_ms=store.clocks.wall_ms,
+        started_ms=store.started_ms,
+        snapshot=lambda: GraphSnapshot(database, index, store.held.identity.device),
+        erasing=erasing,
+        file_copies=attachments.safe_on,
+        backups=make_backup_schedule(store),
+    )

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import msgspec
 
+from consensus.embedding.embedder import Embedder
 from crdt.graph.scope import NodeScope
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.scoped_reader import ScopedReader
@@ -18,12 +19,15 @@ from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
 from daemon.access.access import Access, open_access
 from daemon.access.browsers import Browsers
+from daemon.api.service import Service
 from daemon.clocks import Clocks
+from daemon.connections.peer_port import PeerPort
 from daemon.home.config import Config
 from daemon.home.setup import Secrets, load_secrets
 from daemon.metrics import Metrics
 from daemon.owner.event_log import EventLog
 from daemon.owner.owner import Owner
+from daemon.pairing.pairing import PairingPort
 from transport.lifetime import ended_with
 
 
@@ -47,11 +51,23 @@ class DaemonStart(msgspec.Struct, frozen=True):
         return int(self.for_peers[0].getsockname()[1])
 
 
+class CommonParts(msgspec.Struct, frozen=True):
+    """What the shared spaces use together with the personal one."""
+
+    peer_port: PeerPort = msgspec.field(default_factory=PeerPort)
+    pairing: PairingPort = msgspec.field(default_factory=PairingPort)
+    embedders: dict[Path, Embedder] = {}
+    """The newest of the personal space for each model's folder."""
+
+
 class OpenStore(DaemonStart, frozen=True):
     """The open store, and what all other parts share."""
 
     parts: AsyncExitStack
     """Closes all that is open."""
+    common: CommonParts
+    personal: Service | None
+    """Of a shared space: the daemon's personal space."""
     started_ms: int
     database: Database
     held: Secrets
@@ -64,7 +80,12 @@ class OpenStore(DaemonStart, frozen=True):
     threads: ThreadPoolExecutor
 
 
-async def open_store(parts: AsyncExitStack, start: DaemonStart) -> OpenStore:
+async def open_store(
+    parts: AsyncExitStack,
+    start: DaemonStart,
+    common: CommonParts,
+    personal: Service | None,
+) -> OpenStore:
     """Open the store and start the owner's thread."""
     clocks, metrics = start.clocks, Metrics()
     started_ms = clocks.wall_ms()
@@ -91,6 +112,8 @@ async def open_store(parts: AsyncExitStack, start: DaemonStart) -> OpenStore:
     return OpenStore(
         **msgspec.structs.asdict(start),
         parts=parts,
+        common=common,
+        personal=personal,
         started_ms=started_ms,
         database=database,
         held=held,
@@ -122,6 +145,8 @@ async def open_api_access(store: OpenStore) -> Access:
     access = await open_access(store.owner, open_reader, store.clocks.randomness)
     ended_with(store.parts, access.threads)
     await store.parts.enter_async_context(access.keeping())
+    if store.personal is not None:  # so that they end with the browser that got them
+        access.tickets = store.personal.access.tickets
     if store.browsers is not None:
         access.take_over(store.browsers)
     return access

@@ -19,6 +19,7 @@ import msgspec
 
 from crdt.errors import MalformedError
 from crdt.keys.crypto import Randomness
+from crdt.roster.member_names import member_of
 from transport.frame_codec import UnknownVersionError
 from transport.pairing.messages import (
     ATTEMPT_BYTES,
@@ -299,6 +300,12 @@ class DeviceInvitation(msgspec.Struct):
         except MalformedError:
             self.outdated = decode_content(plain, LegacyNewcomer).name
             return self._refuse(request.attempt, message, PairingFault.VERSION)
+        if newcomer.role != self.proposal.role:
+            # It would take a shared space for its personal one.
+            self.outdated = newcomer.name if self.proposal.role else None
+            return self._refuse(request.attempt, message, PairingFault.VERSION)
+        if newcomer.role and member_of(newcomer.name) != self.proposal.member:
+            return self._refuse(request.attempt, message, PairingFault.CLASH)
         if self._admitting is not None:
             return self._refuse(request.attempt, message, PairingFault.TAKEN)
         attempt.transcript.add(message)

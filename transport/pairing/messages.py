@@ -5,7 +5,7 @@ Every message is one version byte, followed by a MessagePack array.
 """
 
 from enum import StrEnum
-from typing import Annotated, Final, TypeAlias, TypeVar
+from typing import Annotated, Final, Literal, TypeAlias, TypeVar
 
 import msgspec
 
@@ -44,6 +44,8 @@ _Confirmation: TypeAlias = Annotated[
 _Piece: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=PIECE_BYTES)]
 _Number: TypeAlias = Annotated[int, msgspec.Meta(ge=1, lt=MAX_PIECES)]
 _Name: TypeAlias = Annotated[str, msgspec.Meta(min_length=1, max_length=MAX_NAME_BYTES)]
+OfferedRole: TypeAlias = Literal["", "admin", "writer", "reader"]
+"""In a shared space; empty for a device of the inviter's own person."""
 
 
 class PairingFault(StrEnum):
@@ -157,6 +159,9 @@ class Proposal(msgspec.Struct, frozen=True, array_like=True):
     device_name: _Name
     version: VersionText = ""
     """Of the inviter's program."""
+    role: OfferedRole = ""
+    member: Annotated[str, msgspec.Meta(max_length=MAX_NAME_BYTES)] = ""
+    """With a role: the name of the invited person. `person_name` is the space's."""
 
 
 class Newcomer(msgspec.Struct, frozen=True, array_like=True):
@@ -169,6 +174,8 @@ class Newcomer(msgspec.Struct, frozen=True, array_like=True):
     """The new device's signature under the roster statement that adds it."""
     version: VersionText = ""
     """Of the joiner's program."""
+    role: OfferedRole = ""
+    """That of the proposal. A program that knows no shared spaces sends none."""
 
 
 class LegacyNewcomer(msgspec.Struct, frozen=True, array_like=True):
@@ -240,9 +247,10 @@ def encode_content(
     content: Proposal | Newcomer | DeviceProvisioning | Receipt,
 ) -> bytes:
     """Return the bytes of a content, to be sealed."""
-    fields = msgspec.structs.astuple(content)
-    is_left_out = isinstance(content, Proposal | Newcomer) and not content.version
-    return msgspec.msgpack.encode(fields[:-1] if is_left_out else fields)
+    fields = [*msgspec.structs.astuple(content)]
+    while fields[-1] == "":  # texts that later releases have added
+        fields.pop()
+    return msgspec.msgpack.encode(fields)
 
 
 def decode_content(plain: bytes, kind: type[_Content]) -> _Content:
@@ -255,6 +263,8 @@ def decode_content(plain: bytes, kind: type[_Content]) -> _Content:
         name = getattr(content, field, "name")
         if not name.strip() or has_control_characters(name):
             raise MalformedError(_DROPPED)
+    if isinstance(content, Proposal) and has_control_characters(content.member):
+        raise MalformedError(_DROPPED)
     return content
 
 

@@ -61,6 +61,7 @@ def newcomer(proposal: Proposal, identity: Identity, version: str = "") -> Newco
         applicant.name,
         applicant.consent,
         version,
+        proposal.role,
     )
 
 
@@ -103,6 +104,8 @@ def _find_fault(
         return "statements of the roster are missing or do not belong to it"
     if not _is_device(roster.member(identity.device), identity):
         return "this device is not in the roster"
+    if proposal.role and roster.members[identity.device].role != proposal.role:
+        return "this device has another role than was proposed"
     inviter = roster.member(DeviceId(proposal.device))
     if inviter is None or inviter.is_removed:
         return "the other device is not in the roster"

@@ -37,7 +37,7 @@ class TicketDocument(Confidential, frozen=True):
     {201: TicketDocument},
 )
 async def post_ticket(call: Call, body: TicketContent) -> web.Response:
-    """Return a new ticket for one path."""
+    """Return a new ticket for one path, in the space that this request names."""
     if _PATH.fullmatch(body.path) is None:
         raise InvalidError(
             "path",
@@ -48,6 +48,8 @@ async def post_ticket(call: Call, body: TicketContent) -> web.Response:
         )
     service = call.service
     holder = "" if call.holder is None else call.holder.id
-    ticket = service.access.tickets.issue(body.path, service.wall_ms(), holder)
+    ticket = service.access.tickets.issue(
+        body.path, service.wall_ms(), holder, service.space
+    )
     document = TicketDocument(ticket.secret, format_time(ticket.expires_ms))
     return json_response(document, HTTPStatus.CREATED)

@@ -8,11 +8,13 @@ from aiohttp import web
 
 from crdt.errors import InvalidError
 from crdt.ids import DeviceId, format_id, parse_id
+from crdt.roster.member_names import name_of_device
 from daemon.api.devices.outer_address import OuterDocument, outer_document
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.devices.report import DeviceReport
 from daemon.interchange.timestamps import format_time
+from daemon.spaces.members import names_in
 from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
 
@@ -193,8 +195,11 @@ async def list_devices(call: Call) -> web.Response:
 @route("PATCH /v1/devices/{id}", "Rename a device", {200: DeviceDocument})
 async def patch_device(call: Call, body: DevicePatch) -> web.Response:
     """Give a device another name."""
-    device = device_of(call)
-    report = await call.service.devices.rename(device, body.name)
+    device, name = device_of(call), body.name
+    member = names_in(call.service.mesh.view).get(device)
+    if call.service.is_shared and member is not None:
+        name = name_of_device(member, name.removeprefix(f"{member}, "))
+    report = await call.service.devices.rename(device, name)
     return json_response(device_document(report))
 
 

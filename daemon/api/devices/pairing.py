@@ -15,12 +15,13 @@ from crdt.keys.identity import check_name
 from daemon.api.devices.devices import NamedId
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
+from daemon.api.service import Service
 from daemon.api.shapes import Request
 from daemon.interchange.timestamps import format_time
 from daemon.pairing.afar import parse_place
 from daemon.pairing.joining import PairingLostError
 from daemon.pairing.nearby import endpoints
-from daemon.pairing.pairing import InvitationStatus
+from daemon.pairing.pairing import InvitationStatus, MemberOffer
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import WithMessages
 from transport.pairing.pairing_code import parse_link
@@ -112,21 +113,23 @@ async def post_pairing(call: Call) -> web.Response:
             " Use one of your remaining devices.",
         )
         raise ConflictError(message)
+    return json_response(await open_invitation(call.service), HTTPStatus.CREATED)
+
+
+async def open_invitation(service: Service, offer: MemberOffer | None = None) -> Opened:
+    """Invite a device of the person, or with `offer` one of a member."""
     svg = await asyncio.to_thread(_load_svg)
-    opened = await call.service.peering.pairing.open()
-    outer = call.service.mesh.outer.state.address
-    return json_response(
-        Opened(
-            code=opened.code,
-            qr=svg(opened.link),
-            link=opened.link,
-            expires_at=format_time(call.service.wall_ms() + opened.lifetime_ms),
-            endpoint=opened.endpoint,
-            relay=opened.relay,
-            endpoints=endpoints(call.service.mesh.device_addresses.peer_port),
-            outer=None if outer is None else str(outer),
-        ),
-        HTTPStatus.CREATED,
+    opened = await service.peering.pairing.open(offer)
+    outer = service.mesh.outer.state.address
+    return Opened(
+        code=opened.code,
+        qr=svg(opened.link),
+        link=opened.link,
+        expires_at=format_time(service.wall_ms() + opened.lifetime_ms),
+        endpoint=opened.endpoint,
+        relay=opened.relay,
+        endpoints=endpoints(service.mesh.device_addresses.peer_port),
+        outer=None if outer is None else str(outer),
     )
 
 

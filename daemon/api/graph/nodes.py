@@ -286,9 +286,7 @@ async def list_nodes(call: Call, query: shapes.NodesQuery) -> web.Response:
 
 
 async def _liveliest(call: Call, query: shapes.NodesQuery) -> web.Response:
-    plain = shapes.NodesQuery(
-        order="energy", limit=query.limit, space=query.space, written=query.written
-    )
+    plain = shapes.NodesQuery(order="energy", limit=query.limit, written=query.written)
     if query != plain:
         raise InvalidError(
             "order",

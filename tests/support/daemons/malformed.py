@@ -163,6 +163,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "as_attachments": ("", "maybe", "2"),
     "dry_run": ("", "maybe", "2"),
     "attachments": ("", "maybe", "2"),
+    "force": ("", "maybe", "2"),
     "force_deletions": ("", "maybe", "2"),
     "name": ("", " "),
 }
@@ -367,6 +368,29 @@ EXAMPLES: Final = {
     "PUT /v1/daily-notes/template": Example(
         document={"key": "a"}, broken={"key": (1, [])}
     ),
+    "GET /v1/spaces": Example(),
+    "POST /v1/spaces": Example(
+        document={"name": "family", "member": "Ada"},
+        broken={
+            "member": (1, None, "", " ", "a, b", "two\nlines", "n" * 41),
+            "device": (1, "", "two\nlines", "n" * 255),
+        },
+    ),
+    "DELETE /v1/spaces/{id}": Example(ABSENT_DEVICE, refusal=404),
+    "POST /v1/spaces/{id}/invitations": Example(
+        ABSENT_DEVICE,
+        document={"member": "Ben"},
+        refusal=404,
+        broken={"member": (1, None), "role": (1, "", "relay")},
+    ),
+    "DELETE /v1/spaces/{id}/members/{name}": Example(ABSENT_DEVICE, refusal=404),
+    "POST /v1/spaces/joining": Example(
+        document={"code": "7-orbit-ladder", "endpoint": "127.0.0.1:1"}, refusal=404
+    ),
+    "POST /v1/spaces/joining/accept": Example(
+        document={}, refusal=409, broken={"device": (1, [])}
+    ),
+    "POST /v1/spaces/joining/decline": Example(),
     "POST /v1/pairing": Example(),
     "GET /v1/pairing": Example(query={"wait": "0"}),
     "DELETE /v1/pairing": Example(),
@@ -552,10 +576,9 @@ def _broken_query(route: Route, request: Request) -> Iterator[Malformed]:
         yield Malformed(f"{name} twice", replace(request, query=twice), 400)
     unknown = replace(request, query=(*request.query, ("colour", "red")))
     yield Malformed("unknown parameter", unknown, 422, "colour")
-    if "space" in route.query.__struct_fields__:
-        for space in ("", "nonsense", "a" * 26):
-            elsewhere = replace(request, query=(*request.query, ("space", space)))
-            yield Malformed(f"space {space!r}", elsewhere, 404)
+    for space in ("", "nonsense", "a" * 26):
+        elsewhere = replace(request, query=(*request.query, ("space", space)))
+        yield Malformed(f"space {space!r}", elsewhere, 404)
 
 
 def _broken_name(route: Route, request: Request) -> Iterator[Malformed]:
@@ -564,7 +587,7 @@ def _broken_name(route: Route, request: Request) -> Iterator[Malformed]:
         path = _path(route, "NAME").replace("NAME", raw)
         yield Malformed(f"name {raw}", replace(request, path=path), 400)
     # A circle can be named by its name, and any text may be one.
-    is_free = any(each in route.path for each in ("circles", "sessions", "programs"))
+    is_free = re.search("circles|sessions|programs|spaces", route.path)
     if route.path.endswith(("{id}", "{id}/missing")) and not is_free:
         for name in ("short", "!" * 24, "k" * 5000):
             spoilt = replace(request, path=_path(route, name))

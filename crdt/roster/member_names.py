@@ -1,0 +1,67 @@
+"""Groups the devices of a shared space by person.
+
+Rule: the admin who adds a device names it "MEMBER, device", which decides whose it is.
+A later name is the device's own word, so it cannot pose as another member.
+"""
+
+from typing import Final
+
+from crdt.errors import InvalidError
+from crdt.ids import DeviceId
+from crdt.keys.crypto import device_id
+from crdt.keys.device_names import SealedName, open_name
+from crdt.keys.identity import check_name
+from crdt.keys.space_keys import SpaceKeys
+from crdt.roster.roster import Roster
+from crdt.roster.statement_kinds import Add, Enrol, Role
+from fractality_client.messages import Message
+
+MAX_MEMBER_CHARACTERS: Final = 40
+DEFAULT_DEVICE: Final = "computer"
+"""Not the machine's name, which is also the device's name in the personal space."""
+_SEPARATOR: Final = ", "
+
+
+def member_names(roster: Roster, keys: SpaceKeys) -> dict[DeviceId, str]:
+    """Return the member of each present or former device. Relays have none."""
+    found: dict[DeviceId, str] = {}
+    for each in sorted(roster.statements, key=lambda x: x.hash in roster.void):
+        match each.body:
+            case Enrol(name=SealedName() as name):
+                device = each.author
+            case Add(name=SealedName() as name) if each.body.role is not Role.RELAY:
+                device = device_id(each.body.public_key)
+            case _:
+                continue
+        if device not in found:
+            found[device] = member_of(open_name(keys, device, name))
+    return found
+
+
+def member_of(name: str) -> str:
+    """Return the member in the name of a device."""
+    return name.partition(_SEPARATOR)[0]
+
+
+def device_part(name: str) -> str:
+    """Return the name of a device without its member."""
+    return name.partition(_SEPARATOR)[2] or name
+
+
+def name_of_device(member: str, device: str | None) -> str:
+    """Return the name of a member's device, or raise `InvalidError`."""
+    own = DEFAULT_DEVICE if device is None else check_name(device, "device")
+    return check_name(f"{member}{_SEPARATOR}{own}", "device")
+
+
+def check_member(name: str) -> str:
+    """Return the name of a member without outer spaces, or raise `InvalidError`."""
+    name = check_name(name, "member").strip()
+    if "," in name or len(name) > MAX_MEMBER_CHARACTERS:
+        detail = Message(
+            "space.invalid_member",
+            "must have at most {limit} characters, and no comma",
+            limit=MAX_MEMBER_CHARACTERS,
+        )
+        raise InvalidError("member", detail)
+    return name

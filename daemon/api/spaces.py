@@ -1,0 +1,296 @@
+"""Routes of spaces: list, make, join and leave them; invite and remove members."""
+
+from collections.abc import AsyncIterator, Iterator
+from contextlib import asynccontextmanager, contextmanager
+from http import HTTPStatus
+from typing import Literal
+
+import msgspec
+from aiohttp import web
+
+from crdt.confidential import Confidential
+from crdt.errors import ConflictError
+from crdt.ids import format_id
+from crdt.roster.member_names import device_part, member_of
+from crdt.roster.roster import Role
+from crdt.store.phones import Phone
+from daemon.api.devices.pairing import Opened, open_invitation
+from daemon.api.problems import ProblemError
+from daemon.api.routing import Call, json_response, route
+from daemon.api.service import Service
+from daemon.api.shapes import Request
+from daemon.pairing.afar import parse_place
+from daemon.pairing.joining import PairingLostError
+from daemon.spaces import members
+from daemon.spaces.founding import found_shared_space
+from daemon.spaces.spaces import SharedSpace
+from fractality_client.messages import Message, message_of
+from fractality_client.shapes import WithMessages
+from transport.pairing.pairing_code import parse_link
+
+
+class MemberDevice(msgspec.Struct, frozen=True):
+    """A device of a member."""
+
+    id: str
+    name: str
+    online: bool
+
+
+class SpaceMemberDocument(msgspec.Struct, frozen=True):
+    """A person in a shared space."""
+
+    name: str
+    role: str
+    """`admin`, `writer` or `reader`."""
+    is_me: bool
+    devices: list[MemberDevice]
+
+
+class SpaceDocument(WithMessages, frozen=True):
+    """The personal space, or a shared one."""
+
+    id: str
+    name: str
+    """That of a closed space is its id: the name is in its store."""
+    personal: bool
+    role: str | None
+    """Of this device: `admin`, `writer`, `reader` or `removed`; null if closed."""
+    me: str | None
+    """The name by which the other members know this person."""
+    closed: str | None
+    """Why the space could not be opened, or has failed."""
+    nodes: int
+    members: list[SpaceMemberDocument]
+
+
+class SpaceList(msgspec.Struct, frozen=True):
+    """The spaces of this device, the personal one first."""
+
+    items: list[SpaceDocument]
+    next: None = None
+
+
+class SpaceContent(Request, frozen=True):
+    """A new shared space."""
+
+    name: str
+    member: str
+    """The name by which the other members will know the founder."""
+    device: str | None = None
+    """The name by which they will know this device; by default `computer`."""
+
+
+class FoundedSpace(Confidential, frozen=True):
+    """A new shared space. Its recovery phrase is shown only now."""
+
+    space: SpaceDocument
+    words: str
+
+
+class MemberContent(Request, frozen=True):
+    """Whom to invite: a new member, or a further device of one."""
+
+    member: str
+    role: Literal["admin", "writer", "reader"] | None = None
+    """By default the role that the member has, or else `writer`."""
+
+
+class SpaceCode(Confidential, Request, frozen=True):
+    """The code of an invitation to a shared space."""
+
+    code: str
+    endpoint: str | None = None
+    """Address of the inviter or its relay; else the local network is searched."""
+
+
+class SpaceOffer(msgspec.Struct, frozen=True):
+    """What an invitation offers. Nothing is joined yet."""
+
+    name: str
+    role: str
+    member: str
+    """The name by which the others will know this person."""
+    inviter: str
+
+
+class AcceptContent(Request, frozen=True):
+    """The agreement to an offer."""
+
+    device: str | None = None
+    """The name by which the others will know this device; by default `computer`."""
+
+
+class LeaveQuery(Request, frozen=True):
+    """Whether to leave at any cost."""
+
+    force: bool = False
+    """Also with changes that nobody else has, or as the only admin."""
+    space: str | None = None
+
+
+@route("GET /v1/spaces", "List the spaces", {200: SpaceList}, phones=True)
+async def list_spaces(call: Call) -> web.Response:
+    """Return the personal space, and the shared ones by name."""
+    service, holder = call.service, call.holder
+    shared = [
+        _document(each)
+        for each in await service.spaces.all()
+        if not isinstance(holder, Phone) or each.id in holder.spaces
+    ]
+    personal = SpaceDocument(
+        id=service.space,
+        name=service.identity.person_name,
+        personal=True,
+        role=_own_role(service),
+        me=None,
+        closed=None,
+        nodes=service.owner.replica.totals.nodes,
+        members=[],
+    )
+    shared.sort(key=lambda each: (each.name.casefold(), each.id))
+    return json_response(SpaceList([personal, *shared]))
+
+
+@route("POST /v1/spaces", "Make a shared space", {201: FoundedSpace})
+async def post_space(call: Call, body: SpaceContent) -> web.Response:
+    """Make a shared space, with this device as its first admin."""
+    spaces = call.service.spaces
+    space, words = await found_shared_space(spaces, body.name, body.member, body.device)
+    return json_response(FoundedSpace(_document(space), words), HTTPStatus.CREATED)
+
+
+@route("POST /v1/spaces/joining", "Get what an invitation offers", {200: SpaceOffer})
+async def post_joining(call: Call, body: SpaceCode) -> web.Response:
+    """Reach the inviter, and return the offer. It waits for at most ten minutes."""
+    link, given = parse_link(body.code), body.endpoint
+    address = None if given is None else parse_place(given, "endpoint")
+    with _lost_as_unavailable():
+        offer = await call.service.space_joiner.ask(link, address)
+    inviter = member_of(offer.device_name)
+    return json_response(
+        SpaceOffer(offer.person_name, offer.role, offer.member, inviter)
+    )
+
+
+@route("POST /v1/spaces/joining/accept", "Join the offered space", {201: SpaceDocument})
+async def post_acceptance(call: Call, body: AcceptContent) -> web.Response:
+    """Join the space that was offered last."""
+    with _lost_as_unavailable():
+        space = await call.service.space_joiner.accept(body.device)
+    return json_response(_document(space), HTTPStatus.CREATED)
+
+
+@route("POST /v1/spaces/joining/decline", "Decline the offered space", {204: None})
+async def post_refusal(call: Call) -> web.Response:
+    """Decline the offer, if there is one."""
+    await call.service.space_joiner.decline()
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route("POST /v1/spaces/{id}/invitations", "Invite a person to a space", {201: Opened})
+async def post_space_invitation(call: Call, body: MemberContent) -> web.Response:
+    """Open an invitation for one device, in place of any that is open."""
+    async with _using(call) as service:
+        role = None if body.role is None else Role(body.role)
+        offer = members.offer_for(service.mesh.view, body.member, role)
+        return json_response(await open_invitation(service, offer), HTTPStatus.CREATED)
+
+
+@route(
+    "DELETE /v1/spaces/{id}/members/{name}",
+    "Remove a person from a space",
+    {200: SpaceDocument},
+)
+async def delete_space_member(call: Call) -> web.Response:
+    """Remove all devices of a member; new changes are encrypted with a new key."""
+    async with _using(call) as service:
+        await members.remove_member(service.devices, call.path["name"])
+        return json_response(_open_document(service))
+
+
+@route("DELETE /v1/spaces/{id}", "Leave a space", {204: None})
+async def delete_space(call: Call, query: LeaveQuery) -> web.Response:
+    """Delete this device's copy. The others list it until an admin removes it."""
+    if not query.force:
+        async with _using(call) as service:
+            await service.peering.handover.before_stop()
+            members.check_leaving(service.devices)
+    await call.service.spaces.delete(await _named(call))
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+async def _named(call: Call) -> SharedSpace[Service]:
+    if call.path["id"] == call.service.space:
+        message = Message(
+            "space.personal",
+            "That is your personal space. It has only your own devices, and you cannot"
+            " leave it.",
+        )
+        raise ConflictError(message)
+    return await call.service.spaces.get(call.path["id"])
+
+
+@asynccontextmanager
+async def _using(call: Call) -> AsyncIterator[Service]:
+    with (await _named(call)).using() as service:
+        yield service
+
+
+@contextmanager
+def _lost_as_unavailable() -> Iterator[None]:
+    try:
+        yield
+    except PairingLostError as error:
+        raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error)) from None
+
+
+def _own_role(service: Service) -> str | None:
+    own = service.mesh.view.member(service.identity.device)
+    return None if own is None else "removed" if own.is_removed else own.role.value
+
+
+def _document(space: SharedSpace[Service]) -> SpaceDocument:
+    if space.served is not None:
+        return _open_document(space.served)
+    return SpaceDocument(
+        id=space.id,
+        name=space.id,
+        personal=False,
+        role=None,
+        me=None,
+        closed=space.cause,
+        nodes=0,
+        members=[],
+    )
+
+
+def _open_document(service: Service) -> SpaceDocument:
+    view, own = service.mesh.view, service.identity.device
+    me = members.names_in(view).get(own, member_of(service.identity.device_name))
+    online = service.mesh.connections.linked | {own}
+    return SpaceDocument(
+        id=service.space,
+        name=service.identity.person_name,
+        personal=False,
+        role=_own_role(service),
+        me=me,
+        closed=None,
+        nodes=service.owner.replica.totals.nodes,
+        members=[
+            SpaceMemberDocument(
+                member.name,
+                member.role.value,
+                member.name == me,
+                [
+                    MemberDevice(
+                        format_id(x.device),
+                        device_part(view.name(x)),
+                        x.device in online,
+                    )
+                    for x in member.devices
+                ],
+            )
+            for member in members.members_of(view)
+        ],
+    )

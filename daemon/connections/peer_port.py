@@ -1,0 +1,55 @@
+"""Shares the port for peers among the spaces of a daemon.
+
+A request does not say which space it is for. Each space tries to open it, in turn.
+"""
+
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
+from functools import partial
+
+import msgspec
+
+from transport.dialing.endpoint import Handler, Stream
+
+
+class PortHandlers(msgspec.Struct, frozen=True, eq=False):
+    """What answers requests to the port, and what takes streams, by their names."""
+
+    handlers: Mapping[str, Handler]
+    streams: Mapping[str, Callable[[bytes], Stream | None]]
+
+
+class PeerPort:
+    """Passes on to shared spaces what the personal space does not answer."""
+
+    def __init__(self) -> None:
+        self._shared: list[PortHandlers] = []
+
+    def with_shared(self, personal: PortHandlers) -> PortHandlers:
+        """Return the handlers for the endpoint."""
+        return PortHandlers(
+            {name: partial(self._answer, personal, name) for name in personal.handlers},
+            {name: partial(self._stream, personal, name) for name in personal.streams},
+        )
+
+    @contextmanager
+    def serving(self, space: PortHandlers) -> Iterator[None]:
+        """Let a shared space answer until the block ends."""
+        self._shared.append(space)
+        try:
+            yield
+        finally:
+            self._shared.remove(space)
+
+    async def _answer(
+        self, personal: PortHandlers, name: str, body: bytes, source: str
+    ) -> bytes | None:
+        for each in (personal, *self._shared):
+            handler = each.handlers.get(name)
+            if handler and (answer := await handler(body, source)) is not None:
+                return answer
+        return None
+
+    def _stream(self, personal: PortHandlers, name: str, body: bytes) -> Stream | None:
+        found = (each.streams[name](body) for each in (personal, *self._shared))
+        return next(filter(None, found), None)

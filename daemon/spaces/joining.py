@@ -1,0 +1,153 @@
+"""Joins a shared space in two steps, so that the person sees what they agree to.
+
+Rule: this only ever adds a folder. It takes no invitation to a personal space.
+"""
+
+import asyncio
+import secrets
+from collections.abc import Callable
+from contextlib import suppress
+from typing import Final, Generic, TypeVar
+
+from crdt.errors import ConflictError, FractalityError
+from crdt.ids import format_id
+from crdt.roster.member_names import name_of_device
+from daemon.home.home_exchange import write_device
+from daemon.pairing.afar import TypedPlace
+from daemon.pairing.joining import JoinDeps, JoiningDevice, NoInviterError, join
+from daemon.pairing.joining_home import new_device_of
+from daemon.spaces.spaces import SharedSpace, Spaces
+from fractality_client.messages import Message
+from transport.pairing.causes import PairingError
+from transport.pairing.inviter import LIFETIME_MS
+from transport.pairing.messages import PairingFault, Proposal
+from transport.pairing.pairing_code import PairingLink
+from transport.pairing.provisioning import CheckedProvisioning
+
+Served = TypeVar("Served")
+
+_NOT_SHARED: Final = Message(
+    "space.personal_code",
+    "That code is for adding a device to somebody's personal space, not for a shared"
+    " space. Nothing was joined. Ask for a code from 'fractality space invite'.",
+)
+_NO_OFFER: Final = Message(
+    "space.no_offer", "No invitation is waiting for your answer. Enter its code again."
+)
+_CODE_OVER: Final = Message(
+    "space.code_over",
+    "The code is no longer valid. Nothing was joined. Ask for a new invitation.",
+)
+_NOBODY: Final = Message(
+    "space.inviter_not_found",
+    "No device that invites under this code was found. Is the invitation still open?"
+    " Give the address that it shows, too. From another network, the space needs a"
+    " relay or an open port.",
+)
+_OVER: Final = {
+    PairingFault.SPENT,
+    PairingFault.EXPIRED,
+    PairingFault.CANCELLED,
+    PairingFault.TAKEN,
+}
+
+
+class _Attempt(Generic[Served]):
+    def __init__(self) -> None:
+        loop = asyncio.get_running_loop()
+        self.proposal: asyncio.Future[Proposal] = loop.create_future()
+        self.name: asyncio.Future[str] = loop.create_future()
+        """Of this device in the space, once the person has agreed."""
+        self.task: asyncio.Task[SharedSpace[Served]]
+
+
+class SpaceJoiner(Generic[Served]):
+    """Holds the one invitation that waits for the person's answer."""
+
+    def __init__(
+        self, spaces: Spaces[Served], deps: JoinDeps, wall_ms: Callable[[], int]
+    ) -> None:
+        self._spaces = spaces
+        self._deps = deps
+        self._wall_ms = wall_ms
+        self._waiting: _Attempt[Served] | None = None
+        self._tasks: set[asyncio.Task[SharedSpace[Served]]] = set()
+
+    async def ask(self, link: PairingLink, address: TypedPlace | None) -> Proposal:
+        """Return what a code offers, in place of an earlier offer."""
+        self._spaces.check_room()
+        former, attempt = self._waiting, _Attempt[Served]()
+        self._waiting = attempt
+        if former is not None:
+            former.task.cancel()
+        attempt.task = asyncio.create_task(self._join(attempt, link, address))
+        self._tasks.add(attempt.task)
+        attempt.task.add_done_callback(self._forget)
+        both = attempt.task, attempt.proposal
+        await asyncio.wait(both, return_when=asyncio.FIRST_COMPLETED)
+        if attempt.task.cancelled():
+            raise ConflictError(_NO_OFFER)
+        if attempt.task.done():
+            attempt.task.result()
+        return attempt.proposal.result()
+
+    async def accept(self, device: str | None) -> SharedSpace[Served]:
+        """Join the space that `ask` has returned last."""
+        attempt = self._waiting
+        if attempt is None or not attempt.proposal.done() or attempt.name.done():
+            raise ConflictError(_NO_OFFER)
+        attempt.name.set_result(
+            name_of_device(attempt.proposal.result().member, device)
+        )
+        self._waiting = None
+        return await asyncio.shield(attempt.task)
+
+    async def decline(self) -> None:
+        """Tell the inviter that the offer is not taken, if there is one."""
+        attempt, self._waiting = self._waiting, None
+        if attempt is not None:
+            attempt.task.cancel()
+            await asyncio.wait([attempt.task])
+
+    async def close(self) -> None:
+        """End all attempts."""
+        for each in self._tasks:
+            each.cancel()
+        await asyncio.gather(*self._tasks, return_exceptions=True)
+
+    def _forget(self, task: "asyncio.Task[SharedSpace[Served]]") -> None:
+        self._tasks.discard(task)
+        with suppress(asyncio.CancelledError, FractalityError):
+            task.result()  # the request that waited for it may have gone
+
+    async def _join(
+        self, attempt: _Attempt[Served], link: PairingLink, address: TypedPlace | None
+    ) -> SharedSpace[Served]:
+        spaces = self._spaces
+
+        async def agree(proposal: Proposal) -> str:
+            if not proposal.role:
+                raise ConflictError(_NOT_SHARED)
+            spaces.check_room(format_id(proposal.space))
+            attempt.proposal.set_result(proposal)
+            try:
+                return await asyncio.wait_for(attempt.name, LIFETIME_MS / 1000)
+            except TimeoutError:
+                raise ConflictError(_CODE_OVER) from None
+
+        async with spaces.unfinished() as folder:
+
+            async def keep(joined: CheckedProvisioning) -> None:
+                made, now_ms = new_device_of(joined), self._wall_ms()
+                await asyncio.to_thread(write_device, folder, spaces.key, made, now_ms)
+
+            applicant = JoiningDevice(agree, secrets.token_bytes, keep, self._deps)
+            try:
+                joined = await join(applicant, link, address)
+            except NoInviterError:
+                raise NoInviterError(_NOBODY) from None
+            except PairingError as error:
+                if error.cause in _OVER:
+                    raise ConflictError(_CODE_OVER) from None
+                raise
+            return await spaces.add(format_id(joined.keys.space_id), folder)

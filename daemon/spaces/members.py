@@ -1,0 +1,125 @@
+"""The people of a shared space: who they are, and who may invite, remove and leave."""
+
+from collections import defaultdict
+from collections.abc import Sequence
+from typing import Final
+
+import msgspec
+
+from crdt.errors import ConflictError, NotFoundError
+from crdt.ids import DeviceId
+from crdt.roster.member_names import check_member, member_names
+from crdt.roster.roster import Member, Role
+from daemon.access.programs import NotGrantedError
+from daemon.devices.overview import Overview
+from daemon.devices.space_view import SpaceView
+from daemon.pairing.pairing import MemberOffer
+from fractality_client.messages import Message
+
+_BY_RIGHTS: Final = [Role.ADMIN, Role.WRITER, Role.READER]
+
+
+class SpaceMember(msgspec.Struct, frozen=True):
+    """A person, with those of their devices that are not removed."""
+
+    name: str
+    devices: Sequence[Member]
+
+    @property
+    def role(self) -> Role:
+        """The highest role of their devices."""
+        return min((each.role for each in self.devices), key=_BY_RIGHTS.index)
+
+
+def names_in(view: SpaceView) -> dict[DeviceId, str]:
+    """Return the member of each present or former device."""
+    return member_names(view.holding.roster, view.keys)
+
+
+def members_of(view: SpaceView) -> list[SpaceMember]:
+    """Return the present members, by name."""
+    devices = defaultdict[str, list[Member]](list)
+    for device, name in names_in(view).items():
+        member = view.member(device)
+        if member is not None and not member.is_removed:
+            devices[name].append(member)
+    return [SpaceMember(name, devices[name]) for name in sorted(devices)]
+
+
+def offer_for(view: SpaceView, name: str, role: Role | None) -> MemberOffer:
+    """Return the invitation for a new member, or for a member's further device."""
+    _check_admin(view)
+    member = _find(view, check_member(name))
+    if member is None:
+        return MemberOffer(check_member(name), role or Role.WRITER)
+    if role not in (None, member.role):
+        message = Message(
+            "space.other_role",
+            "{name} is in this space with another role. To change it, remove them and"
+            " invite them again. For another person, choose another name.",
+            name=member.name,
+        )
+        raise ConflictError(message)
+    return MemberOffer(member.name, member.role)
+
+
+async def remove_member(devices: Overview, name: str) -> None:
+    """Remove all devices of a member. Each removal changes the key."""
+    view = devices.mesh.view
+    _check_admin(view)
+    member = _find(view, name)
+    if member is None:
+        message = Message(
+            "space.no_member", "This space has no member named {name}.", name=name
+        )
+        raise NotFoundError(message)
+    if any(each.device == view.identity.device for each in member.devices):
+        message = Message(
+            "space.remove_self",
+            "You cannot remove yourself. Leave the space, and ask an admin to remove"
+            " you.",
+        )
+        raise ConflictError(message)
+    for each in member.devices:
+        await devices.revoke(each.device)
+
+
+def check_leaving(devices: Overview) -> None:
+    """Raise `ConflictError` if others would miss this device's copy or its rights."""
+    view = devices.mesh.view
+    own = view.member(view.identity.device)
+    if own is None or not own.may_write:
+        return
+    has_written = bool(devices.owner.replica.totals.journal)
+    if has_written and not any(each.is_safe for each in devices.others()):
+        message = Message(
+            "space.leave_unsynced",
+            "No other device or relay is known to have all that this device has."
+            " Nothing was deleted. Let it sync first, or leave by force.",
+        )
+        raise ConflictError(message, "force")
+    others = [view.holding.roster.members[each] for each in view.other_devices]
+    if others and not any(each.may_admit for each in others):
+        message = Message(
+            "space.leave_last_admin",
+            "This device is the only admin, so nobody could invite or remove members"
+            " any more. Nothing was deleted. Invite another admin first, or leave by"
+            " force.",
+        )
+        raise ConflictError(message, "force")
+
+
+def _find(view: SpaceView, name: str) -> SpaceMember | None:
+    members = members_of(view)
+    alike = (each for each in members if each.name.casefold() == name.casefold())
+    return next((each for each in members if each.name == name), next(alike, None))
+
+
+def _check_admin(view: SpaceView) -> None:
+    own = view.member(view.identity.device)
+    if own is None or not own.may_admit:
+        message = Message(
+            "space.not_admin",
+            "Only an admin of this space can invite or remove people.",
+        )
+        raise NotGrantedError(message)

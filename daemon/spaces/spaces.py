@@ -1,0 +1,221 @@
+"""Opens, adds and deletes the shared spaces of a daemon.
+
+Rules of this file:
+
+1. Each space runs in a task of its own. If it fails, it closes, and all else goes on.
+2. A folder gets the id as its name only when its store is complete and durable.
+3. Before a space closes, the requests that use it have ended.
+"""
+
+import asyncio
+import logging
+import secrets
+import shutil
+from collections.abc import AsyncIterator, Callable, Iterator
+from contextlib import (
+    AbstractAsyncContextManager,
+    AsyncExitStack,
+    asynccontextmanager,
+    contextmanager,
+)
+from pathlib import Path
+from typing import Final, Generic, TypeVar
+
+from crdt.errors import ConflictError, FractalityError, NotFoundError, StoreError
+from daemon.faults import logged
+from daemon.home.home import make_private
+from daemon.home.space_folders import SPACES_NAME, space_folders
+from fractality_client import platform
+from fractality_client.messages import Message, message_of
+from transport.lifetime import RunningPart
+
+logger = logging.getLogger(__name__)
+Served = TypeVar("Served")
+
+MAX_SPACES: Final = 32
+_UNFINISHED: Final = "unfinished-"
+"""Begins the name of a folder that is being made or deleted."""
+UNKNOWN_SPACE: Final = Message(
+    "request.foreign_space", "This device does not belong to that space."
+)
+_STOPPED: Final = Message("space.stopped", "It is being closed.")
+_FAULT: Final = Message(
+    "space.fault", "It had an internal error; see the daemon's log."
+)
+
+
+class SharedSpace(Generic[Served]):
+    """One shared space, open or not."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder: Final = folder
+        self.id: Final = folder.name
+        self.served: Served | None = None
+        self.cause: str = _STOPPED
+        """Why it is closed, if `served` is None."""
+        self.is_settled: Final = asyncio.Event()
+        """Set once it is open, or has failed."""
+        self.stop: Final = asyncio.Event()
+        self.users: Final[set[asyncio.Task[object]]] = set()
+
+    @contextmanager
+    def using(self) -> Iterator[Served]:
+        """Yield the open space, or raise `StoreError`. Closing it cancels this task."""
+        task = asyncio.current_task()
+        if self.served is None or task is None:
+            message = Message(
+                "space.closed",
+                "This shared space is closed. {reason} Your other spaces are not"
+                " affected. 'fractality doctor' checks it.",
+                reason=self.cause,
+            )
+            raise StoreError(message)
+        self.users.add(task)
+        try:
+            yield self.served
+        finally:
+            self.users.discard(task)
+
+
+class Spaces(RunningPart, Generic[Served]):
+    """The shared spaces of a home. They open in the background."""
+
+    def __init__(
+        self,
+        home: Path,
+        key: bytes,
+        open_space: Callable[[Path], AbstractAsyncContextManager[Served]],
+    ) -> None:
+        """`key` is that of the home's store; `open_space` takes a space's folder."""
+        self.key: Final = key
+        self._home = home
+        self._folder = home / SPACES_NAME
+        self._open_space = open_space
+        self._spaces: dict[str, SharedSpace[Served]] = {}
+        self._tasks: dict[str, asyncio.Task[None]] = {}
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        parts.push_async_callback(self.close)
+        for each in self._folder.glob(f"{_UNFINISHED}*"):
+            await asyncio.to_thread(shutil.rmtree, each, ignore_errors=True)
+        for folder in space_folders(self._home):
+            self._begin(folder)
+
+    async def close(self) -> None:
+        """Close all spaces, at the same time."""
+        for each in self._spaces.values():
+            each.stop.set()
+        await asyncio.gather(*self._tasks.values())
+
+    @property
+    def opened(self) -> list[Served]:
+        """Those that are open now."""
+        return [x.served for x in self._spaces.values() if x.served is not None]
+
+    async def all(self) -> list[SharedSpace[Served]]:
+        """Return all, once each is open or has failed."""
+        found = [await self.find(each) for each in [*self._spaces]]
+        return [each for each in found if each is not None]
+
+    async def find(self, space: str) -> SharedSpace[Served] | None:
+        """Return the space with an id, once it is open or has failed."""
+        found = self._spaces.get(space)
+        if found is not None:
+            await found.is_settled.wait()
+        return found
+
+    async def get(self, space: str) -> SharedSpace[Served]:
+        """Return what `find` does, or raise `NotFoundError`."""
+        found = await self.find(space)
+        if found is None:
+            raise NotFoundError(UNKNOWN_SPACE)
+        return found
+
+    def check_room(self, space: str | None = None) -> None:
+        """Raise `ConflictError` if a further space, with this id, cannot be added."""
+        if space in self._spaces:
+            message = Message(
+                "space.already_here",
+                "This device has that space already. To join it anew, leave it first.",
+            )
+            raise ConflictError(message)
+        if len(self._spaces) >= MAX_SPACES:
+            message = Message(
+                "space.too_many",
+                "A device can be in {limit} shared spaces. Leave one first.",
+                limit=MAX_SPACES,
+            )
+            raise ConflictError(message)
+
+    @asynccontextmanager
+    async def unfinished(self) -> AsyncIterator[Path]:
+        """Yield an empty folder for `add`; unless it is added, it is deleted."""
+        folder = self._folder / f"{_UNFINISHED}{secrets.token_hex(8)}"
+        make_private(self._folder)
+        make_private(folder)
+        try:
+            yield folder
+        finally:
+            await asyncio.to_thread(shutil.rmtree, folder, ignore_errors=True)
+
+    async def add(self, space: str, unfinished: Path) -> SharedSpace[Served]:
+        """Make a folder with a complete store that of a space, and open it."""
+        self.check_room(space)
+        self._rename(unfinished, self._folder / space)
+        self._begin(self._folder / space)
+        return await self.get(space)
+
+    async def delete(self, space: SharedSpace[Served]) -> None:
+        """Close a space, and delete this device's copy of it."""
+        space.stop.set()
+        if (task := self._tasks.get(space.id)) is not None:
+            await asyncio.shield(task)
+        if self._spaces.get(space.id) is space:  # else another request was faster
+            async with self.unfinished() as folder:
+                self._rename(space.folder, folder / space.id)
+                del self._spaces[space.id], self._tasks[space.id]
+
+    def _rename(self, folder: Path, to: Path) -> None:
+        platform.patiently(lambda: folder.replace(to))
+        platform.flush_path(self._folder)
+        platform.flush_path(self._home)
+
+    def _begin(self, folder: Path) -> None:
+        space = self._spaces[folder.name] = SharedSpace[Served](folder)
+        self._tasks[space.id] = asyncio.create_task(
+            _run(space, self._open_space(folder))
+        )
+
+
+async def _run(
+    space: SharedSpace[Served], opening: AbstractAsyncContextManager[Served]
+) -> None:
+    try:
+        async with opening as served:
+            space.served = served
+            space.is_settled.set()
+            try:
+                await space.stop.wait()
+            finally:
+                space.served = None
+                await _cancel(space.users)
+    except Exception as group:  # noqa: BLE001  # it ends only this space
+        error = _first(group)
+        is_known = isinstance(error, FractalityError)
+        space.cause = message_of(error) if is_known else _FAULT
+        logger.error("shared space %s was closed: %s", space.id, logged(error))  # noqa: TRY400  # no content
+    finally:
+        space.is_settled.set()
+
+
+async def _cancel(tasks: set[asyncio.Task[object]]) -> None:
+    for each in tasks:
+        each.cancel()
+    if tasks:
+        await asyncio.wait([*tasks], timeout=5)
+
+
+def _first(error: Exception) -> Exception:
+    while isinstance(error, ExceptionGroup):
+        error = error.exceptions[0]
+    return error
