@@ -9,3 +9,8 @@ test("names and questions are encoded, and what is not given is left out", () =>
     "/v1/search?q=a%26b&limit=3",
   );
 });
+
+test("an address names its space, unless that is the personal one", () => {
+  assert.equal(addressOf("/v1/search", {}, { q: "a" }, "7f"), "/v1/search?q=a&space=7f");
+  assert.equal(addressOf("/v1/search", {}, { q: "a" }, null), "/v1/search?q=a");
+});

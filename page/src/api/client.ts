@@ -7,6 +7,7 @@ import { phone } from "./companion.ts";
 import { shownText, withShownTexts } from "./published_text.ts";
 import type { Routes } from "./schema.ts";
 import { forgetSession, session } from "./session.ts";
+import { spaceId } from "./space.ts";
 
 export type Route = keyof Routes;
 export type Answer<R extends Route> = Routes[R]["answer"];
@@ -17,6 +18,8 @@ export type Given<R extends Route> = Routes[R]["given"] & Sending;
 interface Sending {
   headers?: Record<string, string>;
   signal?: AbortSignal;
+  /** Another space than that of the tab; null for the personal one. */
+  space?: string | null;
 }
 
 interface AnyGiven extends Sending {
@@ -72,7 +75,7 @@ export async function ask<R extends Route>(route: R, given: Given<R>): Promise<A
 
 /** Asks a route, and returns the response itself, for its headers or as a stream. */
 export async function send<R extends Route>(route: R, given: Given<R>): Promise<Response> {
-  const { path, query, body, headers, signal } = given as AnyGiven;
+  const { path, query, body, headers, signal, space } = given as AnyGiven;
   const [method = "GET", pattern = ""] = route.split(" ");
   const request: RequestInit = {
     method,
@@ -81,7 +84,7 @@ export async function send<R extends Route>(route: R, given: Given<R>): Promise<
     ...(body === undefined ? {} : { body: encoded(body) }),
     ...(signal === undefined ? {} : { signal }),
   };
-  const response = await (phone?.fetch ?? fetch)(addressOf(pattern, path, query), request).catch(whenBroken(signal));
+  const response = await (phone?.fetch ?? fetch)(addressOf(pattern, path, query, space), request).catch(whenBroken(signal));
   noteAnswer(true);
   if (!response.ok) {
     throw await problemOf(response);
@@ -89,14 +92,15 @@ export async function send<R extends Route>(route: R, given: Given<R>): Promise<
   return response;
 }
 
-/** Returns the address of a route with its names and its query, percent-encoded. */
+/** Returns the address of a route with its names, its query and its space, percent-encoded. */
 export function addressOf(
   pattern: string,
   path: Record<string, string> = {},
   query: Record<string, unknown> = {},
+  space: string | null = spaceId,
 ): string {
   const filled = pattern.replace(/\{(\w+)\}/g, (_, name) => encodeURIComponent(path[name] ?? ""));
-  const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== null);
+  const given = Object.entries({ ...query, space }).filter(([, value]) => value !== undefined && value !== null);
   const search = new URLSearchParams(given.map(([name, value]) => [name, String(value)]));
   return given.length === 0 ? filled : `${filled}?${search}`;
 }

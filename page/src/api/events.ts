@@ -1,14 +1,16 @@
 // Tells the page what happens in the daemon.
 //
 // A browser opens at most six connections to one server, so only one tab reads the
-// stream; it tells the others. When it is closed, another tab goes on.
+// stream; it tells the others. When it is closed, another tab goes on. Each space has its own
+// stream, so that of a shared space is read only by a tab that is visible.
 
-import { noteAnswer, send } from "./client.ts";
+import { Problem, noteAnswer, send } from "./client.ts";
 import { type DaemonEvent, eventsOf } from "./event_stream.ts";
 import { paced } from "./pace.ts";
 import { session } from "./session.ts";
+import { nameInSpace, spaceId } from "./space.ts";
 
-const NAME = "fractality-events";
+const NAME = nameInSpace("fractality-events");
 const RETRY_MS = 2000;
 /** While the page opens, it asks for all that it shows. It does so again only after this time. */
 const OPENING_MS = 1500;
@@ -46,22 +48,42 @@ export function atEvents(listener: (event: DaemonEvent) => void): () => void {
 export function followEvents(): void {
   const channel = new BroadcastChannel(NAME);
   channel.onmessage = ({ data }: MessageEvent<DaemonEvent>) => deliver(data);
-  void navigator.locks.request(NAME, async () => {
-    for (;;) {
-      await readStream((event) => {
-        deliver(event);
-        channel.postMessage(event);
-      }).catch(() => undefined); // `isReachable` tells of it
-      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+  const tell = (event: DaemonEvent) => {
+    deliver(event);
+    channel.postMessage(event);
+  };
+  let reading = new AbortController();
+  const begin = () => {
+    reading.abort();
+    reading = new AbortController();
+    const { signal } = reading;
+    if (spaceId === null || !document.hidden) {
+      void navigator.locks.request(NAME, () => keepReading(tell, signal));
     }
-  });
+  };
+  begin();
+  if (spaceId !== null) {
+    document.addEventListener("visibilitychange", begin);
+  }
 }
 
-async function readStream(tell: (event: DaemonEvent) => void): Promise<void> {
+async function keepReading(tell: (event: DaemonEvent) => void, signal: AbortSignal): Promise<void> {
+  while (!signal.aborted) {
+    await readStream(tell, signal).catch((error: unknown) => {
+      // Else `isReachable` tells of it.
+      if (spaceId !== null && error instanceof Problem && error.status !== 0) {
+        tell({ type: "lost" }); // the space was left, or is closed
+      }
+    });
+    await new Promise((resolve) => setTimeout(resolve, signal.aborted ? 0 : RETRY_MS));
+  }
+}
+
+async function readStream(tell: (event: DaemonEvent) => void, signal: AbortSignal): Promise<void> {
   if (session.value === null) {
     return;
   }
-  const { body } = await send("GET /v1/events", {});
+  const { body } = await send("GET /v1/events", { signal });
   setTimeout(() => tell({ type: "lost" }), isOpening ? OPENING_MS : 0); // nobody heard what has happened until now
   isOpening = false;
   for await (const event of eventsOf(body as ReadableStream<Uint8Array>)) {

@@ -5,6 +5,7 @@
 
 import { signal } from "@preact/signals";
 import { loadMessages, problemText } from "../texts/messages.ts";
+import { pageOf, spaceId } from "./space.ts";
 
 const NAME = "fractality-session";
 const CODE = /^#open=([\w-]+)$/;
@@ -31,7 +32,7 @@ export async function openSession(): Promise<void> {
     await redeem(code);
   }
   if (code !== undefined) {
-    history.replaceState(null, "", "/");
+    history.replaceState(null, "", pageOf(spaceId));
   }
   session.value = stored();
   addEventListener("storage", () => {

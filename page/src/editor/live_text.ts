@@ -6,6 +6,7 @@ import type { Awareness } from "y-protocols/awareness";
 import { WebsocketProvider, messageSync } from "y-websocket";
 import { Doc, type Text } from "yjs";
 import { Problem, ask } from "../api/client.ts";
+import { spaceId } from "../api/space.ts";
 import { keep, keepRefused, release } from "../shell/saving.tsx";
 import { Receipt } from "./receipt.ts";
 import { words } from "./texts.ts";
@@ -56,10 +57,10 @@ export async function openText(opening: Opening): Promise<LiveText | null> {
   });
 }
 
-async function ticketFor(key: string, signal?: AbortSignal): Promise<{ ticket: string }> {
+async function ticketFor(key: string, signal?: AbortSignal): Promise<Record<string, string>> {
   const body = { path: `/v1/bodies/${encodeURIComponent(key)}` };
   const { ticket } = await ask("POST /v1/tickets", signal ? { body, signal } : { body });
-  return { ticket };
+  return spaceId === null ? { ticket } : { ticket, space: spaceId };
 }
 
 /** Gets a new ticket, because a daemon that was started anew does not know the old one. */

@@ -4,8 +4,9 @@
 // A phone cannot ask, and stores notes in any case.
 
 import { abilities } from "../api/abilities.ts";
+import { nameInSpace } from "../api/space.ts";
 
-const NAME = "fractality-draft";
+const NAME = nameInSpace("fractality-draft");
 
 let draft = "";
 

@@ -1,6 +1,7 @@
 // The place in the page. The state of the tab's history has all of it; the address has only a part.
 
 import { signal } from "@preact/signals";
+import { pageOf, spaceId } from "../api/space.ts";
 import { type Place, addressTo, placeOf, shownAddress } from "./address.ts";
 
 export { type Place, addressTo, decoded, placeOf } from "./address.ts";
@@ -11,14 +12,14 @@ export const place = signal<Place>(["land"]);
 /** Goes to a place, so that "back" leads here again. Who is there already begins there anew. */
 export function go(...to: Place): void {
   if (addressTo(...to) !== addressTo(...place.value)) {
-    history.pushState(to, "", location.pathname + shownAddress(to));
+    history.pushState(to, "", pageOf(spaceId) + shownAddress(to));
   }
   place.value = to;
 }
 
 /** Puts a place where the present one was. */
 export function goInstead(...to: Place): void {
-  history.replaceState(to, "", location.pathname + shownAddress(to));
+  history.replaceState(to, "", pageOf(spaceId) + shownAddress(to));
   place.value = to;
 }
 

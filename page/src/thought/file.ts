@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { abilities } from "../api/abilities.ts";
-import { Problem, ask, send } from "../api/client.ts";
+import { Problem, addressOf, ask, send } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { tell } from "../shell/notice.tsx";
@@ -74,7 +74,7 @@ export async function addressOfFile(file: FileOfNode): Promise<string> {
   }
   const path = `/v1/files/${file.hash}`;
   const { ticket } = await ask("POST /v1/tickets", { body: { path } });
-  return `${path}?ticket=${encodeURIComponent(ticket)}`;
+  return addressOf(path, {}, { ticket });
 }
 
 /** Returns an address of a picture within this page; whoever asks revokes it. */
