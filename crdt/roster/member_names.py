@@ -4,6 +4,7 @@ Rule: the admin who adds a device names it "MEMBER, device", which decides whose
 A later name is the device's own word, so it cannot pose as another member.
 """
 
+import unicodedata
 from typing import Final
 
 from crdt.errors import InvalidError
@@ -55,8 +56,8 @@ def name_of_device(member: str, device: str | None) -> str:
 
 
 def check_member(name: str) -> str:
-    """Return the name of a member without outer spaces, or raise `InvalidError`."""
-    name = check_name(name, "member").strip()
+    """Return the name of a member in NFC and trimmed, or raise `InvalidError`."""
+    name = unicodedata.normalize("NFC", check_name(name, "member").strip())
     if "," in name or len(name) > MAX_MEMBER_CHARACTERS:
         detail = Message(
             "space.invalid_member",

@@ -14,7 +14,13 @@ from crdt.ids import format_id
 from crdt.roster.member_names import name_of_device
 from daemon.home.home_exchange import write_device
 from daemon.pairing.afar import TypedPlace
-from daemon.pairing.joining import JoinDeps, JoiningDevice, NoInviterError, join
+from daemon.pairing.joining import (
+    JoinDeps,
+    JoiningDevice,
+    NoInviterError,
+    PairingLostError,
+    join,
+)
 from daemon.pairing.joining_home import new_device_of
 from daemon.spaces.spaces import SharedSpace, Spaces
 from fractality_client.messages import Message
@@ -44,12 +50,20 @@ _NOBODY: Final = Message(
     " Give the address that it shows, too. From another network, the space needs a"
     " relay or an open port.",
 )
-_OVER: Final = {
-    PairingFault.SPENT,
-    PairingFault.EXPIRED,
-    PairingFault.CANCELLED,
-    PairingFault.TAKEN,
+_BROKE_OFF: Final = Message(
+    "space.join_failed",
+    "The inviter's device stopped answering, or could not add this one. Nothing was"
+    " joined. Ask for a new invitation.",
+)
+_CAUSES: Final = {
+    PairingFault.SPENT: _CODE_OVER,
+    PairingFault.EXPIRED: _CODE_OVER,
+    PairingFault.CANCELLED: _CODE_OVER,
+    PairingFault.TAKEN: _CODE_OVER,
+    PairingFault.CLASH: _BROKE_OFF,
+    PairingFault.FAILED: _BROKE_OFF,
 }
+"""The texts of pairing would advise commands for one's own devices."""
 
 
 class _Attempt(Generic[Served]):
@@ -146,8 +160,10 @@ class SpaceJoiner(Generic[Served]):
                 joined = await join(applicant, link, address)
             except NoInviterError:
                 raise NoInviterError(_NOBODY) from None
+            except PairingLostError:
+                raise PairingLostError(_BROKE_OFF) from None
             except PairingError as error:
-                if error.cause in _OVER:
-                    raise ConflictError(_CODE_OVER) from None
+                if error.cause in _CAUSES:
+                    raise ConflictError(_CAUSES[error.cause]) from None
                 raise
             return await spaces.add(format_id(joined.keys.space_id), folder)

@@ -10,6 +10,7 @@ from crdt.errors import ConflictError, NotFoundError
 from crdt.ids import DeviceId
 from crdt.roster.member_names import check_member, member_names
 from crdt.roster.roster import Member, Role
+from crdt.roster.rules import MAX_READERS, readers
 from daemon.access.programs import NotGrantedError
 from daemon.devices.overview import Overview
 from daemon.devices.space_view import SpaceView
@@ -49,9 +50,17 @@ def members_of(view: SpaceView) -> list[SpaceMember]:
 def offer_for(view: SpaceView, name: str, role: Role | None) -> MemberOffer:
     """Return the invitation for a new member, or for a member's further device."""
     _check_admin(view)
-    member = _find(view, check_member(name))
+    name = check_member(name)
+    if len(readers(view.holding.roster.members)) >= MAX_READERS:
+        message = Message(
+            "space.full",
+            "A space can have {limit} devices. Remove a member or a device first.",
+            limit=MAX_READERS,
+        )
+        raise ConflictError(message)
+    member = _find(view, name)
     if member is None:
-        return MemberOffer(check_member(name), role or Role.WRITER)
+        return MemberOffer(name, role or Role.WRITER)
     if role not in (None, member.role):
         message = Message(
             "space.other_role",
