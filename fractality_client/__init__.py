@@ -22,6 +22,7 @@ if TYPE_CHECKING:
         GraphClient,
         NumberedEvent,
         TokenRefusedError,
+        list_spaces,
         open_graph,
     )
     from fractality_client.shapes import (
@@ -32,8 +33,14 @@ if TYPE_CHECKING:
         Resonance,
         SearchHit,
     )
+    from fractality_client.spaces import (
+        AmbiguousSpaceError,
+        ListedSpace,
+        UnknownSpaceError,
+    )
 
 __all__ = [
+    "AmbiguousSpaceError",
     "AttachedFile",
     "DaemonAbsentError",
     "EdgeDocument",
@@ -42,6 +49,7 @@ __all__ = [
     "GrantedAccess",
     "GraphClient",
     "KeyUnavailableError",
+    "ListedSpace",
     "Neighbour",
     "NodeDocument",
     "NumberedEvent",
@@ -49,6 +57,8 @@ __all__ = [
     "Resonance",
     "SearchHit",
     "TokenRefusedError",
+    "UnknownSpaceError",
+    "list_spaces",
     "open_graph",
 ]
 
@@ -57,7 +67,8 @@ if not TYPE_CHECKING:  # so that a checker still finds names that do not exist
     def __getattr__(name: str) -> object:
         """Load a name when it is used: who needs only the errors gets no HTTP."""
         if name in __all__:
-            for part in ("errors", "events", "shapes", "connection", "graph_client"):
+            light = "errors", "events", "shapes"
+            for part in (*light, "connection", "spaces", "graph_client"):
                 found = vars(import_module(f"{__name__}.{part}"))
                 if name in found:
                     return globals().setdefault(name, found[name])

@@ -213,6 +213,8 @@ class Client(Confidential, frozen=True):
     port: int
     token: str
     answer_seconds: float = ANSWER_SECONDS
+    space: str | None = None
+    """The id of the space that every request is for; None for the personal one."""
 
     def get(self, path: str, query: Query | None = None) -> Any:
         """Return the decoded JSON of a GET."""
@@ -266,7 +268,7 @@ class Client(Confidential, frozen=True):
     ) -> tuple[bytes, str]:
         """Return the answer and its entity tag, empty if it has none."""
         with contextlib.closing(self._connect(self.answer_seconds)) as connection:
-            target = _target(path, query)
+            target = self._target(path, query)
             with _connection_errors(self.home):
                 connection.request(method, target, content, self._headers(headers))
                 response = connection.getresponse()
@@ -306,7 +308,9 @@ class Client(Confidential, frozen=True):
         with contextlib.closing(self._connect(None)) as connection:
             with _connection_errors(self.home):
                 connection.request(
-                    "GET", _target(path, query), headers=self._headers(headers or {})
+                    "GET",
+                    self._target(path, query),
+                    headers=self._headers(headers or {}),
                 )
                 response = connection.getresponse()
             with response:
@@ -330,7 +334,7 @@ class Client(Confidential, frozen=True):
         headers = {"Content-Type": content_type, "Transfer-Encoding": "chunked"}
         with contextlib.closing(self._connect(None)) as connection:
             with _connection_errors(self.home):
-                connection.putrequest(method, _target(path, query))
+                connection.putrequest(method, self._target(path, query))
                 for name, value in self._headers(headers).items():
                     connection.putheader(name, value)
                 connection.endheaders()
@@ -350,6 +354,16 @@ class Client(Confidential, frozen=True):
         connection.sock.settimeout(seconds)
         return connection
 
+    def _target(self, path: str, query: Query | None) -> str:
+        space = {} if self.space is None else {"space": self.space}
+        given = {
+            name: str(value).lower() if isinstance(value, bool) else value
+            for name, value in {**(query or {}), **space}.items()
+            if value is not None
+        }
+        sign = "&" if "?" in path else "?"
+        return f"{path}{sign}{urlencode(given)}" if given else path
+
     def _headers(self, headers: Mapping[str, str]) -> dict[str, str]:
         return {"Authorization": f"Bearer {self.token}", **headers}
 
@@ -360,11 +374,16 @@ def default_home(environment: Mapping[str, str] = os.environ) -> Path:
 
 
 def connect(
-    home: Path, answer_seconds: float = ANSWER_SECONDS, *, token: str | None = None
+    home: Path,
+    answer_seconds: float = ANSWER_SECONDS,
+    *,
+    token: str | None = None,
+    space: str | None = None,
 ) -> Client:
     """Return a client of the daemon that serves `home`.
 
-    `token` is that of a program; without one, the home's own is used.
+    `token` is that of a program; without one, the home's own is used. `space` is the
+    id of a shared space; without one, requests are for the personal space.
 
     Raises `DaemonAbsentError` unless `run.json` names a living process: after a
     crash its port may belong to somebody else, who must not be given the token. Raises
@@ -382,7 +401,7 @@ def connect(
         raise TokenError(home) from error
     if not (sent.isascii() and sent.isprintable()):
         raise TokenError(home)
-    return Client(home, port, sent, answer_seconds)
+    return Client(home, port, sent, answer_seconds, space)
 
 
 def _check_alive(process: int) -> None:
@@ -395,15 +414,6 @@ def node_path(key: str, part: str = "") -> str:
     """Return the path of a node, or of a `part` of it such as `body`."""
     route = f"/v1/nodes/{quote(key, safe='')}"
     return f"{route}/{part}" if part else route
-
-
-def _target(path: str, query: Query | None) -> str:
-    given = {
-        name: str(value).lower() if isinstance(value, bool) else value
-        for name, value in (query or {}).items()
-        if value is not None
-    }
-    return f"{path}?{urlencode(given)}" if given else path
 
 
 def _raise_problem(response: http.client.HTTPResponse, home: Path) -> None:

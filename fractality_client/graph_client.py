@@ -26,6 +26,7 @@ from fractality_client.connection import (
 from fractality_client.errors import FractalityError
 from fractality_client.events import Event
 from fractality_client.new_keys import END_BYTES, new_thought_key
+from fractality_client.spaces import ListedSpace, shared_space_id, spaces_of_home
 from fractality_client.tokens import read_program_token
 
 TOKEN_VARIABLE: Final = "FRACTALITY_TOKEN"  # noqa: S105  # the name of the variable
@@ -69,9 +70,14 @@ class GraphClient:
         self._client = client
 
     @classmethod
-    def of_home(cls, home: Path, token: str | None = None) -> Self:
-        """Return a client for a home, with a program's token or the home's own."""
-        return cls(connect(home, token=token))
+    def of_home(
+        cls, home: Path, token: str | None = None, *, space: str | None = None
+    ) -> Self:
+        """Return a client for a home, with a program's token or the home's own.
+
+        `space` is the name or id of a space; by default it is the personal one.
+        """
+        return cls(connect(home, token=token, space=shared_space_id(home, space)))
 
     def access(self) -> GrantedAccess:
         """Return what this program may do."""
@@ -357,20 +363,37 @@ class GraphClient:
             raise TokenRefusedError(message) from error
 
 
-def open_graph(program: str | None = None, home: Path | None = None) -> GraphClient:
+def open_graph(
+    program: str | None = None, home: Path | None = None, *, space: str | None = None
+) -> GraphClient:
     """Return a client of the daemon that runs on this machine.
 
     `program` is a name from `fractality programs add`; its token is read from the home.
     Without it, the token is in the variable FRACTALITY_TOKEN, or it is the home's own,
     which may do everything. `home` is a folder, by default that of the command line.
+    `space` is the name or id of a shared space; a program needs a token of that space.
 
-    Raises `DaemonAbsentError` if no daemon runs, and `KeyUnavailableError` if the
-    program has no token.
+    Raises `DaemonAbsentError` if no daemon runs, `KeyUnavailableError` if the program
+    has no token, and `UnknownSpaceError` or `AmbiguousSpaceError`.
     """
-    place = home or Path(os.environ.get("FRACTALITY_HOME") or default_home())
+    place = _home(home)
+    shared = shared_space_id(place, space)
+    token = os.environ.get(TOKEN_VARIABLE)
     if program is not None:
-        return GraphClient.of_home(place, read_program_token(place, program))
-    return GraphClient.of_home(place, os.environ.get(TOKEN_VARIABLE))
+        token = read_program_token(place, program, shared)
+    return GraphClient.of_home(place, token, space=shared)
+
+
+def list_spaces(home: Path | None = None) -> list[ListedSpace]:
+    """Return the spaces of this device, the personal one first.
+
+    This uses the home's own token: that of a program reaches only one space.
+    """
+    return spaces_of_home(_home(home))
+
+
+def _home(home: Path | None) -> Path:
+    return home or Path(os.environ.get("FRACTALITY_HOME") or default_home())
 
 
 def _given(**fields: Any) -> dict[str, Any]:
