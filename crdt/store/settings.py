@@ -50,6 +50,19 @@ def write_pause(connection: apsw.Connection, *, is_paused: bool) -> None:
         connection.execute("INSERT INTO setting (name, value) VALUES ('paused', x'01')")
 
 
+def is_of_shared_space(connection: apsw.Connection) -> bool:
+    """Whether a backup is that of a shared space."""
+    query = "SELECT 1 FROM setting WHERE name = 'shared space'"
+    return connection.execute(query).fetchone() is not None
+
+
+def note_shared_space(connection: apsw.Connection) -> None:
+    """Let the backups of a store say that they are those of a shared space."""
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES ('shared space', x'01')"
+    )
+
+
 class SharedFolder(msgspec.Struct, frozen=True, array_like=True):
     """A folder that something carries between the person's machines."""
 

@@ -11,6 +11,7 @@ from aiohttp import web
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.notes_folders.browsing import DirectoryListing, list_directories
+from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.notes_folders.report import NotesFolderReport
 from fractality_client.shapes import WithMessages
 
@@ -58,6 +59,8 @@ class NewNotesFolder(shapes.Request, frozen=True):
     new_thoughts: bool = False
     ignore: tuple[str, ...] = ()
     """Patterns as in gitignore, which are added to its `.fractalityignore`."""
+    share_existing: bool = False
+    """For a shared space's folder inside a personal one: whether it may have files."""
 
 
 class NotesFolderPlace(shapes.Request, frozen=True):
@@ -99,6 +102,11 @@ def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderD
     )
 
 
+async def _of_other_spaces(call: Call) -> list[NotesFolders]:
+    await call.service.spaces.all()  # some may still be opening
+    return [each.notes_folders for each in call.service.other_spaces()]
+
+
 @route(
     "GET /v1/notes-folders",
     "List the folders with notes that are kept in sync",
@@ -131,7 +139,12 @@ async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
     """Keep a folder in sync from now on."""
     path = await asyncio.to_thread(os.path.expanduser, body.path)
     report = await call.service.notes_folders.add(
-        path, body.source, has_new_thoughts=body.new_thoughts, ignore=body.ignore
+        path,
+        body.source,
+        has_new_thoughts=body.new_thoughts,
+        others=await _of_other_spaces(call),
+        ignore=body.ignore,
+        shares_existing=body.share_existing,
     )
     return json_response(notes_folder_document(call, report), HTTPStatus.CREATED)
 
@@ -154,7 +167,9 @@ async def delete_notes_folder(call: Call, query: NotesFolderPlace) -> web.Respon
 )
 async def pause_notes_folder(call: Call, body: NotesFolderPlace) -> web.Response:
     """Leave a folder alone until it is resumed."""
-    report = await call.service.notes_folders.pause(body.path, is_paused=True)
+    report = await call.service.notes_folders.pause(
+        body.path, is_paused=True, others=()
+    )
     return json_response(notes_folder_document(call, report))
 
 
@@ -166,7 +181,8 @@ async def pause_notes_folder(call: Call, body: NotesFolderPlace) -> web.Response
 async def resume_notes_folder(call: Call, body: NotesFolderResumption) -> web.Response:
     """Go on with a folder, and say what happened to files that are gone."""
     folders = call.service.notes_folders
-    report = await folders.pause(body.path, is_paused=False)
+    others = await _of_other_spaces(call)
+    report = await folders.pause(body.path, is_paused=False, others=others)
     if body.deleted is not None:
         report = await folders.answer(report.path, are_deleted=body.deleted)
     return json_response(notes_folder_document(call, report))

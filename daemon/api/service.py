@@ -93,6 +93,8 @@ class Service(ServedHome, kw_only=True):
 
     is_shared: bool
     """Whether it is a shared space. Then `home` is its folder in the home."""
+    personal: "Service | None"
+    """Of a shared space: the daemon's personal space."""
     spaces: Spaces["Service"]
     """All shared spaces of the daemon."""
     space_joiner: SpaceJoiner["Service"]
@@ -142,6 +144,11 @@ class Service(ServedHome, kw_only=True):
         """Run a read that would block the event loop in the reader's thread."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self.threads, question, self.slow_reader)
+
+    def other_spaces(self) -> "list[Service]":
+        """Return the daemon's other spaces that are open."""
+        found = (self.personal or self, *self.spaces.opened)
+        return [each for each in found if each is not self]
 
     def end_streams(self) -> None:
         """End what would keep the server from stopping."""

@@ -9,20 +9,22 @@ import re
 import secrets
 import shutil
 import tempfile
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from typing import IO, Final
 
 import msgspec
 
-from crdt.errors import DamagedError
+from crdt.errors import ConflictError, DamagedError, NotFoundError
+from crdt.ids import format_id
 from crdt.index.graph_index import TRASHED, VISIBLE
 from crdt.keys.crypto import KEY_BYTES
 from crdt.keys.phrase import parse_phrase
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.replica.backup import NOT_A_BACKUP, open_backup, verify_seal
-from crdt.store.database import Database, integrity_faults, store_errors
+from crdt.roster.member_names import check_member, name_of_device
+from crdt.store.database import Database, integrity_faults, store_errors, verify_store
 from crdt.store.key_sources import KeySource
 from crdt.store.settings import (
     StoredSchedule,
@@ -35,12 +37,31 @@ from daemon.attachments.file_store import FileStore, disk_errors
 from daemon.attachments.sealed_file import verified_chunks
 from daemon.home import setup
 from daemon.home.backup_archive import BackupArchive, open_archive
-from daemon.home.home import BACKUP_NAME, FILES_NAME, locked, make_private
+from daemon.home.home import (
+    BACKUP_NAME,
+    FILES_NAME,
+    has_store,
+    locked,
+    make_private,
+    unfinished_folder,
+)
+from daemon.home.paused_parts import PausedPart
+from daemon.home.space_folders import SPACES_NAME
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from fractality_client import platform
+from fractality_client.messages import Message
 from transport.file_sync.frames import FileHash
 
 _SCHEDULED: Final = re.compile(r"fractality-[a-z2-7]{8}-\d{4}-\d\d-\d\d\.backup")
+_NO_DEVICE: Final = Message(
+    "backup.space_needs_device",
+    "A shared space needs a home that has a device. Create one first: fractality init",
+)
+_NOT_SHARED: Final = Message(
+    "backup.of_personal_space",
+    "This is the backup of a personal space, which cannot become a shared one. Nothing"
+    " was changed.",
+)
 
 
 class FoundAttachments(msgspec.Struct):
@@ -93,6 +114,73 @@ def restore_backup(
             complete=complete,
         )
     return made, found
+
+
+class RestoredSpace(msgspec.Struct, frozen=True):
+    """A shared space that was restored from a backup."""
+
+    id: str
+    name: str
+    paused: Sequence[PausedPart]
+    attachments: FoundAttachments
+
+
+def restore_space(
+    home: Path,
+    file: Path,
+    ask_words: Callable[[], str],
+    *,
+    member: str,
+    device: str | None,
+    ask_passphrase: setup.AskPassphrase | None,
+    environment: Mapping[str, str] = os.environ,
+) -> RestoredSpace:
+    """Add a shared space to a home whose daemon is stopped, as a new admin device.
+
+    Raises what `setup.restore` raises; then the home is as it was.
+    """
+    name, found = name_of_device(check_member(member), device), FoundAttachments()
+    if not has_store(home):
+        raise NotFoundError(_NO_DEVICE)
+    with locked(home), unfinished_folder(home) as scratch:
+        key = setup.open_key(home, ask_passphrase, environment=environment).key
+        verify_store(home, key)
+        words, folder = ask_words(), scratch / SPACES_NAME
+        identity = setup.new_device(parse_phrase(words), name)
+        with (
+            _opened(file, words, scratch) as (store, archive),
+            open_backup(store, identity.backup_key()) as backup,
+        ):
+            if not setup.is_shared_backup(backup):
+                # An invitation to it would give away that person's secret.
+                raise ConflictError(_NOT_SHARED)
+            make_private(folder)
+            with setup.restored_store(backup, folder, key, identity) as database:
+                folders = _folders_beside(file)
+                _take_attachments(
+                    database, file, archive, folders, found, is_copied=True
+                )
+                held = setup.load_secrets(database.writer)
+                paused = setup.paused_parts(database.writer)
+        space = format_id(held.keys.space_id)
+        _install_space(folder, home / SPACES_NAME / space)
+    return RestoredSpace(space, held.identity.person_name, paused, found)
+
+
+def _install_space(folder: Path, place: Path) -> None:
+    if place.exists():
+        message = Message(
+            "backup.space_present",
+            "This device has that space already. Nothing was changed. To replace its"
+            " copy, leave the space first.",
+        )
+        raise ConflictError(message)
+    make_private(place.parent)
+    for path in (*folder.iterdir(), folder):
+        platform.flush_path(path)
+    platform.patiently(lambda: folder.replace(place))
+    for path in place.parents[:2]:
+        platform.flush_path(path)
 
 
 def check_backup(file: Path, words: str) -> tuple[int, FoundAttachments]:

@@ -54,7 +54,7 @@ from crdt.store.key_sources import (
     has_store_key,
     set_passphrase,
 )
-from crdt.store.settings import read_folders, read_schedule
+from crdt.store.settings import is_of_shared_space, read_folders, read_schedule
 from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.home.config import speaks_english, write_model
 from daemon.home.home import (
@@ -69,6 +69,7 @@ from daemon.home.home import (
 from daemon.home.machine_home import provide_credential, read_credential
 from daemon.home.paused_parts import PausedPart, paused_part
 from fractality_client import platform
+from fractality_client.messages import Message
 
 if TYPE_CHECKING:
     from crdt.store.legacy_store import LegacyStore
@@ -170,6 +171,14 @@ def restore(
     """
     identity = new_device(parse_phrase(words), name)
     with open_backup(file, identity.backup_key()) as backup:
+        if is_shared_backup(backup):  # else private notes would reach all its members
+            message = Message(
+                "backup.of_shared_space",
+                "This is the backup of a shared space, which cannot become your"
+                " personal one. Nothing was changed. Set up this device first, then"
+                " run: fractality space restore FILE --as MEMBER",
+            )
+            raise ConflictError(message)
         make_private(home)
         with locked(home):
             refuse_existing(home)
@@ -183,6 +192,12 @@ def restore(
             hide_from_git(home)
             choose_model(home, environment)
     return InitResult.of("", identity, key.source, paused)
+
+
+def is_shared_backup(backup: Connection) -> bool:
+    """Whether an open backup is that of a shared space."""
+    with store_errors():
+        return not is_legacy(backup) and is_of_shared_space(backup)
 
 
 @contextmanager

@@ -15,14 +15,18 @@ _WORDS_A_ROW: Final = 4
 
 def words_shown(words: str) -> str:
     """Return the text that shows the words, numbered, and says what to do with them."""
+    return (
+        "These are your 24 words. They are your recovery phrase, which is shown only"
+        f" once.\nWrite them down.\n{WORDS_PURPOSE}\n\n{words_grid(words)}\n"
+    )
+
+
+def words_grid(words: str) -> str:
+    """Return the words, numbered and in rows."""
     numbered = [f"{n:>2} {word:<9}" for n, word in enumerate(words.split(), start=1)]
     starts = range(0, len(numbered), _WORDS_A_ROW)
     rows = ("  ".join(numbered[start : start + _WORDS_A_ROW]) for start in starts)
-    grid = "\n".join(f"  {row}".rstrip() for row in rows)
-    return (
-        "These are your 24 words. They are your recovery phrase, which is shown only"
-        f" once.\nWrite them down.\n{WORDS_PURPOSE}\n\n{grid}\n"
-    )
+    return "\n".join(f"  {row}".rstrip() for row in rows)
 
 
 def are_words_of(words: str, person: str) -> bool:

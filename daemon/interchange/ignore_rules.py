@@ -1,6 +1,7 @@
 """Reads `.fractalityignore`, which has the syntax of gitignore(5).
 
 An import and a folder that is kept in step both ask here, so they judge alike.
+Both also skip the folders of shared spaces: see `folder_marker`.
 """
 
 import codecs
@@ -14,6 +15,8 @@ from typing import Final
 
 from crdt.errors import InvalidError, RefusedError
 from crdt.ids import has_control_characters
+from daemon.interchange.folder_marker import has_marker
+from fractality_client import platform
 from fractality_client.messages import Message
 from fractality_client.platform import cloud_files
 
@@ -58,8 +61,16 @@ class IgnoreFileError(RefusedError):
 class IgnoreRules:
     """The patterns of one ignore file. Paths are relative, and separated by `/`."""
 
-    def __init__(self, text: str = "", *, is_folding: bool = False) -> None:
-        """With `is_folding`, case does not matter. Raises `IgnoreFileError`."""
+    def __init__(
+        self, text: str = "", *, is_folding: bool = False, root: Path | None = None
+    ) -> None:
+        """With `is_folding`, case does not matter. Raises `IgnoreFileError`.
+
+        Below `root`, folders with a marker are ignored, too.
+        """
+        self._root = root
+        self.marked: Final[set[str]] = set()
+        """Those that were found so far."""
         self.text: Final = text
         lines = unicodedata.normalize("NFC", text).removeprefix("\ufeff").splitlines()
         flags = re.IGNORECASE if is_folding else re.NOFLAG
@@ -69,20 +80,29 @@ class IgnoreRules:
 
     def ignores(self, path: str) -> bool:
         """Whether a file is ignored, by its own path or by that of a folder."""
-        if not self._rules:
-            return False
-        folder = path.rpartition("/")[0]
-        return self.ignores_folder(folder) or self._matches(path, is_folder=False)
+        return self.ignores_folder(path.rpartition("/")[0]) or (
+            bool(self._rules) and self._matches(path, is_folder=False)
+        )
 
     def ignores_folder(self, path: str) -> bool:
         """Whether a folder is ignored. No pattern brings back what is in it."""
-        if not self._rules:
-            return False
         if path not in self._folders:
             parts = path.split("/")
             ways = ("/".join(parts[: end + 1]) for end in range(len(parts)))
-            self._folders[path] = any(self._matches(e, is_folder=True) for e in ways)
+            self._folders[path] = any(map(self._is_ignored_itself, ways))
         return self._folders[path]
+
+    def note_marked(self, folder: str) -> None:
+        """Ignore a folder that has got a marker since it was last asked about."""
+        self.marked.add(folder)
+        self._folders = {"": False}
+
+    def _is_ignored_itself(self, folder: str) -> bool:
+        if folder in self._folders:
+            return self._folders[folder]
+        if self._root is not None and has_marker(self._root / folder):
+            self.marked.add(folder)
+        return folder in self.marked or self._matches(folder, is_folder=True)
 
     def _matches(self, path: str, *, is_folder: bool) -> bool:
         path = unicodedata.normalize("NFC", path)
@@ -173,7 +193,14 @@ def read_rules(folder: Path, more: Iterable[str] = ()) -> IgnoreRules:
     text = decoded(ignore_bytes(folder))
     # As git does, where the disk takes `Tea` and `tea` for one name.
     is_folding = bool(text) and os.path.exists(folder / IGNORE_FILE.upper())
-    return IgnoreRules(text + _addition(text, more), is_folding=is_folding)
+    root = Path(platform.long_path(folder))
+    return IgnoreRules(text + _addition(text, more), is_folding=is_folding, root=root)
+
+
+def with_marked(rules: IgnoreRules) -> str:
+    """Return the text of an ignore file that also names the marked folders."""
+    escaped = (re.sub(r"[\\*?[]", r"\\\g<0>", each) for each in sorted(rules.marked))
+    return rules.text + "".join(f"\n/{each}/" for each in escaped)
 
 
 def add_patterns(folder: Path, patterns: Iterable[str]) -> None:

@@ -152,8 +152,14 @@ def kept_folder(
     in_owner: InOwner,
     clocks: Clocks,
     files: FileBytes,
+    *,
+    space: str | None,
+    is_read_only: Callable[[], bool],
 ) -> KeptFolder:
-    """Begin to keep a folder in step; `number` is its number in the store."""
+    """Begin to keep a folder in step; `number` is its number in the store.
+
+    `space` is the id of its shared space, None for the personal one.
+    """
     progress = Activity()
 
     def counted(task: Callable[[Replica], Answer]) -> Answer:
@@ -163,10 +169,13 @@ def kept_folder(
     graph = NotesGraph(counted, number, folder, clocks.wall_ms)
     own_mark = msgspec.structs.replace(folder, mark=f"{folder.mark}a")
     attachments = AttachmentMirror(
-        NotesDisk(own_mark, progress.advance),
+        NotesDisk(own_mark, progress.advance, space),
         AttachmentGraph(counted, number, folder, clocks.wall_ms),
         files,
         clocks.awake_ms,
+        is_read_only,
     )
-    mirror = Mirror(NotesDisk(folder, progress.advance), graph, clocks.awake_ms)
+    mirror = Mirror(
+        NotesDisk(folder, progress.advance, space), graph, clocks.awake_ms, is_read_only
+    )
     return KeptFolder(Path(folder.path), mirror, attachments, progress)

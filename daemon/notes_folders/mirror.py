@@ -61,6 +61,7 @@ from daemon.notes_folders.planning import (
     plan,
 )
 from daemon.notes_folders.renamed_files import RenamedFiles
+from daemon.notes_folders.report import READ_ONLY
 from daemon.sources.foreign_files import CONFLICT_COPY, PLACEHOLDER
 from daemon.sources.vanishing import GoneNotes, Question
 
@@ -74,9 +75,14 @@ class Mirror:
     """One folder and the nodes of its source. All methods block."""
 
     def __init__(
-        self, disk: NotesDisk, graph: NotesGraph, awake_ms: Callable[[], int]
+        self,
+        disk: NotesDisk,
+        graph: NotesGraph,
+        awake_ms: Callable[[], int],
+        is_read_only: Callable[[], bool] = bool,
     ) -> None:
-        """Compare nothing yet."""
+        """Compare nothing yet. While it `is_read_only`, only files are changed."""
+        self._is_read_only = is_read_only
         self._disk = disk
         self._graph = graph
         self._awake_ms = awake_ms
@@ -273,6 +279,10 @@ class Mirror:
         actions = plan(self._known(files), files, touched)
         renamed = [e for e in actions if isinstance(e, NodeRenamed | GiveItem)]
         actions = [] if renamed else self._ignored.allowed(actions, files, self._nodes)
+        unread: list[str] = []
+        if self._is_read_only():
+            unread = [each.path for each in actions if isinstance(each, TakeFile)]
+            actions = [each for each in actions if not isinstance(each, TakeFile)]
         emptied = self._emptied(actions, files)
         if renamed or not self._may_remove(actions, emptied):
             self._nodes_renamed(renamed)
@@ -281,7 +291,7 @@ class Mirror:
             return self.gone is None
         self._reads.refused = {
             at: e for at, e in self._reads.refused.items() if at not in files
-        }
+        } | dict.fromkeys(unread, READ_ONLY)
         self._carry_out(actions, touched, files)
         return True
 
@@ -295,6 +305,7 @@ class Mirror:
             self._renames.likely(files, self._agreed.notes, self._agreed.paths),
             self._renames.heirs(self._agreed.notes, self._nodes),
             self._parting,
+            self._is_read_only(),
         )
 
     def _finds_leaving(self, files: Mapping[str, FileNow | None]) -> bool:
@@ -318,6 +329,8 @@ class Mirror:
 
     def _follow_displaced(self, files: Mapping[str, FileNow | None]) -> bool:
         """Follow notes whose old names other files have; return if there are any."""
+        if self._is_read_only():
+            return False
         moved = self._renames.displaced(
             files, self._agreed.notes, self._agreed.paths, self._nodes
         )

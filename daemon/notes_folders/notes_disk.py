@@ -31,6 +31,7 @@ from crdt.store.sources.notes_folders import (
     PlannedWrite,
     content_digest,
 )
+from daemon.interchange.folder_marker import is_marked_for
 from daemon.interchange.markdown.notes import is_note
 from daemon.notes_folders.disk.errors import (
     BLOCKS,
@@ -72,9 +73,16 @@ class NotesDisk:
     """The files of one folder. All methods block and raise `FolderFaultError`."""
 
     def __init__(
-        self, folder: NotesFolder, advance: Callable[[], object] = bool
+        self,
+        folder: NotesFolder,
+        advance: Callable[[], object] = bool,
+        space: str | None = None,
     ) -> None:
-        """Touch nothing yet; `advance` is told whenever work goes on."""
+        """Touch nothing yet; `advance` is told whenever work goes on.
+
+        `space` is the id of the shared space whose marker the folder must have.
+        """
+        self._space = space
         self._advance = advance
         self._name = Path(folder.path).name
         self._root = Path(platform.long_path(folder.path))
@@ -102,6 +110,9 @@ class NotesDisk:
             raise FolderFaultError(FolderFault.ABSENT) from error
         if not stat.S_ISDIR(found.st_mode):
             raise FolderFaultError(FolderFault.ABSENT)
+        if self._space is not None and not is_marked_for(self._root, self._space):
+            # A personal notes folder around it may have put its own files here.
+            raise FolderFaultError(FolderFault.UNMARKED)
         return found.st_ino
 
     def is_folding(self) -> bool:

@@ -6,8 +6,8 @@ parts that read files are imported when there is a folder.
 
 import asyncio
 import os
-from collections.abc import Callable, Sequence
-from contextlib import AsyncExitStack
+from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, TypeVar
 
@@ -26,6 +26,7 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.clocks import Clocks
+from daemon.home.space_folders import home_of
 from daemon.notes_folders.report import NotesFolderReport, report_of, scan_report
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.scan_report import ScanReport
@@ -61,8 +62,9 @@ class NotesFolders(RunningPart):
     def __init__(
         self, home: Path, owner: Owner, clocks: Clocks, files: AttachmentsInThreads
     ) -> None:
-        """Use no folder yet."""
-        self._home = home
+        """Use no folder yet. `home` may be the folder of a shared space."""
+        self._home = home_of(home)
+        self._space = None if home == self._home else home.name
         self._owner = owner
         self._clocks = clocks
         self._files = files
@@ -136,14 +138,18 @@ class NotesFolders(RunningPart):
         source: str | None,
         *,
         has_new_thoughts: bool,
+        others: "Sequence[NotesFolders]",
         ignore: Sequence[str] = (),
+        shares_existing: bool = False,
     ) -> NotesFolderReport:
         """Keep a folder in step from now on; `ignore` is added to its ignore file.
 
         It takes the place of a restored folder that has its path, or that has its
-        source and is not there. Raises `InvalidError` or `ConflictError`.
+        source and is not there. `others` are the folders of the other spaces. Inside
+        one of those it must be empty, unless it `shares_existing` files.
+        Raises `InvalidError` or `ConflictError`.
         """
-        from daemon.notes_folders.folder_checks import checked_folder, write_patterns
+        from daemon.notes_folders import folder_checks as checks
         from daemon.notes_folders.sources import sampled_notes, source_of
 
         if source is not None and not is_source_name(source):
@@ -151,8 +157,14 @@ class NotesFolders(RunningPart):
                 "source", Message("notes_folder.invalid_source", "must be a short name")
             )
         known = [e.folder for e in self._used.values() if not e.folder.is_restored]
+        foreign = [Path(path) for each in others for path in each.paths]
+        around = checks.OtherFolders(self._home, self._space, known, foreign)
         found = await asyncio.to_thread(
-            checked_folder, Path(text), self._home, known, ignore
+            checks.checked_folder,
+            Path(text),
+            around,
+            ignore,
+            shares_existing=shares_existing,
         )
         self._check_new(found.path)
         if source is None and found.path in self._used:
@@ -161,7 +173,12 @@ class NotesFolders(RunningPart):
             items = await asyncio.to_thread(sampled_notes, found)
             kept = [each.source for each in known]
             source = await self._owner.run(lambda e: source_of(e, found, items, kept))
-        await asyncio.to_thread(write_patterns, found, ignore)
+        await asyncio.to_thread(checks.write_patterns, found, ignore)
+        if self._space is not None:
+            async with AsyncExitStack() as halted:
+                for each in others:
+                    await halted.enter_async_context(each.halted_around(found.path))
+                await asyncio.to_thread(checks.mark_shared, found, self._space)
         folder = NotesFolder(
             path=found.path,
             source=source,
@@ -171,6 +188,32 @@ class NotesFolders(RunningPart):
             is_joining=True,
         )
         return await self._store_new(folder)
+
+    @property
+    def paths(self) -> list[str]:
+        """The paths of all folders, also of paused ones."""
+        return [*self._used]
+
+    @asynccontextmanager
+    async def halted_around(self, path: str) -> AsyncIterator[None]:
+        """Stop the folder that contains a path; afterwards it looks at all anew."""
+        parents = Path(path).parents
+        around = [
+            each
+            for each in self._used.values()
+            if each.kept is not None and Path(each.folder.path) in parents
+        ]
+        try:
+            for each in around:
+                await self._end(each)
+            stored = await self._owner.run(lambda e: e.read_store(read_notes_folders))
+            for each in around:
+                each.folder = stored.get(each.number, each.folder)
+            yield
+        finally:
+            for each in around:
+                if each.kept is None and self._used.get(each.folder.path) is each:
+                    self._begin(each)
 
     async def _store_new(self, folder: NotesFolder) -> NotesFolderReport:
         async with self._adding:
@@ -206,11 +249,13 @@ class NotesFolders(RunningPart):
             )
         )
 
-    async def pause(self, path: str, *, is_paused: bool) -> NotesFolderReport:
+    async def pause(
+        self, path: str, *, is_paused: bool, others: "Sequence[NotesFolders]"
+    ) -> NotesFolderReport:
         """Stop to follow a folder, or go on. Raises `NotFoundError`."""
         used = await self._find(path)
         if used.folder.is_restored and not is_paused:
-            return await self._add_restored(used.folder)
+            return await self._add_restored(used.folder, others)
         if used.folder.is_paused != is_paused:
             await self._end(used)
             stored = await self._owner.run(lambda e: e.read_store(read_notes_folders))
@@ -224,7 +269,9 @@ class NotesFolders(RunningPart):
             self._begin(used)
         return report_of(used.folder, used.kept)
 
-    async def _add_restored(self, folder: NotesFolder) -> NotesFolderReport:
+    async def _add_restored(
+        self, folder: NotesFolder, others: "Sequence[NotesFolders]"
+    ) -> NotesFolderReport:
         """Add a folder anew: this may be another machine, and it an older copy."""
         if not await asyncio.to_thread(os.path.isdir, folder.path):
             command = f"fractality folder add FOLDER --source {quote(folder.source)}"
@@ -236,7 +283,10 @@ class NotesFolders(RunningPart):
             )
             raise ConflictError(message)
         return await self.add(
-            folder.path, folder.source, has_new_thoughts=folder.has_new_thoughts
+            folder.path,
+            folder.source,
+            has_new_thoughts=folder.has_new_thoughts,
+            others=others,
         )
 
     async def answer(self, path: str, *, are_deleted: bool) -> NotesFolderReport:
@@ -269,7 +319,13 @@ class NotesFolders(RunningPart):
             self._in_owner,
             self._clocks,
             self._files,
+            space=self._space,
+            is_read_only=self._is_read_only,
         )
+
+    def _is_read_only(self) -> bool:
+        # A removed personal device goes on: it keeps its changes if it rejoins.
+        return self._space is not None and not self._owner.replica.may_write
 
     async def _end(self, used: _Used) -> None:
         kept, used.kept, used.scans = used.kept, None, []

@@ -164,6 +164,8 @@ class Known(msgspec.Struct, frozen=True):
     """Nodes that have all of a known note whose own node is gone, with that node."""
     parting: Container[NodeKey] = ()
     """Known notes whose files must become new nodes, see `first_meetings`."""
+    is_read_only: bool = False
+    """Whether the graph cannot follow the files: a file that is gone comes back."""
 
 
 def plan(
@@ -180,11 +182,12 @@ def plan(
         for path, file in files.items()
         if file is not None and path not in known.paths
     }
-    moved = _moved(known, files, found)
+    moved = {} if known.is_read_only else _moved(known, files, found)
     changed = (known.paths[path] for path in files if path in known.paths)
     concerned = dict.fromkeys((*changed, *touched))
     renamed: list[NoteAction] = list(_renamed(known, concerned))
-    renamed += _clashes(known, concerned)
+    if not known.is_read_only:
+        renamed += _clashes(known, concerned)
     if renamed:
         return renamed
     planner = _Planner(known, files, moved)
@@ -287,7 +290,8 @@ class _Planner:
             return moved_note(agreed, node, path)
         if node is None:
             return Forget(agreed.node)
-        if (node.item, node.state) == (agreed.item, agreed.state):
+        is_same = (node.item, node.state) == (agreed.item, agreed.state)
+        if is_same and not self._known.is_read_only:
             return RemoveNode(agreed.node)
         return WriteFile(agreed.node, agreed.path, is_gone=True)
 
@@ -334,7 +338,7 @@ def _renamed(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRenamed]:
         item = f"{key}{SUFFIX}"
         is_named = agreed.item == f"{agreed.node}{SUFFIX}" and is_safe_item(item)
         is_named = is_named and not node.is_born_as_file
-        if node.item != agreed.item:
+        if node.item != agreed.item or known.is_read_only:
             yield NodeRenamed(agreed.node, key, None)
         else:
             yield NodeRenamed(agreed.node, key, item if is_named else agreed.item)

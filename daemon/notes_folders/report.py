@@ -7,6 +7,7 @@ import msgspec
 
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.home.paused_parts import paused_part
+from daemon.interchange.folder_marker import MARKER_FILE
 from daemon.interchange.ignore_rules import IgnoreFileError
 from daemon.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
 from daemon.store_and_forward.scan_report import ScanReport
@@ -46,11 +47,27 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
         Message("folder.only_in_cloud", "the folder is only in the cloud"),
         KEEP_DOWNLOADED,
     ),
+    FolderFault.UNMARKED: (
+        Message(
+            "notes_folder.unmarked",
+            "the file {name} of this space is missing, so this may be another folder",
+            name=MARKER_FILE,
+        ),
+        Message(
+            "notes_folder.unmarked.fix",
+            "Check that all members may read what is in the folder. Then remove the"
+            " folder from this space, and add it again.",
+        ),
+    ),
     FolderFault.CROWDED: (
         Message("notes_folder.crowded", "there are too many notes in the folder"),
         Message("notes_folder.crowded.fix", "Sync a smaller folder."),
     ),
 }
+READ_ONLY: Final = Message(
+    "notes_folder.reader",
+    "you cannot write in this space, so this version stays only in this folder",
+)
 _FAILING: Final = (
     Message("notes_folder.failing", "the disk of the folder reports errors"),
     Message(

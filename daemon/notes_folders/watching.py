@@ -19,6 +19,7 @@ from typing import Final
 from watchfiles import Change, watch
 
 from crdt.ids import has_control_characters
+from daemon.interchange.folder_marker import MARKER_FILE
 from daemon.interchange.ignore_rules import (
     IGNORE_FILE,
     IgnoreFileError,
@@ -201,7 +202,7 @@ class Watcher:
                 return None  # the system spells the folder in another way
             path = _inner(text, self._root)
             path = stands_for(path) or path
-            if path == IGNORE_FILE:
+            if path == IGNORE_FILE or path.rpartition("/")[2] == MARKER_FILE:
                 return None
             if "/." in f"/{path}":
                 continue

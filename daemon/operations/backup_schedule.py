@@ -9,6 +9,7 @@ from pathlib import Path
 from crdt.errors import InvalidError, StoreError
 from crdt.replica.replica import Replica
 from crdt.store.settings import StoredSchedule, read_schedule, write_schedule
+from daemon.home.space_folders import home_of
 from daemon.operations.backups import ScheduledBackups
 from daemon.owner.owner import Owner
 from fractality_client.messages import Message
@@ -95,7 +96,7 @@ class BackupSchedule:
                     "must be the absolute path of a folder that exists",
                 ),
             )
-        if path.resolve().is_relative_to(self._home.resolve()):
+        if path.resolve().is_relative_to(home_of(self._home).resolve()):
             raise InvalidError(
                 "folder",
                 Message(

@@ -22,7 +22,9 @@ import msgspec
 from crdt.errors import FractalityError
 from crdt.store.key_sources import RECORD_NAME
 from crdt.store.private_files import write_private
+from crdt.store.settings import is_of_shared_space, note_shared_space
 from daemon.home.home import BACKED_UP_NAME, BACKUP_NAME, FILES_NAME
+from daemon.home.space_folders import home_of
 from daemon.operations.finding import CheckFailedError
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
@@ -68,6 +70,8 @@ def back_up(replica: "Replica", home: Path, now_ms: int) -> IO[bytes]:
     path = home / BACKUP_NAME
     # A daemon that was killed between the next two steps has left one.
     path.unlink(missing_ok=True)
+    if home_of(home) != home and not replica.read_store(is_of_shared_space):
+        replica.write_store(note_shared_space)
     replica.back_up(path, now_ms)
     try:
         return open(path, "rb", opener=platform.open_file)

@@ -16,8 +16,8 @@ from typing import TYPE_CHECKING, Final
 
 from consensus.embedding.model_folder import find_model
 from crdt.errors import ConflictError, NotFoundError, StoreInUseError
-from crdt.store.database import Database
-from crdt.store.key_sources import AskPassphrase
+from crdt.store.database import Database, verify_store
+from crdt.store.key_sources import AskPassphrase, StoreKey
 from daemon.client import DaemonAbsentError, connect
 from daemon.home.config import Config, load_config
 from daemon.home.home import (
@@ -36,10 +36,12 @@ from daemon.home.upgrade import upgrade_home
 from daemon.installation import install_command
 from daemon.operations.backups import backup_age
 from daemon.operations.finding import CheckFailedError, Finding, check
+from daemon.operations.space_examination import examine_spaces, stored_spaces
 from daemon.operations.store_examination import examine_store
 from daemon.services import service
 from daemon.services.manager import ServiceError, ServiceManager
 from fractality_client import platform
+from fractality_client.spaces import chosen_space, folder_of_space
 
 if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
     from crdt.store.journal import Totals
@@ -65,21 +67,44 @@ def examine(
     return list(_examine(home, environment, manager))
 
 
-def rebuild(home: Path, *, environment: Mapping[str, str] = os.environ) -> "Totals":
+def examine_space(
+    home: Path, space: str, *, environment: Mapping[str, str] = os.environ
+) -> list[Finding]:
+    """Return the results for one shared space, given by its name or id."""
+    _require_device(home)
+    key = open_key(home, _passphrase_prompt(), environment=environment)
+    verify_store(home, key.key)
+    return list(examine_spaces(home, key.key, space))
+
+
+def _require_device(home: Path) -> None:
+    if not has_store(home):
+        raise NotFoundError(f"There is no device in {home}; nothing was changed.")
+
+
+def rebuild(
+    home: Path, *, space: str | None = None, environment: Mapping[str, str] = os.environ
+) -> "Totals":
     """Build the read model (lists, text search, counts, digest) anew from the shards.
 
-    Returns the new counts. Raises `NotFoundError` if there is no device, and
-    `StoreInUseError` while a daemon runs; then nothing is changed.
+    `space` is the name or id of a shared space. Returns the new counts. Raises
+    `NotFoundError` if there is no device, and `StoreInUseError` while a daemon runs;
+    then nothing is changed.
     """
     from crdt.replica.rebuild import rebuild as rebuild_read_model
 
-    if not has_store(home):
-        raise NotFoundError(f"There is no device in {home}; nothing was changed.")
+    _require_device(home)
     with locked(home):
         install_joined_device(home)
         key = open_key(home, _passphrase_prompt(), environment=environment)
-        upgrade_home(home, key.key)
-        with Database(home, key.key) as database:
+        folder = home
+        if space is not None:
+            chosen = chosen_space(stored_spaces(home, key.key), space)
+            folder = folder_of_space(home, chosen.id)
+            install_joined_device(folder)
+            _require_device(folder)
+        upgrade_home(folder, key.key)
+        with Database(folder, key.key) as database:
             held = load_secrets(database.writer)
             return rebuild_read_model(database, held.identity, held.keys)
 
@@ -122,11 +147,24 @@ def _examine(
         "system" if home == SYSTEM_HOME else "user", home, environment
     )
     yield check("service", lambda: _service(manager), f"See: {manager.log}")
-    yield from examine_store(home, environment, _passphrase_prompt())
+    yield from _stores(home, environment)
     detail = "unknown until the settings are valid"
     if settings.ok:
         detail = _meaning(load_config(home, environment, {}))
     yield Finding(ok=True, title="meaning", detail=detail)
+
+
+def _stores(home: Path, environment: Mapping[str, str]) -> Iterator[Finding]:
+    keys: list[StoreKey] = []
+
+    def find_key() -> StoreKey:  # a passphrase is asked for only once
+        keys.append(open_key(home, _passphrase_prompt(), environment=environment))
+        return keys[0]
+
+    findings = [*examine_store(home, find_key)]
+    yield from findings
+    if findings[0].ok:  # with a wrong key, each space would look damaged
+        yield from examine_spaces(home, keys[0].key, None)
 
 
 def _program() -> str:

@@ -3,7 +3,7 @@
 Rule: the store is only read. It is neither changed nor locked.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator
 from contextlib import closing
 from pathlib import Path
 from typing import Final
@@ -23,15 +23,15 @@ from crdt.store.database import (
     verify_commits,
     verify_store,
 )
-from crdt.store.key_sources import KEY_FILE_NAME, AskPassphrase, KeySource
+from crdt.store.key_sources import KEY_FILE_NAME, KeySource, StoreKey
 from crdt.store.settings import read_carried
 from daemon.home.home import has_store
 from daemon.home.home_exchange import former_stores, waiting_stores
-from daemon.home.setup import load_secrets, open_key
+from daemon.home.setup import load_secrets
 from daemon.home.upgrade import announcement
 from daemon.operations.finding import CheckFailedError, Finding, check
 
-_RESTORE: Final = (
+RESTORE: Final = (
     "Keep this home as it is and restore a backup into a new one:"
     " fractality --home NEW restore FILE"
 )
@@ -61,28 +61,27 @@ _KEPT: Final[dict[KeySource, str]] = {
 }
 
 
-def examine_store(
-    home: Path, environment: Mapping[str, str], ask_passphrase: AskPassphrase | None
-) -> Iterator[Finding]:
+def examine_store(home: Path, find_key: Callable[[], StoreKey]) -> Iterator[Finding]:
     """Check the key, the store, its pages, its last writes and its archive."""
     if not has_store(home):
         fix = "Create one: fractality init; or restore one: fractality restore FILE"
         yield Finding(ok=False, title="device", detail="there is none yet", fix=fix)
         return
     try:
-        key = open_key(home, ask_passphrase, environment=environment)
+        key = find_key()
         verify_store(home, key.key)
     except StoreError as error:
-        fix = _RESTORE if isinstance(error, DamagedError) else _KEY
+        fix = RESTORE if isinstance(error, DamagedError) else _KEY
         if isinstance(error, NotAskableError):
             fix = "Run it in a terminal: fractality doctor"
         yield Finding(ok=False, title="store key", detail=str(error), fix=fix)
         return
     yield Finding(ok=True, title="store key", detail=_KEPT[key.source])
-    yield from _examine_file(home, key.key)
+    yield from examine_file(home, key.key)
 
 
-def _examine_file(home: Path, key: bytes) -> Iterator[Finding]:
+def examine_file(home: Path, key: bytes) -> Iterator[Finding]:
+    """Check a store whose key is known to be right."""
     # Read this before the store is opened: later commits must not count as missing.
     marked = marked_commit(home)
     try:
@@ -93,19 +92,19 @@ def _examine_file(home: Path, key: bytes) -> Iterator[Finding]:
         yield Finding(ok=False, title="store", detail=detail, fix="Free some space.")
         return
     except StoreError as error:
-        yield Finding(ok=False, title="store", detail=str(error), fix=_RESTORE)
+        yield Finding(ok=False, title="store", detail=str(error), fix=RESTORE)
         return
     with closing(connection):
         if _is_legacy(connection):
-            yield check("store", lambda: _legacy(connection, home), _RESTORE)
-            yield check("pages", lambda: _pages(connection), _RESTORE)
+            yield check("store", lambda: _legacy(connection, home), RESTORE)
+            yield check("pages", lambda: _pages(connection), RESTORE)
             return
         schema = check("store", lambda: _schema(connection), _UPGRADE)
         yield schema
         if schema.ok:
-            yield check("device", lambda: _device(connection), _RESTORE)
-            yield check("pages", lambda: _pages(connection), _RESTORE)
-            yield check("writes", lambda: _writes(connection, marked), _RESTORE)
+            yield check("device", lambda: _device(connection), RESTORE)
+            yield check("pages", lambda: _pages(connection), RESTORE)
+            yield check("writes", lambda: _writes(connection, marked), RESTORE)
             yield check("archive", lambda: _archive(connection, home), _ARCHIVE)
             if former_stores(home):
                 yield check(

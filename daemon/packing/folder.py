@@ -6,6 +6,7 @@ Neither needs a temporary file.
 import contextlib
 import errno
 import hashlib
+import io
 import os
 import shutil
 import stat
@@ -18,7 +19,12 @@ from typing import IO, TYPE_CHECKING, Final, NamedTuple, Protocol, cast
 import msgspec
 
 from crdt.errors import RefusedError
-from daemon.interchange.ignore_rules import IGNORE_FILE, IgnoreRules, read_rules
+from daemon.interchange.ignore_rules import (
+    IGNORE_FILE,
+    IgnoreRules,
+    read_rules,
+    with_marked,
+)
 from daemon.sources import foreign_files
 from fractality_client import platform
 from fractality_client.platform import cloud_files
@@ -80,6 +86,9 @@ class Notes(msgspec.Struct):
     remarks: list[str] = []
     """What the person should know of how it was read."""
 
+    ignore_file: bytes | None = None
+    """Is sent in place of the one on the disk."""
+
     def all_remarks(self) -> list[str]:
         """Return the remarks, with one on ignored files."""
         remarks = [*self.remarks]
@@ -112,6 +121,9 @@ class Notes(msgspec.Struct):
     @contextlib.contextmanager
     def open(self, file: Path) -> Iterator[OpenedFile]:
         """Open a file; it or its `stream` raise `OSError` if it cannot be read."""
+        if self.ignore_file is not None and file.as_posix() == IGNORE_FILE:
+            yield OpenedFile(io.BytesIO(self.ignore_file), len(self.ignore_file), 0)
+            return
         path = Path(platform.long_path(self.folder), file)
         placeholders = map(path.with_name, cloud_files.placeholder_names(path.name))
         if not os.path.lexists(path) and any(map(os.path.lexists, placeholders)):
@@ -235,6 +247,15 @@ def find_notes(folder: Path) -> Notes:
                 others.append((inner / name, state.st_size))
     for file, size in others:
         notes.add_sized(file, size)
+    if rules.marked:
+        notes.ignore_file = with_marked(rules).encode(errors="replace")
+        if not rules.text:
+            notes.add_sized(Path(IGNORE_FILE), len(notes.ignore_file))
+            notes.files.insert(int(is_export), notes.files.pop())
+        notes.ignored -= len(rules.marked)
+        notes.remarks.append(
+            f"Left out, as folders of shared spaces: {', '.join(sorted(rules.marked))}."
+        )
     return notes
 
 

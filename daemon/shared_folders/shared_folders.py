@@ -21,6 +21,7 @@ from crdt.store.settings import SharedFolder, read_folders, write_folders
 from daemon.clocks import Clocks
 from daemon.devices.mesh import Mesh
 from daemon.faults import logged
+from daemon.home.space_folders import home_of
 from daemon.home.upgrade import check_enrolled
 from daemon.owner.owner import Owner
 from daemon.shared_folders.exchange import FolderExchange, FolderStanding
@@ -172,7 +173,7 @@ class SharedFolders(RunningPart):
         """
 
         def look() -> tuple[SharedFolder, bool]:
-            found = checked_folder(Path(text), self._home)
+            found = checked_folder(Path(text), home_of(self._home))
             return found, os.access(found.path, os.W_OK)
 
         check_enrolled(self._owner.replica.roster)

@@ -42,6 +42,7 @@ class FolderFault(Enum):
     UNREADABLE = Message("folder.not_readable", "this device may not read there")
     CROWDED = Message("folder.crowded", "there are too many other files in it")
     NOT_DOWNLOADED = Message("folder.not_downloaded", "it is only in the cloud")
+    UNMARKED = Message("folder.unmarked", "its marker file is missing")
     FAILING = Message("folder.failing", "its disk or network reports errors")
 
 

@@ -154,6 +154,7 @@ async def _open_service(
     return Service(
         home=store.home,
         is_shared=personal is not None,
+        personal=personal,
         spaces=spaces,
         space_joiner=joiner,
         is_home_token=is_home_token,

@@ -164,3 +164,15 @@ def test_an_export_comes_back_with_all_that_its_format_keeps(
         return [{n: v for n, v in e.items() if n not in NOT_KEPT[name]} for e in lines]
 
     assert kept(graph(daemon.api.export())) == kept(stored("laptop", commit))
+
+
+def test_the_store_of_a_shared_space_is_upgraded_too(commit, tmp_path, ending):
+    """No release had shared spaces, so a personal store stands in for one."""
+    home, space = copied(commit, "laptop", tmp_path / "laptop"), "s" * 26
+    folder = copied(commit, "laptop", home / "spaces" / space)
+
+    listed = TODAY.serve(ending, home).api.get("/v1/spaces")["items"]
+
+    assert [each["closed"] for each in listed] == [None, None]
+    assert listed[1]["nodes"] > 0
+    assert (folder / "before-upgrade").is_dir()

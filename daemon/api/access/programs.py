@@ -16,6 +16,7 @@ from crdt.store.programs import Program, ProgramUse, read_uses
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import DEFAULT_LIMIT, Limit, Request
 from daemon.home.home import forget_program_token, keep_program_token
+from daemon.home.space_folders import home_of
 from daemon.installation import install_command, program_path
 from daemon.interchange.timestamps import format_time
 from fractality_client.messages import Message
@@ -160,9 +161,10 @@ async def post_program(call: Call, body: ProgramContent) -> web.Response:
         access.programs.remove(added.program.id)
         raise
     await access.store()
+    space = ["--space", call.service.space] if call.service.is_shared else []
     assistant = AssistantCommand(
         str(program_path()),
-        ["--home", str(home), "mcp", name],
+        ["--home", str(home_of(home)), *space, "mcp", name],
         None if find_spec("mcp") else install_command("mcp"),
     )
     program = await _document(call, added.program)

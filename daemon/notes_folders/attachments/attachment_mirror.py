@@ -52,6 +52,7 @@ from daemon.notes_folders.note_paths import (
 )
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.permissions import Permissions
+from daemon.notes_folders.report import READ_ONLY
 from daemon.notes_folders.settled_files import SettlingFiles
 from daemon.notes_folders.unreadable_files import still_listed
 from daemon.sources.vanishing import GoneNotes, Question
@@ -84,8 +85,10 @@ class AttachmentMirror:
         graph: AttachmentGraph,
         files: FileBytes,
         awake_ms: Callable[[], int],
+        is_read_only: Callable[[], bool] = bool,
     ) -> None:
         """Compare nothing yet."""
+        self._is_read_only = is_read_only
         self._disk = disk
         self._graph = graph
         self._bytes = files
@@ -392,8 +395,8 @@ class AttachmentMirror:
                 self._agreed.agree(AgreedFile(node.key, path, mark, node.hash))
             case Todo.FORGET if agreed:
                 self._agreed.forget(agreed)
-            case Todo.REMOVE_FILE | Todo.REMOVE_NODE if (
-                agreed and agreed.mark == IGNORED
+            case Todo.REMOVE_FILE | Todo.REMOVE_NODE if agreed and self._comes_back(
+                what, agreed
             ):
                 self._agreed.forget(agreed)  # the side that is gone comes back
                 self._files.seen[path] = None
@@ -415,6 +418,12 @@ class AttachmentMirror:
             case _:
                 pass
 
+    def _comes_back(self, what: Todo, agreed: AgreedFile) -> bool:
+        """Whether a removal on one side is not passed on to the other one."""
+        return agreed.mark == IGNORED or (
+            what is Todo.REMOVE_NODE and self._is_read_only()
+        )
+
     def _refill(
         self, what: Todo, path: str, mark: FileMark | None, file: str | None
     ) -> None:
@@ -425,6 +434,8 @@ class AttachmentMirror:
             self._bytes.add(self._disk.chunks(path, mark), media_type_of(path))
 
     def _take(self, path: str, mark: FileMark, node: NodeFile | None) -> None:
+        if self._is_read_only():
+            raise RefusedError(READ_ONLY)
         mode = self._disk.mode(path)  # `chunks` fails if it is another one by then
         metadata = self._bytes.add(self._disk.chunks(path, mark), media_type_of(path))
         item = item_at(path) if node is None else node.item
@@ -486,7 +497,12 @@ class AttachmentMirror:
             known = self._agreed.files[self._agreed.paths[other]]
             self._files.add([path])
         node = None if known is None else self._nodes.get(known.node)
-        if known is None or node is None or (not other and self._disk.mark(known.path)):
+        if (
+            self._is_read_only()
+            or known is None
+            or node is None
+            or (not other and self._disk.mark(known.path))
+        ):
             self._take(path, mark, None)
             return
         self._graph.rename(node.key, item_at(path))

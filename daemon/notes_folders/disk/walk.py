@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from crdt.ids import has_control_characters
+from daemon.interchange.folder_marker import MARKER_FILE
 from daemon.interchange.ignore_rules import IgnoreRules
 from daemon.notes_folders.disk.errors import read_failure
 from daemon.sources import foreign_files
@@ -29,6 +30,9 @@ def files_below(
                 raise
             if folder != "lost+found/" and not has_vanished(error, root / folder):
                 passed[folder] = read_failure(error, root / folder)
+            continue
+        if folder and any(entry.name == MARKER_FILE for entry in entries):
+            rules.note_marked(folder.removesuffix("/"))
             continue
         for entry in entries:
             path, is_hidden = f"{folder}{entry.name}", entry.name.startswith(".")

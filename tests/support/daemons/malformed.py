@@ -32,6 +32,7 @@ _KEYS: Final = (1, None, "", "k" * 256, "\u20ac" * 86, "tab\t", "\u2028")
 
 BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "again": (1, None, "yes"),
+    "share_existing": (1, None, "yes"),
     "keep": (1, None, "yes"),
     "write": (1, None, "yes"),
     "types": (1, None, "diary"),
@@ -310,6 +311,9 @@ EXAMPLES: Final = {
     "GET /v1/nodes/{key}/backlinks": Example("a"),
     "POST /v1/nodes/{key}/relabel": Example(
         "a", document={"label": "A", "dry_run": True}
+    ),
+    "POST /v1/nodes/{key}/move": Example(
+        "a", document={"to": ABSENT_DEVICE}, refusal=404, broken={"to": (1, None)}
     ),
     "POST /v1/nodes/{key}/unlink": Example("a", document={"to": "a"}),
     "POST /v1/named": Example(content=b"[[b]] #c"),

@@ -1,0 +1,193 @@
+"""The route that moves a note to another space.
+
+Rules of this file:
+
+1. Only the note's own fields, its text and its attachments cross. Its path, its edges,
+   its history, its energy and the metadata of the program do not.
+2. The copy is durable before the original goes to the trash, and an original that was
+   changed meanwhile stays.
+3. The copy gets keys that the target has never used, not even in its trash.
+"""
+
+import os
+from collections.abc import AsyncIterator, Sequence
+from contextlib import asynccontextmanager
+from functools import partial
+from itertools import chain
+from typing import Final
+
+import msgspec
+from aiohttp import web
+
+from crdt.errors import ConflictError, InvalidError, NotFoundError, RefusedError
+from crdt.graph.commands import DeleteNode, Executable, ImportNode, PutBody, PutEdge
+from crdt.graph.origin import origin_of, shown_metadata
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.index.adjacency import PRESENT
+from crdt.read_model.graph_view import any_node, body_text, visible_node
+from crdt.replica.replica import Replica
+from daemon.access.programs import NotGrantedError
+from daemon.api.graph.batch import REQUEST_BYTES
+from daemon.api.routing import Call, json_response, route
+from daemon.api.service import Service
+from daemon.api.shapes import Request
+from daemon.attachments.described import FILE_FIELD, described_file, file_metadata
+from daemon.interchange.markdown.attachments import ATTACHED
+from fractality_client.messages import Message
+from fractality_client.new_keys import END_BYTES, new_thought_key
+
+_READ_ONLY: Final = Message(
+    "move.read_only",
+    "To move a note, you must be able to write in both spaces. Nothing was changed.",
+)
+_CHANGED: Final = Message(
+    "move.changed_meanwhile",
+    "The note was copied, but it was changed here meanwhile. So the original was kept,"
+    " and both spaces have the note now.",
+)
+
+
+class MoveTarget(Request, frozen=True):
+    """Where a note goes."""
+
+    to: str
+    """The id of a space."""
+
+
+class MovedNote(msgspec.Struct, frozen=True):
+    """The copy of a note in another space."""
+
+    space: str
+    key: str
+    """A new one if the former was taken there, or came from the path of a file."""
+    attachments: int
+
+
+class _Note(msgspec.Struct, frozen=True):
+    node: Node
+    text: str
+    files: Sequence[Node]
+
+
+@route("POST /v1/nodes/{key}/move", "Move a note to another space", {200: MovedNote})
+async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
+    """Copy a note with its attachments, and move the original to the trash."""
+    source = call.service
+    key = source.reader.node(call.path["key"]).key
+    if body.to == source.space:
+        detail = Message("move.same_space", "must be another space than the note's own")
+        raise InvalidError("to", detail)
+    async with _space(source, body.to) as target:
+        if any(e.is_shared and not e.owner.replica.may_write for e in (source, target)):
+            raise NotGrantedError(_READ_ONLY)
+        note = await source.owner.run(partial(_read, key=key))
+        if note is None:  # it has just been deleted
+            message = Message("node.not_found", "There is no node '{key}'.", key=key)
+            raise NotFoundError(message)
+        node = await _copied(note.node, source, target)
+        files = [await _copied(each, source, target) for each in note.files]
+        copy, request = _Note(node, note.text, files), os.urandom(REQUEST_BYTES)
+        new_key = await target.owner.run(
+            lambda replica: _write(replica, copy, target.wall_ms(), request)
+        )
+        text = f"{node.label}\n{note.text}"
+        await target.wikilinks.link_new(new_key, text, request, placeholders=False)
+    await source.owner.run(lambda replica: _trash(replica, note, source.wall_ms()))
+    return json_response(MovedNote(body.to, new_key, len(files)))
+
+
+@asynccontextmanager
+async def _space(service: Service, space: str) -> AsyncIterator[Service]:
+    personal = service.personal or service
+    if space == personal.space:
+        yield personal
+        return
+    with (await service.spaces.get(space)).using() as shared:
+        yield shared
+
+
+def _read(replica: Replica, key: NodeKey) -> _Note | None:
+    node = visible_node(replica, key)
+    if node is None:
+        return None
+    index = replica.index
+    edges, wanted = index.edges, index.edge_type_number(ATTACHED)
+    ends = (
+        visible_node(replica, index.keys.key(edges.targets[at]))
+        for at in edges.outgoing(index.keys.number(key))
+        if edges.types[at] == wanted and edges.states[at] == PRESENT
+    )
+    files = [each for each in ends if each and described_file(each)]
+    return _Note(node, body_text(replica, key), files)
+
+
+async def _copied(node: Node, source: Service, target: Service) -> Node:
+    """Return a node as it crosses; the file that it describes is stored there."""
+    metadata = shown_metadata(node.metadata)
+    described = described_file(node)
+    if described is not None:
+        wanted = described.wanted
+        try:
+            is_whole = wanted is not None and await target.files.take(
+                wanted, source.files.read(wanted, 0, wanted.size)
+            )
+        except NotFoundError:
+            is_whole = False
+        if wanted is None or not is_whole:
+            message = Message(
+                "move.attachment_absent",
+                "The attachment '{name}' is not on this device, and no connected device"
+                " has it. Nothing was moved.",
+                name=node.label,
+            )
+            raise ConflictError(message)
+        # Without the hashes of its earlier versions.
+        metadata[FILE_FIELD] = file_metadata(wanted, described.type)[FILE_FIELD]
+    # The key of a file or a note from a folder tells its path.
+    key = _new_key(node) if origin_of(node) else node.key
+    return msgspec.structs.replace(node, key=key, metadata=metadata)
+
+
+def _new_key(node: Node) -> NodeKey:
+    return NodeKey(new_thought_key(node.label, os.urandom(END_BYTES)))
+
+
+def _write(replica: Replica, note: _Note, now_ms: int, request: bytes) -> NodeKey:
+    """Write a copy in one transaction; return its key, or raise a `RefusedError`."""
+    commands: list[Executable] = []
+    keys: list[NodeKey] = []
+    for node in (note.node, *note.files):
+        key = node.key
+        while key in keys or any_node(replica, key) is not None:
+            key = _new_key(node)
+        keys.append(key)
+        commands.append(
+            ImportNode(
+                key=key,
+                label=node.label,
+                type=node.type,
+                metadata=node.metadata,
+                network=note.node.network,
+                created_ms=node.created_ms,
+                updated_ms=node.updated_ms,
+            )
+        )
+    body = [PutBody(keys[0], note.text)] if note.text else []
+    edges = (PutEdge(keys[0], each, ATTACHED) for each in keys[1:])
+    for outcome in replica.apply([*chain(commands, body, edges)], now_ms, request):
+        if isinstance(outcome, RefusedError):
+            replica.apply([DeleteNode(each) for each in keys], now_ms, request)
+            raise outcome
+    return keys[0]
+
+
+def _trash(replica: Replica, copied: _Note, now_ms: int) -> None:
+    now = _read(replica, copied.node.key)
+    if now is None:
+        return
+    if now != copied:
+        raise ConflictError(_CHANGED)
+    (outcome,) = replica.apply([DeleteNode(now.node.key)], now_ms)
+    if isinstance(outcome, RefusedError):
+        raise outcome

@@ -1,0 +1,54 @@
+"""The marker file of a notes folder that belongs to a shared space.
+
+A notes folder or an import skips a subfolder that has one. It is on the disk and not in
+a store, so this also holds while the space is closed, after it was left, and after the
+folder was renamed.
+"""
+
+import os
+from pathlib import Path
+from typing import Final
+
+from fractality_client import platform
+
+MARKER_FILE: Final = ".fractality-space"
+_NOTICE: Final = """\
+This folder belongs to the shared space of Fractality with the id above.
+If you delete this file, the space stops syncing the folder, and a notes folder
+around it takes these files as its own.
+"""
+_ID_CHARACTERS: Final = 26
+
+
+def has_marker(folder: Path) -> bool:
+    """Whether a folder belongs to some shared space."""
+    return os.path.lexists(folder / MARKER_FILE)
+
+
+def is_marked_for(folder: Path, space: str) -> bool:
+    """Whether a folder belongs to the space with this id."""
+    path = folder / MARKER_FILE
+    try:
+        if not path.is_file():  # a pipe would block
+            return False
+        with path.open("rb") as file:
+            return file.read(_ID_CHARACTERS) == space.encode()
+    except OSError:
+        return False
+
+
+def write_marker(folder: Path, space: str) -> None:
+    """Mark a folder durably. Raises `OSError`, also if it has another marker."""
+    if is_marked_for(folder, space):
+        return
+    path = folder / MARKER_FILE
+    file = path.open("xb")
+    try:
+        with file:
+            file.write(f"{space}\n{_NOTICE}".encode())
+            file.flush()
+            platform.flush(file.fileno())
+    except OSError:
+        path.unlink()
+        raise
+    platform.flush_path(folder)

@@ -1,0 +1,52 @@
+"""Keeps the notes folders of different spaces apart.
+
+Rule: a file belongs to one space. The only nesting is a folder of a shared space inside
+a personal one, which skips it by its marker.
+"""
+
+from collections.abc import Iterable
+from pathlib import Path
+
+from crdt.errors import ConflictError, InvalidError
+from daemon.interchange.folder_marker import MARKER_FILE, has_marker, is_marked_for
+from fractality_client.messages import Message
+
+
+def check_apart(folder: Path, space: str | None, others: Iterable[Path]) -> None:
+    """Raise `InvalidError` if a new folder would get the files of another space.
+
+    `space` is the id of its space, None for the personal one. `others` are the folders
+    of other open spaces; markers tell of the rest. This asks the disk.
+    """
+    for each in (folder, *folder.parents):
+        if has_marker(each) and not (space and is_marked_for(each, space)):
+            detail = Message(
+                "notes_folder.of_other_space",
+                "must not be the folder of another shared space, or be in one. If that"
+                " space no longer uses it, delete {marker}",
+                marker=each / MARKER_FILE,
+            )
+            raise InvalidError("path", detail)
+    for each in others:
+        if each == folder or (space is not None and folder in each.parents):
+            detail = Message(
+                "notes_folder.around_other_space",
+                "must not be or contain a notes folder of another space: {path}",
+                path=each,
+            )
+            raise InvalidError("path", detail)
+
+
+def check_nothing_personal(folder: Path) -> None:
+    """Raise `ConflictError` if a folder inside a personal one has files to share."""
+    if not has_marker(folder) and any(
+        not each.name.startswith(".") for each in folder.iterdir()
+    ):
+        message = Message(
+            "notes_folder.has_personal_files",
+            "This folder is inside a personal notes folder, and is not empty. All"
+            " members of the space could read its files. Nothing was changed. Choose an"
+            " empty folder, or share these files: 'fractality folder add FOLDER --space"
+            " SPACE --share-existing'.",
+        )
+        raise ConflictError(message)
