@@ -76,12 +76,12 @@ def ask_new_passphrase() -> str:
     return answer
 
 
-def read_words() -> str:
+def read_words(what: str = "your recovery phrase") -> str:
     """Read the 24 words from standard input, also as `init` printed them."""
     from crdt.keys.phrase import WORD_COUNT, is_all_typed, words_in
 
     if sys.stdin.isatty():
-        hint("Type or paste your recovery phrase (24 words), on one or more lines:")
+        hint(f"Type or paste {what} (24 words), on one or more lines:")
     text = ""
     while not is_all_typed(text) and (line := sys.stdin.readline()):
         text += line

@@ -6,8 +6,8 @@ status   problem of the API    error of this machine
 2        400 422               `InvalidError`; the arguments are not a valid command
 3                              `DaemonAbsentError`
 4        403 409               `ConflictError`, `StoreInUseError`, `WrongKeyError`,
-                               `TokenError`
-5        404                   `NotFoundError`
+                               `TokenError`, `AmbiguousSpaceError`
+5        404                   `NotFoundError`, `UnknownSpaceError`
 130                            Ctrl-C
 
 400 and 422 mean wrong usage, whether this program or the daemon notices it.
@@ -32,6 +32,7 @@ from crdt.errors import (
 from daemon.client import DaemonAbsentError, Document, ProblemError, TokenError
 from daemon.home.machine_home import SYSTEM_HOME
 from fractality_client import platform
+from fractality_client.spaces import AmbiguousSpaceError, UnknownSpaceError
 
 
 class Exit(IntEnum):
@@ -61,6 +62,8 @@ _BY_ERROR: Final[dict[type[FractalityError], Exit]] = {
     StoreInUseError: Exit.REFUSED,
     WrongKeyError: Exit.REFUSED,
     TokenError: Exit.REFUSED,
+    UnknownSpaceError: Exit.NOT_FOUND,
+    AmbiguousSpaceError: Exit.REFUSED,
 }
 
 

@@ -22,7 +22,9 @@ _INTRODUCTION: Final = """\
 This page shows the `--help` output of every command. For a tutorial, see
 [A week](week.md).
 
-- `--home` goes before the command. `--json` can go before or after it.
+- `--home` goes before the command. `--json` and `--space` can go before or after it.
+- `--space` chooses a [shared space](spaces.md). Commands that do not work in one space
+  refuse it.
 - A node's key can usually be shortened to a unique prefix, or replaced by its row
   number in the last list printed in the same terminal.
 - Most commands need a running daemon: start it with `fractality run`.

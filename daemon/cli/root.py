@@ -17,6 +17,7 @@ from crdt.errors import FractalityError
 from daemon.cli.exits import Exit, exit_status, problem, sentence
 from daemon.cli.output import print_json
 from daemon.cli.session import Session, default_home
+from daemon.cli.space_option import take_space
 from daemon.cli.text import safe_line
 from daemon.home.machine_home import give_back
 from fractality_client import platform
@@ -50,6 +51,7 @@ SECTIONS: Final = {
         "path": "thoughts.reading.path",
         "networks": "thoughts.networks.networks",
     },
+    "Shared spaces": {"space": "spaces.space"},
     "Circles": {
         "circle": "circles.circles.circle",
         "publish": "circles.consensus.publish",
@@ -148,9 +150,12 @@ class Commands(click.Group):
     ) -> tuple[str | None, click.Command | None, list[str]]:
         """Find the command that `args` begin with; click proposes only loaded ones."""
         try:
-            return super().resolve_command(ctx, args)
+            name, command, rest = super().resolve_command(ctx, args)
         except NoSuchCommand as error:
             raise NoSuchCommand(error.command_name, None, _PLACES, ctx) from None
+        if name is not None and command is not None:
+            rest = take_space(ctx, name, command, rest)
+        return name, command, rest
 
     def format_commands(
         self, ctx: click.Context, formatter: click.HelpFormatter
@@ -219,10 +224,17 @@ class Commands(click.Group):
     envvar="FRACTALITY_HOME",
     help="This device's data directory.  [default: ~/.local/state/fractality]",
 )
+@click.option(
+    "--space",
+    metavar="NAME|ID",
+    help="Work in this shared space.  [default: your personal space]",
+)
 @click.option("--json", "as_json", is_flag=True, help="Print results as JSON.")
 @click.version_option(package_name="fractality", message="fractality %(version)s")
 @click.pass_context
-def cli(ctx: click.Context, *, home: Path | None, as_json: bool) -> None:
+def cli(
+    ctx: click.Context, *, home: Path | None, space: str | None, as_json: bool
+) -> None:
     """Your notes as a knowledge graph: on your own devices, encrypted, usable offline.
 
     New to Fractality? Begin with 'fractality run', and see "Getting started" below.
@@ -232,6 +244,7 @@ def cli(ctx: click.Context, *, home: Path | None, as_json: bool) -> None:
     ctx.obj = Session(
         home=(home or default_home()).absolute(),
         as_json=as_json,
+        space=space,
     )
     if warning := platform.home_warning(ctx.obj.home, os.environ):
         click.echo(click.style("Warning: ", fg="yellow") + safe_line(warning), err=True)

@@ -1,5 +1,6 @@
-"""The context that every command gets: the home folder and the output format."""
+"""The context that every command gets: the home, the space and the output format."""
 
+from functools import cached_property
 from pathlib import Path
 
 import click
@@ -8,19 +9,32 @@ import msgspec
 from daemon.client import Client, connect
 from daemon.client import default_home as default_home
 from daemon.home.machine_home import give_back
+from daemon.home.space_folders import space_folders
+from fractality_client.spaces import shared_space_id
 
 
-class Session(msgspec.Struct, frozen=True):
+class Session(msgspec.Struct, frozen=True, dict=True):
     """The global options of one run of the command line."""
 
     home: Path
     as_json: bool
     """Whether to print JSON instead of text for a person."""
+    space: str | None = None
+    """The name or id that was given with --space."""
+
+    @cached_property
+    def shared_id(self) -> str | None:
+        """The id of the chosen space, None for the personal one; may ask the daemon."""
+        return shared_space_id(self.home, self.space)
+
+    def has_shared_spaces(self) -> bool:
+        """Whether the home has any, open or closed."""
+        return bool(space_folders(self.home))
 
     def client(self) -> Client:
-        """Return a client of the home's daemon, or raise `DaemonAbsentError`."""
+        """Return a client of the chosen space, or raise `DaemonAbsentError`."""
         give_back(self.home)  # the daemon may have to read what this command wrote
-        return connect(self.home)
+        return connect(self.home, space=self.shared_id)
 
 
 pass_session = click.make_pass_decorator(Session)

@@ -47,6 +47,9 @@ def backup(
     """Write an encrypted backup of this device to FILE.
 
     Restoring it with 'fractality restore FILE' requires your recovery phrase.
+
+    Shared spaces are not included: back up each with --space. Restoring such a backup
+    with 'fractality space restore' requires the recovery phrase of that space.
     """
     if (file is not None) + (schedule is not None) + no_schedule != 1:
         raise click.UsageError(
@@ -54,6 +57,8 @@ def backup(
         )
     if file is None:
         _change_schedule(session, schedule)
+        if schedule is not None:
+            _tell_of_spaces(session)
         return
     client = session.client()
     refuse_existing(file, force=force)
@@ -69,6 +74,18 @@ def backup(
             )
     elif not session.as_json and items(client.get("/v1/files", {"limit": 1})):
         hint("Attachments are not included. To include them, add --with-attachments.")
+    _tell_of_spaces(session)
+
+
+def _tell_of_spaces(session: Session) -> None:
+    if session.shared_id is not None:
+        hint(
+            "Restoring it requires the recovery phrase of this space, not your own."
+            " Every member can open it, also one who was removed: keep it out of their"
+            " reach."
+        )
+    elif session.has_shared_spaces():
+        hint("Shared spaces are not included. To back up one, add --space NAME.")
 
 
 def _change_schedule(session: Session, folder: Path | None) -> None:
@@ -127,7 +144,7 @@ def restore(
         print_json(made_document(made) | {"attachments": msgspec.to_builtins(found)})
         return
     click.echo("Restored the backup. This is now a new device of the same person.")
-    _print_attachments(found)
+    print_attachments(found)
     if found.missing or found.damaged:
         click.echo(
             "They can be recovered from a notes folder or a device that has them."
@@ -146,12 +163,13 @@ def _check(session: Session, file: Path) -> None:
         print_json({"nodes": nodes, "attachments": msgspec.to_builtins(found)})
     else:
         click.echo(f"The graph is intact: {many(nodes, 'node')}.")
-        _print_attachments(found)
+        print_attachments(found)
     if found.is_faulty:
         click.get_current_context().exit(Exit.FAILED)
 
 
-def _print_attachments(found: "FoundAttachments") -> None:
+def print_attachments(found: "FoundAttachments") -> None:
+    """Print how the attachments of a backup are."""
     if found.missing and not found.included:
         lacking = many(len(found.missing), "attachment")
         click.echo(f"The backup was made without attachments: it omits {lacking}.")

@@ -11,6 +11,7 @@ from daemon.cli.numbering import key_of_number
 from daemon.cli.session import Session, default_home
 from daemon.cli.shapes import items, label_of, node_of
 from daemon.client import Client, Query, connect
+from fractality_client.spaces import shared_space_id
 
 _TIMEOUT_SECONDS: Final = 0.5
 _OFFERED: Final = 50
@@ -87,9 +88,11 @@ class NodeKeyType(click.ParamType[str]):
 
         Returns none if the daemon does not answer within half a second.
         """
-        home = ctx.find_root().params.get("home") or default_home()
+        given = ctx.find_root().params
+        home = (given.get("home") or default_home()).expanduser()
         try:
-            client = connect(home.expanduser(), _TIMEOUT_SECONDS)
+            space = shared_space_id(home, given.get("space"), _TIMEOUT_SECONDS)
+            client = connect(home, _TIMEOUT_SECONDS, space=space)
             found = client.get("/v1/nodes", {"prefix": incomplete, "limit": _OFFERED})
             if incomplete and not items(found):
                 worded: Query = {"q": incomplete, "mode": "text", "limit": _OFFERED}

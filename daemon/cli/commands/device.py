@@ -27,6 +27,8 @@ from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
 from daemon.client import connect
 from daemon.home.machine_home import SYSTEM_HOME, give_back
+from daemon.home.space_folders import space_folders
+from fractality_client.spaces import spaces_of_home
 
 if TYPE_CHECKING:
     from crdt.store.key_sources import KeySource
@@ -134,6 +136,8 @@ def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None
     """
     from daemon.home.words import WORDS_PURPOSE, are_words_of
 
+    if session.space is not None and not is_check:
+        raise click.UsageError("With --space, 'words' needs --check.")
     if is_enrolment:
         device = session.client().call("PUT", "/v1/enrolment", {"words": read_words()})
         if session.as_json:
@@ -152,6 +156,8 @@ def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None
         message = (
             "This recovery phrase belongs to somebody else, or to an earlier home. It"
             " does not open this one. Nothing was changed."
+            if session.shared_id is None
+            else "This is not the recovery phrase of that space. Nothing was changed."
         )
         raise WrongKeyError(message)
     if session.as_json:
@@ -292,14 +298,15 @@ def doctor(session: Session, *, is_rebuild: bool) -> None:
     """Check this home, the daemon and the system, and suggest fixes.
 
     Without --rebuild, nothing is changed. The exit status is 1 if there is a problem.
+    Shared spaces are checked too; --space shows the details of one.
 
     Use --rebuild if lists or search results are wrong. It rebuilds the indexes, the
     counts and the digest from the graph, and does not change your data.
     """
-    from daemon.operations.doctor import examine, rebuild
+    from daemon.operations.doctor import examine, examine_space, rebuild
 
     if is_rebuild:
-        totals = rebuild(session.home)
+        totals = rebuild(session.home, space=session.space)
         if session.as_json:
             print_json({"nodes": totals.nodes, "edges": totals.edges})
         else:
@@ -307,7 +314,10 @@ def doctor(session: Session, *, is_rebuild: bool) -> None:
                 f"Rebuilt the indexes: {totals.nodes:,} nodes, {totals.edges:,} edges."
             )
         return
-    findings = examine(session.home)
+    if session.space is None:
+        findings = examine(session.home)
+    else:
+        findings = examine_space(session.home, session.space)
     names = ("ok", "title", "detail", "fix")
     if session.as_json:
         print_json([{name: getattr(each, name) for name in names} for each in findings])
@@ -329,8 +339,13 @@ def _shared_folders(home: Path) -> list[Path]:
     try:
         client = connect(home)
         kinds = ("/v1/folders", "/v1/notes-folders")
+        spaces = spaces_of_home(home) if space_folders(home) else []
+        shared = [each.id for each in spaces if not (each.personal or each.closed)]
         return [
-            Path(each["path"]) for kind in kinds for each in items(client.get(kind))
+            Path(each["path"])
+            for space in (None, *shared)
+            for kind in kinds
+            for each in items(client.get(kind, {"space": space}))
         ]
     except FractalityError:  # none is running
         return []

@@ -64,6 +64,12 @@ folder.add_command(rename)
     " .fractalityignore in the folder, which you can edit later. Can be"
     " repeated.",
 )
+@click.option(
+    "--share-existing",
+    is_flag=True,
+    help="With --space, for a folder inside a personal notes folder: share the files"
+    " that are already in it.",
+)
 @pass_session
 def add(
     session: Session,
@@ -72,11 +78,15 @@ def add(
     ignore: tuple[str, ...] = (),
     *,
     with_new_thoughts: bool,
+    share_existing: bool,
 ) -> None:
     """Start syncing the notes folder PATH with your graph.
 
     Each note becomes a node. On your other devices, add either an empty folder or one
     that already contains the same notes.
+
+    With --space, all members of that space can read what is in the folder. It may be
+    inside a personal notes folder, which then skips it.
     """
     wanted = path.expanduser().absolute()
     if not wanted.exists() and wanted.parent.is_dir():
@@ -88,7 +98,9 @@ def add(
 
     def send(name: str | None) -> Document:
         asked = {"path": str(wanted), "source": name, "new_thoughts": with_new_thoughts}
-        more = {"ignore": ignore} if ignore else {}  # an older daemon may be running
+        newer = {"ignore": ignore, "share_existing": share_existing}
+        # An older daemon may be running.
+        more = {field: value for field, value in newer.items() if value}
         added: Document = session.client().call(
             "POST", "/v1/notes-folders", asked | more
         )
@@ -102,6 +114,9 @@ def add(
     click.echo(f"Now syncing {shown} as the source '{name}'.")
     # No `hint`: it would name the home of this device.
     there = "On your other devices: fractality folder add FOLDER"
+    if session.shared_id is not None:
+        click.echo("All members of the space can read what is in this folder.")
+        there += " --space SPACE"
     click.secho(there, err=True, dim=True)
 
 

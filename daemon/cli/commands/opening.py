@@ -28,7 +28,8 @@ def open_page(session: Session) -> None:
 
     client = session.client()
     code = client.call("POST", "/v1/sessions")["code"]
-    address = f"http://127.0.0.1:{client.port}/#open={code}"
+    query = "" if client.space is None else f"?space={client.space}"
+    address = f"http://127.0.0.1:{client.port}/{query}#open={code}"
     is_opened = open_address(address, session.home / OPEN_NAME)
     if session.as_json:
         print_json({"address": address, "opened": is_opened})

@@ -1,6 +1,7 @@
 """Commands that let programs use the graph, and show what they did."""
 
 import os
+from contextlib import suppress
 from importlib.metadata import version
 from typing import Final
 
@@ -12,7 +13,8 @@ from daemon.cli.output import Column, hint, pasteable, print_json, print_table
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
-from daemon.client import Client, Document
+from daemon.client import Client, DaemonAbsentError, Document
+from fractality_client.spaces import folder_of_space
 
 _COLUMNS: Final = (
     Column("name"),
@@ -72,7 +74,8 @@ def add(
         "/v1/programs",
         {"name": name, "write": can_write, "types": types, "networks": networks},
     )
-    path = keep_program_token(session.home, name, answer["token"])
+    folder = folder_of_space(session.home, session.shared_id)
+    path = keep_program_token(folder, name, answer["token"])
     if session.as_json:
         print_json({**answer["program"], "token_file": str(path)})
         return
@@ -103,7 +106,7 @@ def remove(session: Session, *, name: str) -> None:
 
     client = session.client()
     client.call("DELETE", f"/v1/programs/{_find(client, name)['id']}")
-    forget_program_token(session.home, name)
+    forget_program_token(folder_of_space(session.home, session.shared_id), name)
     if not session.as_json:
         click.echo(f"Revoked the token of {safe_line(name)}.")
 
@@ -140,7 +143,7 @@ def mcp(session: Session, *, name: str | None) -> None:
 
     The assistant starts this command itself: see docs/programs.md. NAME is a program
     created with 'fractality programs add' or in the web app. Without NAME, the token is
-    read from FRACTALITY_TOKEN.
+    read from FRACTALITY_TOKEN. A program of a shared space needs --space.
     """
     from daemon.installation import install_command
     from fractality_client.graph_client import TOKEN_VARIABLE, GraphClient
@@ -156,7 +159,7 @@ def mcp(session: Session, *, name: str | None) -> None:
     def token() -> str:
         """Read it at each call: access may be taken away and given again."""
         if name is not None:
-            return read_program_token(session.home, name)
+            return read_program_token(session.home, name, session.shared_id)
         if given := os.environ.get(TOKEN_VARIABLE):
             return given
         # Never the home's own token: an assistant would then have all rights.
@@ -164,9 +167,11 @@ def mcp(session: Session, *, name: str | None) -> None:
             "name", "specify a program that has a token; 'programs add' creates one"
         )
 
-    token()  # without one it does not begin to serve
+    with suppress(DaemonAbsentError):  # only it knows the name of a space
+        token()  # without one it does not begin to serve
     server = make_server(
-        lambda: GraphClient.of_home(session.home, token()), version("fractality")
+        lambda: GraphClient.of_home(session.home, token(), space=session.shared_id),
+        version("fractality"),
     )
     server.run("stdio")
 

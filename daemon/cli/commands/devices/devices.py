@@ -10,7 +10,14 @@ from crdt.errors import ConflictError, NotFoundError
 from daemon.cli.asking import confirm
 from daemon.cli.commands.notes_folders import print_why_notes_folder
 from daemon.cli.exits import Exit
-from daemon.cli.output import Column, pasteable, print_fields, print_json, print_table
+from daemon.cli.output import (
+    Column,
+    hint,
+    pasteable,
+    print_fields,
+    print_json,
+    print_table,
+)
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import ago, many, safe_line, size
@@ -42,6 +49,10 @@ _LINKS: Final = {
 """The kinds of links to a device, for a table and for `why`."""
 _SHORT_ID: Final = 8
 _ONLY: Final = "This is your only device. To add another one: fractality pair"
+_ONLY_IN_SPACE: Final = (
+    "This is the only device in this space. To add one: fractality space invite SPACE"
+    " MEMBER"
+)
 
 
 @click.command(short_help="List your devices and their sync status.")
@@ -125,7 +136,7 @@ def why(session: Session, device: str | None) -> None:
         print_json(found)
         return
     if not found:
-        click.echo(pasteable(_ONLY))
+        _print_alone(session)
     version = next((each.get("version") for each in listed if each["is_this"]), None)
     for each in found:
         _print_why(each, version)
@@ -137,6 +148,12 @@ def why(session: Session, device: str | None) -> None:
             print_why_notes_folder(notes)
         for circle in status["circles"]:
             _print_why_circle(circle)
+        if session.shared_id is None and session.has_shared_spaces():
+            hint("Shared spaces are not included. For one of them, add --space NAME.")
+
+
+def _print_alone(session: Session) -> None:
+    click.echo(pasteable(_ONLY if session.shared_id is None else _ONLY_IN_SPACE))
 
 
 def _print_why(device: Document, own_version: str | None) -> None:
@@ -300,6 +317,10 @@ def peers(
         wish["outer_address"] = None if outer == "off" else outer
     if map_port is not None:
         wish["map_port"] = map_port == "on"
+    if wish and session.space is not None:
+        raise click.UsageError(
+            "--outer and --map-port apply to all spaces, so they do not take --space."
+        )
     if wish:
         _change_outer(session, wish)
         if add is None:
@@ -316,7 +337,7 @@ def peers(
         print_json(answer)
         return
     if not items(answer):
-        click.echo(pasteable(_ONLY))
+        _print_alone(session)
     else:
         print_table(_PEER_COLUMNS, [_peer_row(each) for each in items(answer)])
     if (state := answer.get("outer")) and (state["announced"] or state["cause"]):
@@ -391,6 +412,8 @@ def sync(session: Session, *, change: str | None, check: bool) -> None:
         print_json(answer)
     elif answer["paused"]:
         click.echo(pasteable("Syncing is paused. To resume: fractality sync --resume"))
+    elif not answer["devices"] and not places:
+        _print_alone(session)
     else:
         _print_plans(answer["devices"], places)
     for each in () if session.as_json else notes:
@@ -401,8 +424,6 @@ def sync(session: Session, *, change: str | None, check: bool) -> None:
 
 
 def _print_plans(devices: Sequence[Document], places: Sequence[Document]) -> None:
-    if not devices and not places:
-        click.echo(pasteable(_ONLY))
     relays = {each["name"] for each in places if each["kind"] == "relay"}
     for each in devices:
         if each["name"] not in relays:

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
 _WAIT_SECONDS: Final = 25
 _RESTART_SECONDS: Final = 30.0
-_JOIN_SECONDS: Final = 180.0
+JOIN_SECONDS: Final = 180.0
 _OPEN: Final = {"open", "joining"}
 _AGAIN: Final = (
     "Changes that exist only here are added as soon as both devices are in sync.\nIf"
@@ -42,11 +42,15 @@ def pair(session: Session) -> None:
     most two from each address. Ctrl-C cancels it.
     """
     client = session.client()
-    opened = client.call("POST", "/v1/pairing")
+    await_joiner(session, client, client.call("POST", "/v1/pairing"), "join")
+
+
+def await_joiner(session: Session, client: Client, opened: Document, verb: str) -> None:
+    """Show an invitation and wait for its end; `verb` is the command that takes it."""
     if session.as_json:
         print_json(opened)
     else:
-        _print_invitation(opened)
+        _print_invitation(opened, verb)
     try:
         status = _wait_for_device(client, quiet=session.as_json)
     except BaseException:
@@ -114,7 +118,7 @@ def join(
         _print_joined(session, made)
         return
     content = {"code": code, "endpoint": endpoint, "name": name, "again": is_again}
-    slow_client = Client(client.home, client.port, client.token, _JOIN_SECONDS)
+    slow_client = Client(client.home, client.port, client.token, JOIN_SECONDS)
     joined = slow_client.call("POST", "/v1/pairing/join", content)
     _wait_until_served(session, joined["joined_as"]["id"])
     if session.as_json:
@@ -161,21 +165,21 @@ def _join_without_daemon(
     return run_measured(joining)
 
 
-def _print_invitation(opened: Document) -> None:
+def _print_invitation(opened: Document, verb: str) -> None:
     code = safe_line(opened["code"])
     click.echo("Enter this code on the other device within ten minutes:\n")
     click.secho(f"    {code}\n", bold=True)
     print_qr_code(opened["link"])
-    click.echo(f"On the other device, run: fractality join {code}")
+    click.echo(f"On the other device, run: fractality {verb} {code}")
     if opened["endpoint"]:
         address = safe_line(opened["endpoint"])
         click.echo(
-            f"If it does not find this device: fractality join {code} --at {address}"
+            f"If it does not find this device: fractality {verb} {code} --at {address}"
         )
     if others := ", ".join(map(safe_line, opened.get("endpoints", ())[1:])):
         click.echo(f"Other addresses of this device: {others}")
     if afar := safe_line(opened.get("relay") or opened.get("outer") or ""):
-        click.echo(f"From another network: fractality join {code} --at {afar}")
+        click.echo(f"From another network: fractality {verb} {code} --at {afar}")
     click.echo()
 
 

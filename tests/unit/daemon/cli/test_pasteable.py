@@ -23,6 +23,6 @@ from daemon.cli.session import Session
 )
 def test_only_commands_for_this_device_name_its_home(text, is_here):
     """Pasted on another device, the option would name a home that is not there."""
-    session = Mock(Session, home=Path("/srv/desk"))
+    session = Mock(Session, home=Path("/srv/desk"), space=None)
     with click.Context(click.Command("why"), obj=session):
         assert ("--home" in pasteable(text)) is is_here
