@@ -44,7 +44,7 @@ from daemon.shared_folders.handover import Handover
 from daemon.shared_folders.shared_folders import SharedFolders
 from daemon.shown_numbers import ShownNumbers
 from daemon.spaces.joining import SpaceJoiner
-from daemon.spaces.spaces import Spaces
+from daemon.spaces.spaces import SharedSpaces
 from daemon.wikilinks.link_reader import LinkReader
 from daemon.wikilinks.wikilinks import Wikilinks
 from transport.rate_limit import TokenBucket
@@ -95,7 +95,7 @@ class Service(ServedHome, kw_only=True):
     """Whether it is a shared space. Then `home` is its folder in the home."""
     personal: "Service | None"
     """Of a shared space: the daemon's personal space."""
-    spaces: Spaces["Service"]
+    spaces: SharedSpaces["Service"]
     """All shared spaces of the daemon."""
     space_joiner: SpaceJoiner["Service"]
     identity: Identity

@@ -12,13 +12,13 @@ from crdt.keys.space_keys import new_space_keys
 from crdt.roster.member_names import check_member, name_of_device
 from daemon.home.home_exchange import NewDevice, write_device
 from daemon.home.setup import Secrets
-from daemon.spaces.spaces import SharedSpace, Spaces
+from daemon.spaces.spaces import SharedSpace, SharedSpaces
 
 Served = TypeVar("Served")
 
 
 async def found_shared_space(
-    spaces: Spaces[Served], name: str, member: str, device: str | None
+    spaces: SharedSpaces[Served], name: str, member: str, device: str | None
 ) -> tuple[SharedSpace[Served], str]:
     """Return a new space and its 24 words. Raises a `RefusedError`."""
     entropy = secrets.token_bytes(ENTROPY_BYTES)

@@ -22,7 +22,7 @@ from daemon.pairing.joining import (
     join,
 )
 from daemon.pairing.joining_home import new_device_of
-from daemon.spaces.spaces import SharedSpace, Spaces
+from daemon.spaces.spaces import SharedSpace, SharedSpaces
 from fractality_client.messages import Message
 from transport.pairing.causes import PairingError
 from transport.pairing.inviter import LIFETIME_MS
@@ -79,7 +79,7 @@ class SpaceJoiner(Generic[Served]):
     """Holds the one invitation that waits for the person's answer."""
 
     def __init__(
-        self, spaces: Spaces[Served], deps: JoinDeps, wall_ms: Callable[[], int]
+        self, spaces: SharedSpaces[Served], deps: JoinDeps, wall_ms: Callable[[], int]
     ) -> None:
         self._spaces = spaces
         self._deps = deps

@@ -77,7 +77,7 @@ class SharedSpace(Generic[Served]):
             self.users.discard(task)
 
 
-class Spaces(RunningPart, Generic[Served]):
+class SharedSpaces(RunningPart, Generic[Served]):
     """The shared spaces of a home. They open in the background."""
 
     def __init__(

@@ -27,7 +27,7 @@ from daemon.meaning.model_downloads import ModelDownloads
 from daemon.owner.owner import Owner
 from daemon.pairing.nearby import nearby_deps
 from daemon.spaces.joining import SpaceJoiner
-from daemon.spaces.spaces import Spaces
+from daemon.spaces.spaces import SharedSpaces
 from daemon.version import VERSION
 from daemon.wiring.circles import connect_circles
 from daemon.wiring.graph import (
@@ -57,7 +57,7 @@ from transport.lifetime import run_with
 async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
     """Open all parts, serve other devices, and yield what the API uses."""
     common = CommonParts()
-    spaces: Spaces[Service] = Spaces(
+    spaces: SharedSpaces[Service] = SharedSpaces(
         start.home,
         start.key.key,
         lambda folder: _open_shared(start, common, personal, folder),
@@ -115,7 +115,7 @@ async def _fail_with(owner: Owner) -> None:
 
 
 async def _open_service(
-    store: OpenStore, spaces: Spaces[Service], joiner: SpaceJoiner[Service]
+    store: OpenStore, spaces: SharedSpaces[Service], joiner: SpaceJoiner[Service]
 ) -> Service:
     """Open the parts of one space."""
     parts, personal = store.parts, store.personal

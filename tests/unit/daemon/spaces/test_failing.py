@@ -1,0 +1,53 @@
+"""A space that fails while it runs closes alone, after its requests have ended."""
+
+import asyncio
+from contextlib import AsyncExitStack, asynccontextmanager
+from pathlib import Path
+
+import pytest
+
+from crdt.errors import StoreError
+from daemon.spaces.spaces import SharedSpaces
+from transport.lifetime import run_with
+
+BROKEN, WHOLE = "a" * 26, "b" * 26
+
+
+async def test_a_fault_in_one_part_closes_only_its_space(
+    tmp_path: Path, caplog: pytest.LogCaptureFixture
+) -> None:
+    fails, happened = asyncio.Event(), []
+
+    async def part(name: str) -> None:
+        await (fails if name == BROKEN else asyncio.Event()).wait()
+        raise ValueError(name.upper())
+
+    @asynccontextmanager
+    async def opening(folder: Path):
+        async with AsyncExitStack() as parts:
+            parts.callback(happened.append, f"closed {folder.name}")
+            await run_with(parts, part(folder.name))
+            yield folder.name
+
+    async def request(space) -> None:
+        with space.using():
+            try:
+                fails.set()
+                await asyncio.Event().wait()
+            finally:
+                happened.append("request ended")
+
+    for name in (BROKEN, WHOLE, "unfinished-1"):
+        (tmp_path / "spaces" / name).mkdir(parents=True)
+    async with asyncio.timeout(60), SharedSpaces(tmp_path, b"", opening) as spaces:
+        broken = await spaces.get(BROKEN)
+        await asyncio.wait([asyncio.create_task(request(broken))])
+        while not caplog.text:  # noqa: ASYNC110
+            await asyncio.sleep(0)
+
+        assert happened == ["request ended", f"closed {BROKEN}"]
+        assert spaces.opened == [WHOLE]
+        with pytest.raises(StoreError, match="internal error"), broken.using():
+            pass
+    assert BROKEN.upper() not in caplog.text
+    assert {x.name for x in (tmp_path / "spaces").iterdir()} == {BROKEN, WHOLE}
