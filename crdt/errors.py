@@ -5,6 +5,7 @@ FractalityError
 │   ├── InvalidError         a value breaks the rules of its field
 │   ├── NotFoundError        no such node, edge or trash entry
 │   ├── ConflictError        the present state of the graph forbids the request
+│   ├── ReadOnlyError        this device may not change the graph
 │   └── SearchBudgetError    the answer would take longer than allowed
 ├── PeerError                bytes of a peer break a protocol: drop and count them
 │   ├── MalformedError       the bytes do not decode within their limits
@@ -45,6 +46,10 @@ class ConflictError(RefusedError):
         super().__init__(message)
         self.field = field
         """Name of the field by which the person can allow it, if there is one."""
+
+
+class ReadOnlyError(RefusedError):
+    """This device may not change the graph: it is a reader, or was removed."""
 
 
 class SearchBudgetError(RefusedError):

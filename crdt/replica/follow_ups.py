@@ -66,7 +66,7 @@ class FollowUps(msgspec.Struct, frozen=True):
         Store questions and answers about it, too.
         """
         deletions = self.inbox.mass_deletions
-        if deletions.to_restore:
+        if deletions.to_restore and self.writer.refusal is None:
             restores = [RestoreNode(key) for key in deletions.to_restore]
             with self.writer.batch(OWN_DEVICE, now_ms) as batch:
                 carry_out_all(batch, restores, b"kept %d" % now_ms)
@@ -93,7 +93,8 @@ class FollowUps(msgspec.Struct, frozen=True):
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:
                     for number in nodes:
                         merge_versions(batch, number, may_write=may_write)
-            if has_crossed(self.writer.connection, self.writer.index):
+            is_writable = self.writer.refusal is None
+            if is_writable and has_crossed(self.writer.connection, self.writer.index):
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:
                     batch.past.begin(b"joined %d" % now_ms)
                     join_crossed(batch)

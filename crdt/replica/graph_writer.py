@@ -6,6 +6,7 @@ Rules of this file:
 2. An update is deleted from the journal only when it is in a shard's tail and, if it
    is this device's own, in an envelope. So no crash loses it.
 3. Times and randomness come from the caller.
+4. A read-only device commits no change of its own: no other device would accept it.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -20,6 +21,7 @@ from crdt.envelope_log.node_changes import NodeChanges
 from crdt.envelope_log.outbox import Outbox
 from crdt.envelopes.batching import BatchSchedule
 from crdt.envelopes.payload import BodyChange, Change, ShardChange
+from crdt.errors import ReadOnlyError
 from crdt.graph import digest
 from crdt.graph.events import Event
 from crdt.ids import DeviceId, NodeKey, ShardNumber
@@ -92,6 +94,8 @@ class GraphWriter:
         self.observers: list[Callable[[Sequence[Event]], None]] = []
         """Each gets the events of a batch at once, in the thread that writes."""
         self._freezing: _Freezing | None = None
+        self.refusal: str | None = None
+        """Why this device is read-only, None if it is not."""
         if self._unsealed:
             self._schedule.add(len(self._unsealed), monotonic_ms())
 
@@ -109,6 +113,11 @@ class GraphWriter:
     def has_unsealed(self) -> bool:
         """Whether some changes of this device are in no envelope yet."""
         return bool(self._unsealed)
+
+    def check_writable(self) -> None:
+        """Raise `ReadOnlyError` if this device is read-only."""
+        if self.refusal is not None:
+            raise ReadOnlyError(self.refusal)
 
     def expect_checkpoint(self) -> None:
         """Prepare for many new nodes and edges, until `end_checkpoint`."""
@@ -241,7 +250,8 @@ class GraphWriter:
         """Commit what the block stages in the batch, or roll all of it back.
 
         `device` is the local number of the device that made the changes. Readers see
-        them after the block. Raises a `StoreError` if they cannot be written.
+        them after the block. Raises a `StoreError` if they cannot be written, or
+        `ReadOnlyError`.
         """
         if self.totals.journal_bytes > journal.MAX_BYTES:
             self.freeze()
@@ -256,6 +266,7 @@ class GraphWriter:
                     self._outbox.skip_envelope(totals, batch.skipped)
                 changes = self._write(batch, device, totals)
                 if changes and device == OWN_DEVICE:
+                    self.check_writable()
                     is_alone = self.node_changes.floor is None
                     schedule.add(len(changes), self._monotonic_ms(), is_alone=is_alone)
                     unsealed = [*unsealed, *changes]

@@ -40,8 +40,11 @@ class Maintenance:
         database: Database,
         writer: GraphWriter,
         randomness: Callable[[int], bytes],
+        *,
+        keeps_authors: bool = False,
     ) -> None:
-        """Take an open store and its writer."""
+        """Take an open store and its writer; see `thin` for `keeps_authors`."""
+        self._keeps_authors = keeps_authors
         self._database = database
         self._connection = database.writer
         self._writer = writer
@@ -162,7 +165,7 @@ class Maintenance:
     def thin_past(self, now_ms: int) -> bool:
         """Join some old changes of nodes; return whether more are left."""
         with self._writer.transaction():
-            return thin(self._connection, now_ms)
+            return thin(self._connection, now_ms, keeps_authors=self._keeps_authors)
 
     def archive(self, now_ms: int) -> bool:
         """Archive some old histories in a file; return whether more are left."""

@@ -17,7 +17,7 @@ from crdt.envelopes.checkpoint_validation import IncomingCheckpoint
 from crdt.envelopes.validation import Fork, RejectedEnvelope
 from crdt.errors import RefusedError
 from crdt.graph import digest
-from crdt.graph.commands import Executable
+from crdt.graph.commands import EditBody, Executable
 from crdt.graph.events import Event
 from crdt.ids import DeviceId
 from crdt.index.graph_index import GraphIndex
@@ -39,6 +39,7 @@ from crdt.replica.histories import Histories
 from crdt.replica.inbox import Inbox
 from crdt.replica.maintenance import Maintenance
 from crdt.replica.pruning import Pruning
+from crdt.replica.read_only import write_refusal
 from crdt.replica.results import Committed, ReplicaState
 from crdt.roster.membership import Membership, OwnStatement, RosterChange
 from crdt.roster.roster import Role, Roster
@@ -65,8 +66,13 @@ class Replica:
         *,
         randomness: Callable[[int], bytes],
         monotonic_ms: Callable[[], int],
+        is_shared: bool = False,
     ) -> None:
-        """Load the replica from an open database; make a roster if it has none."""
+        """Load the replica from an open database; make a roster if it has none.
+
+        `is_shared` says whether the other devices may be those of other people.
+        """
+        self.is_shared: Final = is_shared
         self._database = database
         self._connection = database.writer
         self.identity = identity
@@ -93,7 +99,10 @@ class Replica:
                 self._connection, identity, self._writer, self._chains
             )
         self._follow_ups = FollowUps(self._writer, self._inbox, self._installer)
-        self.maintenance = Maintenance(database, self._writer, randomness)
+        self._note_role()
+        self.maintenance = Maintenance(
+            database, self._writer, randomness, keeps_authors=is_shared
+        )
         """Keeps the store small and fast to open."""
         self.maintenance.index_texts()
         self._pruning = Pruning(self._writer, self._chains, self._acknowledgements)
@@ -267,8 +276,14 @@ class Replica:
         Commands with the same `request` are undone together, also of several calls.
         `beside` writes tables outside of the graph in the same transaction.
         A refused command changes nothing and does not affect the others. Raises
-        `StoreError` if the transaction fails; then no command was executed.
+        `StoreError` if the transaction fails, and `ReadOnlyError`; then no command was
+        executed.
         """
+        if self.is_read_only:
+            commands = list(commands)
+            # An editor that connects sends what it has, also if nothing of it is new.
+            if not all(isinstance(each, EditBody) for each in commands):
+                self.check_writable()
         with self._writer.batch(OWN_DEVICE, now_ms) as batch:
             outcomes = carry_out_all(batch, commands, request)
             beside(self._connection, outcomes)
@@ -321,6 +336,8 @@ class Replica:
 
     def answer_deletion(self, device: DeviceId, now_ms: int, *, is_kept: bool) -> None:
         """Accept what a device deleted, for the next hour, or restore it."""
+        if is_kept:
+            self.check_writable()
         author = device, self._chains.number(device)
         self._inbox.mass_deletions.answer(author, now_ms, is_kept=is_kept)
         self._writer.report()
@@ -494,6 +511,19 @@ class Replica:
         own = self.roster.member(self.identity.device)
         return own is not None and own.may_write
 
+    @property
+    def is_read_only(self) -> bool:
+        """Whether changes of the graph are refused; any thread may ask."""
+        return self._writer.refusal is not None
+
+    def check_writable(self) -> None:
+        """Raise `ReadOnlyError` with the reason if changes of the graph are refused."""
+        self._writer.check_writable()
+
+    def _note_role(self) -> None:
+        own = self.roster.member(self.identity.device)
+        self._writer.refusal = write_refusal(own, is_shared=self.is_shared)
+
     def _follow_up(self, now_ms: int) -> None:
         self._follow_ups.write(now_ms, may_write=self.may_write)
 
@@ -535,6 +565,7 @@ class Replica:
                 self._chains.delete_envelopes()
         self._chains.committed({})
         self._membership = membership
+        self._note_role()
         self._writer.use_keys(membership.keys)
         self._inbox.drop_removed(membership.roster)
         self._writer.node_changes.floor = floor if has_others else None

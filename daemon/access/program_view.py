@@ -56,6 +56,10 @@ class ProgramWriter:
         self._check(command)
         return await self._owner.write(self._scoped(command))
 
+    def check_writable(self) -> None:
+        """Raise `ReadOnlyError` if this device may not change the graph."""
+        self._owner.check_writable()
+
     def _scoped(self, command: Executable) -> Executable:
         """Return edits of a tree with the scope: only the writer knows their reach."""
         match command:

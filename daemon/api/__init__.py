@@ -5,5 +5,5 @@ and body. The dispatch, the checks and the OpenAPI document follow from that. A 
 that does not fit its types is refused before its handler runs. Handlers are thin: they
 ask the owner to write or a reader to read, and turn the result into a document. A
 handler that needs the replica passes a function to the owner, which runs it in its
-thread; only `totals` and `may_write` are read directly. Read first: `routing`.
+thread; only `totals` and the right to write are read directly. Read first: `routing`.
 """

@@ -149,6 +149,7 @@ async def put_file(call: Call) -> web.Response:
 
 async def _add(call: Call) -> WantedFile:
     """Store the file in a request; refuse it at once if it announces too much."""
+    call.service.owner.check_writable()
     if (call.request.content_length or 0) > MAX_FILE_BYTES:
         raise InvalidError(
             "file",

@@ -17,6 +17,7 @@ from crdt.errors import (
     FractalityError,
     InvalidError,
     NotFoundError,
+    ReadOnlyError,
     RefusedError,
     SearchBudgetError,
     StoreError,
@@ -89,7 +90,7 @@ def problem_of(error: Exception) -> Problem:
             return problem(HTTPStatus.BAD_REQUEST, message_of(error))
         case NotFoundError():
             return problem(HTTPStatus.NOT_FOUND, message_of(error))
-        case NotGrantedError():
+        case NotGrantedError() | ReadOnlyError():
             return problem(HTTPStatus.FORBIDDEN, message_of(error))
         case UnclearSourceError():
             return msgspec.structs.replace(

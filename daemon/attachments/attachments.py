@@ -412,7 +412,11 @@ class Attachments(RunningPart):
                 self.references.replace(found)
             else:
                 self.references.update(found)
-            for file in before.difference(self.references):
+            released = before.difference(self.references)
+            for file in released & self.local_files.held.keys():
+                # Its grace period begins: the history may bring its node back.
+                self.local_files.note_used(file)
+            for file in released:
                 await self.exchange.forget(file)
             self._fetch({hash_of(each.hash) for each in found.values() if each})
             if before != (after := set(self.references)):
@@ -490,7 +494,9 @@ class Attachments(RunningPart):
         described |= _hashes(await run(lambda r: r.erasures.kept_files()))
         held, limit = self.local_files.held, self._deps.limit
         now_ms = self._deps.clocks.wall_ms()
-        removed = unneeded(held.values(), described, now_ms) if is_whole else []
+        # A change that `references` lack has not begun the grace period of its file.
+        needed = described.union(self.references)
+        removed = unneeded(held.values(), needed, now_ms) if is_whole else []
         removed += (_hashes(erased) & held.keys()).difference(described, removed)
         if limit is not None:
             others = self._deps.others()

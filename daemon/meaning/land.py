@@ -121,8 +121,9 @@ class Land(RunningPart):
     async def rename(self, region: int, name: str | None) -> None:
         """Give a region a name that lasts; None brings back the name from its texts.
 
-        Raises `NotFoundError`.
+        Raises `NotFoundError` or `ReadOnlyError`.
         """
+        self._owner.check_writable()
         if region not in {each.id for each in self._reader.plan.regions}:
             message = Message(
                 "land.region_not_found", "There is no such region on the land."
@@ -175,6 +176,8 @@ class Land(RunningPart):
             pauses += 1
 
     async def _lay_out_if_due(self) -> None:
+        if self._owner.replica.is_read_only:
+            return  # it uses the plan of a device that may write
         now_ms = self._wall_ms()
         found = await self._read(lambda reader: reader.thoughts_to_plan(now_ms))
         if found is None:

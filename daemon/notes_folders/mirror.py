@@ -279,9 +279,9 @@ class Mirror:
         actions = plan(self._known(files), files, touched)
         renamed = [e for e in actions if isinstance(e, NodeRenamed | GiveItem)]
         actions = [] if renamed else self._ignored.allowed(actions, files, self._nodes)
-        unread: list[str] = []
+        unread: list[TakeFile] = []
         if self._is_read_only():
-            unread = [each.path for each in actions if isinstance(each, TakeFile)]
+            unread = [each for each in actions if isinstance(each, TakeFile)]
             actions = [each for each in actions if not isinstance(each, TakeFile)]
         emptied = self._emptied(actions, files)
         if renamed or not self._may_remove(actions, emptied):
@@ -291,9 +291,28 @@ class Mirror:
             return self.gone is None
         self._reads.refused = {
             at: e for at, e in self._reads.refused.items() if at not in files
-        } | dict.fromkeys(unread, READ_ONLY)
+        }
         self._carry_out(actions, touched, files)
+        self._leave_out(unread, files)
         return True
+
+    def _leave_out(
+        self, unread: Sequence[TakeFile], files: Mapping[str, FileNow | None]
+    ) -> None:
+        """Report files that may not be taken, unless they are equal to their notes."""
+        met: list[AgreedNote] = []
+        for each in unread:
+            self._reads.refused[each.path] = READ_ONLY
+            node = None if each.node is None else self._nodes.get(each.node)
+            if node is not None and (file := files.get(each.path)) is not None:
+                # So the note is written when the file has made way.
+                self._writes.blocked[node.key] = each.path, READ_ONLY
+                state = file.mark, file.digest, b""
+                met.append(AgreedNote(node.key, node.item, each.path, *state))
+        for group in in_groups(met):
+            for note in self._graph.unchanged(group):
+                del self._reads.refused[note.path], self._writes.blocked[note.node]
+                self._agreed.note(note)
 
     def _known(self, files: Mapping[str, FileNow | None]) -> Known:
         return Known(

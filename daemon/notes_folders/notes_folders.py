@@ -291,6 +291,8 @@ class NotesFolders(RunningPart):
 
     async def answer(self, path: str, *, are_deleted: bool) -> NotesFolderReport:
         """Say what happened to notes whose files are gone. Raises `NotFoundError`."""
+        if not are_deleted:
+            self._owner.check_writable()
         used = await self._find(path)
         if used.kept is not None:
             used.kept.answer(are_deleted=are_deleted)
@@ -324,8 +326,7 @@ class NotesFolders(RunningPart):
         )
 
     def _is_read_only(self) -> bool:
-        # A removed personal device goes on: it keeps its changes if it rejoins.
-        return self._space is not None and not self._owner.replica.may_write
+        return self._owner.replica.is_read_only
 
     async def _end(self, used: _Used) -> None:
         kept, used.kept, used.scans = used.kept, None, []

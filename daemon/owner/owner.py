@@ -163,6 +163,13 @@ class Owner:
         done = self._loop.create_future()
         return await self._hand_over(_Writes(commands, done), done)
 
+    def check_writable(self) -> None:
+        """Raise at once the `ReadOnlyError` that a write would meet.
+
+        That is for requests which store or answer something before their first write.
+        """
+        self.replica.check_writable()
+
     def is_shared(self) -> bool:
         """Whether somebody wrote in the last seconds, who should not wait long."""
         return self._monotonic_ms() - self._last_write_ms < _LATELY_MS
@@ -272,7 +279,10 @@ class Owner:
 
     def _perform(self, replica: Replica, work: _Writes | _Task) -> None:
         """Carry out work. Its askers get the answer, or the error that it raises."""
-        group = self._gather(work) if isinstance(work, _Writes) else [work]
+        group: Sequence[_Writes | _Task] = [work]
+        # On a read-only device, one write would get all of its group refused.
+        if isinstance(work, _Writes) and not replica.is_read_only:
+            group = self._gather(work)
         started_ms = self._monotonic_ms()
         try:
             answers = self._answers(replica, group)

@@ -11,7 +11,7 @@ from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from functools import partial
 from typing import TYPE_CHECKING, Final, TypeVar
 
-from crdt.errors import FractalityError
+from crdt.errors import FractalityError, ReadOnlyError
 from crdt.graph.derived import is_derived
 from crdt.ids import NodeKey
 from crdt.read_model.origins import has_notes
@@ -223,6 +223,8 @@ class Wikilinks(RunningPart):
         """Do work that a person did not ask for, and shall not undo."""
         try:
             return await self.run(work, UNDO_REQUEST)
+        except ReadOnlyError:
+            return None  # the device that changed the text derives its edges
         except Exception as error:  # noqa: BLE001  # the next text must be followed
             logger.warning("could not create edges for links: %s", logged(error))
             return None

@@ -395,8 +395,18 @@ def is_typing_on(
     return later is None and 0 <= now_ms - row[2] < TYPING_MS
 
 
-def thin(connection: apsw.Connection, now_ms: int, most_bytes: int = MAX_BYTES) -> bool:
-    """Join some old changes, in the caller's transaction; return if more are left."""
+def thin(
+    connection: apsw.Connection,
+    now_ms: int,
+    most_bytes: int = MAX_BYTES,
+    *,
+    keeps_authors: bool = False,
+) -> bool:
+    """Join some old changes, in the caller's transaction; return if more are left.
+
+    Joined changes count as those of the later device. With `keeps_authors`, only
+    changes of the same device are joined.
+    """
     if unpack_older(connection, now_ms - WEEK_MS):
         return True
     # An undo of joined changes would undo more than the last step.
@@ -408,7 +418,7 @@ def thin(connection: apsw.Connection, now_ms: int, most_bytes: int = MAX_BYTES) 
         "UPDATE step SET request = ? WHERE request = ? AND time_ms < ?",
         (UNDO_REQUEST, _REDOABLE, now_ms - WEEK_MS),
     )
-    due = _due(connection, now_ms)
+    due = _due(connection, now_ms, keeps_authors=keeps_authors)
     for earlier, later in due:
         rows = rows_by_id(connection, (earlier, later))
         first, second = (_change(row) for row in rows)
@@ -429,16 +439,20 @@ def thin(connection: apsw.Connection, now_ms: int, most_bytes: int = MAX_BYTES) 
     return _drop_oldest(connection, most_bytes, now_ms)
 
 
-def _due(connection: apsw.Connection, now_ms: int) -> list[tuple[int, int]]:
+def _due(
+    connection: apsw.Connection, now_ms: int, *, keeps_authors: bool
+) -> list[tuple[int, int]]:
     """Return pairs of changes that follow each other and are to be joined."""
+    times = now_ms - WEEK_MS, now_ms - MONTH_MS, DAY_MS, MONTH_MS
     rows = connection.execute(
         "SELECT earlier, id FROM (SELECT id, time_ms,"
+        " device = lag(device) OVER each AS is_same_device,"
         " lag(id) OVER each AS earlier, lag(time_ms) OVER each AS earlier_ms"
         f" FROM node_past WHERE time_ms < ?1 AND NOT {IS_KEPT}"
         " WINDOW each AS (PARTITION BY node ORDER BY id)) WHERE earlier IS NOT NULL AND"
-        " (time_ms / ?3 = earlier_ms / ?3 OR"
+        " (is_same_device OR NOT ?6) AND (time_ms / ?3 = earlier_ms / ?3 OR"
         " (time_ms < ?2 AND time_ms / ?4 = earlier_ms / ?4)) LIMIT ?5",
-        (now_ms - WEEK_MS, now_ms - MONTH_MS, DAY_MS, MONTH_MS, _THINNED_AT_ONCE),
+        (*times, _THINNED_AT_ONCE, keeps_authors),
     )
     taken: set[int] = set()
     pairs: list[tuple[int, int]] = []

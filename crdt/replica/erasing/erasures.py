@@ -100,14 +100,17 @@ class Erasures:
     def erase(self, keys: Collection[str], kind: ErasureKind, now_ms: int) -> None:
         """Erase nodes or their earlier versions, in one commit. `step` scrubs.
 
-        Raises `NotFoundError` or `ConflictError`; then nothing is changed.
+        Raises a `RefusedError`; then nothing is changed.
         """
+        self._writer.check_writable()
         with store_errors():
             nodes = [self._erasable(key, kind) for key in dict.fromkeys(keys)]
         self._erase(nodes, kind, now_ms)
 
     def erase_region_words(self, now_ms: int) -> None:
         """Take words out of the names of regions that no label has any more."""
+        if self._writer.refusal is not None:
+            return  # the device that erased has done it
         with store_errors():
             land = drop_unused_words(self._writer, now_ms)
         if land is not None:
@@ -144,6 +147,8 @@ class Erasures:
 
     def answer(self, keys: Collection[str], now_ms: int, *, is_kept: bool) -> None:
         """End the grace period of some erasures, or bring back what they erased."""
+        if is_kept:
+            self._writer.check_writable()
         index, store = self._writer.index, self._connection
         with self._writer.batch(OWN_DEVICE, now_ms) as batch:
             for key in keys:

@@ -116,6 +116,7 @@ class Answer:
 )
 async def post_batch(call: Call, query: shapes.LinksQuery) -> web.StreamResponse:
     """Execute commands in order; commands that are reported as applied are durable."""
+    call.service.owner.check_writable()
     answer = Answer(call.request)
     applied = failed = 0
     line = 1

@@ -96,6 +96,7 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
         raise InvalidError("keys", Message("erasure.no_node", "must name a node"))
     request = ErasureRequest(body.keys, body.versions, body.trash, body.related)
     if not body.dry_run:
+        service.owner.check_writable()
         await _settle_notes(service)
     nodes = await service.read(lambda reader: reader.erasure_plan(request))
     if body.dry_run:

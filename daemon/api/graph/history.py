@@ -154,6 +154,9 @@ async def post_deletion(call: Call, body: DeletionAnswer) -> web.Response:
     """Accept what a device deleted, or keep it. It can take a minute."""
     device, now_ms = DeviceId(parse_id(call.path["id"])), call.service.wall_ms()
 
+    if body.keep:
+        call.service.owner.check_writable()
+
     def answer(replica: Replica) -> None:
         if device not in replica.state.held_deletions:
             message = Message(
@@ -250,6 +253,7 @@ async def get_undo(call: Call) -> web.Response:
 )
 async def post_undo(call: Call, body: UndoContent) -> web.Response:
     """Undo the last step of this device, and return what was done."""
+    call.service.owner.check_writable()
     plan = await _plan(call, body.step)
     outcome = await call.service.owner.write(Undo(step=body.step))
     changed = [NodeKey(each.key) for each in plan.first if each.effect == "change"]

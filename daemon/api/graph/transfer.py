@@ -132,6 +132,7 @@ async def _reader(call: Call, query: ImportQuery, remarks: list[str]) -> "Format
 async def post_import(call: Call, query: ImportQuery) -> web.StreamResponse:
     """Import a file; answer a line for each failure and step, and a last line."""
     service = call.service
+    service.owner.check_writable()
     report = _Report(Answer(call.request))
     file_format = await _reader(call, query, report.remarks)
     reading = await asyncio.to_thread(_reading, call, query)

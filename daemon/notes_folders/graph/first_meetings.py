@@ -88,7 +88,7 @@ def set_apart(
         if origin is not None and origin.source == source:
             # By this it stays a mixture, whatever names are still on their way.
             commands += SetOrigin(key=key, origin=origin), DeleteNode(key)
-    if commands:
+    if commands and not replica.is_read_only:
         replica.apply(commands, now_ms)
 
 

@@ -85,6 +85,8 @@ class NodeModes:
             before, shared = agreed or self._first(node), shared_mode(node.metadata)
             of_node = shared ^ before.node
             of_file = (mode ^ before.file) & SHARED & ~of_node
+            if replica.is_read_only:
+                of_file = 0
             shared = (shared & ~of_file) | (mode & of_file)
             merged[key] = of_node & (mode ^ shared), shared
             if marks := as_mode(node.metadata, shared):

@@ -68,6 +68,9 @@ class NotesGraph:
         self._source = FolderSource(folder, settings, wall_ms)
         self.intake: Final = FileIntake(in_owner, self._source, settings, wall_ms)
 
+    def _is_read_only(self) -> bool:
+        return self._in_owner(lambda replica: replica.is_read_only)
+
     def agreed(self) -> list[AgreedNote]:
         """Return what was last agreed on each note."""
         read = partial(read_agreed, folder=self._source.folder)
@@ -85,7 +88,8 @@ class NotesGraph:
             old_copies.agree_on_old_notes(
                 self._in_owner, self._source.folder, nodes, read
             )
-        adopt_exported(self._in_owner, self._source, disk)
+        if not self._is_read_only():
+            adopt_exported(self._in_owner, self._source, disk)
         note = partial(note_joined, number=self._source.folder)
         self._in_owner(lambda replica: replica.write_store(note))
         self._settings = msgspec.structs.replace(self._settings, is_joining=False)
@@ -115,7 +119,7 @@ class NotesGraph:
 
         def find(replica: Replica) -> dict[NodeKey, NodeNow]:
             again = needed_again(replica, keys)
-            if again:
+            if again and not replica.is_read_only:
                 replica.apply(again, self._wall_ms())
             found = {key: self._source.shown.now(replica, key) for key in keys}
             others = (key for key, each in found.items() if each is None)
@@ -163,10 +167,11 @@ class NotesGraph:
         """
 
         def write(replica: Replica) -> list[NodeAsNote]:
-            for key in keys:
+            writable = () if replica.is_read_only else keys
+            for key in writable:
                 if key in agreed:
                     self._names(replica).relabel(agreed[key], self._source.folder)
-            files = adopted(replica, self._source.name, keys)
+            files = adopted(replica, self._source.name, writable)
             if files:
                 replica.apply(files, self._wall_ms())
                 self._source.shown.forget_names()
@@ -305,7 +310,7 @@ class NotesGraph:
 
     def mend_links(self, notes: Sequence[tuple[AgreedNote, str]]) -> None:
         """Let links follow notes that got other names elsewhere: (note, new item)."""
-        if notes:
+        if notes and not self._is_read_only():
             self._in_owner(lambda replica: self._names(replica).mend_links(notes))
 
     def expect(self, new: Iterable[str], gone: Iterable[str]) -> None:

@@ -126,7 +126,12 @@ class Mirrored:
         )
         graph = NotesGraph(self._in_owner, 1, settings, lambda: self.device.now_ms)
         disk = MortalDisk(settings, self._tick, self.refused)
-        self.mirror = Mirror(disk, graph, lambda: self.device.monotonic_ms)
+        self.mirror = Mirror(
+            disk,
+            graph,
+            lambda: self.device.monotonic_ms,
+            lambda: self.replica.is_read_only,
+        )
 
     def look(self, ms: int = EMPTIED_MS) -> bool:
         """Do what can be done now; return whether something is left to do."""
@@ -278,6 +283,7 @@ class WithPictures(Mirrored):
             AttachmentGraph(self._in_owner, 1, settings, lambda: self.device.now_ms),
             self.files,
             lambda: self.device.monotonic_ms,
+            lambda: self.replica.is_read_only,
         )
 
     def look(self, ms: int = EMPTIED_MS) -> bool:

@@ -114,6 +114,7 @@ class Device:
     """Who knows each other from the start, if not the team."""
     keys: SpaceKeys = SPACE_KEYS
     own_identity: Identity | None = None
+    is_shared: bool = False
     replica: Replica = field(init=False)
     database: Database = field(init=False)
 
@@ -144,6 +145,7 @@ class Device:
                 self.keys,
                 randomness=dice(f"{self.number} {self.starts}"),
                 monotonic_ms=lambda: self.monotonic_ms,
+                is_shared=self.is_shared,
             )
             yield self.replica
             if clean:
