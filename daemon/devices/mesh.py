@@ -123,6 +123,7 @@ class Mesh(RunningPart):
             start.is_paused,
             records=start.records(),
             left_behind=start.left_behind,
+            is_shared=start.is_shared,
         )
         self._introductions = Introductions(
             deps.identity,

@@ -15,7 +15,8 @@ from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.replica.replica import Replica
 from crdt.replica.results import ReplicaState
-from crdt.roster.roster import Member
+from crdt.roster.member_names import member_names, member_of
+from crdt.roster.roster import Member, Roster
 from crdt.store.settings import (
     KnownAddresses,
     LeftBehind,
@@ -49,6 +50,7 @@ class StartState(msgspec.Struct, frozen=True):
     is_paused: bool
     left_behind: LeftBehind
     notes: Mapping[DeviceId, PeerNotes]
+    is_shared: bool = False
 
     def records(self) -> dict[DeviceId, PeerRecord]:
         """Return what is known of each other device from earlier runs."""
@@ -79,6 +81,7 @@ def read_start_state(replica: Replica) -> StartState:
         is_paused=replica.read_store(read_pause),
         left_behind=replica.read_store(read_left_behind),
         notes=replica.read_store(read_peer_notes),
+        is_shared=replica.is_shared,
     )
 
 
@@ -98,6 +101,9 @@ class SpaceView(msgspec.Struct, eq=False):
     """Whether another device proved that this one lost envelopes of its own."""
     stalls: int = 0
     """The number of stalls since the start."""
+    is_shared: bool = False
+    """Whether the devices are those of several people."""
+    _member_names: tuple[Roster, Mapping[DeviceId, str]] | None = None
 
     @property
     def this_device(self) -> ThisDevice:
@@ -154,8 +160,22 @@ class SpaceView(msgspec.Struct, eq=False):
         return self.holding.roster.member(device)
 
     def name(self, member: Member) -> str:
-        """Return the name of a device, which the roster has only encrypted."""
-        return open_name(self.keys, member.device, member.sealed_name)
+        """Return the name of a device, which the roster has only encrypted.
+
+        In a shared space it begins with its member, whatever the device calls itself.
+        """
+        name = open_name(self.keys, member.device, member.sealed_name)
+        person = self.member_name(member.device)
+        return name if person in (None, member_of(name)) else f"{person}, {name}"
+
+    def member_name(self, device: DeviceId) -> str | None:
+        """Return whose device it is or was; None in a personal space and for relays."""
+        if not self.is_shared:
+            return None
+        roster = self.holding.roster
+        if self._member_names is None or self._member_names[0] is not roster:
+            self._member_names = roster, member_names(roster, self.keys)
+        return self._member_names[1].get(device)
 
     def record(self, device: DeviceId) -> PeerRecord:
         """Return the record of a device, a new one if there is none."""

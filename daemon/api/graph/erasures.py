@@ -64,6 +64,8 @@ class PendingDocument(msgspec.Struct, frozen=True):
     waits_for: str | None
     """`edit`: a concurrent edit has brought the node back. `answer`: very much was
     erased, or a device was removed since."""
+    member: str | None
+    """In a shared space, whose device erased, if that is known."""
 
 
 class PendingList(msgspec.Struct, frozen=True):
@@ -179,4 +181,5 @@ def _pending(service: Service, state: ErasureState) -> PendingDocument:
     member = state.device and view.member(state.device)
     due = None if state.waits_for else format_time(min(state.due_ms, MAX_TIME_MS))
     name = view.name(member) if member else None
-    return PendingDocument(state.key, state.kind, name, due, state.waits_for)
+    person = view.member_name(member.device) if member else None
+    return PendingDocument(state.key, state.kind, name, due, state.waits_for, person)

@@ -18,6 +18,7 @@ from daemon.api import shapes
 from daemon.api.graph.nodes import document
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
+from daemon.devices.space_view import SpaceView
 from daemon.interchange.timestamps import format_time
 from fractality_client.messages import Message
 
@@ -47,6 +48,8 @@ class ChangeDocument(msgspec.Struct, frozen=True):
     text: TextExcerpt | None
     """What was removed from the text and added to it, at most 80 characters of each.
     Null if the text is the same, or too long to compare."""
+    member: str | None
+    """In a shared space, whose device made it; null if that is not known."""
 
 
 class HistoryList(msgspec.Struct, frozen=True):
@@ -117,6 +120,8 @@ class HeldDocument(msgspec.Struct, frozen=True):
     """How many nodes it deleted, as far as is known."""
     all_nodes: int
     """How many there were."""
+    member: str | None
+    """In a shared space, whose device it is."""
 
 
 class HeldList(msgspec.Struct, frozen=True):
@@ -140,7 +145,13 @@ async def get_deletions(call: Call) -> web.Response:
     """Return which devices deleted so much that it waits for an answer."""
     view = call.service.mesh.view
     items = [
-        HeldDocument(format_id(device), view.name(member), held.nodes, held.all_nodes)
+        HeldDocument(
+            format_id(device),
+            view.name(member),
+            held.nodes,
+            held.all_nodes,
+            view.member_name(device),
+        )
         for device, held in view.holding.held_deletions.items()
         if (member := view.member(device)) is not None
     ]
@@ -192,7 +203,8 @@ async def get_node_history(call: Call, query: NodeHistoryQuery) -> web.Response:
     )
     page = entries[: query.limit]
     following = str(page[-1].id) if len(entries) > len(page) else None
-    return json_response(HistoryList([_change(each) for each in page], following))
+    changes = [_change(each, call.service.mesh.view) for each in page]
+    return json_response(HistoryList(changes, following))
 
 
 @route(
@@ -280,12 +292,16 @@ async def _plan(call: Call, redo: int = 0) -> UndoDocument:
     )
 
 
-def _change(entry: HistoryEntry) -> ChangeDocument:
+def _change(entry: HistoryEntry, view: SpaceView) -> ChangeDocument:
     device = entry.device
     author = format_id(device) if isinstance(device, bytes) else device
     time = format_time(entry.time_ms)
     changed = [*entry.changed]
-    return ChangeDocument(entry.id, time, author, changed, entry.is_lost, entry.text)
+    known = view.identity.device if device == "local" else device
+    member = None if known is None else view.member_name(known)
+    return ChangeDocument(
+        entry.id, time, author, changed, entry.is_lost, entry.text, member
+    )
 
 
 def _change_in(call: Call) -> int:

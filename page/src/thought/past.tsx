@@ -42,7 +42,7 @@ export function Past({ node: { key }, devices, onClose }: PastProps) {
                   </small>
                 )}
               </span>
-              <small>{[ago(change.time), whereOf(change.device, devices)].filter(Boolean).join(", ")}</small>
+              <small>{[ago(change.time), change.member ?? whereOf(change.device, devices)].filter(Boolean).join(", ")}</small>
             </button>
             {change.id === chosen && <Version of={key} before={change} onRestored={onClose} />}
           </li>

@@ -33,7 +33,10 @@ _EFFECTS = {"remove": "removes", "restore": "restores", "change": "reverts"}
 def history(
     session: Session, *, key: str, shown: int | None, restored: int | None
 ) -> None:
-    """List the changes to the node KEY, newest first: number, time, device, fields."""
+    """List the changes to the node KEY, newest first: number, time, device, fields.
+
+    In a shared space, the member's name is shown in place of the device.
+    """
     client = session.client()
     if restored is not None:
         path = node_path(key, f"history/{restored}/restore")
@@ -66,7 +69,8 @@ def _changes(client: Client, items: list[Document]) -> list[str]:
     names |= {"local": "here", None: "unknown device"}
     lines: list[str] = []
     for item in items:
-        who = safe_line(names.get(item["device"], "another device"))
+        device = names.get(item["device"], "another device")
+        who = safe_line(item.get("member") or device)
         lost = "  (overwrote your concurrent edit)"
         when = item["time"][:16].replace("T", " ")
         what = ", ".join(item["changed"])
