@@ -151,6 +151,7 @@ class RelayVisits(msgspec.Struct, frozen=True):
         try:
             if not invitation.code and (found := await self._learn(invitation.address)):
                 return *found, False
+            _check_admin(self.owner.replica)  # before the relay learns of the space
             joined = await join(invitation, self.space, self.identity.person_public_key)
         except RelayError as error:
             message = Message(
@@ -239,6 +240,16 @@ class RelayVisits(msgspec.Struct, frozen=True):
             remove_device(replica, each, self.clocks.randomness, now_ms)
             for each in replaced
         ]
+
+
+def _check_admin(replica: Replica) -> None:
+    own = replica.roster.member(replica.identity.device)
+    if replica.is_shared and not (own and own.may_admit):
+        message = Message(
+            "relay.not_admin",
+            "Only an admin of this space can add a relay. Nothing was changed.",
+        )
+        raise ConflictError(message)
 
 
 _VISITING: Final = "transport.relay.visiting"

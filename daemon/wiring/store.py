@@ -102,7 +102,7 @@ async def open_store(
         metrics.events += len(committed.events)
         events.extend(committed.first_event, committed.events)
 
-    replica = partial(_replica, database, held, clocks)
+    replica = partial(_replica, database, held, clocks, is_shared=personal is not None)
     owner = Owner(replica, clocks.wall_ms, clocks.awake_ms, tell)
     await parts.enter_async_context(owner)
     events = EventLog(owner.replica.totals.events)
@@ -126,13 +126,16 @@ async def open_store(
     )
 
 
-def _replica(database: Database, held: Secrets, clocks: Clocks) -> Replica:
+def _replica(
+    database: Database, held: Secrets, clocks: Clocks, *, is_shared: bool
+) -> Replica:
     return Replica(
         database,
         held.identity,
         held.keys,
         randomness=clocks.randomness,
         monotonic_ms=clocks.awake_ms,
+        is_shared=is_shared,
     )
 
 

@@ -297,6 +297,29 @@ async def test_a_file_goes_a_while_after_its_last_thought() -> None:
         assert not held
 
 
+async def test_a_replaced_file_stays_for_the_grace_period() -> None:
+    """However long ago it was last used: the history can bring its thought back."""
+    async with running() as home:
+        files = AttachmentsInThreads(home.attachments)
+        await home.attachments.find(FileHash(bytes(32)))
+        described = await asyncio.to_thread(files.add, [CONTENT], "image/png")
+        await home.owner.write(PutNode("a", "a", FILE_TYPE, described))
+        await home.attachments.follow_up()
+        held = home.attachments.local_files.held
+
+        home.now_ms += 2 * GRACE_MS
+        await home.owner.write(PutNode("a", "no file"))
+        await home.attachments.tidy()
+        await home.attachments.follow_up()
+        home.now_ms += GRACE_MS - 1
+        await home.attachments.tidy()
+        assert held
+
+        home.now_ms += 2
+        await home.attachments.tidy()
+        assert not held
+
+
 async def test_files_wait_for_the_thoughts_of_a_former_device() -> None:
     """A device that joins anew begins without thoughts, but has their files."""
 
