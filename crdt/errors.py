@@ -49,7 +49,7 @@ class ConflictError(RefusedError):
 
 
 class ReadOnlyError(RefusedError):
-    """This device may not change the graph: it is a reader, or was removed."""
+    """The device may not change the graph: it is a reader, or was removed."""
 
 
 class SearchBudgetError(RefusedError):

@@ -147,11 +147,15 @@ class SpaceView(msgspec.Struct, eq=False):
 
         A relay has no graph, so it gets no digest. It wants envelopes, to pass them on.
         """
+        own = self.member(self.identity.device)
+        # Nobody accepts the checkpoint of a reader.
+        has_checkpoint = own is None or own.role.may_write
         if self.is_relay(peer):
-            return Holdings(self.holding.vector, None)
+            return Holdings(self.holding.vector, None, has_checkpoint)
         return Holdings(
             self.holding.vector,
             self.holding.digest or None,
+            has_checkpoint,
             checkpoint_worth=self.holding.size // _ITEMS_PER_ENVELOPE,
         )
 

@@ -327,7 +327,7 @@ class Sender:
 
     def offer_checkpoint(self) -> list[Action]:
         """Offer a checkpoint whatever the peer lacks, unless one is on its way."""
-        if self._outgoing is not None:
+        if self._outgoing is not None or not self.has_checkpoint:
             return []
         self._outgoing = OutgoingCheckpoint(None, is_wanted=True)
         return [Send(CheckpointOffer())]
