@@ -52,12 +52,13 @@ def note_erasure(
         if is_erased(before) and not is_erased(after):
             _note_kept(batch, number, entries)
         return
+    # The deletion may be in this batch, too. Its own date can be any.
+    first = _begin_step(batch)
     kind, due_ms = ErasureKind.NODE, batch.now_ms + GRACE_MS
     if kinds == {ErasureKind.VERSIONS}:
         kind = ErasureKind.VERSIONS
     elif kinds == {ErasureKind.EXPIRED} and before.deleted_ms is not None:
         kind, due_ms = ErasureKind.EXPIRED, expiry_ms(store, number, before.deleted_ms)
-    first = _begin_step(batch)
     known = read_pending(store, number)
     if (
         known is not None

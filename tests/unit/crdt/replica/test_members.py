@@ -153,7 +153,7 @@ def test_only_an_admin_changes_other_members(role):
     with members(role) as (admin, member):
         replica, now_ms, other = member.replica, member.now_ms, admin.identity
         new = new_paired_identity(
-            "", other.person_public_key, bytes(32), bytes(64), "x"
+            "Family", other.person_public_key, bytes(32), bytes(64), "x"
         )
         applicant = apply_for(new, SPACE_KEYS.space)
         for act in (
@@ -209,7 +209,8 @@ def test_what_a_writer_erases_comes_back(way, clock_ms, is_online):
         do(admin, PutNode("a", "Recipe", metadata={"by": "Ada"}), PutBody("a", "rye"))
         do(admin, PutBody("a", "rye and salt"))
         sync(admin, writer)
-        writer.now_ms += clock_ms
+        admin.now_ms += 2 * YEAR_MS
+        writer.now_ms = admin.now_ms + clock_ms
         way(writer, lambda: is_online and sync(writer, admin))
         if not is_online:
             scrub(writer)
