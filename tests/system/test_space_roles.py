@@ -244,7 +244,8 @@ def test_another_member_brings_back_what_a_writer_erased(family):
     wait_until(lambda: ben.api.request("GET", content).content == b"a loaf")
     wait_same(ada, ben, cy)
 
-    ben.api.request("DELETE", node_path("recipe"))
+    for key in "recipe", file["key"]:
+        ben.api.request("DELETE", node_path(key))
     erased = ben.api.request("POST", "/v1/erasures", {"trash": True})
     assert erased.document["is_scrubbed"]
     assert ben.api.request("GET", content).status == 404
@@ -253,7 +254,8 @@ def test_another_member_brings_back_what_a_writer_erased(family):
     assert {x["member"] for x in ada.api.get("/v1/erasures")["pending"]} == {"Ben"}
 
     assert ada.api.request("POST", "/v1/erasures/pending", {"keep": True}).status == 204
-    assert ada.api.request("POST", node_path("recipe", "/restore")).status in {200, 201}
+    for key in "recipe", file["key"]:
+        assert ada.api.request("POST", node_path(key, "/restore")).status == 200
     wait_same(ada, ben, cy)
     for person in ada, ben, cy:
         assert person.text("recipe") == "rye and salt"

@@ -112,6 +112,7 @@ class PlaceChoice(shapes.Request, frozen=True):
 )
 async def post_move(call: Call, body: MoveContent) -> web.Response:
     """Change paths, and the links that would mean something else; one undo for all."""
+    call.service.owner.check_writable()
     step = secrets.token_bytes(REQUEST_BYTES)
 
     def change(request: "LinkRequest") -> MoveDocument:
@@ -142,6 +143,7 @@ async def list_tree_folders(call: Call) -> web.Response:
 @route("POST /v1/tree/folders", "Make an empty folder", {201: TreeFolder}, phones=True)
 async def post_tree_folder(call: Call, body: TreeFolder) -> web.Response:
     """Show a folder on all devices. It is created on disk with its first file."""
+    call.service.owner.check_writable()
 
     def change(replica: Replica) -> str:
         from daemon.sources.arranging.folder_tree import FolderTree
@@ -158,6 +160,7 @@ async def post_tree_folder(call: Call, body: TreeFolder) -> web.Response:
 @route("DELETE /v1/tree/folders", "Remove an empty folder", {204: None}, phones=True)
 async def delete_tree_folder(call: Call, query: TreeFolder) -> web.Response:
     """Remove a folder that has no files."""
+    call.service.owner.check_writable()
 
     def change(replica: Replica) -> None:
         from daemon.sources.arranging.folder_tree import FolderTree
@@ -178,6 +181,7 @@ async def delete_tree_folder(call: Call, query: TreeFolder) -> web.Response:
 )
 async def post_tree_note(call: Call, body: NewNote) -> web.Response:
     """Make a note with a file, unless its name is taken."""
+    call.service.owner.check_writable()
     step = secrets.token_bytes(REQUEST_BYTES)
 
     def change(request: "LinkRequest") -> str:

@@ -248,6 +248,7 @@ async def relabel(call: Call, body: LabelContent) -> web.Response:
 )
 async def post_unlink(call: Call, body: UnlinkContent) -> web.Response:
     """Turn the links to a node into their words, and remove the edge that they gave."""
+    call.service.owner.check_writable()
     writer = call.service.reader.node(call.path["key"])
     target = call.service.reader.node(check_key(body.to, "to")).key
 

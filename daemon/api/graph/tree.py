@@ -111,6 +111,7 @@ def _room(call: Call, pinned: Sequence[int]) -> Metadata:
 @route("DELETE /v1/pins/{key}", "Pin a node no longer", {204: None}, phones=True)
 async def delete_pin(call: Call) -> web.Response:
     """Remove the pin of a node, if it has one."""
+    call.service.owner.check_writable()
     reader = call.service.reader
     hashed = key_hash(reader.node(call.path["key"]).key)
     if hashed in reader.pins().pinned:
