@@ -63,6 +63,7 @@ OF_THE_ROSTER = {
 ONLY_FOR_PHONES = {"POST /v1/phones/outbox"}
 WITHOUT_CHANGE = OF_THIS_DEVICE | QUESTIONS | OF_THE_ROSTER | ONLY_FOR_PHONES
 """Routes other than GET that leave the graph alone. Any other one must refuse."""
+MOVE = "POST /v1/nodes/{key}/move"
 REAL = {
     "POST /v1/erasures": {"keys": ["a"]},
     "POST /v1/nodes/{key}/relabel": {"label": "Other"},
@@ -72,6 +73,8 @@ REAL = {
 
 @dataclass
 class Person:
+    """A daemon, and the API of the shared space on it."""
+
     daemon: Daemon
     api: Api
 
@@ -114,18 +117,20 @@ def refusals(admin, person):
         wait_same(admin, person)
     described = person.api.get("/v1/openapi.json")["paths"]
     routes = {name_of(each): each for each in ROUTES}
+    real = REAL | {MOVE: {"to": person.daemon.api.space()["id"]}}
     found = {}
     for path, methods in described.items():
         for name in (f"{each.upper()} {path}" for each in methods if each != "get"):
             if routes[name].scope == "space" and name not in WITHOUT_CHANGE:
                 request = right(routes[name], edge)
-                if name in REAL:
-                    request = replace(request, content=json.dumps(REAL[name]).encode())
+                if name in real:
+                    request = replace(request, content=json.dumps(real[name]).encode())
                 answer = person.api.request(
                     request.method, request.target, content=request.content
                 )
                 is_problem = answer.status >= 400
                 found[name] = answer.status, is_problem and answer.document.get("code")
+    assert found.pop(MOVE) == (403, "move.read_only")
     return found
 
 
@@ -196,7 +201,7 @@ def test_a_readers_daemon_only_follows(family, folder):
         return cy.api.get("/v1/notes-folders")["items"][0]["left_out"]
 
     wait_until(left_out)
-    assert "only read" in left_out()["Shop.md"]
+    assert "cannot write" in left_out()["Shop.md"]
     assert (own / "Shop.md").read_text() == "Mine\n"
     assert (theirs / "Shop.md").read_text() == "Rye\n"
     wait_same(ada, ben, cy)

@@ -79,7 +79,7 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
         detail = Message("move.same_space", "must be another space than the note's own")
         raise InvalidError("to", detail)
     async with _space(source, body.to) as target:
-        if any(e.is_shared and not e.owner.replica.may_write for e in (source, target)):
+        if any(e.owner.replica.is_read_only for e in (source, target)):
             raise NotGrantedError(_READ_ONLY)
         note = await source.owner.run(partial(_read, key=key))
         if note is None:  # it has just been deleted
