@@ -4,7 +4,7 @@ Rule: nothing of this is stored or sent again. A message that is too large or do
 decode is dropped: editors repeat theirs within seconds.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from typing import Annotated, Final
 
@@ -39,18 +39,28 @@ def presence_frames(live: LiveBodies) -> Sequence[Presence]:
     return [each for each in found if each is not None]
 
 
-def show_presence(live: LiveBodies, peer: DeviceId, presence: Presence) -> None:
-    """Show the editors here who edits a body on another device."""
+def show_presence(
+    live: LiveBodies, peer: DeviceId, presence: Presence, member: str | None = None
+) -> None:
+    """Show the editors here who edits a body on another device, and as which member."""
     with suppress(msgspec.DecodeError, UnicodeDecodeError, PeerError, RefusedError):
         told = _DECODER.decode(presence.content)
-        live.receive_presences(check_key(told.node), told.states, peer)
+        live.receive_presences(check_key(told.node), told.states, peer, member)
 
 
 class Presences(MeshListener):
-    """Lets the editors here and those on linked devices see each other."""
+    """Lets the editors here and those on linked devices see each other.
 
-    def __init__(self, live: LiveBodies) -> None:
+    In a shared space, `member_of` returns the member of a device.
+    """
+
+    def __init__(
+        self,
+        live: LiveBodies,
+        member_of: Callable[[DeviceId], str | None] | None = None,
+    ) -> None:
         self._live = live
+        self._member_of = member_of
 
     def greeting(self) -> Sequence[Presence]:
         """Return who edits which body here."""
@@ -59,7 +69,8 @@ class Presences(MeshListener):
     def receive(self, peer: DeviceId, frame: SideFrame, /) -> None:
         """Show who edits a body on another device."""
         if isinstance(frame, Presence):
-            show_presence(self._live, peer, frame)
+            member = None if self._member_of is None else self._member_of(peer) or ""
+            show_presence(self._live, peer, frame, member)
 
     def left(self, peer: DeviceId, /) -> None:
         """Show that the editors of a device are gone."""

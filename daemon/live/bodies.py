@@ -10,6 +10,7 @@ from crdt.ids import NodeKey
 from crdt.replica.results import Committed
 from daemon.live.awareness import AwarenessSource
 from daemon.live.editor import NO_NODE, RENAMED, STOPPING, Editor
+from daemon.live.presence_names import with_name
 from daemon.live.room import BodyStore, Room
 from daemon.live.y_protocol import decode_presences, encode_presences
 from fractality_client.messages import Message
@@ -114,12 +115,20 @@ class LiveBodies:
             room.end(STOPPING)
 
     def receive_presences(
-        self, key: NodeKey, presences: bytes, source: AwarenessSource
+        self,
+        key: NodeKey,
+        presences: bytes,
+        source: AwarenessSource,
+        name: str | None = None,
     ) -> None:
-        """Show clients here who edits on another device, or raise `MalformedError`."""
+        """Show clients here who edits on another device, or raise `MalformedError`.
+
+        With a `name`, all editors there are shown under it.
+        """
         decoded = decode_presences(presences)
         if room := self._rooms.get(key):
-            room.receive_presences(list(decoded), source)
+            shown = [x if name is None else with_name(x, name) for x in decoded]
+            room.receive_presences(shown, source)
 
     def remove_source(self, source: AwarenessSource) -> None:
         """Show clients here that the clients of `source` are gone: its link ended."""

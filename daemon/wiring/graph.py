@@ -71,7 +71,9 @@ async def open_live(store: OpenStore, mesh: Mesh) -> LiveBodies:
     bodies, clocks = BodyStore(store.owner.write, missing), store.clocks
     live = LiveBodies(bodies, clocks.awake_ms, clocks.randomness(SECRET_BYTES), send)
     store.listeners.append(live.show_commit)
-    mesh.register(Presences(live))
+    mesh.register(
+        Presences(live, mesh.view.member_name if mesh.view.is_shared else None)
+    )
     return await store.parts.enter_async_context(live)
 
 

@@ -1,5 +1,6 @@
 """Who edits what, as other devices tell it: hostile bytes are dropped, nothing else."""
 
+import json
 from typing import Final
 
 import msgspec
@@ -9,7 +10,12 @@ from hypothesis import strategies as st
 from msgspec.structs import replace
 
 from crdt.ids import DeviceId, NodeKey
-from daemon.devices.presences import presence_frame, presence_frames, show_presence
+from daemon.devices.presences import (
+    Presences,
+    presence_frame,
+    presence_frames,
+    show_presence,
+)
 from daemon.live.y_protocol import YPresence, YPresences, encode_presences
 from tests.support.daemons.rooms import GONE, HERE, KEY, heard, joined, living, send
 from transport.space_sync.frames import MAX_PRESENCE_BYTES, Presence
@@ -37,6 +43,28 @@ async def test_what_is_carried_is_shown_there() -> None:
             there.live.remove_source(PEER)
 
             assert await heard(bob, 1) == [YPresences((replace(GONE, client=client),))]
+
+
+@pytest.mark.parametrize(
+    ("state", "expected"),
+    [
+        ({"user": {"name": "Ada", "color": "red"}}, {"color": "red", "name": "Ben"}),
+        ({"user": "Ada"}, {"name": "Ben"}),
+        ({}, {"name": "Ben"}),
+        (["Ada"], None),
+        ({"padding": "x" * 8170}, None),
+    ],
+)
+async def test_a_member_is_shown_under_their_own_name(state, expected) -> None:
+    """Whatever an editor calls itself, it has its member's name or is not shown."""
+    sent = [YPresence(1, 0, json.dumps(state)), YPresence(2, 0, "{}")]
+    frame = presence_frame(KEY, encode_presences(sent))
+    async with living() as here, joined(here) as (_, editor):
+        Presences(here.live, {PEER: "Ben"}.get).receive(PEER, frame)
+        (shown,) = await heard(editor, 1)
+
+    users = {each.client: json.loads(each.state)["user"] for each in shown.presences}
+    assert users.get(1) == expected
 
 
 async def shown_of(content: bytes) -> list[str | None]:
