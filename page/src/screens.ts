@@ -1,6 +1,7 @@
 // The table of all screens. The name is the first part of the address behind `#/`.
 
 import type { ComponentType } from "preact";
+import { spaceId } from "./api/space.ts";
 import { BY_HASH } from "./shell/address.ts";
 
 /** What a screen gets: the further names in its address. */
@@ -30,10 +31,14 @@ export const SCREENS: Record<string, Screen> = {
   "mind-map": { where: "whole", load: async () => (await import("./mind_map/mind_map.tsx")).MindMap },
   neighbourhood: { where: "whole", load: async () => (await import("./mind_map/neighbourhood.tsx")).Neighbourhood },
   consensus: { where: "whole", load: async () => (await import("./mind_map/consensus_map.tsx")).ConsensusMap },
+  spaces: { where: "whole", hasMessages: true, load: async () => (await import("./spaces/spaces.tsx")).Spaces },
   time: { where: "whole", load: async () => (await import("./time/time.tsx")).Time },
 };
 
 /** Returns the screen with a name, if there is one. An address can have any name. */
 export function screenOf(name: string): Screen | undefined {
+  if (spaceId !== null && (name === "circles" || name === "consensus")) {
+    return SCREENS["spaces"]; // a shared space has no circles
+  }
   return Object.hasOwn(SCREENS, name) ? SCREENS[name] : undefined;
 }

@@ -6,6 +6,7 @@ import type { DeviceDocument, MissingNodes } from "../api/schema.ts";
 import { Dialog, Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, ThoughtLine } from "../shell/pieces.tsx";
+import { isAdmin } from "../spaces/current.ts";
 import { messageOf, sentencesOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { DeviceLand, type LandPicture } from "./land_picture.tsx";
@@ -39,10 +40,12 @@ export function DeviceCard({ device, land, onChange }: DeviceCardProps) {
           {!device.is_this && (device.cause !== null || !device.safe) && (
             <Button onClick={() => tryNow(device)}>{texts.devices.tryNow}</Button>
           )}
-          <Button kind="text" onClick={() => setAsked("rename")}>
-            {texts.common.rename}
-          </Button>
-          {!device.is_this && (
+          {(device.is_this || isAdmin.value) && (
+            <Button kind="text" onClick={() => setAsked("rename")}>
+              {texts.common.rename}
+            </Button>
+          )}
+          {!device.is_this && isAdmin.value && (
             <Button kind="text" onClick={() => setAsked("remove")}>
               {texts.devices.remove}
             </Button>

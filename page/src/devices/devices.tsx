@@ -1,10 +1,13 @@
 // The person's devices: what each holds, how another one joins, and who else may look.
 
 import type { DaemonEvent } from "../api/event_stream.ts";
+import { spaceId } from "../api/space.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import { Backup } from "../notes/backup.tsx";
 import type { ScreenProps } from "../screens.ts";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
+import { addressTo } from "../shell/route.ts";
+import { words as spaceWords } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
 import { Browsers } from "./browsers.tsx";
 import { Deletions } from "./deletions.tsx";
@@ -12,12 +15,14 @@ import { DeviceCard } from "./device_card.tsx";
 import { Folders } from "./folders.tsx";
 import { Invitation } from "./invitation.tsx";
 import { useLand } from "./land_picture.tsx";
+import { Part } from "./parts.tsx";
 import { Programs } from "./programs.tsx";
 import { Relays } from "./relays.tsx";
 import { isRelay, newsOf } from "./standing.ts";
 
 const COLUMNS = 3; // with so many devices, the place of the next one is a row of its own
-const COMMANDS = "fractality status\nfractality why\nfractality pair\nfractality revoke …\nfractality backup …";
+const ADDING = spaceId === null ? "pair" : "space invite …";
+const COMMANDS = `fractality status\nfractality why\nfractality ${ADDING}\nfractality revoke …\nfractality backup …`;
 
 export function Devices(_: ScreenProps) {
   const { value, problem, refresh } = useAnswer("GET /v1/devices", {}, changesStanding);
@@ -42,15 +47,17 @@ export function Devices(_: ScreenProps) {
     <div class="devices">
       <Headline {...(more === null || held.length > 0 ? {} : { more })}>{main}</Headline>
       <Deletions held={held} onAnswer={refreshAll} />
-      <ul class={`devices-all ${devices.length < COLUMNS ? "" : "devices-many"}`}>
+      <ul class={`devices-all ${devices.length < COLUMNS || spaceId !== null ? "" : "devices-many"}`}>
         {devices.map((each) => (
           <DeviceCard key={each.id} device={each} land={land} onChange={refreshAll} />
         ))}
-        <Invitation
-          joining={isEmpty || isRemoved ? status.value.device.name : null}
-          isAgain={isRemoved}
-          onJoined={refreshAll}
-        />
+        {spaceId === null && (
+          <Invitation
+            joining={isEmpty || isRemoved ? status.value.device.name : null}
+            isAgain={isRemoved}
+            onJoined={refreshAll}
+          />
+        )}
       </ul>
       <div class="devices-parts">
         <Backup />
@@ -58,6 +65,9 @@ export function Devices(_: ScreenProps) {
         <Folders folders={status.value.folders} onChange={refreshAll} />
         <Browsers />
         <Programs />
+        <Part title={spaceWords.shared} about={spaceWords.about}>
+          <a href={addressTo("spaces")}>{spaceWords.manage}</a>
+        </Part>
       </div>
       <FromScript>{COMMANDS}</FromScript>
     </div>

@@ -118,7 +118,7 @@ function NextPlace() {
 }
 
 /** Returns what happens with an invitation, as soon as it happens. */
-function useStanding(invitation: Opened | null): PairingStanding | null {
+export function useStanding(invitation: Opened | null, space: string | null = null): PairingStanding | null {
   const [standing, setStanding] = useState<PairingStanding | null>(null);
   const canReach = isReachable.value;
   useEffect(() => {
@@ -126,10 +126,10 @@ function useStanding(invitation: Opened | null): PairingStanding | null {
     const aborting = new AbortController();
     const { signal } = aborting;
     const follow = async () => {
-      let now = await ask("GET /v1/pairing", { signal });
+      let now = await ask("GET /v1/pairing", { signal, space });
       setStanding(now);
       while (now.state === "open" || now.state === "joining") {
-        now = await ask("GET /v1/pairing", { query: { after: now.revision, wait: WAIT_SECONDS }, signal });
+        now = await ask("GET /v1/pairing", { query: { after: now.revision, wait: WAIT_SECONDS }, signal, space });
         setStanding(now);
       }
     };
@@ -141,7 +141,7 @@ function useStanding(invitation: Opened | null): PairingStanding | null {
   return standing;
 }
 
-function useMinutesUntil(time: string): number {
+export function useMinutesUntil(time: string): number {
   const left = () => Math.max(1, Math.ceil((Date.parse(time) - Date.now()) / 60_000));
   const [minutes, setMinutes] = useState(left);
   useEffect(() => {

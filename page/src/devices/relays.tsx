@@ -5,6 +5,7 @@ import { ask } from "../api/client.ts";
 import type { DeviceDocument } from "../api/schema.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { isAdmin } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { OtherStanding } from "./device_card.tsx";
 import { AddField, Entry, Part } from "./parts.tsx";
@@ -16,20 +17,22 @@ export function Relays({ relays, onChange }: { relays: readonly DeviceDocument[]
     <Part title={words.title} about={words.about}>
       <ul>
         {relays.map((relay) => (
-          <Entry key={relay.id} name={relay.name} ways={<Button onClick={() => setLeaving(relay)}>{remove}</Button>}>
+          <Entry key={relay.id} name={relay.name} ways={isAdmin.value && <Button onClick={() => setLeaving(relay)}>{remove}</Button>}>
             <OtherStanding device={relay} />
           </Entry>
         ))}
       </ul>
-      <AddField
-        name={words.field}
-        like={words.like}
-        action={words.add}
-        onAdd={async (address) => {
-          await ask("POST /v1/relays", { body: { address } });
-          onChange();
-        }}
-      />
+      {isAdmin.value && (
+        <AddField
+          name={words.field}
+          like={words.like}
+          action={words.add}
+          onAdd={async (address) => {
+            await ask("POST /v1/relays", { body: { address } });
+            onChange();
+          }}
+        />
+      )}
       {leaving && (
         <Question
           title={words.remove(leaving.name)}

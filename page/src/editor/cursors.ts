@@ -22,8 +22,8 @@ const MOST_LETTERS = 24; // of a name, which comes from another device
 
 const othersMoved = Annotation.define<boolean>();
 
-/** Shows the cursors of others, and tells them where ours is. */
-export function cursors(text: Text, awareness: Awareness) {
+/** Shows the cursors of others, and tells them where ours is. `me` is the person's name in a shared space. */
+export function cursors(text: Text, awareness: Awareness, me: string | null) {
   return ViewPlugin.define(
     (view) => {
       const redraw = ({ added, updated, removed }: Record<"added" | "updated" | "removed", number[]>) => {
@@ -33,10 +33,10 @@ export function cursors(text: Text, awareness: Awareness) {
       };
       awareness.on("change", redraw);
       return {
-        shown: shownCursors(text, awareness),
+        shown: shownCursors(text, awareness, me),
         update(change: ViewUpdate) {
           tellOwn(change.view, text, awareness);
-          this.shown = shownCursors(text, awareness);
+          this.shown = shownCursors(text, awareness, me);
         },
         destroy: () => awareness.off("change", redraw),
       };
@@ -69,17 +69,19 @@ function tellOwn(view: EditorView, text: Text, awareness: Awareness): void {
   }
 }
 
-function shownCursors(text: Text, awareness: Awareness): DecorationSet {
+function shownCursors(text: Text, awareness: Awareness, me: string | null): DecorationSet {
   const ranges: Range<Decoration>[] = [];
   for (const [client, state] of awareness.getStates()) {
     const anchor = indexOf(state["cursor"]?.anchor, text);
     const head = indexOf(state["cursor"]?.head, text);
     if (client !== awareness.clientID && anchor !== null && head !== null) {
       const [from, to] = anchor < head ? [anchor, head] : [head, anchor];
+      const name = String(state["user"]?.name ?? "");
+      const whose = me === null || name === me ? "" : " of-member";
       if (from < to) {
-        ranges.push(Decoration.mark({ class: "other-selection" }).range(from, to));
+        ranges.push(Decoration.mark({ class: `other-selection${whose}` }).range(from, to));
       }
-      const widget = new Caret(String(state["user"]?.name ?? "").slice(0, MOST_LETTERS));
+      const widget = new Caret(name.slice(0, MOST_LETTERS), whose);
       ranges.push(Decoration.widget({ widget, side: head > anchor ? -1 : 1 }).range(head));
     }
   }
@@ -96,17 +98,20 @@ function indexOf(position: unknown, text: Text): number | null {
 }
 
 class Caret extends WidgetType {
-  constructor(private readonly name: string) {
+  constructor(
+    private readonly name: string,
+    private readonly whose: string,
+  ) {
     super();
   }
 
   override eq(other: Caret): boolean {
-    return other.name === this.name;
+    return other.name === this.name && other.whose === this.whose;
   }
 
   toDOM(): HTMLElement {
     const caret = document.createElement("span");
-    caret.className = "other-caret";
+    caret.className = `other-caret${this.whose}`;
     if (this.name !== "") {
       const name = document.createElement("span");
       name.className = "other-name";

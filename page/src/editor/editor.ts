@@ -6,10 +6,11 @@
 import { startCompletion } from "@codemirror/autocomplete";
 import { EditorState } from "@codemirror/state";
 import { type Command, EditorView, drawSelection, dropCursor, placeholder, tooltips } from "@codemirror/view";
-import { yCollab } from "y-codemirror.next";
+import { yCollab, ySyncAnnotation } from "y-codemirror.next";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
+import { canEdit, space } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { completions } from "../thought/complete.ts";
 import { cursors } from "./cursors.ts";
@@ -56,6 +57,13 @@ const TOUCH_COMMANDS = {
 
 export type TouchCommand = keyof typeof TOUCH_COMMANDS;
 
+/** Commands can ignore `readOnly`, so only changes that come from the daemon pass. */
+const readOnly = [
+  EditorState.readOnly.of(true),
+  EditorView.editable.of(false),
+  EditorState.transactionFilter.of((change) => (change.docChanged && !change.annotation(ySyncAnnotation) ? [] : change)),
+];
+
 const sheet = sheetOf(styles);
 
 /** Shows a text in `host` as soon as it is complete, until it is left; throws a `Problem`. */
@@ -67,7 +75,7 @@ export async function openEditor(host: HTMLElement, opening: Opening): Promise<O
   if (live === null || signal.aborted) {
     return null;
   }
-  live.awareness.setLocalStateField("user", { name: devices?.items.find((device) => device.is_this)?.name ?? "" });
+  live.awareness.setLocalStateField("user", { name: space.value?.me ?? devices?.items.find((device) => device.is_this)?.name ?? "" });
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   adopt(root, sheet);
   const view = new EditorView({ state: stateOf(live, opening), parent: root, root });
@@ -95,12 +103,11 @@ function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Openi
       EditorView.contentAttributes.of({ "aria-label": texts.thought.text, spellcheck: "true", dir: "auto" }),
       drawSelection(),
       dropCursor(),
-      placeholder(texts.thought.noText),
+      canEdit.value ? [placeholder(texts.thought.noText), pasting] : readOnly,
       lineEnds,
       wholeCharacters,
-      pasting,
       yCollab(text, null),
-      cursors(text, awareness),
+      cursors(text, awareness, space.value?.me ?? null),
       completions(key, isDendron),
       tooltips({ tooltipSpace: spaceOf }),
     ],

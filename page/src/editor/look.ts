@@ -42,6 +42,7 @@ export const look = EditorView.theme({
     textOverflow: "ellipsis",
   },
   ".cm-tooltip.cm-tooltip-autocomplete > ul > li[aria-selected]": { background: "var(--sea)", color: "var(--text)" },
+  ".of-member": { "--ember": "var(--others)" },
   ".other-selection": { background: "color-mix(in srgb, var(--ember) 18%, transparent)" },
   ".other-caret": { position: "relative", borderLeft: "2px solid var(--ember)", marginInline: "-1px" },
   ".other-name": {

@@ -11,6 +11,7 @@ import { Button } from "../shell/pieces.tsx";
 import { remembered } from "../shell/remembered.ts";
 import { save } from "../shell/saving.tsx";
 import { tellUndoable } from "../shell/undo.ts";
+import { canEdit } from "../spaces/current.ts";
 import { keptHolders, votesCounted } from "./kept_votes.ts";
 import { changeProperty } from "./property_changes.ts";
 import { propertiesOf, valueOf, writtenOf } from "./property_values.ts";
@@ -66,13 +67,13 @@ function PropertyList({ node }: { node: NodeDocument }) {
             <span dir="auto">{name}</span>
             <Value name={name} value={value} onChange={change} />
           </label>
-          <button type="button" aria-label={words.remove(name)} onClick={() => attempt(() => remove(name))}>
+          <button type="button" hidden={!canEdit.value} aria-label={words.remove(name)} onClick={() => attempt(() => remove(name))}>
             ×
           </button>
         </div>
       ))}
       {holders && <Holders holders={holders} />}
-      <div ref={adding} class="property-adding">
+      <div ref={adding} class="property-adding" hidden={!canEdit.value}>
         {isAdding ? <NewProperty onAdd={add} onCancel={end} /> : <Button kind="text" onClick={() => setAdding(true)}>{words.addProperty}</Button>}
       </div>
     </div>
@@ -91,7 +92,7 @@ function Value({ name, value, onChange }: { name: string; value: unknown; onChan
     fitHeight(field.current);
   }, [stored]);
   if (typeof value === "boolean") {
-    return <input type="checkbox" checked={value} onChange={({ currentTarget }) => onChange(name, currentTarget.checked)} />;
+    return <input type="checkbox" disabled={!canEdit.value} checked={value} onChange={({ currentTarget }) => onChange(name, currentTarget.checked)} />;
   }
   const finish = ({ value: written }: HTMLTextAreaElement) => {
     if (written !== before.current) {
@@ -109,7 +110,7 @@ function Value({ name, value, onChange }: { name: string; value: unknown; onChan
     }
   };
   return (
-    <textarea ref={field} rows={1} dir="auto" spellcheck={false} onInput={({ currentTarget }) => fitHeight(currentTarget)} onBlur={({ currentTarget }) => finish(currentTarget)} onKeyDown={(event) => onKey(event, event.currentTarget)} />
+    <textarea ref={field} readOnly={!canEdit.value} rows={1} dir="auto" spellcheck={false} onInput={({ currentTarget }) => fitHeight(currentTarget)} onBlur={({ currentTarget }) => finish(currentTarget)} onKeyDown={(event) => onKey(event, event.currentTarget)} />
   );
 }
 

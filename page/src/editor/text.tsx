@@ -10,6 +10,7 @@ import { ErrorLine } from "../shell/pieces.tsx";
 import { readable } from "../shell/reading.ts";
 import { place } from "../shell/route.ts";
 import { takeWrittenAhead } from "../shell/written_ahead.ts";
+import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { isDendron } from "./dendron.ts";
 import type { OpenEditor } from "./editor.ts";
@@ -58,7 +59,7 @@ export function Text({ node, onEditor }: TextProps) {
         {editor === null && isLate && <Waiting of={node.key} />}
         <ErrorLine problem={problem} onRetry={retry} />
       </div>
-      {editor && host.current && <TouchBar editor={editor} host={host.current} />}
+      {editor && host.current && canEdit.value && <TouchBar editor={editor} host={host.current} />}
     </>
   );
 }
@@ -99,7 +100,7 @@ function useEditor(host: { current: HTMLDivElement | null }, { key, label, metad
       leaving.abort();
       setEditor(null);
     };
-  }, [key, count]);
+  }, [key, count, canEdit.value]);
   // The editor holds what was deleted from the text, to undo that.
   useEffect(() => atEvents((event) => event.key === key && event.type.endsWith(".erased") && retry()), [key]);
   useSecondTry(problem, retry);

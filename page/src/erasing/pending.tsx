@@ -5,6 +5,7 @@ import { type Answer, ask } from "../api/client.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { canEdit } from "../spaces/current.ts";
 import { day } from "../texts/texts.ts";
 import { asksPerson } from "./erasing.ts";
 import { words } from "./texts.ts";
@@ -44,7 +45,7 @@ export function Pending({ value, refresh }: PendingProps) {
         })}
         {unlisted > 0 && <li class="faint">{words.more(unlisted)}</li>}
       </ul>
-      <div class="dialog-ways">
+      <div class="dialog-ways" hidden={!canEdit.value}>
         <Button onClick={() => answer(true).then(() => tell(words.broughtBack))}>
           {words.bringBack}
         </Button>

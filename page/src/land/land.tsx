@@ -8,6 +8,7 @@ import { screenOf } from "../screens.ts";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressTo, go, place } from "../shell/route.ts";
+import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { Echoes } from "./echoes.tsx";
 import { Focus, type Focused, focusOn } from "./focus.tsx";
@@ -60,7 +61,7 @@ export function Land() {
           <Names picture={picture} nodes={nodes} regions={regions} frame={frameOf(element.current)} />
         )}
       </div>
-      {picture?.isEmpty && place.value[0] === "land" && <Begin />}
+      {picture?.isEmpty && place.value[0] === "land" && canEdit.value && <Begin />}
       {scene && picture && !picture.isWhole && place.value[0] === "land" && (
         <div class="land-whole">
           <Button onClick={() => scene.fly(null)}>{texts.land.whole}</Button>

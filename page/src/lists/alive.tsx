@@ -7,6 +7,7 @@ import { erasing } from "../erasing/erasing.ts";
 import { words as erasingWords } from "../erasing/texts.ts";
 import type { ScreenProps } from "../screens.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
+import { canEdit } from "../spaces/current.ts";
 import { ago, clock, dayName, texts } from "../texts/texts.ts";
 import { Choice, type Filter } from "./choice.tsx";
 import { type Day, byDay, midnight } from "./days.ts";
@@ -38,12 +39,12 @@ export function Alive({ names: [name] }: ScreenProps) {
   const isEmpty = pages.nodes?.length === 0 && !isFiltered;
   return (
     <>
-      <Headline more={isEmpty ? noneMore : more}>{isEmpty ? none : title}</Headline>
+      <Headline more={isEmpty ? (canEdit.value ? noneMore : "") : more}>{isEmpty ? none : title}</Headline>
       <ListParts current={kind} />
       {kind !== "now" && all.current && (
         <Choice nodes={all.current} filter={filter} onChoose={(next) => setChosen({ kind, filter: next })} />
       )}
-      {kind === "trash" && abilities.canAdminister && !isEmpty && (
+      {kind === "trash" && abilities.canAdminister && canEdit.value && !isEmpty && (
         <p>
           <Button onClick={() => (erasing.value = { what: "trash", keys: [] })}>{erasingWords.buttons.trash}</Button>
         </p>

@@ -4,6 +4,7 @@ import { useMemo, useRef } from "preact/hooks";
 import type { NodeDocument } from "../api/schema.ts";
 import { ThoughtLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
+import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 
 interface RowProps {
@@ -18,12 +19,14 @@ interface RowProps {
 export function Row({ node, note, isMarked, onMark }: RowProps) {
   const newest = useRef(onMark);
   newest.current = onMark;
+  const mayMark = canEdit.value;
   // A list can have thousands of rows. Only those that change are made anew.
   return useMemo(
     () => (
       <li class="alive-row">
         <input
           type="checkbox"
+          disabled={!mayMark}
           aria-label={texts.alive.mark(nameOf(node))}
           checked={isMarked}
           onClick={({ shiftKey }) => newest.current(shiftKey)}
@@ -31,6 +34,6 @@ export function Row({ node, note, isMarked, onMark }: RowProps) {
         <ThoughtLine node={node}>{note && <small>{note}</small>}</ThoughtLine>
       </li>
     ),
-    [node, note, isMarked],
+    [node, note, isMarked, mayMark],
   );
 }

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef } from "preact/hooks";
 import { tell } from "../shell/notice.tsx";
+import { canEdit } from "../spaces/current.ts";
 import type { Action } from "./actions.ts";
 import type { Editing } from "./editing.ts";
 import { moveBy, type Step } from "./edits.ts";
@@ -93,7 +94,7 @@ export function useClipboard(editing: Editing, selected: string): void {
   key.current = selected;
   useEffect(() => {
     const onEvent = (event: ClipboardEvent) => {
-      if (!hasTreeFocus()) {
+      if (!hasTreeFocus() || (!canEdit.value && event.type !== "copy")) {
         return;
       }
       event.preventDefault();

@@ -9,6 +9,8 @@ import { download } from "../shell/download.ts";
 import { Finder } from "../shell/finder.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { addressTo } from "../shell/route.ts";
+import { canEdit } from "../spaces/current.ts";
+import type { ActionEntry } from "./actions.ts";
 import { editActions, typeOver, useClipboard } from "./edit_actions.ts";
 import { Editing } from "./editing.ts";
 import type { FieldProps } from "./field.tsx";
@@ -41,13 +43,14 @@ export function MindMap({ names: [key = ""] }: ScreenProps) {
 function Editor({ editing, tree }: { editing: Editing; tree: Tree }) {
   const view = useView(`mind-map ${tree.root}`, tree);
   const { selected } = view;
+  const mayEdit = canEdit.value;
   const [isFinding, setFinding] = useState(false);
   const draft = editing.draft.value;
   const { parent, is_truncated } = editing.map.document.value ?? {};
   editing.select = view.select;
   useClipboard(editing, selected.key);
   const attach = (node: { key: string; label: string }) => editing.attach(node, selected.key);
-  const suggestions = useSuggestions(tree, draft === null ? selected.key : null, attach);
+  const suggestions = useSuggestions(tree, draft === null && mayEdit ? selected.key : null, attach);
 
   // What was typed is saved if its field goes: with the screen, or by another device's edit.
   const hasField = draft?.key === selected.key;
@@ -84,6 +87,13 @@ function Editor({ editing, tree }: { editing: Editing; tree: Tree }) {
       download(await response.blob(), fileName(tree, extension));
     },
   }));
+  const changes: ActionEntry[] = [
+    ...[edit.child, edit.sibling, edit.before, edit.rename, edit.delete],
+    { name: words.attachOther, keys: ["Alt+A"], run: () => setFinding(true) },
+    "separator",
+    ...edit.moves,
+    ...edit.clipboard,
+  ];
   return (
     <Viewer
       view={view}
@@ -96,22 +106,22 @@ function Editor({ editing, tree }: { editing: Editing; tree: Tree }) {
         )
       }
       actions={[
-        ...[edit.child, edit.sibling, edit.before, edit.rename, edit.delete],
-        { name: words.attachOther, keys: ["Alt+A"], run: () => setFinding(true) },
-        "separator",
-        ...edit.moves,
-        ...edit.clipboard,
+        ...(mayEdit ? changes : []),
         "separator",
         ...[node.text, node.note, selected.key !== tree.root && node.map],
       ]}
-      mapActions={[...(abilities.canAdminister ? exports : []), "separator", edit.undo, edit.redo]}
+      mapActions={[
+        ...(abilities.canAdminister ? exports : []),
+        "separator",
+        ...(mayEdit ? [edit.undo, edit.redo] : []),
+      ]}
       keyActions={suggestions}
-      buttons={[edit.child, edit.sibling, node.text, edit.undo]}
+      buttons={mayEdit ? [edit.child, edit.sibling, node.text, edit.undo] : [node.text]}
       field={field}
       cut={editing.cut.value?.key ?? null}
-      onDrop={(key, to) => editing.moveTo(key, to)}
-      onKey={(event) => typeOver(editing, view, event)}
-      onDoubleClick={edit.rename.run}
+      onDrop={mayEdit ? (key, to) => editing.moveTo(key, to) : undefined}
+      onKey={(event) => mayEdit && typeOver(editing, view, event)}
+      onDoubleClick={mayEdit ? edit.rename.run : node.text.run}
       panel={<TopicPanel view={view} isDraft={Boolean(draft?.position)} />}
     >
       {is_truncated && <p class="mind-map-remark">{words.truncated(tree.topics.size)}</p>}

@@ -2,10 +2,12 @@
 
 import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
+import { spaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { AddField, Entry, Part } from "../devices/parts.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { words as spaceWords } from "../spaces/texts.ts";
 import { messageOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { Browse, unquoted } from "./browse.tsx";
@@ -25,7 +27,7 @@ export function Backup() {
   };
   const schedule = (folder: string | null) => ask("PUT /v1/backup/schedule", { body: { folder } }).then(refresh);
   return (
-    <Part title={backup.title} about={backup.about}>
+    <Part title={backup.title} about={spaceId === null ? backup.about : spaceWords.backup}>
       {value && <p>{value.backed_up_at === null ? backup.none : backup.last(ago(value.backed_up_at))}</p>}
       {value?.folder && (
         <ul>

@@ -3,6 +3,7 @@
 import { loadPart } from "../shell/loading.ts";
 import { tellNotLoaded } from "../shell/notice.tsx";
 import { go, place } from "../shell/route.ts";
+import { canEdit } from "../spaces/current.ts";
 
 /** Begins to listen; returns how to end this. */
 export function followDrops(): () => void {
@@ -14,6 +15,9 @@ export function followDrops(): () => void {
     (event) => {
       if (isImport(event)) {
         event.preventDefault();
+        if (!canEdit.value) {
+          return;
+        }
         // A browser tells what was dropped only during the event.
         const items = [...(event.dataTransfer?.items ?? [])];
         const dropped = items.flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);

@@ -2,6 +2,7 @@
 
 import type { ScreenProps } from "../screens.ts";
 import { FromScript, Headline } from "../shell/pieces.tsx";
+import { canEdit } from "../spaces/current.ts";
 import { Backup } from "./backup.tsx";
 import { Export } from "./export.tsx";
 import { NotesFolders } from "./folders.tsx";
@@ -17,8 +18,8 @@ export function Notes(_: ScreenProps) {
       <Headline more={words.more}>{words.title}</Headline>
       <div class="notes-parts">
         <NotesFolders />
-        <Import />
-        <Places />
+        {canEdit.value && <Import />}
+        {canEdit.value && <Places />}
         <Export />
         <Backup />
       </div>

@@ -35,21 +35,24 @@ interface HitListProps {
   words: string;
   /** The id of what Enter would do. */
   chosen: string | undefined;
+  /** Returns the id and the address of a hit, if it is in another space. */
+  linkOf?: (hit: SearchHit) => { id: string; href: string };
 }
 
-export function HitList({ hits, words, chosen }: HitListProps) {
+export function HitList({ hits, words, chosen, linkOf }: HitListProps) {
   return (
     <ul>
       {hits.map((hit) => {
         const { node, highlight, found_in, passage } = hit;
         const isInTitle = found_in === "label" && !highlight?.startsWith("…") && !node.label.includes("[[");
+        const { id, href } = linkOf?.(hit) ?? { id: idOfHit(hit), href: addressTo(...placeOfHit(hit, words)) };
         return (
           <li key={node.key}>
             <a
-              id={idOfHit(hit)}
+              id={id}
               class="thought-line say-hit"
-              href={addressTo(...placeOfHit(hit, words))}
-              aria-current={idOfHit(hit) === chosen}
+              href={href}
+              aria-current={id === chosen}
             >
               <Ember atp={node.energy.atp} />
               <span class="said" dir="auto">

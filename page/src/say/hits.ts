@@ -80,10 +80,10 @@ export function useWorded(words: string, filters: Filters | null): Hits {
   return { shown, problem, latest, more };
 }
 
-async function findWorded(
+export async function findWorded(
   words: string,
   filters: Filters | null,
-  { cursor, ...sending }: { cursor?: string | null; signal?: AbortSignal },
+  { cursor, ...sending }: { cursor?: string | null; signal?: AbortSignal; space?: string | null },
 ): Promise<Worded> {
   if (words === "") {
     return { words, items: [], next: null };

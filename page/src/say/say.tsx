@@ -16,6 +16,9 @@ import { useAttempt } from "../shell/notice.tsx";
 import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { type Place, go } from "../shell/route.ts";
+import { canEdit, hasShared, space } from "../spaces/current.ts";
+import { Elsewhere, useElsewhere } from "../spaces/search.tsx";
+import { nameOfSpace } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
 import { placeOfNew } from "../tree/arranging.ts";
 import { keepDraft, keptDraft } from "./draft.ts";
@@ -46,11 +49,15 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const { shown, problem, latest, more } = useWorded(words, isAll ? filters : null);
   const { hits, near, named } = useMeant(isAll ? "" : text, circle?.id ?? null);
   const meant = hits.filter((hit) => !shown.items.some(({ node }) => node.key === hit.node.key)).slice(0, MOST_MEANT);
+  const elsewhere = useElsewhere(words, isAll ? filters : null);
+  const mayKeep = !isAll && canEdit.value;
+  const name = canEdit.value ? texts.say.name : texts.say.onlyFind;
+  const here = hasShared.value && space.value ? nameOfSpace(space.value) : texts.say.before;
   const isEmpty = words === "";
   const isAway = !isReachable.value && !abilities.canWorkOffline;
 
-  const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(isAll ? [] : [NEW]), ...meant.map(idOfHit)];
-  const first = abilities.hasQuickCapture && !isAll && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
+  const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(mayKeep ? [NEW] : []), ...elsewhere.addresses.keys(), ...meant.map(idOfHit)];
+  const first = abilities.hasQuickCapture && mayKeep && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
   const chosen = isEmpty ? undefined : (choices.find((id) => id === picked) ?? first);
   const pick = (id: string | undefined) => {
     setPicked(id ?? null);
@@ -96,7 +103,10 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     const found = picked === chosen ? shown : await latest();
     const id = picked === chosen ? chosen : firstChoice(found, isAll);
     const hit = [...found.items, ...meant].find((each) => idOfHit(each) === id);
-    if (hit) {
+    const address = elsewhere.addresses.get(id ?? "");
+    if (address) {
+      location.assign(address);
+    } else if (hit) {
       leave(...placeOfHit(hit, found.words));
     } else if (id === MORE) {
       await (isAll ? more() : showAll());
@@ -111,10 +121,10 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     }
     if (event.key === "Enter") {
       event.preventDefault();
-      wantsNew.current = !isAll && (event.ctrlKey || event.metaKey || (abilities.hasQuickCapture && chosen === NEW));
+      wantsNew.current = mayKeep && (event.ctrlKey || event.metaKey || (abilities.hasQuickCapture && chosen === NEW));
       void (isEmpty || enter());
-    } else if (step && chosen && (!text.includes("\n") || field.current?.selectionStart === text.length)) {
-      const next = choices[choices.indexOf(chosen) + step];
+    } else if (step && !isEmpty && (!text.includes("\n") || field.current?.selectionStart === text.length)) {
+      const next = choices[choices.indexOf(chosen ?? "") + step];
       if (next) {
         event.preventDefault(); // else the caret moves, as in any text of several lines
         pick(next);
@@ -140,13 +150,13 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   useLayoutEffect(() => fitHeight(field.current), [text]);
 
   return (
-    <section class={isAll ? "say is-all" : "say"} aria-label={texts.say.name}>
+    <section class={isAll ? "say is-all" : "say"} aria-label={name}>
       <textarea
         ref={field}
         rows={1}
         dir="auto"
-        placeholder={texts.say.name}
-        aria-label={texts.say.name}
+        placeholder={name}
+        aria-label={name}
         aria-controls="say-choices"
         aria-activedescendant={chosen}
         value={text}
@@ -165,8 +175,8 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       {isAll && <FilterFields filters={filters} hits={shown.items} onChange={setFilters} />}
       <div id="say-choices">
         {shown.items.length > 0 && (
-          <section aria-label={texts.say.before} data-words={shown.words}>
-            <h2 class="kind">{texts.say.before}</h2>
+          <section aria-label={here} data-words={shown.words}>
+            <h2 class={space.value?.personal === false ? "kind kind-others" : "kind"}>{here}</h2>
             <HitList hits={shown.items} words={shown.words} chosen={chosen} />
             {shown.next && (
               <Choice id={MORE} chosen={chosen} onClick={isAll ? more : showAll}>
@@ -175,8 +185,8 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
             )}
           </section>
         )}
-        {isAll && shown.words !== "" && shown.items.length === 0 && <p class="faint">{finding.none}</p>}
-        {!isAll && (
+        {!mayKeep && shown.words !== "" && shown.items.length + elsewhere.groups.length === 0 && <p class="faint">{finding.none}</p>}
+        {mayKeep && (
           <div class="say-ways">
             <Choice id={NEW} chosen={chosen} disabled={isEmpty} onClick={() => keepAndOpen(isTwin)}>
               {isTwin ? finding.keepTwin : finding.keep}
@@ -189,8 +199,9 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
             )}
           </div>
         )}
-        <Named named={named} />
+        {mayKeep && <Named named={named} />}
         {/* What comes later stands below, so that nothing moves under the hand. */}
+        <Elsewhere hits={elsewhere} chosen={chosen} onAll={isAll ? null : showAll} />
         {meant.length > 0 && (
           <section aria-label={finding.close}>
             <h2 class="kind">{finding.close}</h2>
@@ -213,7 +224,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
           </ul>
         </section>
       )}
-      {!isAll && abilities.hasKeyboard && <p class="say-keys faint">{finding.keys}</p>}
+      {mayKeep && abilities.hasKeyboard && <p class="say-keys faint">{finding.keys}</p>}
       {abilities.canAdminister && <ModelOffer />}
       <FromScript>{`fractality add "…"\nfractality search "…"`}</FromScript>
       {told && circle && <Tell node={told} circle={circle} onClose={() => go("thought", told.key)} />}
@@ -223,9 +234,9 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
 
 /** Returns what Enter does if nothing was picked: it opens the best hit that is written. On a phone it keeps what is new. */
 function firstChoice(found: Worded, isAll: boolean): string | undefined {
-  const opens = !abilities.hasQuickCapture || hasTwin(found);
+  const opens = !abilities.hasQuickCapture || !canEdit.value || hasTwin(found);
   const first = found.items.find((hit) => isAll || (opens && !isUnwritten(hit)));
-  return first ? idOfHit(first) : isAll ? undefined : NEW;
+  return first ? idOfHit(first) : isAll || !canEdit.value ? undefined : NEW;
 }
 
 function hasTwin({ items, words }: Worded): boolean {

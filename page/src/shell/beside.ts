@@ -3,6 +3,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import type { NodeDocument } from "../api/schema.ts";
 import { shortened } from "../land/labels.ts";
+import { space } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { nameOf } from "./reading.ts";
 import { remembered } from "./remembered.ts";
@@ -29,6 +30,7 @@ const title = computed(() => {
     say: texts.say.name,
     devices: texts.shell.devices,
     circles: texts.circles.name,
+    spaces: texts.shell.spaces,
     time: texts.alive.weeks,
     notes: texts.shell.inAndOut,
   };
@@ -45,6 +47,7 @@ const title = computed(() => {
 /** Names the tab after what it shows; returns how to end this. */
 export function followTitle(): () => void {
   return effect(() => {
-    document.title = title.value === undefined ? "Fractality" : `${title.value} · Fractality`;
+    const shared = !space.value?.personal && !hidesTitles.value && space.value?.name;
+    document.title = [title.value, shared, "Fractality"].filter(Boolean).join(" · ");
   });
 }

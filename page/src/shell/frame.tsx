@@ -1,11 +1,13 @@
 // The frame around all screens: top bar, land, lists, the open screen, tabs.
 
+import { computed } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
+import { spaceId } from "../api/space.ts";
 import { Resting, useAnswer } from "../api/use_answer.ts";
 import { ErasureCard } from "../erasing/card.tsx";
 import { erasing } from "../erasing/erasing.ts";
@@ -15,6 +17,7 @@ import { Lists } from "../lists/lists.tsx";
 import { FolderCards } from "../notes/cards.tsx";
 import { followDrops } from "../notes/dropping.ts";
 import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
+import { followSpaces, hasShared, listProblem, space, spaces } from "../spaces/current.ts";
 import { Strip } from "../time/strip.tsx";
 import { arranging } from "../tree/arranging.ts";
 import { dialog, followTitle, hasTree } from "./beside.ts";
@@ -44,9 +47,25 @@ export function Frame() {
     return phone ? <phone.Pairing /> : <SignIn />;
   }
   if (isReady.value) {
-    return <SignedIn />;
+    return <InSpace />;
   }
   return setup.value && <Opened screen={FIRST_RUN} names={[]} />; // it is known in a moment
+}
+
+/** A shared space is shown only once its readers are known, and never another one in its place. */
+const spaceState = computed(() => {
+  if (spaceId === null || (space.value && !space.value.closed)) {
+    return "open";
+  }
+  return spaces.value === null && listProblem.value === null ? "asked" : "unavailable";
+});
+
+function InSpace() {
+  useLayoutEffect(followSpaces, []);
+  if (spaceState.value === "unavailable") {
+    return <Later needs={loadMessages} load={async () => (await import("../spaces/unavailable.tsx")).Unavailable} />;
+  }
+  return spaceState.value === "open" ? <SignedIn /> : null;
 }
 
 function SignedIn() {
@@ -61,6 +80,7 @@ function SignedIn() {
   useReturn();
   return (
     <>
+      {hasShared.value && <Later load={async () => (await import("../spaces/line.tsx")).SpaceLine} />}
       <TopBar />
       {hasTree.value && <Later load={async () => (await import("../tree/tree.tsx")).Tree} />}
       <main class={isWhole ? "whole" : "over"}>

@@ -1,5 +1,6 @@
 // Keys that work everywhere. `palette/texts.ts` lists them for people.
 
+import { canEdit } from "../spaces/current.ts";
 import { dialog, hasTree, wantsFocus } from "./beside.ts";
 import { isComposing } from "./composing.ts";
 import { latinKey } from "./keyboard_layout.ts";
@@ -48,10 +49,10 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
     // A Mac makes a sign of Alt with a letter, which one may want to write.
     const typed = /Mac/.test(navigator.platform) ? key : latinKey(event);
     const letter = /^[a-z]$/.test(typed) ? typed : isFree && /^Key/.test(code) ? code.slice(3).toLowerCase() : "";
-    return isControl ? undefined : { b: toggleTree, t: openToday }[letter];
+    return isControl ? undefined : { b: toggleTree, t: canEdit.value ? openToday : undefined }[letter];
   }
   if (isControl) {
-    return event.shiftKey ? undefined : { o: say, p: openPalette, z: isFree ? undoByKey : undefined }[latinKey(event)];
+    return event.shiftKey ? undefined : { o: say, p: openPalette, z: isFree && canEdit.value ? undoByKey : undefined }[latinKey(event)];
   }
   if (ahead !== null && (key.length === 1 || key === "Enter")) {
     return () => (ahead += key !== "Enter" ? key : event.shiftKey ? "\n" : "\r");

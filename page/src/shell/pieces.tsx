@@ -5,6 +5,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { texts } from "../texts/texts.ts";
 import { Ember } from "./ember.tsx";
 import { PartNotLoaded } from "./loading.ts";
@@ -101,7 +102,7 @@ export function FromScript({ children }: { children: string }) {
   return !abilities.hasCommandLine ? null : (
     <details class="from-script">
       <summary>{texts.common.script}</summary>
-      <pre>{children}</pre>
+      <pre>{spaceId === null ? children : children.replace(/^fractality (?!space )/gm, (start) => `${start}--space ${spaceId} `)}</pre>
     </details>
   );
 }

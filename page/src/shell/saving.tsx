@@ -6,6 +6,7 @@ import { signal } from "@preact/signals";
 import { render } from "preact";
 import { Problem, ask, isReachable } from "../api/client.ts";
 import { newThought } from "../say/new_thought.ts";
+import { canEdit } from "../spaces/current.ts";
 import { laterTexts, texts } from "../texts/texts.ts";
 import { download } from "./download.ts";
 import { Button } from "./pieces.tsx";
@@ -143,7 +144,7 @@ function Entry({ what, onDone }: { what: Unsaved; onDone: () => void }) {
       {text === "" ? <p class="soft">{words.onlyDeleted}</p> : <textarea readOnly dir="auto" aria-label={name} value={shown} />}
       {file && <Button onClick={() => download(file, file.name)}>{words.download}</Button>}
       {!file && text !== "" && <Button onClick={copy}>{copied.value === text ? words.copied : words.copy}</Button>}
-      {!file && text.trim() !== "" && refusal && <Button onClick={asNew}>{words.asNew}</Button>}
+      {!file && text.trim() !== "" && refusal && canEdit.value && <Button onClick={asNew}>{words.asNew}</Button>}
       {refusal && <Button onClick={onDone}>{words.discard}</Button>}
     </li>
   );

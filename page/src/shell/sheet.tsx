@@ -21,7 +21,7 @@ interface SheetProps {
   /** Grows with each change of it, also with one that brings back an earlier title. */
   version?: number;
   /** Called with a new title, if the person may change it. */
-  onRename?: (title: string) => unknown;
+  onRename?: ((title: string) => unknown) | undefined;
   /** Whether it can have the whole window. */
   canGrow?: boolean;
   /** Buttons in its upper bar, for a sheet that can grow. */

@@ -4,6 +4,8 @@ import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import type { Status } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
+import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { hasTree } from "./beside.ts";
 import { toggleTree } from "./keys.ts";
@@ -34,14 +36,14 @@ export function TopBar() {
         </button>
       </div>
       <a class="say-field" href={addressTo("say")}>
-        <span>{texts.say.name}</span>
+        <span>{canEdit.value ? texts.say.name : texts.say.onlyFind}</span>
         <kbd aria-hidden="true">/</kbd>
       </a>
       {status && (
         <nav class="facts" aria-label={texts.shell.standing}>
-          <a class="fact fact-others" href={addressTo("circles", ...(circle ? [circle.id] : []))}>
+          <a class="fact fact-others" href={addressTo(spaceId === null ? "circles" : "spaces", ...(circle ? [circle.id] : []))}>
             <span dir="auto">
-              {circle ? texts.shell.people(circle.name, circle.counts.members) : texts.circles.name}
+              {circle ? texts.shell.people(circle.name, circle.counts.members) : spaceId === null ? texts.circles.name : texts.shell.spaces}
             </span>
           </a>
           <a class={`fact ${doubt || isInTrouble(status) ? "fact-trouble" : ""}`} href={addressTo("devices")}>

@@ -11,6 +11,7 @@ import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { addressTo } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
+import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { ATTACHMENT } from "./file.ts";
 import { NAMED, RELATED, link } from "./linking.ts";
@@ -58,7 +59,7 @@ export function Around({ of: key }: { of: string }) {
             {free.slice(0, MOST_CLOSE).map((node) => (
               <li key={node.key} class="thought-link">
                 <ThoughtLine node={node} />
-                <Button onClick={() => link(key, node.key)}>{texts.thought.link}</Button>
+                {canEdit.value && <Button onClick={() => link(key, node.key)}>{texts.thought.link}</Button>}
               </li>
             ))}
           </ul>
@@ -91,10 +92,10 @@ function Linked({ from, links, taken, isCut, isWhole, onWhole }: LinkedProps) {
   const [isAdding, setAdding] = useState(false);
   const shown = isWhole ? links : links.slice(0, FIRST_SHOWN);
   return (
-    <section aria-label={texts.thought.linked}>
+    <section aria-label={texts.thought.linked} hidden={!canEdit.value && links.length === 0}>
       <div class="thought-heading">
         <h2 class="kind">{texts.thought.linked}</h2>
-        <Button onClick={() => setAdding(!isAdding)}>{isAdding ? texts.common.cancel : texts.thought.addLink}</Button>
+        {canEdit.value && <Button onClick={() => setAdding(!isAdding)}>{isAdding ? texts.common.cancel : texts.thought.addLink}</Button>}
       </div>
       {links.some(({ edge, isOutgoing }) => isOutgoing && edge.type === "child") && (
         <p>
@@ -164,7 +165,7 @@ function LinkLine({ link: shown }: { link: Link }) {
       <ThoughtLine node={node}>
         <small>{isUnwritten(shown) ? linkTexts.unwritten : relation}</small>
       </ThoughtLine>
-      <span class="thought-unlink">
+      <span class="thought-unlink" hidden={!canEdit.value}>
         <Button onClick={remove} name={texts.thought.unlink(nameOf(node))}>
           ×
         </Button>

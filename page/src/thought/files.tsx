@@ -7,6 +7,7 @@ import { Dialog } from "../shell/dialogs.tsx";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
+import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import {
   ATTACHMENT,
@@ -44,10 +45,10 @@ export function Files({ node }: { node: NodeDocument }) {
   const attached = (linked?.items ?? []).map((each) => each.node);
   const found = [node, ...(isWhole ? attached : attached.slice(0, FIRST_SHOWN))];
   return (
-    <section aria-label={texts.files.title}>
+    <section aria-label={texts.files.title} hidden={!canEdit.value && !found.some(fileOf)}>
       <div class="thought-heading">
         <h2 class="kind">{texts.files.title}</h2>
-        <Button onClick={() => chooser.current?.click()}>{texts.files.add}</Button>
+        {canEdit.value && <Button onClick={() => chooser.current?.click()}>{texts.files.add}</Button>}
       </div>
       <input
         ref={chooser}
@@ -80,7 +81,7 @@ function useGivenFiles(add: (files: File[]) => Promise<void>): void {
       const files = [...(given?.files ?? [])];
       if (files.length > 0 && !event.defaultPrevented) {
         event.preventDefault();
-        void attempt(() => newest.current(files));
+        void attempt(() => canEdit.value && newest.current(files));
       }
     };
     const paste = (event: ClipboardEvent) => take(event, event.clipboardData);

@@ -8,6 +8,7 @@ import { useAnswer } from "../api/use_answer.ts";
 import { knowsEnergy, opened } from "../shell/beside.ts";
 import { Ember } from "../shell/ember.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { canEdit } from "../spaces/current.ts";
 import { figure, texts } from "../texts/texts.ts";
 import { beginOfWeeks, pulsesByWeek } from "./weeks.ts";
 
@@ -30,7 +31,7 @@ export function Life({ node }: { node: NodeDocument }) {
           {texts.thought.energy(figure(energy.atp))}
         </button>
         <Weeks of={key} />
-        <Button onClick={() => pulse(key)}>{texts.thought.pulse}</Button>
+        {canEdit.value && <Button onClick={() => pulse(key)}>{texts.thought.pulse}</Button>}
       </div>
       {knowsEnergy.value || (
         <p class="life-hint">
@@ -66,7 +67,7 @@ function usePulseByEdits({ key }: NodeDocument): void {
   useEffect(() => {
     const onEdit = (event: Event) => {
       const isHere = event.target instanceof Element && event.target.closest(".thought-text, .sheet-title");
-      if (isHere && Date.now() - (pulsed.get(key) ?? 0) >= SITTING_MS) {
+      if (isHere && canEdit.value && Date.now() - (pulsed.get(key) ?? 0) >= SITTING_MS) {
         pulsed.set(key, Date.now());
         pulse(key).catch(() => pulsed.delete(key)); // the next letter tries again
       }

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
 import type { CircleDocument, DeviceDocument, NodeDocument } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { AskingMap } from "../circles/asking_map.tsx";
 import { words as mapWords } from "../circles/map_texts.ts";
 import { Tell } from "../circles/tell.tsx";
@@ -13,6 +14,8 @@ import { words as mindMapWords } from "../mind_map/texts.ts";
 import type { MenuEntry } from "../shell/menu.tsx";
 import { go } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
+import { canEdit } from "../spaces/current.ts";
+import { moveCommands } from "../spaces/move.tsx";
 import { texts } from "../texts/texts.ts";
 import { askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
@@ -33,13 +36,20 @@ export interface NoteMenuContext {
 export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): MenuEntry[] {
   const { key } = node;
   const { canAdminister } = abilities;
+  const mayEdit = canEdit.value;
+  const mayErase = canAdminister && mayEdit;
   return [
     { name: mindMapWords.openMap, run: () => go("mind-map", key) },
     { name: mindMapWords.openNeighbourhood, run: () => go("neighbourhood", key) },
     "separator",
-    { name: texts.thought.pin, isChecked: isPinned, run: () => setPinned(key, !isPinned) },
-    { name: arrange.move, run: () => askToMove([node]) },
-    { name: texts.thought.pulse, run: () => pulse(key) },
+    mayEdit && {
+      name: texts.thought.pin,
+      isChecked: isPinned,
+      run: () => setPinned(key, !isPinned),
+    },
+    mayEdit && { name: arrange.move, run: () => askToMove([node]) },
+    ...moveCommands(node),
+    mayEdit && { name: texts.thought.pulse, run: () => pulse(key) },
     {
       name: texts.past.title,
       run: () =>
@@ -53,19 +63,21 @@ export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): Me
       kind: "others" as const,
       run: () => show((close, now) => <Tell node={now.node} circle={circle} onClose={close} />),
     })),
-    canAdminister && {
-      name: mapWords.ask,
-      run: () => show((close, now) => <AskingMap of={key} circles={now.circles} onClose={close} />),
-    },
+    canAdminister &&
+      spaceId === null && {
+        name: mapWords.ask,
+        run: () =>
+          show((close, now) => <AskingMap of={key} circles={now.circles} onClose={close} />),
+      },
     "separator",
-    { name: texts.several.delete, run: () => remove(key) },
-    canAdminister && {
+    mayEdit && { name: texts.several.delete, run: () => remove(key) },
+    mayErase && {
       name: erasingWords.buttons.thoughts,
       run: () => {
         erasing.value = { what: "thoughts", keys: [key], afterwards: () => go("land") };
       },
     },
-    canAdminister && {
+    mayErase && {
       name: erasingWords.buttons.versions,
       run: () => {
         erasing.value = { what: "versions", keys: [key] };

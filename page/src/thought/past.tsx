@@ -8,6 +8,7 @@ import { Dialog } from "../shell/dialogs.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { nameOf, readable } from "../shell/reading.ts";
 import { tellUndoable } from "../shell/undo.ts";
+import { canEdit, space } from "../spaces/current.ts";
 import { ago, texts } from "../texts/texts.ts";
 
 const FIRST_ASKED = 50;
@@ -78,16 +79,19 @@ function Version({ of: key, before, onRestored }: { of: string; before: ChangeDo
               {readable(version.body)}
             </div>
           )}
-          <Button kind="main" onClick={restore}>
-            {texts.past.restore}
-          </Button>
+          {canEdit.value && (
+            <Button kind="main" onClick={restore}>
+              {texts.past.restore}
+            </Button>
+          )}
         </>
       )}
     </div>
   );
 }
 
-/** Returns the name of the device that made a change, or an empty text for this one. */
+/** Returns the name of the device that made a change, or an empty text for this one. In a shared space: of its member. */
 export function whereOf(device: string | null, devices: readonly DeviceDocument[]): string {
-  return devices.find(({ id, is_this }) => id === device && !is_this)?.name ?? "";
+  const member = space.value?.members.find((each) => each.devices.some(({ id }) => id === device));
+  return member?.name ?? devices.find(({ id, is_this }) => id === device && !is_this)?.name ?? "";
 }

@@ -5,6 +5,7 @@ import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { DeviceDocument, NodeDocument } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import type { OpenEditor } from "../editor/editor.ts";
 import { Backlinks } from "../links/backlinks.tsx";
@@ -25,6 +26,8 @@ import { usePrinter } from "./open_note.ts";
 import { Outline } from "./outline.tsx";
 import { whereOf } from "./past.tsx";
 import { Text } from "../editor/text.tsx";
+import { canEdit } from "../spaces/current.ts";
+import { words as spaceWords } from "../spaces/texts.ts";
 
 export function Thought({ names: [key = ""] }: ScreenProps) {
   const path = { key };
@@ -46,7 +49,7 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
       title={node.label || texts.common.unnamed}
       subject={key}
       version={node.version}
-      onRename={(label) => rename(node, label)}
+      onRename={canEdit.value ? (label) => rename(node, label) : undefined}
       canGrow
       tools={
         <>
@@ -85,7 +88,8 @@ function Gone({ problem: { status, message } }: { problem: Problem }) {
 }
 
 function safetyOf({ sync, updated_at, changed_by }: NodeDocument, devices: readonly DeviceDocument[]): string {
-  const { onlyHere, hereAndRelay, safeOn, changed } = texts.thought;
+  const { onlyHere, hereAndRelay, safeOn } = texts.thought;
+  const { changed } = spaceId === null ? texts.thought : spaceWords;
   const count = sync.safe_on - (sync.at_relays ?? 0);
   const alone = sync.at_relays ? hereAndRelay : onlyHere;
   return `${count > 1 ? safeOn(count) : alone} ${changed(ago(updated_at), whereOf(changed_by, devices))}`;

@@ -8,6 +8,7 @@ import { useReading } from "../api/use_answer.ts";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { addressTo, place } from "../shell/route.ts";
+import { canEdit } from "../spaces/current.ts";
 import { figure } from "../texts/texts.ts";
 import { dropFolder, focusedNext, open, selected } from "./state.ts";
 import { arrange, words } from "./texts.ts";
@@ -89,7 +90,7 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: TreeEn
         )}
         {!isHolder && <Leaf of={key} name={name} state={state} />}
       </div>
-      {path && (
+      {path && canEdit.value && (
         // The keyboard has the menu key and Shift+F10.
         <button type="button" class="menu-button tree-more" tabIndex={-1} aria-haspopup="menu" aria-label={arrange.menu} aria-description={name}>
           <svg class="menu-dots" viewBox="0 0 16 16" aria-hidden="true">

@@ -9,6 +9,8 @@ import { openToday } from "../shell/keys.ts";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { addressTo } from "../shell/route.ts";
+import { canEdit, hasShared } from "../spaces/current.ts";
+import { Roots } from "../spaces/roots.tsx";
 import { texts } from "../texts/texts.ts";
 import { type Kind, Leaf, Level, useBranches } from "./branches.tsx";
 import { Arrangeable, Selection } from "./folders.tsx";
@@ -20,25 +22,27 @@ const RECENT = 5;
 
 export function Tree() {
   const recent = useAnswer("GET /v1/nodes", { query: { order: "updated", written: true, limit: RECENT } }, changesNodes());
+  const folders = <Whole tree="folder" />;
   const source = opened.value?.source;
   useEffect(() => source && reveal(`${source.name}/${source.item}`), [source?.name, source?.item]);
   useEffect(() => {
     if (wantsFocus.value) {
       wantsFocus.value = false;
-      document.querySelector<HTMLElement>(".tree-today button")?.focus();
+      document.querySelector<HTMLElement>(".tree-today button, .space-roots [aria-current]")?.focus();
     }
   }, []);
   return (
     <nav class="tree" aria-label={texts.shell.tree} onKeyDown={followArrows} onClick={makeRoom}>
       <div class="tree-content">
-        <div class="tree-today">
-          <Button onClick={openToday}>{words.today}</Button>
-        </div>
+        {hasShared.value && <Roots />}
+        {canEdit.value && (
+          <div class="tree-today">
+            <Button onClick={openToday}>{words.today}</Button>
+          </div>
+        )}
         <Some title={texts.lists.pinned} nodes={usePins()} />
         <Some title={words.recent} nodes={recent.value?.items ?? []} />
-        <Arrangeable>
-          <Whole tree="folder" />
-        </Arrangeable>
+        {canEdit.value ? <Arrangeable>{folders}</Arrangeable> : folders}
         <Whole tree="parent" />
         <Whole tree="tag" />
       </div>

@@ -5,6 +5,7 @@ import { EditorView, ViewPlugin, keymap } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
 import { attempt, tell } from "../../shell/notice.tsx";
 import { decoded, go } from "../../shell/route.ts";
+import { canEdit } from "../../spaces/current.ts";
 import { linkName, meantBy, unclear } from "../../thought/linking.ts";
 import { withKey } from "../markdown_language.ts";
 import { treeAtSelection } from "../parsed.ts";
@@ -51,6 +52,8 @@ async function follow(view: EditorView, { target, isWeb }: Pick<TextLink, "targe
     showPlace(view, at);
   } else if (key !== null) {
     arrive(key);
+  } else if (!canEdit.value) {
+    tell(words.unwritten);
   } else {
     const sought = name.slice(name.indexOf("|") + 1);
     unclear.value = {

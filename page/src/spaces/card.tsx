@@ -1,0 +1,128 @@
+// One space with its members, and what the person may do with them.
+
+import { useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
+import { ask } from "../api/client.ts";
+import { pageOf, spaceId } from "../api/space.ts";
+import { Entry } from "../devices/parts.tsx";
+import { Question } from "../shell/dialogs.tsx";
+import { tell } from "../shell/notice.tsx";
+import { Button } from "../shell/pieces.tsx";
+import { addressTo } from "../shell/route.ts";
+import { messageOf } from "../texts/messages.ts";
+import { texts } from "../texts/texts.ts";
+import { idOf, readSpaces, type Space } from "./current.ts";
+import { InvitationCode, InviteForm, invite, type SpaceInvitation } from "./invite.tsx";
+import { Leave } from "./leave.tsx";
+import { nameOfSpace, roleName, words } from "./texts.ts";
+
+export function SpaceCard({ space }: { space: Space }) {
+  const [asked, setAsked] = useState<"invite" | "leave" | null>(null);
+  const [invitation, setInvitation] = useState<SpaceInvitation | null>(null);
+  const name = nameOfSpace(space);
+  const mayManage = abilities.canAdminister && !space.personal && space.role === "admin";
+  const close = () => setAsked(null);
+  return (
+    <section class={space.personal ? "space-card" : "space-card is-shared"} aria-label={name}>
+      <h2 dir="auto">
+        <a
+          class="space-link"
+          href={idOf(space) === spaceId ? addressTo("land") : pageOf(idOf(space))}
+        >
+          {name}
+        </a>
+      </h2>
+      <Standing space={space} />
+      <ul>
+        {space.members.map((member) => (
+          <Member
+            key={member.name}
+            space={space}
+            member={member}
+            onInvited={mayManage ? setInvitation : null}
+          />
+        ))}
+      </ul>
+      {abilities.canAdminister && !space.personal && (
+        <div class="space-ways">
+          {mayManage && (
+            <Button kind="others" onClick={() => setAsked("invite")}>
+              {words.invite.command}
+            </Button>
+          )}
+          <Button kind="text" onClick={() => setAsked("leave")}>
+            {words.leave.command}
+          </Button>
+        </div>
+      )}
+      {asked === "leave" && <Leave space={space} onClose={close} />}
+      {invitation ? (
+        <InvitationCode space={space} invitation={invitation} onClose={() => setInvitation(null)} />
+      ) : (
+        asked === "invite" && <InviteForm space={space} onInvited={setInvitation} onClose={close} />
+      )}
+    </section>
+  );
+}
+
+function Standing({ space }: { space: Space }) {
+  const { closed, role, personal, nodes } = space;
+  if (closed || role === "removed") {
+    return (
+      <p class="device-behind">{closed ? messageOf(space, "closed") : words.wasRemovedMore}</p>
+    );
+  }
+  return (
+    <p class="soft">
+      {words.nodes(nodes)} {personal && words.personalMeans}
+    </p>
+  );
+}
+
+interface MemberProps {
+  space: Space;
+  member: Space["members"][number];
+  /** Null unless the person may invite and remove. */
+  onInvited: ((invitation: SpaceInvitation) => void) | null;
+}
+
+function Member({ space, member, onInvited }: MemberProps) {
+  const { name, role, is_me: isMe, devices } = member;
+  const [isRemoving, setRemoving] = useState(false);
+  const remove = async () => {
+    const path = { id: space.id, name };
+    await ask("DELETE /v1/spaces/{id}/members/{name}", { path, space: null });
+    tell(words.remove.done(name));
+    await readSpaces();
+  };
+  const ways = onInvited && (
+    <>
+      <Button kind="text" onClick={async () => onInvited(await invite(space, name))}>
+        {words.invite.device}
+      </Button>
+      {!isMe && (
+        <Button kind="text" onClick={() => setRemoving(true)}>
+          {texts.devices.remove}
+        </Button>
+      )}
+    </>
+  );
+  const isOnline = devices.some(({ online }) => online);
+  const state = isMe ? words.isYou : isOnline ? words.online : words.offline;
+  return (
+    <>
+      <Entry name={name} ways={ways}>
+        <p class="faint">{[roleName(role), words.devices(devices.length), state].join(" · ")}</p>
+      </Entry>
+      {isRemoving && (
+        <Question
+          title={words.remove.title(name, space.name)}
+          means={words.remove.means}
+          action={texts.devices.remove}
+          onYes={remove}
+          onClose={() => setRemoving(false)}
+        />
+      )}
+    </>
+  );
+}

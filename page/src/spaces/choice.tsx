@@ -1,0 +1,31 @@
+// Radio buttons, each with a line that explains it.
+
+import { useId } from "preact/hooks";
+
+interface ChoiceProps<Value extends string> {
+  name: string;
+  options: readonly { value: Value; name: string; means: string }[];
+  chosen: Value | undefined;
+  onChoose: (value: Value) => void;
+}
+
+export function Choice<Value extends string>(props: ChoiceProps<Value>) {
+  const group = useId();
+  return (
+    <fieldset class="space-choice">
+      <legend>{props.name}</legend>
+      {props.options.map(({ value, name, means }) => (
+        <label key={value}>
+          <input
+            type="radio"
+            name={group}
+            checked={value === props.chosen}
+            onChange={() => props.onChoose(value)}
+          />
+          <strong dir="auto">{name}</strong>
+          <small>{means}</small>
+        </label>
+      ))}
+    </fieldset>
+  );
+}

@@ -1,0 +1,34 @@
+// The line above everything: the space of this tab, and who can read what is typed in it.
+
+import { addressTo } from "../shell/route.ts";
+import { space } from "./current.ts";
+import { MoveDialog } from "./move.tsx";
+import { nameOfSpace, readersOf, words } from "./texts.ts";
+
+const NAMED_IF_NARROW = 1;
+
+/** It also holds the dialog of a move, which outlives the sheet of the note. */
+export function SpaceLine() {
+  const shown = space.value;
+  if (shown === undefined) {
+    return null;
+  }
+  const isRemoved = shown.role === "removed";
+  const kind = shown.personal ? "is-personal" : isRemoved ? "is-removed" : "";
+  const [all, few] = isRemoved
+    ? [words.wasRemoved, words.wasRemoved]
+    : [readersOf(shown), readersOf(shown, NAMED_IF_NARROW)];
+  return (
+    <>
+      <aside class={`space-line ${kind}`} aria-label={words.whoReads}>
+        <a href={addressTo("spaces")} title={all}>
+          <strong dir="auto">{nameOfSpace(shown)}</strong>
+          <span class="space-wide">{all}</span>
+          <span class="space-narrow">{few}</span>
+          {(isRemoved || shown.role === "reader") && <em>{words.readOnly}</em>}
+        </a>
+      </aside>
+      <MoveDialog />
+    </>
+  );
+}

@@ -1,0 +1,48 @@
+// The screen of all spaces: their members, and how to make or join one.
+
+import { useEffect, useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
+import { usePolling } from "../notes/polling.ts";
+import type { ScreenProps } from "../screens.ts";
+import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
+import { SpaceCard } from "./card.tsx";
+import { listProblem, readSpaces, spaces } from "./current.ts";
+import { FoundForm, founded, RecoveryWords } from "./found.tsx";
+import { Join } from "./join.tsx";
+import { words } from "./texts.ts";
+
+const COMMANDS = ["new", "invite", "join", "remove", "leave"]
+  .map((name) => `fractality space ${name} …`)
+  .join("\n");
+
+export function Spaces(_: ScreenProps) {
+  const [isFounding, setFounding] = useState(false);
+  useEffect(() => void readSpaces(), []);
+  usePolling(readSpaces); // this tab gets no events of the other spaces
+  if (founded.value !== null) {
+    return <RecoveryWords {...founded.value} />;
+  }
+  if (spaces.value === null) {
+    return <ErrorLine problem={listProblem.value} onRetry={readSpaces} />;
+  }
+  return (
+    <div class="spaces">
+      <Headline more={words.headlineMore}>{words.headline}</Headline>
+      {abilities.canAdminister && (
+        <div class="space-ways">
+          <Button kind="main" onClick={() => setFounding(true)}>
+            {words.found.command}
+          </Button>
+          <Join />
+        </div>
+      )}
+      <div class="space-cards">
+        {spaces.value.map((each) => (
+          <SpaceCard key={each.id} space={each} />
+        ))}
+      </div>
+      {isFounding && <FoundForm onClose={() => setFounding(false)} />}
+      <FromScript>{COMMANDS}</FromScript>
+    </div>
+  );
+}
