@@ -41,7 +41,9 @@ def status(session: Session) -> None:
     at_rest = answer["at_rest"]
     cipher, source = safe_line(at_rest["cipher"]), safe_line(at_rest["key_source"])
     fields = [
-        ("person", _name(answer["person"])),
+        ("person", _name(answer["person"]))
+        if client.space is None
+        else ("space", _name(answer["spaces"][0])),
         ("device", _name(answer["device"])),
         (
             "daemon",
