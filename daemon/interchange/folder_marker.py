@@ -9,14 +9,7 @@ import os
 from pathlib import Path
 from typing import Final
 
-from fractality_client import platform
-
 MARKER_FILE: Final = ".fractality-space"
-_NOTICE: Final = """\
-This folder belongs to the shared space of Fractality with the id above.
-If you delete this file, the space stops syncing the folder, and a notes folder
-around it takes these files as its own.
-"""
 _ID_CHARACTERS: Final = 26
 
 
@@ -35,20 +28,3 @@ def is_marked_for(folder: Path, space: str) -> bool:
             return file.read(_ID_CHARACTERS) == space.encode()
     except OSError:
         return False
-
-
-def write_marker(folder: Path, space: str) -> None:
-    """Mark a folder durably. Raises `OSError`, also if it has another marker."""
-    if is_marked_for(folder, space):
-        return
-    path = folder / MARKER_FILE
-    file = path.open("xb")
-    try:
-        with file:
-            file.write(f"{space}\n{_NOTICE}".encode())
-            file.flush()
-            platform.flush(file.fileno())
-    except OSError:
-        path.unlink()
-        raise
-    platform.flush_path(folder)

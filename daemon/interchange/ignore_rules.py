@@ -16,7 +16,6 @@ from typing import Final
 from crdt.errors import InvalidError, RefusedError
 from crdt.ids import has_control_characters
 from daemon.interchange.folder_marker import has_marker
-from fractality_client import platform
 from fractality_client.messages import Message
 from fractality_client.platform import cloud_files
 
@@ -193,8 +192,7 @@ def read_rules(folder: Path, more: Iterable[str] = ()) -> IgnoreRules:
     text = decoded(ignore_bytes(folder))
     # As git does, where the disk takes `Tea` and `tea` for one name.
     is_folding = bool(text) and os.path.exists(folder / IGNORE_FILE.upper())
-    root = Path(platform.long_path(folder))
-    return IgnoreRules(text + _addition(text, more), is_folding=is_folding, root=root)
+    return IgnoreRules(text + _addition(text, more), is_folding=is_folding, root=folder)
 
 
 def with_marked(rules: IgnoreRules) -> str:

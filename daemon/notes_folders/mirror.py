@@ -30,7 +30,7 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.notes_folders.agreements import Agreements, changed
 from daemon.notes_folders.changed_files import ChangedFiles
-from daemon.notes_folders.disk.errors import HELD, HELD_MS
+from daemon.notes_folders.disk.errors import HELD, HELD_MS, READ_ONLY
 from daemon.notes_folders.disk.ignore_file import SETTLED_MS
 from daemon.notes_folders.file_reads import FileReads
 from daemon.notes_folders.file_writes import FileWrites
@@ -61,7 +61,6 @@ from daemon.notes_folders.planning import (
     plan,
 )
 from daemon.notes_folders.renamed_files import RenamedFiles
-from daemon.notes_folders.report import READ_ONLY
 from daemon.sources.foreign_files import CONFLICT_COPY, PLACEHOLDER
 from daemon.sources.vanishing import GoneNotes, Question
 

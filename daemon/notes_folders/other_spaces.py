@@ -6,10 +6,18 @@ a personal one, which skips it by its marker.
 
 from collections.abc import Iterable
 from pathlib import Path
+from typing import Final
 
 from crdt.errors import ConflictError, InvalidError
 from daemon.interchange.folder_marker import MARKER_FILE, has_marker, is_marked_for
+from fractality_client import platform
 from fractality_client.messages import Message
+
+_NOTICE: Final = """\
+This folder belongs to the shared space of Fractality with the id above.
+If you delete this file, the space stops syncing the folder, and a notes folder
+around it takes these files as its own.
+"""
 
 
 def check_apart(folder: Path, space: str | None, others: Iterable[Path]) -> None:
@@ -50,3 +58,20 @@ def check_nothing_personal(folder: Path) -> None:
             " SPACE --share-existing'.",
         )
         raise ConflictError(message)
+
+
+def write_marker(folder: Path, space: str) -> None:
+    """Mark a folder durably. Raises `OSError`, also if it has another marker."""
+    if is_marked_for(folder, space):
+        return
+    path = folder / MARKER_FILE
+    file = path.open("xb")
+    try:
+        with file:
+            file.write(f"{space}\n{_NOTICE}".encode())
+            file.flush()
+            platform.flush(file.fileno())
+    except OSError:
+        path.unlink()
+        raise
+    platform.flush_path(folder)

@@ -64,10 +64,6 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
         Message("notes_folder.crowded.fix", "Sync a smaller folder."),
     ),
 }
-READ_ONLY: Final = Message(
-    "notes_folder.reader",
-    "you cannot write in this space, so this version stays only in this folder",
-)
 _FAILING: Final = (
     Message("notes_folder.failing", "the disk of the folder reports errors"),
     Message(

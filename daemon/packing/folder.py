@@ -213,7 +213,7 @@ def find_notes(folder: Path) -> Notes:
     is_export = hidden.is_file() and not hidden.is_symlink()
     if is_export:
         notes.add(hidden)
-    rules = read_rules(folder)
+    rules = read_rules(Path(platform.long_path(folder)))
     if rules.text:
         notes.add(folder / IGNORE_FILE)
     others: list[tuple[Path, int]] = []

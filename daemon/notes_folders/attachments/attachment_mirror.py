@@ -36,6 +36,7 @@ from daemon.notes_folders.attachments.file_bytes import FileBytes
 from daemon.notes_folders.disk import ignore_file
 from daemon.notes_folders.disk.errors import (
     HELD,
+    READ_ONLY,
     UNOPENABLE,
     BlockedFileError,
     NameRefusedError,
@@ -52,7 +53,6 @@ from daemon.notes_folders.note_paths import (
 )
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.permissions import Permissions
-from daemon.notes_folders.report import READ_ONLY
 from daemon.notes_folders.settled_files import SettlingFiles
 from daemon.notes_folders.unreadable_files import still_listed
 from daemon.sources.vanishing import GoneNotes, Question

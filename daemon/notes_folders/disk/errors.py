@@ -13,6 +13,10 @@ from fractality_client import platform
 from fractality_client.messages import Message
 from fractality_client.platform.cloud_files import means_dataless
 
+READ_ONLY: Final = Message(
+    "notes_folder.reader",
+    "you cannot write in this space, so this version stays only in this folder",
+)
 HELD: Final = Message("note.locked", "another program has locked it")
 HELD_MS: Final = 1_000
 """After this time such a file is tried again."""
