@@ -6,7 +6,7 @@ import pytest
 
 from crdt.graph.commands import PatchNode, PutBody, PutNode
 from crdt.roster.roster import Role
-from daemon.notes_folders.report import READ_ONLY
+from daemon.notes_folders.disk.errors import READ_ONLY
 from tests.support.replicas.members import members
 from tests.support.replicas.mirrored import Bytes, WithPictures, exchange
 
