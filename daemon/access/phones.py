@@ -9,7 +9,7 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from crdt.errors import ConflictError
+from crdt.errors import ConflictError, NotFoundError
 from crdt.store.phones import Phone
 from daemon.access.secrets import TOKEN_BYTES, secret_hash, secret_text
 from fractality_client.messages import Message
@@ -73,6 +73,24 @@ class Phones:
         self.known[phone.id] = phone
         self.store_anew()
         self.on_change()
+
+    def allow(self, phone_id: str, space: str, *, is_allowed: bool) -> None:
+        """Give a phone a shared space, or take it away. Raises `NotFoundError`."""
+        found = self.known.get(phone_id)
+        if found is None or found.is_ended:
+            message = Message(
+                "phone.not_found",
+                "There is no such phone. 'fractality sessions' lists them.",
+            )
+            raise NotFoundError(message)
+        others = tuple(each for each in found.spaces if each != space)
+        self.put(replace(found, spaces=(*others, space) if is_allowed else others))
+
+    def forget_space(self, space: str) -> None:
+        """Take a space from all phones; who joins it again has to give it again."""
+        for each in self.paired:
+            if space in each.spaces:
+                self.allow(each.id, space, is_allowed=False)
 
     def end(self, phone_id: str, now_ms: int) -> bool:
         """End a phone; return whether one with this id was paired."""

@@ -217,6 +217,8 @@ async def delete_space(call: Call, query: LeaveQuery) -> web.Response:
             await service.peering.handover.before_stop()
             members.check_leaving(service.devices)
     await call.service.spaces.delete(await _named(call))
+    call.service.access.phones.forget_space(call.path["id"])
+    await call.service.access.store_if_possible()
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 

@@ -2,9 +2,10 @@
 
 Specification: docs/protocol/phone.md. Rules of this file:
 
-1. Only the next entry is taken. Its number is stored in its own transaction. So whoever
-   repeats or withholds an entry changes nothing.
+1. Only the next entry for a space is taken. Its number is stored in its own
+   transaction. So whoever repeats or withholds an entry changes nothing.
 2. No text is refused. What its thought cannot take becomes a thought of its own.
+3. The signature covers the space, so no other space takes the entry.
 """
 
 from collections.abc import Callable, Iterable, Sequence
@@ -50,13 +51,17 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     key: str
     label: str
     is_first: Literal[0, 1] = 0
-    """Whether no earlier one waits on the phone: another daemon may have those."""
+    """Whether no earlier one for its space waits: another daemon may have those."""
     read: str = ""
     """The text that the phone had before."""
     text: str = ""
     name: Annotated[str, msgspec.Meta(max_length=255)] = ""
     type: str = ""
     """The media type of the file."""
+    space: Annotated[str, msgspec.Meta(pattern="^[a-z2-7]{0,64}$")] = ""
+    """The id of its shared space; empty for the personal one."""
+    after: Annotated[int, msgspec.Meta(ge=1)] | None = None
+    """The number of the previous entry for its space, unless that is one less."""
 
 
 class TakenEntry(msgspec.Struct, frozen=True):
@@ -67,14 +72,30 @@ class TakenEntry(msgspec.Struct, frozen=True):
     """Names the changes that are undone together."""
 
 
-def read_entry(phone: Phone, signed: bytes) -> tuple[OutboxEntry, bytes]:
-    """Return an entry and its file. Raises a `PeerError` or `InvalidError`."""
-    signature, digest = signed[:SIGNATURE_BYTES], sha256(signed[SIGNATURE_BYTES:])
+def read_entry(
+    phone: Phone, signed: bytes, space: str = ""
+) -> tuple[OutboxEntry, bytes]:
+    """Return an entry for a space, and its file; `space` is as in `OutboxEntry`.
+
+    Raises a `PeerError` or `InvalidError`.
+    """
+    signature, digest = signed[:SIGNATURE_BYTES], sha256(space.encode())
+    digest.update(signed[SIGNATURE_BYTES:])
     verify_signature(Domain.PHONE_ENTRY, phone.key, signature, digest.digest())
-    end = _HEAD + int.from_bytes(signed[SIGNATURE_BYTES:_HEAD])
-    entry = read_content(signed[_HEAD:end], OutboxEntry)
+    entry, end = _head(signed)
     check_key(entry.key)
     return entry, signed[end:]
+
+
+def claimed_space(signed: bytes) -> str:
+    """Return the space that an entry names, unverified. Raises `MalformedError`."""
+    return _head(signed)[0].space
+
+
+def _head(signed: bytes) -> tuple[OutboxEntry, int]:
+    """Return the head of an entry, and where its file begins."""
+    end = _HEAD + int.from_bytes(signed[SIGNATURE_BYTES:_HEAD])
+    return read_content(signed[_HEAD:end], OutboxEntry), end
 
 
 def _thought(
@@ -108,8 +129,9 @@ def take_entry(
 
     `further` gives the commands for its file, by the key of its thought.
     """
-    ahead = entry.number - replica.read_store(partial(read_taken, phone=phone))
-    if ahead != 1 and not (ahead > 1 and entry.is_first):
+    taken = replica.read_store(partial(read_taken, phone=phone))
+    is_next = entry.is_first or taken == (entry.after or entry.number - 1)
+    if entry.number <= taken or not is_next:
         return None
     request = sha256(f"{phone.id} {entry.number}".encode()).digest()[:16]
     key, commands = _thought(replica, entry, now_ms)

@@ -16,8 +16,8 @@ from aiohttp import ClientSession
 from crdt.circle_records.box_keys import BoxKeys
 from crdt.errors import MalformedError, PeerError
 from crdt.store.phones import Phone
-from daemon.phones.outbox import MAX_ENTRY_BYTES
-from daemon.phones.tunnel import hand_in
+from daemon.phones.outbox import MAX_ENTRY_BYTES, claimed_space
+from daemon.phones.tunnel import hand_in, offer
 from daemon.store_and_forward.box_client import BoxClient, BoxView, ReachBox, entered
 from transport.phones.sealing import open_item
 from transport.rate_limit import TokenBucket
@@ -91,17 +91,24 @@ class PhoneRelayBox(msgspec.Struct, frozen=True):
                 await serve(socket)
 
     async def _take(self, box: BoxClient, view: BoxView, api: ClientSession) -> None:
-        """Hand in the entries that are next and whole; remove those that are done."""
+        """Hand in the entries that are next and whole; remove those that are done.
+
+        One for a shared space is offered once, so that it never holds up the others.
+        """
         entries: dict[int, list[bytes]] = {}
         for name in sorted(view.names):  # the entry, the part, and how many it has
             entries.setdefault(int.from_bytes(name[:8]), []).append(name)
         taken = await hand_in(api, None) if entries else 0
         for number, names in entries.items():
             try:
-                if number > taken and len(names) >= int.from_bytes(names[0][12:]):
-                    taken = await hand_in(api, await self._fetch(box, names))
                 if number > taken:
-                    return
+                    if len(names) < int.from_bytes(names[0][12:]):
+                        return
+                    entry = await self._fetch(box, names)
+                    if space := claimed_space(entry):
+                        await offer(api, entry, space)
+                    elif (taken := await hand_in(api, entry)) < number:
+                        return
             except PeerError:
                 logger.warning("a relay returned a damaged entry from a phone")
             await box.remove(view, names)

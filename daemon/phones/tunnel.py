@@ -44,7 +44,7 @@ async def api_as(port: int, token: str) -> AsyncIterator[ClientSession]:
 
 
 async def hand_in(api: ClientSession, entry: bytes | None) -> int:
-    """Bring an entry of the outbox, if any; return the number of the last taken.
+    """Bring an entry for the personal space, if any; return the last number taken.
 
     Raises `MalformedError` for an entry that is none, `ConflictError` for "later".
     """
@@ -60,6 +60,16 @@ async def hand_in(api: ClientSession, entry: bytes | None) -> int:
             "phone.outbox_unavailable", "The outbox of a phone cannot be accepted now."
         )
     )
+
+
+async def offer(api: ClientSession, entry: bytes, space: str) -> None:
+    """Bring an entry for a shared space, which may be gone or refuse it.
+
+    The phone keeps it in any case, and learns the result on its next connection.
+    """
+    with suppress(ClientError):
+        async with api.post(OUTBOX, params={"space": space}, data=_whole(entry)):
+            pass
 
 
 async def _whole(entry: bytes) -> AsyncIterator[bytes]:

@@ -17,6 +17,7 @@ from tests.support.daemons.daemons import (
     wait_until,
 )
 from tests.support.daemons.phone import APP, ScriptedPhone
+from tests.support.daemons.spaces import in_space, new_space
 from tests.support.relay.nginx import nginx
 from tests.support.relay.running import Relay, relays
 from tests.support.replicas.replicas import scratch_folder
@@ -92,6 +93,29 @@ async def test_the_other_process_brings_a_phone_to_its_daemon(running) -> None:
         link = await phone.prove(socket)
         answer = await link.request("GET", node_path("left-a2"))
     assert answer.document["label"] == "Left"
+
+
+async def test_an_entry_that_no_space_takes_holds_up_no_other(running) -> None:
+    """It reaches no other space either, and leaves the relay."""
+    daemon, first, _ = running
+    phone, place = await paired(daemon, first)
+    given, denied = new_space(daemon, "given"), new_space(daemon, "denied")
+    for each in daemon.api.get("/v1/sessions")["items"]:
+        daemon.api.request("PUT", f"/v1/phones/{each['id']}/spaces/{given}")
+
+    for number, space in enumerate((denied, "a" * 26, given, ""), 1):
+        entry = phone.entry("thought", f"n{number}", "Left", space=space, is_first=1)
+        assert await ask(first, place, LEAVE + phone.item(number, entry)) == YES
+
+    def keys(api):
+        found = (each["key"] for each in api.get("/v1/nodes")["items"])
+        return [each for each in found if each.startswith("n")]
+
+    wait_until(lambda: keys(daemon.api) == ["n4"])
+    assert keys(in_space(daemon, given)) == ["n3"]
+    assert keys(in_space(daemon, denied)) == []
+    count = "SELECT count(*) FROM box_item"
+    await asyncio.to_thread(wait_until, lambda: first.sql(count) == 0)
 
 
 async def test_only_a_paired_phone_may_leave_anything(running) -> None:

@@ -88,7 +88,7 @@ class PhoneConfirmation(Request, frozen=True):
 
 
 class OutboxDocument(msgspec.Struct, frozen=True):
-    """How far the outbox of a phone is on this device's disk."""
+    """How far the outbox of a phone is on this device's disk, for one space."""
 
     taken: int
 
@@ -160,6 +160,34 @@ async def delete_invitation(call: Call) -> web.Response:
 
 
 @route(
+    "PUT /v1/phones/{id}/spaces/{space_id}",
+    "Let a phone use a shared space",
+    {204: None},
+)
+async def put_phone_space(call: Call) -> web.Response:
+    """Let a phone do in a shared space what this device's role allows."""
+    access = call.service.access
+    space = await call.service.spaces.get(call.path["space_id"])
+    access.phones.allow(call.path["id"], space.id, is_allowed=True)
+    await access.store()
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route(
+    "DELETE /v1/phones/{id}/spaces/{space_id}",
+    "Take a shared space from a phone",
+    {204: None},
+)
+async def delete_phone_space(call: Call) -> web.Response:
+    """Refuse a phone a shared space from now on, and end its open requests."""
+    access = call.service.access
+    access.phones.allow(call.path["id"], call.path["space_id"], is_allowed=False)
+    access.cut_off(call.path["id"], call.request.transport)
+    await access.store()
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+@route(
     "GET /v1/phones/outbox",
     "Get how much of a phone's outbox is taken",
     {200: OutboxDocument},
@@ -181,8 +209,10 @@ async def post_outbox(call: Call) -> web.Response:
     """Carry out an entry that the phone has signed, if it is the next one."""
     service, phone = call.service, _phone(call)
     signed = await read_limited(call.request, MAX_ENTRY_BYTES)
+    service.owner.check_writable()
+    space = service.space if service.is_shared else ""
     try:
-        entry, file = await asyncio.to_thread(read_entry, phone, signed)
+        entry, file = await asyncio.to_thread(read_entry, phone, signed, space)
     except PeerError as error:
         raise InvalidError("entry", decoder_message(error)) from None
     files = [await _file(call, entry, file)] if entry.kind == "file" else []

@@ -57,6 +57,8 @@ class SessionDocument(msgspec.Struct, frozen=True):
     is_this: bool
     """Whether the request came from it."""
     is_phone: bool = False
+    spaces: tuple[str, ...] = ()
+    """Of a phone: the ids of the shared spaces that it may use."""
 
 
 class SessionList(msgspec.Struct, frozen=True):
@@ -155,4 +157,5 @@ def _document(session: BrowserSession | Phone, call: Call) -> SessionDocument:
         format_time(session.used_ms),
         is_this=call.holder is not None and call.holder.id == session.id,
         is_phone=isinstance(session, Phone),
+        spaces=session.spaces if isinstance(session, Phone) else (),
     )

@@ -10,6 +10,7 @@ import { Button } from "../shell/pieces.tsx";
 import { ago, texts } from "../texts/texts.ts";
 import { AddPhone, words } from "./add_phone.tsx";
 import { Entry, Part } from "./parts.tsx";
+import { PhoneSpaces } from "./phone_spaces.tsx";
 
 export function Browsers() {
   const { value, refresh } = useAnswer("GET /v1/sessions", {});
@@ -25,12 +26,13 @@ export function Browsers() {
   return (
     <Part title={browsers.title} about={browsers.about}>
       <ul>
-        {value?.items.map(({ id, name: said, used_at: used, is_this: isThis, is_phone: isPhone }) => {
+        {value?.items.map(({ id, name: said, used_at: used, is_this: isThis, is_phone: isPhone, spaces = [] }) => {
           const name = isPhone ? `${words.isPhone}: ${browsers.called(said)}` : browsers.called(said);
           const leave = () => (isThis ? setLeaving(id) : endOther(id, name));
           return (
             <Entry key={id} name={name} ways={<Button onClick={leave}>{browsers.end}</Button>}>
               <p class="faint">{isThis ? browsers.thisOne : browsers.used(ago(used))}</p>
+              {isPhone && <PhoneSpaces phone={id} allowed={spaces} onChange={refresh} />}
             </Entry>
           );
         })}

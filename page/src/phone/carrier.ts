@@ -1,6 +1,9 @@
 // Carries the page's requests on a phone: into the outbox, over the link, or to what is kept.
 
+import { spaceId } from "../api/space.ts";
+import { addressIn, partsOfAddress } from "./in_space.ts";
 import { READ, keep, madeNode } from "./kept.ts";
+import { SPACES, spacesAnswer } from "./kept_spaces.ts";
 import type { Link } from "./link.ts";
 import { link, send } from "./linking.ts";
 import { WAITING_FILE, noteAnswer, otherAnswer, readAnswer, shownNotes } from "./offline.ts";
@@ -18,12 +21,19 @@ export function carry(address: string, request: RequestInit): Promise<Response> 
   });
 }
 
-async function answerTo(address: string, request: RequestInit): Promise<Response> {
+async function answerTo(named: string, request: RequestInit): Promise<Response> {
+  const [space, address] = partsOfAddress(named);
+  if (address === SPACES && request.method === "GET") {
+    return spacesAnswer(link.value);
+  }
+  if (space !== spaceId) {
+    return link.value?.fetch(named, request) ?? Promise.reject(broken()); // such as a search in all spaces
+  }
   const [, name, part = ""] = OF_NODE.exec(address) ?? [];
   const key = name === undefined ? null : decodeURIComponent(name);
   const { method, body } = request;
   if (address === "/v1/events") {
-    return (await nextLink()).fetch(address, request);
+    return (await nextLink()).fetch(named, request);
   }
   if (method === "POST" && address === "/v1/thoughts") {
     const thought = JSON.parse(body as string);
@@ -69,7 +79,7 @@ async function overLink(address: string, request: RequestInit): Promise<Response
   if (link.value && waiting.value.some(({ key }) => request.method !== "GET" || address.includes(encodeURIComponent(key)))) {
     await send(); // else the daemon would not know the thought
   }
-  return link.value?.fetch(address, request) ?? Promise.reject(broken());
+  return link.value?.fetch(addressIn(spaceId, address), request) ?? Promise.reject(broken());
 }
 
 function whenAway(answer: () => Promise<Response>): (error: unknown) => Promise<Response> {

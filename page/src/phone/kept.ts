@@ -1,19 +1,25 @@
 // The notes and answers that a phone keeps, up to the size that the person has set.
+// All but the outbox's entries are those of the space that is open.
 
 import { signal } from "@preact/signals";
 import type { IDBPTransaction } from "idb";
 import { paced } from "../api/pace.ts";
 import type { ErasureTagDocument, NodeDocument } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
+import { addressIn, partsOfName, storedName } from "./in_space.ts";
 import type { Link } from "./link.ts";
 import { DURABLE, type Entry, type Note, type Stores, database } from "./storage.ts";
 
 /** Of the size, notes may take this part; the land, pictures and other answers get the rest. */
 const FOR_NOTES = 0.75;
-const MOST_LISTED = 1000;
+export const MOST_LISTED = 1000;
 const ALIVE = 100;
 const NOT_FOUND = 404;
 export const READ = "/v1/nodes/read";
 const FROM_DAEMON = ["pairing", "notes", "answers", "numbers"] as const;
+
+const OF_THE_PHONE = ["entries", "megabytes"];
+const here = (name: string) => storedName(spaceId, name);
 
 type Writing = IDBPTransaction<Stores, typeof FROM_DAEMON, "readwrite">;
 
@@ -30,7 +36,7 @@ const trimming = paced(() => trim().catch(() => undefined));
 /** Reads the size and the times, at the start of the app. */
 export async function readKept(): Promise<void> {
   const connection = await database();
-  const names = ["megabytes", "keptAt", "firstKeptAt"] as const;
+  const names = ["megabytes", here("keptAt"), here("firstKeptAt")];
   const [size, last, first] = await Promise.all(names.map((name) => connection.get("numbers", name)));
   [megabytes.value, keptAt.value, firstKeptAt.value] = [size ?? megabytes.value, last, first];
 }
@@ -43,9 +49,20 @@ export function keptNotes(): Promise<Map<string, Note>> {
 }
 
 async function readNotes(): Promise<Map<string, Note>> {
-  const all = await (await database()).getAll("notes");
+  const all = await notesOf(spaceId);
   keptCount.value = all.length;
   return new Map(all.map((each) => [each.node.key, each]));
+}
+
+export async function notesOf(space: string | null): Promise<Note[]> {
+  return (await (await database()).getAll("notes")).flatMap((each) => {
+    const [its, key] = partsOfName(each.node.key);
+    return its === space ? [withKey(each, key)] : [];
+  });
+}
+
+function withKey(note: Note, key: string): Note {
+  return key === note.node.key ? note : { ...note, node: { ...note.node, key } };
 }
 
 /** Returns a note as it is after an entry. */
@@ -68,14 +85,21 @@ export function madeNode(key: string, label: string, at: string): NodeDocument {
 
 /** Notes that the daemon has an entry, so that the phone goes on showing it. */
 export async function noteTaken(entry: Entry): Promise<void> {
-  await put({ ...after((await keptNotes()).get(entry.key), entry), textOf: "" });
+  if ((entry.space ?? null) === spaceId) {
+    return put({ ...after((await keptNotes()).get(entry.key), entry), textOf: "" });
+  }
+  const key = storedName(entry.space ?? null, entry.key);
+  await whilePaired(async (transaction) => {
+    const notes = transaction.objectStore("notes");
+    await notes.put({ ...after(await notes.get(key), { ...entry, key }), textOf: "" });
+  }).catch(() => undefined);
 }
 
 /** Keeps the answer to a GET. `key` is that of a node, if it is this node or its text. */
 export async function keep(address: string, response: Response, key: string | null): Promise<void> {
   const note = key === null ? undefined : (await keptNotes()).get(key);
   if (key === null) {
-    const answer = { address, body: await response.blob(), time: Date.now() };
+    const answer = { address: here(address), body: await response.blob(), time: Date.now() };
     await whilePaired((transaction) => transaction.objectStore("answers").put(answer));
   } else if (!/^\/v1\/nodes\/[^/]+\/body$/.test(address)) {
     await put({ ...note, node: await response.json(), rank: Date.now() });
@@ -86,13 +110,13 @@ export async function keep(address: string, response: Response, key: string | nu
 }
 
 export async function keptAnswer(address: string): Promise<Blob | undefined> {
-  return (await (await database()).get("answers", address))?.body;
+  return (await (await database()).get("answers", here(address)))?.body;
 }
 
 /** Reads the pinned, alive and recent notes anew: those changed up to some days before the last time. */
 export async function refresh(link: Link, days: number | null): Promise<void> {
   const began = Date.now();
-  await followErasures(link);
+  await followErasures(link, spaceId);
   const notes = await keptNotes();
   const list = async (path: string, request?: RequestInit): Promise<NodeDocument[]> =>
     (await (await answerOf(link, path, request)).json()).items;
@@ -122,17 +146,21 @@ export async function refresh(link: Link, days: number | null): Promise<void> {
   await noteFresh(began);
 }
 
-/** Drops all kept answers if something was erased since the last time: any list or picture may show it. */
-async function followErasures(link: Link): Promise<void> {
-  const response = await link.fetch("/v1/phones/erasures");
+/** Drops all kept answers of a space if something was erased since the last time: any list or picture may show it. */
+export async function followErasures(link: Link, space: string | null, dropNotes?: () => Promise<void>): Promise<void> {
+  const response = await link.fetch(addressIn(space, "/v1/phones/erasures"));
   if (response.status === NOT_FOUND) {
     return; // an older daemon erases nothing
   }
   const { tag }: ErasureTagDocument = response.ok ? await response.json() : await Promise.reject(new TypeError("The daemon has refused."));
-  if (tag !== ((await (await database()).get("numbers", "erasureTag")) ?? 0)) {
-    await whilePaired((transaction) =>
-      Promise.all([transaction.objectStore("answers").clear(), transaction.objectStore("numbers").put(tag, "erasureTag")]),
-    );
+  const name = storedName(space, "erasureTag");
+  if (tag !== ((await (await database()).get("numbers", name)) ?? 0)) {
+    await dropNotes?.();
+    await whilePaired(async (transaction) => {
+      const answers = transaction.objectStore("answers");
+      const stale = (await answers.getAllKeys()).filter((each) => partsOfName(each)[0] === space);
+      await Promise.all([...stale.map((each) => answers.delete(each)), transaction.objectStore("numbers").put(tag, name)]);
+    });
   }
 }
 
@@ -145,7 +173,7 @@ async function fill(link: Link, wanted: Note[]): Promise<void> {
     const { key, version, updated_at, body } = note.node;
     const [textOf, old] = [`${version} ${updated_at}`, before.get(key)];
     if (note.textOf !== textOf) {
-      const response = body ? await link.fetch(`/v1/nodes/${encodeURIComponent(key)}/body`) : new Response("");
+      const response = body ? await link.fetch(addressIn(spaceId, `/v1/nodes/${encodeURIComponent(key)}/body`)) : new Response("");
       note = response.ok ? { ...note, text: await response.text(), textOf } : note;
     }
     room -= sizeOf(note);
@@ -161,7 +189,7 @@ async function fill(link: Link, wanted: Note[]): Promise<void> {
 }
 
 export async function noteFresh(time: number): Promise<void> {
-  await whilePaired((transaction) => transaction.objectStore("numbers").put((keptAt.value = time), "keptAt"));
+  await whilePaired((transaction) => transaction.objectStore("numbers").put((keptAt.value = time), here("keptAt")));
 }
 
 export async function setSize(size: number): Promise<void> {
@@ -172,9 +200,11 @@ export async function setSize(size: number): Promise<void> {
 /** Erases the pairing and all that came from the daemon, at once: without a pairing, nothing would erase the rest. */
 export async function erase(): Promise<void> {
   const transaction = (await database()).transaction(FROM_DAEMON, "readwrite", DURABLE);
+  const numbers = transaction.objectStore("numbers");
+  const dropNumbers = (names: string[]) => Promise.all(names.map((name) => OF_THE_PHONE.includes(name) || numbers.delete(name)));
   await Promise.all([
     ...(["pairing", "notes", "answers"] as const).map((name) => transaction.objectStore(name).clear()),
-    ...(["keptAt", "firstKeptAt", "erasureTag"] as const).map((name) => transaction.objectStore("numbers").delete(name)),
+    numbers.getAllKeys().then(dropNumbers),
     transaction.done,
   ]);
 }
@@ -186,7 +216,7 @@ export async function forget(): Promise<void> {
 }
 
 /** Stores something in one transaction, unless it comes after `erase`, perhaps of another tab. */
-async function whilePaired(write: (transaction: Writing) => Promise<unknown>): Promise<void> {
+export async function whilePaired(write: (transaction: Writing) => Promise<unknown>): Promise<void> {
   const transaction = (await database()).transaction(FROM_DAEMON, "readwrite");
   const written = transaction.objectStore("pairing").count().then((count) => count > 0 && write(transaction));
   await Promise.all([written, transaction.done]);
@@ -197,7 +227,8 @@ async function trim(): Promise<void> {
   await drop([...(await keptNotes()).values()].sort(byRank).filter((each) => (room -= sizeOf(each)) < 0));
   room = megabytes.value * 1e6 * (1 - FOR_NOTES);
   // Small answers first: one photo must not take the place of all lists.
-  const answers = (await (await database()).getAll("answers")).sort((a, b) => Number(a.body.size > 1e5) - Number(b.body.size > 1e5) || b.time - a.time);
+  const own = (await (await database()).getAll("answers")).filter(({ address }) => partsOfName(address)[0] === spaceId);
+  const answers = own.sort((a, b) => Number(a.body.size > 1e5) - Number(b.body.size > 1e5) || b.time - a.time);
   const connection = await database();
   await Promise.all(answers.map(({ address, body }) => (room -= body.size + 200) < 0 && connection.delete("answers", address)));
 }
@@ -205,22 +236,22 @@ async function trim(): Promise<void> {
 async function put(note: Note): Promise<void> {
   keptCount.value = (await keptNotes()).set(note.node.key, note).size;
   await whilePaired(async (transaction) => {
-    await transaction.objectStore("notes").put(note);
+    await transaction.objectStore("notes").put(withKey(note, here(note.node.key)));
     const numbers = transaction.objectStore("numbers");
-    const first = await numbers.get("firstKeptAt");
+    const first = await numbers.get(here("firstKeptAt"));
     firstKeptAt.value = first ?? Date.now();
-    await (first ?? numbers.put(firstKeptAt.value, "firstKeptAt"));
+    await (first ?? numbers.put(firstKeptAt.value, here("firstKeptAt")));
   }).catch(() => undefined); // a full phone keeps fewer notes
 }
 
 async function drop(gone: Note[]): Promise<void> {
   const [notes, connection] = [await keptNotes(), await database()];
-  await Promise.all(gone.map(({ node }) => notes.delete(node.key) && connection.delete("notes", node.key)));
+  await Promise.all(gone.map(({ node }) => notes.delete(node.key) && connection.delete("notes", here(node.key))));
   keptCount.value = notes.size;
 }
 
-async function answerOf(link: Link, path: string, request?: RequestInit): Promise<Response> {
-  const response = await link.fetch(path, request);
+export async function answerOf(link: Link, path: string, request?: RequestInit, space = spaceId): Promise<Response> {
+  const response = await link.fetch(addressIn(space, path), request);
   return response.ok ? response : Promise.reject(new TypeError("The daemon has refused."));
 }
 

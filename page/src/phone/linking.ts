@@ -1,13 +1,16 @@
 // Keeps a link with the daemon while the app is open: at its door, or else through a relay.
 
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import { isReachable } from "../api/client.ts";
 import { afterEvents, deliver } from "../api/events.ts";
 import { session } from "../api/session.ts";
+import { spaceId } from "../api/space.ts";
 import { changesNodes, erases } from "../api/use_answer.ts";
+import { idOf, otherSpaces, readSpaces, spaces } from "../spaces/current.ts";
 import { erase, forget, noteFresh, refresh } from "./kept.ts";
+import { followOthers } from "./kept_spaces.ts";
 import { Link, type Standing } from "./link.ts";
-import { handIn, inTurn, leaveAtRelay, waiting } from "./outbox.ts";
+import { allWaiting, handIn, inTurn, leaveAtRelay, retryRefused, spaceOf } from "./outbox.ts";
 import { type Pairing, database } from "./storage.ts";
 import { type Wire, atDoor, throughRelay } from "./wires.ts";
 
@@ -18,6 +21,8 @@ const [FIRST_PAUSE_MS, LAST_PAUSE_MS] = [500, 8000];
 const REST_MS = 1000;
 const DOOR_MS = 30_000;
 const REFRESH_MS = 5000;
+/** No event tells of the spaces that are not open. */
+const SPACES_MS = 30_000;
 /** A change of another device may reach the daemon so much later than it was made. */
 const LATE_DAYS = 30;
 const MOST_ADDRESSES = 12;
@@ -121,10 +126,17 @@ async function use(made: Link, first: Standing, name: Way): Promise<void> {
   await follow(first, made).catch(restart);
   let isFresh = false;
   let days = LATE_DAYS;
+  let spacesAt = 0;
+  retryRefused();
   const stop = afterEvents((event) => changesNodes()(event) || erases(event), () => (isFresh = false));
   const stayFresh = async () => {
     for (; link.value === made; await sleep(REFRESH_MS)) {
       await send();
+      if (Date.now() - spacesAt >= SPACES_MS) {
+        spacesAt = Date.now();
+        await readSpaces();
+        await followOthers(made, otherSpaces.value.map(idOf));
+      }
       if (!(await readPairing())) {
         made.close(); // another tab has forgotten the daemon
       } else if (!isFresh) {
@@ -158,8 +170,9 @@ async function follow({ state, addresses = [], relays = {} }: Standing, made: Li
 function followPhone(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let newest = "";
-  waiting.subscribe((entries) => {
-    const last = entries.at(-1);
+  computed(() => spaces.value?.map(({ id, role }) => id + role).join()).subscribe(retryRefused);
+  allWaiting.subscribe((entries) => {
+    const last = entries.findLast((each) => spaceOf(each) === spaceId) ?? entries.at(-1);
     const now = last && !last.isSent ? `${last.number} ${last.text}` : newest;
     if (now !== newest) {
       newest = now;

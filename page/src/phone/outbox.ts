@@ -1,13 +1,15 @@
 // Keeps what was written on the phone until a daemon has it on its disk.
 //
-// Entries have numbers without gaps, and a daemon takes only the next one. So they may be sent
+// Entries have numbers, and a space takes only the next one that is meant for it. So they may be sent
 // any number of times, by any way. What a relay says removes nothing.
 
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import { Problem } from "../api/client.ts";
 import { deliver } from "../api/events.ts";
 import type { ThoughtContent } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { MOST_ON_PHONE } from "../thought/file.ts";
+import { addressIn } from "./in_space.ts";
 import { noteTaken } from "./kept.ts";
 import type { Link } from "./link.ts";
 import { newKey, wellFormed } from "./new_keys.ts";
@@ -22,26 +24,45 @@ const ITEM_MS = 30_000;
 const MOST_TEXT_BYTES = 4 * 1024 * 1024;
 const MOST_LETTERS = 200; // of the name of a file
 const FULL_MS = 600_000;
-/** The links on which the daemon has said which entries it has. */
-const counted = new WeakSet<Link>();
+const REFUSED_MS = 60_000;
+/** For each link, the spaces of which the daemon has said which entries they have. */
+const counted = new WeakMap<Link, Set<string | null>>();
+/** Shared spaces that have refused an entry. Each try would cost the whole file again. */
+const refusedUntil = new Map<string | null, number>();
 /** Relays that have refused an item. Each try would cost the whole file again. */
 const fullUntil = new Map<string, number>();
 let leaving: AbortController | null = null;
 
 type NewEntry = Omit<Entry, "number" | "time">;
 
-export const waiting = signal<Entry[]>([]);
+/** The entries for all spaces. */
+export const allWaiting = signal<Entry[]>([]);
+/** Those for the space that is open. */
+export const waiting = computed(() => waitingFor(spaceId));
 
-/** Why the daemon did not take the next entry, or an empty text. */
-export const refusal = signal<{ detail: string } | null>(null);
+/** Why a space did not take its next entry. */
+export const refusals = signal<ReadonlyMap<string | null, { detail: string }>>(new Map());
+
+export function spaceOf({ space }: Pick<Entry, "space">): string | null {
+  return space ?? null;
+}
+
+export function waitingFor(space: string | null): Entry[] {
+  return allWaiting.value.filter((each) => spaceOf(each) === space);
+}
+
+/** Lets the next turn try the spaces again that have refused an entry. */
+export function retryRefused(): void {
+  refusedUntil.clear();
+}
 
 /** Reads what waits, also of other tabs. */
 export async function readOutbox(): Promise<void> {
-  waiting.value = await (await database()).getAll("outbox");
+  allWaiting.value = await (await database()).getAll("outbox");
 }
 
 /** Stores entries in place of a share, all or none; throws a `Problem`. Edits that were not sent yet become one. */
-export async function add(made: NewEntry[], share?: number): Promise<void> {
+export async function add(made: NewEntry[], share?: number, space = spaceId): Promise<void> {
   if (made.some(({ label, text }) => utf8(text ?? label).length > MOST_TEXT_BYTES)) {
     throw new Problem(words.tooLarge, 413);
   }
@@ -55,9 +76,14 @@ export async function add(made: NewEntry[], share?: number): Promise<void> {
     const isKept = share !== undefined && (await transaction.objectStore("shares").count(share)) === 0; // in another tab
     const written: Entry[] = [];
     for (const each of isKept ? [] : made) {
-      const last = await outbox.get(count);
+      let cursor = await outbox.openCursor(null, "prev");
+      while (cursor && spaceOf(cursor.value) !== space) {
+        cursor = await cursor.continue();
+      }
+      const last = cursor?.value;
+      const place = { ...(space === null ? {} : { space }), ...(last && last.number !== count ? { after: last.number } : {}) };
       const goesOn = each.kind === "text" && last?.kind === "text" && !last.isSent && last.key === each.key && last.text === each.read;
-      const entry = goesOn ? { ...last, text: each.text ?? "" } : { ...each, number: ++count, time: Date.now() };
+      const entry = goesOn ? { ...last, text: each.text ?? "" } : { ...each, ...place, number: ++count, time: Date.now() };
       written.push(entry);
       await outbox.put(entry);
     }
@@ -67,7 +93,7 @@ export async function add(made: NewEntry[], share?: number): Promise<void> {
   };
   const [stored] = await Promise.all([write(), transaction.done]).catch(refuse);
   stored.forEach(note);
-  for (const { key } of made.filter(({ kind }) => kind !== "text")) {
+  for (const { key } of made.filter(({ kind }) => kind !== "text" && space === spaceId)) {
     deliver({ type: "node.changed", key });
     deliver({ type: "edge.changed", from: key });
   }
@@ -83,10 +109,10 @@ export async function fileEntry(key: string, label: string, file: Blob, name: st
 }
 
 /** Stores a new thought with its files, and returns its key. Its text is an entry of its own, which every daemon takes. */
-export async function capture({ text: label, body }: ThoughtContent, files: readonly File[] = [], share?: number): Promise<string> {
+export async function capture({ text: label, body }: ThoughtContent, files: readonly File[] = [], share?: number, space = spaceId): Promise<string> {
   const key = newKey(label, crypto.getRandomValues(new Uint8Array(5)));
   const written: NewEntry[] = body ? [{ kind: "text", key, label, read: "", text: body }] : [];
-  await add([{ kind: "thought", key, label }, ...written, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share);
+  await add([{ kind: "thought", key, label }, ...written, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share, space);
   return key;
 }
 
@@ -94,22 +120,59 @@ export async function capture({ text: label, body }: ThoughtContent, files: read
 export function handIn(link: Link): Promise<void> {
   leaving?.abort();
   return inTurn(async (pairing) => {
-    const bring = async (request: RequestInit): Promise<number> => {
-      const response = await link.fetch(OUTBOX, request);
-      const { taken, ...problem } = await response.json();
-      refusal.value = problem.detail ? problem : null;
-      await (response.ok ? removeTaken(taken) : Promise.reject(broken()));
-      return taken;
-    };
-    if (!counted.has(link) || waiting.value[0]?.isSent) {
-      await countOn(await bring({}));
-      counted.add(link);
-    }
-    for (let [next] = waiting.value; next; [next] = waiting.value) {
-      if ((await bring({ method: "POST", body: await sentBytes(pairing, next.number) })) < next.number) {
-        return;
+    // The personal space is last: the daemon drops from a relay all that is before its last entry.
+    for (const space of new Set(allWaiting.value.flatMap((each) => each.space ?? []))) {
+      if (Date.now() >= (refusedUntil.get(space) ?? 0)) {
+        await handInTo(link, pairing, space).catch(() => refusedUntil.set(space, link.ended.aborted ? 0 : Date.now() + REFUSED_MS));
       }
     }
+    await handInTo(link, pairing, null);
+  });
+}
+
+async function handInTo(link: Link, pairing: Pairing, space: string | null): Promise<void> {
+  const bring = async (request: RequestInit): Promise<number> => {
+    const response = await link.fetch(addressIn(space, OUTBOX), request);
+    const { taken, ...problem } = await response.json();
+    if (!response.ok) {
+      noteRefusal(space, problem);
+      throw broken();
+    }
+    await removeTaken(space, taken);
+    if (request.method || waitingFor(space).length === 0) {
+      noteRefusal(space, null);
+    }
+    return taken;
+  };
+  const known = counted.get(link) ?? new Set();
+  if (!known.has(space) || waitingFor(space)[0]?.isSent) {
+    await countOn(space, await bring({}));
+    counted.set(link, known.add(space));
+  }
+  for (let [next] = waitingFor(space); next; [next] = waitingFor(space)) {
+    if ((await bring({ method: "POST", body: await sentBytes(pairing, next.number) })) < next.number) {
+      return;
+    }
+  }
+}
+
+function noteRefusal(space: string | null, problem: { detail: string } | null): void {
+  if (problem || refusals.value.has(space)) {
+    const others = [...refusals.value].filter(([each]) => each !== space);
+    refusals.value = new Map(problem ? [...others, [space, problem]] : others);
+  }
+}
+
+/** Removes the entries that a space refuses, after `first` has got them. Only the person decides this. */
+export function withdraw(space: string, first?: (entries: readonly Entry[]) => Promise<unknown>): Promise<void> {
+  return inTurn(async () => {
+    const entries = waitingFor(space);
+    await first?.(entries);
+    const transaction = (await database()).transaction("outbox", "readwrite", DURABLE);
+    await Promise.all([...entries.map(({ number }) => transaction.store.delete(number)), transaction.done]);
+    await readOutbox();
+    noteRefusal(space, null);
+    refusedUntil.delete(space);
   });
 }
 
@@ -169,30 +232,37 @@ export async function inTurn(work: (pairing: Pairing) => Promise<unknown>): Prom
 }
 
 /** If the phone was set back to an older copy of itself, its entries get numbers that are new to the daemon. */
-async function countOn(taken: number): Promise<void> {
+async function countOn(space: string | null, taken: number): Promise<void> {
   const transaction = (await database()).transaction(["outbox", "numbers"], "readwrite");
   const [outbox, numbers] = [transaction.objectStore("outbox"), transaction.objectStore("numbers")];
-  const entries = await outbox.getAll();
-  if (((await numbers.get("entries")) ?? 0) - entries.length < taken) {
-    const moved = entries.map((each, at) => ({ ...each, number: taken + 1 + at }));
-    await Promise.all([outbox.clear(), ...moved.map((each) => outbox.put(each)), numbers.put(taken + moved.length, "entries")]);
-    waiting.value = moved;
+  const entries = (await outbox.getAll()).filter((each) => spaceOf(each) === space);
+  const count = (await numbers.get("entries")) ?? 0;
+  if ((entries[0]?.number ?? count + 1) <= taken) {
+    const last = Math.max(count, taken);
+    const moved = entries.map(({ after: _, ...each }, at) => ({ ...each, number: last + 1 + at }));
+    await Promise.all([
+      ...entries.map(({ number }) => outbox.delete(number)),
+      ...moved.map((each) => outbox.put(each)),
+      numbers.put(last + moved.length, "entries"),
+    ]);
+    allWaiting.value = await outbox.getAll();
   }
 }
 
-/** Removes the entries that were sent, up to a number. */
-async function removeTaken(last: number): Promise<void> {
-  const taken = waiting.value.filter(({ number, isSent }) => isSent && number <= last);
+/** Removes the entries for a space that were sent, up to a number. */
+async function removeTaken(space: string | null, last: number): Promise<void> {
+  const isTaken = (each: Entry) => spaceOf(each) === space && each.isSent && each.number <= last;
+  const taken = allWaiting.value.filter(isTaken);
   for (const entry of taken) {
     await noteTaken(entry);
     await (await database()).delete("outbox", entry.number);
   }
-  waiting.value = waiting.value.filter(({ number, isSent }) => !(isSent && number <= last));
-  taken.forEach(({ key }) => deliver({ type: "node.changed", key }));
+  allWaiting.value = allWaiting.value.filter((each) => !isTaken(each));
+  taken.forEach(({ key }) => space === spaceId && deliver({ type: "node.changed", key }));
 }
 
 function notLeft(): Entry | undefined {
-  return waiting.value.find(({ isLeft }) => !isLeft);
+  return allWaiting.value.find(({ isLeft }) => !isLeft);
 }
 
 async function mark(number: number, marks: Pick<Entry, "isSent" | "isLeft">): Promise<Entry> {
@@ -205,7 +275,7 @@ async function mark(number: number, marks: Pick<Entry, "isSent" | "isLeft">): Pr
 
 /** Shows an entry as it is stored now. Those of other tabs come with the next turn. */
 function note(entry: Entry): void {
-  waiting.value = [...waiting.value.filter(({ number }) => number !== entry.number), entry].sort((a, b) => a.number - b.number);
+  allWaiting.value = [...allWaiting.value.filter(({ number }) => number !== entry.number), entry].sort((a, b) => a.number - b.number);
 }
 
 /** Only the first bytes differ between two calls, so the parts of two tries fit together. */
@@ -215,7 +285,7 @@ async function sentBytes(pairing: Pairing, number: number): Promise<Bytes> {
     said.name = words.lost(said.name ?? ""); // the browser has lost it; what follows must not wait for ever
     return error.name === "NotFoundError" ? undefined : Promise.reject(error);
   });
-  const [first] = await (await database()).getAllKeys("outbox", null, 1);
+  const first = waitingFor(spaceOf(said))[0]?.number;
   const head = utf8(JSON.stringify({ is_first: Number(first === number), ...said, type: file?.type }, wellFormed));
-  return signed(pairing, joined(bigEndian(head.length, 4), head, new Uint8Array(content ?? [])));
+  return signed(pairing, joined(bigEndian(head.length, 4), head, new Uint8Array(content ?? [])), said.space);
 }

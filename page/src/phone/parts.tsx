@@ -7,9 +7,10 @@ import { attempt, tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressTo, go } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
+import { storedName } from "./in_space.ts";
 import { firstKeptAt, keptAt } from "./kept.ts";
 import { way } from "./linking.ts";
-import { capture, waiting } from "./outbox.ts";
+import { allWaiting, capture, refusals } from "./outbox.ts";
 import { type Share, database } from "./storage.ts";
 import { words } from "./texts.ts";
 
@@ -18,7 +19,7 @@ const MOST_SHOWN = 1000; // characters of what was shared
 
 /** Returns how many thoughts have something that no daemon has. */
 export function waitingCount(): number {
-  return new Set(waiting.value.map(({ key }) => key)).size;
+  return new Set(allWaiting.value.map(({ space = null, key }) => storedName(space, key))).size;
 }
 
 /** Returns how old the notes are that the phone shows without a link. */
@@ -45,6 +46,11 @@ export function Standing() {
         {isAway && (
           <a href={addressTo("devices")}>
             {words.ways[way.value]} {count > 0 && <strong>{words.fewWaiting(count)}</strong>} {age}
+          </a>
+        )}
+        {!isAway && allWaiting.value.some(({ space }) => space && refusals.value.has(space)) && (
+          <a href={addressTo("devices")}>
+            <strong>{words.someRefused}</strong>
           </a>
         )}
       </div>

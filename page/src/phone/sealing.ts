@@ -73,9 +73,9 @@ export async function shakeHands(keys: Keys, exchange: (hello: Bytes) => Promise
   };
 }
 
-/** Returns an entry of the outbox with its signature before it. */
-export async function signed(keys: Keys, entry: Bytes): Promise<Bytes> {
-  return joined(await sign(keys, "phone entry", await sha256(entry)), entry);
+/** Returns an entry of the outbox with its signature before it, which only its space accepts. */
+export async function signed(keys: Keys, entry: Bytes, space = ""): Promise<Bytes> {
+  return joined(await sign(keys, "phone entry", await sha256(joined(utf8(space), entry))), entry);
 }
 
 /** Returns a part of an entry as a relay may keep it. */

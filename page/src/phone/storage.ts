@@ -22,6 +22,10 @@ export interface Entry {
   text?: string;
   name?: string;
   file?: Blob;
+  /** The id of its shared space. */
+  space?: string;
+  /** The number of the previous entry for its space, unless that is one less. */
+  after?: number;
   isSent?: boolean;
   /** Whether a relay has said that it keeps it. */
   isLeft?: boolean;
@@ -48,8 +52,10 @@ export interface Stores extends DBSchema {
   pairing: { key: 0 | "trial"; value: Pairing };
   /** The id of the outbox. It outlives a pairing, so that a daemon knows what it has taken. */
   id: { key: 0; value: string };
-  numbers: { key: "entries" | "megabytes" | "keptAt" | "firstKeptAt" | "erasureTag"; value: number };
+  /** "entries" and "megabytes"; by `storedName`, "keptAt", "firstKeptAt" and "erasureTag". */
+  numbers: { key: string; value: number };
   outbox: { key: number; value: Entry };
+  /** The keys of nodes, and the addresses of answers, are those of `storedName`. */
   notes: { key: string; value: Note };
   answers: { key: string; value: { address: string; body: Blob; time: number } };
   shares: { key: number; value: Share };

@@ -4,16 +4,16 @@ import { useEffect, useState } from "preact/hooks";
 import { useAnswer } from "../api/use_answer.ts";
 import { Part } from "../devices/parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
-import { Button, Headline, ThoughtLine } from "../shell/pieces.tsx";
+import { Button, Headline } from "../shell/pieces.tsx";
 import { safety } from "../shell/top_bar.tsx";
-import { problemText } from "../texts/messages.ts";
-import { ago } from "../texts/texts.ts";
+import { hasShared } from "../spaces/current.ts";
+import { Roots } from "../spaces/roots.tsx";
 import { keptCount, keptNotes, megabytes, refresh, setSize } from "./kept.ts";
 import { link, unpair, way } from "./linking.ts";
 import { localNetworkAccess } from "./local_network.ts";
-import { refusal, waiting } from "./outbox.ts";
 import { useAge, waitingCount } from "./parts.tsx";
 import { words } from "./texts.ts";
+import { Waiting } from "./waiting.tsx";
 
 const SIZES = [1, 10, 50, 200];
 
@@ -21,7 +21,6 @@ export function ThisPhone() {
   const status = useAnswer("GET /v1/status", {}, ({ type }) => /^(?:sync|peer)\./.test(type)).value;
   const [isLeaving, setLeaving] = useState(false);
   const [age, count] = [useAge(), waitingCount()];
-  const thoughts = new Map(waiting.value.map((each) => [each.key, each]));
   const [isDenied, setDenied] = useState(false);
   useEffect(() => void keptNotes(), []);
   useEffect(() => void localNetworkAccess().then((state) => setDenied(state === "denied")), [way.value]);
@@ -34,20 +33,8 @@ export function ThisPhone() {
       <Headline more={words.ways[way.value]}>{count > 0 ? words.waiting(count) : words.allGiven}</Headline>
       {isDenied && way.value !== "door" && <p class="error-line">{words.networkDenied}</p>}
       <div class="devices-parts">
-        {count > 0 && (
-          <Part title={words.outbox} about={words.outboxAbout}>
-            {refusal.value && <p class="error-line">{problemText(refusal.value)}</p>}
-            <ul>
-              {[...thoughts.values()].map(({ key, label, time, isLeft }) => (
-                <li key={key}>
-                  <ThoughtLine node={{ key, label, energy: { atp: 1 } }}>
-                    <small>{[ago(new Date(time).toISOString()), ...(isLeft ? [words.atRelay] : [])].join(", ")}</small>
-                  </ThoughtLine>
-                </li>
-              ))}
-            </ul>
-          </Part>
-        )}
+        {count > 0 && <Waiting />}
+        {hasShared.value && <Roots />}
         <Part title={words.kept} about={`${words.keptAbout(keptCount.value)} ${link.value ? "" : age}`}>
           <p class="phone-sizes">
             {SIZES.map((size) => (

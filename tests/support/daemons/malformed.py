@@ -244,6 +244,8 @@ EXAMPLES: Final = {
     "POST /v1/phones": Example(
         document={"check": "123456"}, refusal=409, broken={"check": (1, None, "1" * 7)}
     ),
+    "PUT /v1/phones/{id}/spaces/{space_id}": Example("absent", refusal=404),
+    "DELETE /v1/phones/{id}/spaces/{space_id}": Example("absent", refusal=404),
     "GET /v1/phones/erasures": Example(),
     "GET /v1/phones/outbox": Example(refusal=403),
     "POST /v1/phones/outbox": Example(refusal=403),

@@ -180,7 +180,8 @@ class ScriptedPhone:
         said = {"kind": kind, "number": self.entries, "time": 10**12, "key": key}
         head = json.dumps({**said, "label": label, **more}).encode()
         entry = len(head).to_bytes(4) + head + file
-        return self.key.sign(Domain.PHONE_ENTRY, sha256(entry).digest()) + entry
+        digest = sha256(more.get("space", "").encode() + entry).digest()
+        return self.key.sign(Domain.PHONE_ENTRY, digest) + entry
 
     def item(self, number: int, entry: bytes) -> bytes:
         """Return the name and the sealed bytes of a short entry, for a relay."""

@@ -1,4 +1,4 @@
-"""The commands `phone add` and `phone files`."""
+"""The commands of the group `phone`."""
 
 import contextlib
 import time
@@ -16,6 +16,7 @@ from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
 from daemon.cli.text import safe_line
 from daemon.client import Client, Document, ProblemError
+from fractality_client.spaces import chosen_space, spaces_of_home
 
 _INVITATION: Final = "/v1/phones/invitation"
 _LOOK_SECONDS: Final = 0.2
@@ -76,6 +77,59 @@ def files(session: Session, *, folder: Path) -> None:
         " modified files could read and change your graph.\nThen run: fractality"
         " phone add --app https://HOST/"
     )
+
+
+@phone.command(short_help="Let a phone use a shared space.")
+@click.argument("space")
+@click.argument("phone_id", metavar="[PHONE]", required=False)
+@pass_session
+def allow(session: Session, *, space: str, phone_id: str | None) -> None:
+    """Let a phone use SPACE, with the role of this device.
+
+    PHONE is an id from 'fractality sessions'. It is needed if you have several phones.
+    """
+    _set_space(session, space, phone_id, is_allowed=True)
+
+
+@phone.command(short_help="Take a shared space from a phone.")
+@click.argument("space")
+@click.argument("phone_id", metavar="[PHONE]", required=False)
+@pass_session
+def deny(session: Session, *, space: str, phone_id: str | None) -> None:
+    """Take SPACE from a phone. It drops its cached notes at its next connection.
+
+    PHONE is an id from 'fractality sessions'. It is needed if you have several phones.
+    """
+    _set_space(session, space, phone_id, is_allowed=False)
+
+
+def _set_space(
+    session: Session, name: str, phone_id: str | None, *, is_allowed: bool
+) -> None:
+    space = chosen_space(spaces_of_home(session.home), name)
+    if space.personal:
+        raise click.UsageError("A paired phone always has your personal space.")
+    client = session.client()
+    found = _chosen_phone(client, phone_id)
+    path = f"/v1/phones/{found['id']}/spaces/{space.id}"
+    client.call("PUT" if is_allowed else "DELETE", path)
+    if session.as_json:
+        print_json({"phone": found["id"], "space": space.id, "allowed": is_allowed})
+        return
+    can = "can now use" if is_allowed else "can no longer use"
+    click.echo(safe_line(f"The phone ({found['name']}) {can} {space.name}."))
+
+
+def _chosen_phone(client: Client, phone_id: str | None) -> Document:
+    sessions: list[Document] = client.get("/v1/sessions")["items"]
+    phones = [each for each in sessions if each["is_phone"]]
+    if not phones:
+        raise click.UsageError("No phone is paired. Run 'fractality phone add' first.")
+    found = [each for each in phones if phone_id in (None, each["id"])]
+    if len(found) != 1:
+        listed = ", ".join(f"{each['id']} ({each['name']})" for each in phones)
+        raise click.UsageError(safe_line(f"Specify one of your phones: {listed}."))
+    return found[0]
 
 
 def _choose_relay(client: Client) -> str | None:

@@ -1,0 +1,120 @@
+"""A scripted phone and the shared spaces of its daemon."""
+
+import re
+from contextlib import ExitStack
+
+import pytest
+
+from tests.support.daemons.command_line import CommandLine
+from tests.support.daemons.daemons import (
+    FAULT_IN_LOG,
+    Daemon,
+    environment,
+    make_home,
+    node_path,
+)
+from tests.support.daemons.device_groups import start
+from tests.support.daemons.phone import APP, ScriptedPhone
+from tests.support.daemons.spaces import in_space, join_space, new_space
+
+OUTBOX = "/v1/phones/outbox"
+
+
+@pytest.fixture(scope="module")
+def daemon(folder):
+    make_home(folder / "home")
+    variables = environment(FRACTALITY_PHONE_APP=APP)
+    running = start(Daemon(folder / "home", variables=variables))
+    yield running
+    assert running.stop() == 0
+    assert not re.search(FAULT_IN_LOG, running.log)
+
+
+@pytest.fixture
+async def phone(daemon):
+    yield await ScriptedPhone.paired(daemon.api)
+    for each in daemon.api.get("/v1/sessions")["items"]:
+        daemon.api.request("DELETE", f"/v1/sessions/{each['id']}")
+
+
+def allow(daemon, space, command="allow"):
+    said = CommandLine(daemon.home).run("phone", command, space)
+    assert said.exit_code == 0, said.output
+
+
+def has(api, key):
+    return api.request("GET", node_path(key)).status == 200
+
+
+async def bring(link, entry, space=None):
+    """Return the number of the last entry that was taken, or the refusal."""
+    path = OUTBOX if space is None else f"{OUTBOX}?space={space}"
+    answer = await link.request("POST", path, entry)
+    return answer.document["taken"] if answer.status == 200 else -answer.status
+
+
+async def test_a_phone_has_a_space_only_while_it_is_allowed(daemon, phone):
+    """That holds on an open connection, and after a restart."""
+    space = new_space(daemon, "allotment")
+
+    async def reached(link):
+        listed = (await link.request("GET", "/v1/spaces")).document["items"]
+        answer = await link.request("GET", f"/v1/nodes?space={space}")
+        return space in [each["id"] for each in listed], answer.status
+
+    async with phone.linked() as link:
+        assert await reached(link) == (False, 404)
+        (session,) = daemon.api.get("/v1/sessions")["items"]
+        own = f"/v1/phones/{session['id']}/spaces/{space}"
+        assert (await link.request("PUT", own)).status == 403
+        allow(daemon, "allotment")
+        assert await reached(link) == (True, 200)
+    daemon.stop()
+    start(daemon)
+    assert daemon.api.get("/v1/sessions")["items"][0]["spaces"] == [space]
+    async with phone.linked() as link:
+        assert await reached(link) == (True, 200)
+        allow(daemon, "allotment", "deny")
+        assert await reached(link) == (False, 404)
+    allow(daemon, space)
+    daemon.api.request("DELETE", f"/v1/spaces/{space}?force=true")
+    assert daemon.api.get("/v1/sessions")["items"][0]["spaces"] == []
+
+
+async def test_each_space_counts_its_entries_and_takes_no_other(daemon, phone):
+    """Whatever order they come in, and whichever space they are brought to."""
+    space = new_space(daemon, "work")
+    allow(daemon, space)
+    first = phone.entry("thought", "both", "Shared", space=space)
+    second = phone.entry("thought", "both", "Own", is_first=1)
+    third = phone.entry("label", "both", "Shared anew", space=space, after=1)
+    fourth = phone.entry("label", "both", "Own anew", after=2)
+    async with phone.linked() as link:
+        assert await bring(link, first) == -422
+        assert await bring(link, second, space) == -422
+        assert await bring(link, third, space) == 0
+        assert await bring(link, fourth) == 0
+        assert [await bring(link, x) for x in (second, fourth, second)] == [2, 4, 4]
+        assert [await bring(link, x, space) for x in (first, third, first)] == [1, 3, 3]
+    assert daemon.api.get(node_path("both"))["label"] == "Own anew"
+    assert in_space(daemon, space).get(node_path("both"))["label"] == "Shared anew"
+
+
+async def test_a_read_only_space_refuses_an_entry_and_does_not_count_it(
+    daemon, phone, folder
+):
+    """So the phone keeps it."""
+    with ExitStack() as ending:
+        make_home(folder / "other")
+        other = start(Daemon(folder / "other"))
+        ending.callback(other.kill)
+        space = new_space(other, "club")
+        club = join_space(other, space, daemon, "Cy", "reader")
+    allow(daemon, space)
+    async with phone.linked() as link:
+        entry = phone.entry("file", "mine", "Mine", b"a photo", space=space)
+        assert await bring(link, entry, space) == -403
+        counted = await link.request("GET", f"{OUTBOX}?space={space}")
+    assert counted.document == {"taken": 0}
+    assert not has(club, "mine")
+    assert not has(daemon.api, "mine")
