@@ -50,6 +50,7 @@ def held(api: Api) -> list[object]:
 def test_a_route_touches_only_the_named_space(
     daemon: Daemon, spaces: dict[str, str], name: str
 ) -> None:
+    """No answer shows another space, and no request changes one."""
     others = {x: in_space(daemon, space) for x, space in spaces.items() if x != name}
     before, shown = [held(each) for each in others.values()], b""
 
@@ -68,6 +69,7 @@ def test_a_route_touches_only_the_named_space(
 def test_a_program_reaches_only_its_space(
     daemon: Daemon, spaces: dict[str, str], own: str
 ) -> None:
+    """On every route; in its own space it gets only the routes for programs."""
     wish = {"name": "limited", "write": True}
     made = in_space(daemon, spaces[own]).request("POST", "/v1/programs", wish)
     program = Api(daemon.api.port, made.document["token"])
@@ -91,6 +93,7 @@ def test_a_program_reaches_only_its_space(
 def test_a_ticket_reaches_only_its_space(
     daemon: Daemon, spaces: dict[str, str], own: str
 ) -> None:
+    """The same path in another space is refused."""
     wish = {"path": "/v1/events"}
     made = in_space(daemon, spaces[own]).request("POST", "/v1/tickets", wish)
 

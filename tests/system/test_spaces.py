@@ -87,6 +87,7 @@ def test_a_code_of_the_other_kind_joins_nothing(people: list[Daemon]) -> None:
 
 
 def test_a_declined_offer_adds_nobody(people: list[Daemon]) -> None:
+    """It cannot be accepted afterwards, and leaves no file."""
     ada, _, cleo = people
     space = new_space(ada)
     assert cleo.api.request("POST", JOINING, invite(ada, space, "Cleo")).status == 200
@@ -155,6 +156,7 @@ def test_leaving_loses_nothing_unasked(people: list[Daemon]) -> None:
 
 @pytest.mark.parametrize("damage", ["noise", "missing"])
 def test_a_damaged_space_closes_alone(people: list[Daemon], damage: str) -> None:
+    """It says why, gets no empty store, and is left only by force."""
     cleo = people[2]
     broken, whole = new_space(cleo, "broken"), new_space(cleo, "whole")
     cleo.stop()

@@ -16,6 +16,7 @@ BROKEN, WHOLE = "a" * 26, "b" * 26
 async def test_a_fault_in_one_part_closes_only_its_space(
     tmp_path: Path, caplog: pytest.LogCaptureFixture
 ) -> None:
+    """The log has no text of the error, and an unfinished folder is deleted."""
     fails, happened = asyncio.Event(), []
 
     async def part(name: str) -> None:
