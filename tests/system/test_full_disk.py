@@ -10,6 +10,7 @@ from typing import Any, Final
 
 import pytest
 
+from daemon.home.setup import open_key
 from daemon.operations.store_examination import examine_store
 from tests.support.daemons.crashing import exported, part, recount, request_of
 from tests.support.daemons.daemons import (
@@ -107,7 +108,8 @@ def test_a_full_disk_is_named_when_the_store_is_opened(
 
     with pytest.raises(NotServingError, match="no space left on the disk"):
         daemon.start()
-    findings = [*examine_store(disk.seen(daemon.home), {}, None)]
+    home = disk.seen(daemon.home)
+    findings = [*examine_store(home, lambda: open_key(home, None, environment={}))]
 
     assert (findings[-1].ok, findings[-1].fix) == (False, "Free some space.")
     disk.free()
