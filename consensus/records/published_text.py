@@ -27,10 +27,10 @@ _DIRECTION_CONTROLS: Final = re.compile("[\u202a-\u202e\u2066-\u2069]")
 (LRM, RLM, ALM) and joiners, which right-to-left scripts need, are not among them."""
 
 
-def check_text(text: str) -> None:
+def check_text(text: str, most_bytes: int = MAX_TEXT_BYTES) -> None:
     """Raise `InvalidRecordError` unless `text` may be published as it is."""
-    if not 1 <= len(text.encode()) <= MAX_TEXT_BYTES:
-        detail = f"A record's text has not 1 to {MAX_TEXT_BYTES} bytes"
+    if not 1 <= len(text.encode()) <= most_bytes:
+        detail = f"A record's text has not 1 to {most_bytes} bytes"
         raise InvalidRecordError(ContributionFault.TEXT, detail)
     if any(_is_control(character) for character in text):
         detail = "A record's text has control characters"

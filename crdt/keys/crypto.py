@@ -102,6 +102,9 @@ class Domain(Enum):
     CONFIRMATION = b"fractality/1 confirmation\0"
     PHONE_LINK = b"fractality/1 phone link\0"
     PHONE_ENTRY = b"fractality/1 phone entry\0"
+    MODERATION = b"fractality/1 moderation\0"
+    GUEST_PROPOSAL = b"fractality/1 guest proposal\0"
+    FOUNDER = b"fractality/1 founder\0"
 
 
 class SigningKey:

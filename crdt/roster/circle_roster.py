@@ -32,6 +32,7 @@ from crdt.roster.statement import (
 from crdt.roster.statement_kinds import (
     Epoch,
     FoundCircle,
+    FoundGuestCircle,
     FoundMappedCircle,
     FoundOpenCircle,
     Leave,
@@ -84,6 +85,8 @@ class ReadingRelay(NamedTuple):
     """It signs with this key that it is there."""
     is_on_map: bool = False
     """Whether it shows the circle's consensus to everybody, on its collective map."""
+    has_guests: bool = False
+    """Whether founders may let guests read texts and vote there."""
 
 
 def found_circle(
@@ -116,8 +119,13 @@ def found_circle(
     )
     if reader is not None:
         fields = msgspec.structs.asdict(body)
-        kind = FoundMappedCircle if reader.is_on_map else FoundOpenCircle
-        body = kind(**fields, relay=reader.address, relay_key=reader.key)
+        fields |= {"relay": reader.address, "relay_key": reader.key}
+        if reader.has_guests:
+            body = FoundGuestCircle(**fields, is_on_map=reader.is_on_map)
+        else:
+            body = (FoundMappedCircle if reader.is_on_map else FoundOpenCircle)(
+                **fields
+            )
     founding = sign_statement(space, founder.signing_key(), (), body)
     keys = no_circle_keys(CircleId(founding.hash), space)
     return founding.encoded, msgspec.structs.replace(
@@ -222,6 +230,8 @@ def founded_preset(founding: Statement) -> int:
 def reading_relay(founding: Statement) -> ReadingRelay | None:
     """Return the relay that may read the circle, None if no relay may."""
     match founding.body:
+        case FoundGuestCircle(relay=address, relay_key=key, is_on_map=is_on_map):
+            return ReadingRelay(address, key, is_on_map, has_guests=True)
         case FoundOpenCircle(relay=address, relay_key=key):
             return ReadingRelay(
                 address, key, isinstance(founding.body, FoundMappedCircle)

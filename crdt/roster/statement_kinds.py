@@ -195,6 +195,13 @@ class FoundMappedCircle(FoundOpenCircle, frozen=True, tag=12):
     """As `FoundOpenCircle`; its consensus is on the public map of that relay."""
 
 
+class FoundGuestCircle(FoundOpenCircle, frozen=True, tag=13):
+    """As `FoundOpenCircle`; its founders may let guests read and vote at that relay."""
+
+    is_on_map: bool
+    """As in `FoundMappedCircle`."""
+
+
 class Vouch(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True, tag=8
 ):
@@ -231,6 +238,7 @@ StatementBody: TypeAlias = (
     | FoundCircle
     | FoundOpenCircle
     | FoundMappedCircle
+    | FoundGuestCircle
     | Vouch
     | Leave
     | SplitDevice
