@@ -14,6 +14,13 @@ from consensus.records.contribution import (
     decode_contribution,
     verify_contribution,
 )
+from consensus.records.moderation import (
+    DECISIONS_OF_A_FOUNDER,
+    MAX_MODERATION_BYTES,
+    ModerationRecord,
+    decode_moderation,
+    verify_moderation,
+)
 from consensus.records.vote import (
     MAX_VOTE_BYTES,
     VOTES_OF_AN_AUTHOR,
@@ -33,7 +40,7 @@ from crdt.circle_records.lww_map import LwwEntry
 from crdt.ids import AuthorKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 
-Value: TypeAlias = Card | Contribution | Vote
+Value: TypeAlias = Card | Contribution | Vote | ModerationRecord
 
 RECORDS_OF_AN_AUTHOR: Final = 1_000
 """Contributions and retractions that are kept; half of them can take part in consensus.
@@ -99,6 +106,18 @@ def _read_vote(content: bytes) -> Written:
     )
 
 
+def _read_moderation(content: bytes) -> Written:
+    encoded, signature = _split(content)
+    record = decode_moderation(encoded)
+    name = ItemName(0, record.id)
+    return Written(
+        record.circle,
+        LwwEntry(AuthorKey(record.author), record.slot, record.sequence, name),
+        record,
+        lambda: verify_moderation(record, signature),
+    )
+
+
 def _read_card(content: bytes) -> Written:
     card = decode_card(content)
     placed = LwwEntry(card.author, card.device, card.sequence, card.item.name)
@@ -119,5 +138,11 @@ FORMS: Final[Mapping[ItemKind, Form]] = {
     ),
     ItemKind.VOTE: Form(
         MAX_VOTE_BYTES + SIGNATURE_BYTES, VOTES_OF_AN_AUTHOR, _REFILL_MS, _read_vote
+    ),
+    ItemKind.MODERATION: Form(
+        MAX_MODERATION_BYTES + SIGNATURE_BYTES,
+        DECISIONS_OF_A_FOUNDER,
+        _REFILL_MS,
+        _read_moderation,
     ),
 }

@@ -4,8 +4,8 @@ Rules of this file:
 
 1. Only members have records here. When somebody stops being a member, their records
    leave the sets, on every device that knows the same statements; if that is undone,
-   the records come back.
-2. Contents stay in the store, except what is needed all the time: cards and votes.
+   the records come back. The same holds for founders and their moderation records.
+2. Contributions stay in the store. Other records are needed all the time.
 """
 
 from collections.abc import Container, Iterable, Mapping, Sequence
@@ -13,13 +13,14 @@ from typing import Final
 
 from consensus.circle_sets.forms import FORMS, Value
 from consensus.records.contribution import Contribution
+from consensus.records.moderation import Moderation, ModerationRecord, moderation_of
 from consensus.records.vote import Vote
 from crdt.circle_records.card import Card
 from crdt.circle_records.items import ItemKind, ItemName, SetSum
 from crdt.circle_records.lww_map import LwwEntry, LwwMap, LwwMapChange, StoredItem
 from crdt.ids import AuthorKey
 from crdt.roster.circle_membership import CircleMembership
-from crdt.roster.circle_roster import present_members
+from crdt.roster.circle_roster import present_founders, present_members
 
 MAX_QUARANTINED: Final = 4_096
 """How many quarantined records are remembered, the newest."""
@@ -28,7 +29,7 @@ MAX_IGNORED: Final = 8_192
 
 
 class RecordSets:
-    """The sets of one circle: statements, cards, contributions and votes."""
+    """The sets of one circle: statements, cards, contributions, votes, moderation."""
 
     def __init__(
         self,
@@ -48,6 +49,8 @@ class RecordSets:
         }
         self._cards: dict[bytes, Card] = {}
         self._votes: dict[bytes, Vote] = {}
+        self._decisions: dict[bytes, ModerationRecord] = {}
+        self._moderation = SetSum(), Moderation()
         self._ignored: dict[bytes, None] = {}
         self._enter(membership)
 
@@ -60,6 +63,23 @@ class RecordSets:
     def votes(self) -> Sequence[Vote]:
         """The votes of members on consensus nodes, including withdrawals."""
         return list(self._votes.values())
+
+    @property
+    def moderation_records(self) -> Sequence[ModerationRecord]:
+        """The records of the present founders."""
+        return list(self._decisions.values())
+
+    @property
+    def moderation(self) -> Moderation:
+        """The decisions in force; the same object until their records change."""
+        total = self.sum(ItemKind.MODERATION)
+        if self._moderation[0] != total:
+            self._moderation = total, moderation_of(self.moderation_records)
+        return self._moderation[1]
+
+    def authors(self, kind: ItemKind) -> frozenset[AuthorKey]:
+        """Return who may have records of a kind."""
+        return self.founders if kind is ItemKind.MODERATION else self.members
 
     def names(self, kind: ItemKind) -> Sequence[ItemName]:
         """Return an immutable snapshot of the names of a set, sorted."""
@@ -101,6 +121,8 @@ class RecordSets:
                     self._cards[placed.name.id] = card
                 case Vote() as vote:
                     self._votes[placed.name.id] = vote
+                case ModerationRecord() as record:
+                    self._decisions[placed.name.id] = record
                 case _:
                     pass
         for identity in plan.rejected:
@@ -108,11 +130,11 @@ class RecordSets:
 
     def change_membership(self, membership: CircleMembership) -> None:
         """Use a membership with more statements; drop the records of former members."""
-        former = self.members
+        former = {kind: self.authors(kind) for kind in self.maps}
         self._enter(membership)
         self._ignored.clear()
-        for author in former - self.members:
-            for held in self.maps.values():
+        for kind, held in self.maps.items():
+            for author in former[kind] - self.authors(kind):
                 self._drop_contents(held.entries_of(author))
                 held.remove_author(author)
 
@@ -136,11 +158,15 @@ class RecordSets:
         held.apply(held.plan(places))
 
     def load(self, stored: Iterable[StoredItem]) -> list[Contribution]:
-        """Add records from the store; return the contributions among them."""
+        """Add records from the store; return the contributions among them.
+
+        Those of authors who may have none now are skipped.
+        """
         contributions: list[Contribution] = []
         by_kind: dict[ItemKind, list[StoredItem]] = {}
         for each in stored:
-            by_kind.setdefault(each.kind, []).append(each)
+            if each.entry.author in self.authors(each.kind):
+                by_kind.setdefault(each.kind, []).append(each)
         for kind, items in by_kind.items():
             read = FORMS[kind].read
             values = {each.entry.name.id: read(each.content).value for each in items}
@@ -155,6 +181,7 @@ class RecordSets:
         self.membership = membership
         """The roster that this device knows, and the keys of the circle."""
         self.members = frozenset(present_members(membership.roster))
+        self.founders = frozenset(present_founders(membership.roster))
         hashes = sorted(membership.roster.hashes)
         self._statement_names = [ItemName(0, each) for each in hashes]
         self._statement_sum = SetSum()
@@ -165,3 +192,4 @@ class RecordSets:
         for placed in gone:
             self._cards.pop(placed.name.id, None)
             self._votes.pop(placed.name.id, None)
+            self._decisions.pop(placed.name.id, None)

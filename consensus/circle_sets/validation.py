@@ -48,7 +48,7 @@ class RecordFault(StrEnum):
     CIRCLE = "circle"
     """It belongs to another circle."""
     AUTHOR = "author"
-    """Its author is not a member, as far as this device knows now."""
+    """Its author is not a member (for moderation: a founder), as far as is known."""
     SIGNATURE = "signature"
     STATEMENT = "statement"
     """The roster does not accept it, or has no room for it."""
@@ -115,7 +115,7 @@ def _fault(sets: RecordSets, kind: ItemKind, written: Written) -> RecordFault | 
     fall = sets.maps[kind].rejection_of(placed)
     if fall is not None:
         return RecordFault(fall)
-    if placed.author not in sets.members:
+    if placed.author not in sets.authors(kind):
         return RecordFault.AUTHOR
     try:
         written.verify()

@@ -22,6 +22,8 @@ class ItemKind(IntEnum):
     """The addresses of a member's device."""
     CONTRIBUTION = 2
     VOTE = 3
+    MODERATION = 4
+    """A decision of a founder. Devices and relays of 0.5.0 do not know this set."""
 
 
 class ItemName(msgspec.Struct, frozen=True, order=True):

@@ -59,6 +59,7 @@ __all__ = [
     "is_present",
     "leave",
     "person",
+    "present_founders",
     "present_members",
     "reading_relay",
     "remove_person",
@@ -260,6 +261,12 @@ def is_present(roster: Roster, author: AuthorKey) -> bool:
 def present_members(roster: Roster) -> tuple[AuthorKey, ...]:
     """Return the present members, senior first."""
     return tuple(_author(roster, device) for device in roster.ranked)
+
+
+def present_founders(roster: Roster) -> tuple[AuthorKey, ...]:
+    """Return the present members who are admins, senior first."""
+    admins = (each for each in roster.ranked if roster.members[each].may_admit)
+    return tuple(_author(roster, device) for device in admins)
 
 
 def invitations(roster: Roster) -> Mapping[AuthorKey, Invited]:

@@ -50,6 +50,7 @@ class NewChange(msgspec.Struct, frozen=True):
     former_members: Sequence[AuthorKey] = ()
     """Their contributions are deleted; members bring them again if they return."""
     former_votes: Sequence[bytes] = ()
+    former_decisions: Sequence[bytes] = ()
 
 
 class LaterRecords(msgspec.Struct, frozen=True):
@@ -60,6 +61,7 @@ class LaterRecords(msgspec.Struct, frozen=True):
     contributions: Sequence[Contribution] = ()
     votes: Sequence[bytes] = ()
     former_members: frozenset[AuthorKey] = frozenset()
+    moderation: Sequence[bytes] = ()
 
 
 async def begin_circle(connection: PostgresConnection, new: NewCircle) -> None:
@@ -116,9 +118,14 @@ async def _store(connection: PostgresConnection, change: NewChange) -> None:
     await record_tables.store_records(connection, change.records)
     for author in change.former_members:
         await record_tables.forget_author(connection, (circle, author))
-    if change.former_votes:
-        votes = NewRecords(circle, ItemKind.VOTE, (), change.former_votes)
-        await record_tables.store_records(connection, votes)
+    for kind, gone in (
+        (ItemKind.VOTE, change.former_votes),
+        (ItemKind.MODERATION, change.former_decisions),
+    ):
+        if gone:
+            await record_tables.store_records(
+                connection, NewRecords(circle, kind, (), gone)
+            )
 
 
 async def _last_two(
@@ -178,6 +185,13 @@ async def read_later(
             ),
             await _encoded(connection, "circle_vote", "vote_id", circle, votes),
             frozenset(each for row in rows[1:] for each in row["former_members"]),
+            await _encoded(
+                connection,
+                "circle_moderation",
+                "record_id",
+                circle,
+                entered[ItemKind.MODERATION],
+            ),
         )
 
 

@@ -40,7 +40,7 @@ class HeldCircle:
         membership = _membership(stored.circle, statements)
         self.preset: Final = _PRESETS[circle_preset(membership.roster)]
         self.sets: Final = RecordSets(membership, {}, self.preset.value.dimension)
-        self._load(stored.entries, stored.votes)
+        self._load(stored.entries, stored.votes, stored.moderation)
         self._sorted: dict[ItemKind, tuple[SetSum, SortedNames]] = {}
         self._prefixes: dict[ItemKind, tuple[SetSum, frozenset[bytes]]] = {}
 
@@ -90,7 +90,7 @@ class HeldCircle:
             )
             for each in later.contributions
         )
-        self._load(places, later.votes)
+        self._load(places, later.votes, later.moderation)
         self.revision = later.revision
         return True
 
@@ -99,12 +99,17 @@ class HeldCircle:
             return (each.name for each in self.sets.maps[kind])
         return self.sets.names(kind)
 
-    def _load(self, places: Iterable[LwwEntry], votes: Iterable[bytes]) -> None:
+    def _load(
+        self,
+        places: Iterable[LwwEntry],
+        votes: Iterable[bytes],
+        moderation: Iterable[bytes],
+    ) -> None:
         """Add records; earlier releases left some of former members in the tables."""
         members = self.sets.members
         self.sets.load_places(each for each in places if each.author in members)
-        stored = map(_stored_vote, votes)
-        self.sets.load(each for each in stored if each.entry.author in members)
+        self.sets.load(_stored(ItemKind.VOTE, each) for each in votes)
+        self.sets.load(_stored(ItemKind.MODERATION, each) for each in moderation)
 
 
 def _membership(circle: CircleId, statements: Sequence[Statement]) -> CircleMembership:
@@ -112,5 +117,5 @@ def _membership(circle: CircleId, statements: Sequence[Statement]) -> CircleMemb
     return CircleMembership.of(_OBSERVER, keys, statements)
 
 
-def _stored_vote(content: bytes) -> StoredItem:
-    return StoredItem(ItemKind.VOTE, FORMS[ItemKind.VOTE].read(content).placed, content)
+def _stored(kind: ItemKind, content: bytes) -> StoredItem:
+    return StoredItem(kind, FORMS[kind].read(content).placed, content)

@@ -181,10 +181,14 @@ class OpenCircle:
         self, held: HeldCircle, records: NewRecords, former: Sequence[AuthorKey] = ()
     ) -> None:
         """Store records; raise `ConflictError` if `held` is behind the database."""
-        votes = held.sets.maps[ItemKind.VOTE]
-        gone = [each.name.id for author in former for each in votes.entries_of(author)]
+        votes, decisions = (
+            [x.name.id for who in former for x in held.sets.maps[kind].entries_of(who)]
+            for kind in (ItemKind.VOTE, ItemKind.MODERATION)
+        )
         after = held.revision.following()
-        await self._tables.store(NewChange(records, held.revision, after, former, gone))
+        await self._tables.store(
+            NewChange(records, held.revision, after, former, votes, decisions)
+        )
         held.revision = after
 
 

@@ -30,6 +30,7 @@ class KeptCircle(msgspec.Struct, frozen=True):
     entries: Sequence[LwwEntry]
     """The places of its contributions."""
     votes: Sequence[bytes]
+    moderation: Sequence[bytes] = ()
 
 
 class NewCircle(msgspec.Struct, frozen=True):
@@ -75,6 +76,8 @@ async def store_records(connection: PostgresConnection, records: NewRecords) -> 
             await _store(connection, records, "circle_statement", "hash")
         case ItemKind.VOTE:
             await _store(connection, records, "circle_vote", "vote_id")
+        case ItemKind.MODERATION:
+            await _store(connection, records, "circle_moderation", "record_id")
         case ItemKind.CONTRIBUTION:
             await _store_contributions(connection, records)
         case ItemKind.CARD:
@@ -168,12 +171,16 @@ async def read_circle(
         votes = await connection.fetch(
             "SELECT encoded FROM circle_vote WHERE circle_id = $1", circle
         )
+        moderation = await connection.fetch(
+            "SELECT encoded FROM circle_moderation WHERE circle_id = $1", circle
+        )
     return KeptCircle(
         circle,
         founding,
         [row[0] for row in statements],
         await asyncio.to_thread(_places, entries),  # no envelope waits for that
         [row[0] for row in votes],
+        [row[0] for row in moderation],
     )
 
 

@@ -247,11 +247,11 @@ class SharingMember:
         return CircleAdmission(circle, sponsor) if refusal is None else refusal
 
     async def _sums(self, circle: CircleId) -> SharedSums:
-        statements, contributions, votes = (
+        statements, contributions, votes, moderation = (
             SetSummary(each.count, each.total.to_bytes(ID_BYTES))
             for each in await self._circles.sums(circle)
         )
-        return statements, contributions, votes
+        return statements, contributions, votes, moderation
 
     async def _anchor(self, request: BringAnchor) -> SharingAnswer:
         """Keep an anchor of a member of a circle here, or of who has the code.

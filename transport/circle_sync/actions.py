@@ -106,7 +106,7 @@ class SetProgress(msgspec.Struct, frozen=True):
 class Progress(msgspec.Struct, frozen=True):
     """The difference between both devices, for each set in the order of `ItemKind`."""
 
-    sets: tuple[SetProgress, SetProgress, SetProgress, SetProgress]
+    sets: tuple[SetProgress, ...]
     is_paused_there: bool
 
     @property

@@ -67,14 +67,35 @@ class SetSummary(_Frame, frozen=True):
     """Sum of all ids modulo 2^256, big-endian."""
 
 
+class ModerationState(_Frame, frozen=True):
+    """The summary of the sender's moderation records."""
+
+    summary: SetSummary
+    result: Bytes32 | None = None
+    """Hash of the consensus while texts are hidden, which 0.5.0 must not compare."""
+
+
 class CircleSetState(_Frame, frozen=True):
-    """The summaries of the sender's four sets, and the result it computed from them."""
+    """The summaries of the sender's sets, and the result it computed from them."""
 
     sets: tuple[SetSummary, SetSummary, SetSummary, SetSummary]
     result: Bytes32 | None
     """Hash of the consensus of exactly these sets, None if it is not computed yet."""
     is_paused: bool
     """The person paused the device: it neither sends nor accepts items."""
+    moderation: ModerationState | None = None
+    """None if the sender does not know that set: then no frame may name it."""
+
+    def summary(self, kind: ItemKind) -> SetSummary | None:
+        """Return the summary of a set, None if the sender does not know it."""
+        if kind is ItemKind.MODERATION:
+            return self.moderation.summary if self.moderation else None
+        return self.sets[kind]
+
+    def count(self, kind: ItemKind) -> int:
+        """Return how many items of a kind the sender has."""
+        summary = self.summary(kind)
+        return summary.count if summary else 0
 
 
 class Split(_Frame, frozen=True, tag=0):
@@ -181,6 +202,9 @@ CircleFrame: TypeAlias = (
 
 def encode(frame: CircleFrame) -> bytes:
     """Return the bytes of a frame."""
+    if isinstance(frame, Hello | StateChanged) and frame.state.moderation is None:
+        shorter = msgspec.structs.astuple(frame.state)[:-1]
+        frame = msgspec.structs.replace(frame, state=shorter)
     return encode_message(VERSION, frame)
 
 

@@ -49,7 +49,7 @@ class SyncStatus:
     @property
     def is_equal(self) -> bool:
         """Whether both sides hold the same items, and the peer knows our state."""
-        return self.here == self._sent and self.here.sets == self.there.sets
+        return self.here == self._sent and all(map(self.is_set_equal, ItemKind))
 
     def is_set_equal(self, kind: ItemKind) -> bool:
         """Whether both sides hold the same items of a set, by the peer's last state."""
@@ -73,6 +73,8 @@ class SyncStatus:
     def compare_results(self) -> list[CircleAction]:
         """Report once for each pair of results that equal sets gave different ones."""
         here, there = self.here.result, self.there.result
+        if here is None and self.here.moderation and self.there.moderation:
+            here, there = self.here.moderation.result, self.there.moderation.result
         if here is None or there is None or here == there:
             return []
         is_new = (here, there) not in self._alarms and len(self._alarms) < MAX_ALARMS
@@ -88,7 +90,7 @@ class SyncStatus:
         now_ms: int,
     ) -> list[CircleAction]:
         """Report the progress if it changed; mere counts at most once a second."""
-        statement, card, contribution, vote = (
+        sets = tuple(
             SetProgress(
                 is_equal=self.is_set_equal(kind),
                 lacking_here=lacking_here[kind],
@@ -96,7 +98,7 @@ class SyncStatus:
             )
             for kind in ItemKind
         )
-        progress = Progress((statement, card, contribution, vote), self.there.is_paused)
+        progress = Progress(sets, self.there.is_paused)
         before = self._reported
         is_soon = before is not None and (
             now_ms < self._reported_ms + PROGRESS_INTERVAL_MS

@@ -179,7 +179,7 @@ class CircleSession:
         self, before: CircleSetState, after: CircleSetState, now_ms: int
     ) -> None:
         for kind in ItemKind:
-            if before.sets[kind] != after.sets[kind]:
+            if before.summary(kind) != after.summary(kind):
                 self._comparison.note_change(kind, now_ms)
         if before.sets[ItemKind.STATEMENT] != after.sets[ItemKind.STATEMENT]:
             # A device that has learned of a member accepts items of that member.
@@ -208,12 +208,18 @@ class CircleSession:
     ) -> list[CircleAction]:
         """Note our new state, and the items that are new here."""
         self._update_state(state, now_ms)
-        keys = [key_of(name) for name in names]
+        keys = [key_of(name) for name in names] if self._may_name(kind) else []
         if is_own:
             self._sender.queue_new(kind, keys)
         else:
             self._gossip.queue_announcement(kind, keys, now_ms)
         return self._follow_up([], now_ms)
+
+    def _may_name(self, kind: ItemKind) -> bool:
+        """Whether the peer is known to have a set. Until its Hello it may be 0.5.0."""
+        if kind is not ItemKind.MODERATION:
+            return True
+        return self.greeted is not None and self._status.there.moderation is not None
 
     def recheck(self, now_ms: int) -> list[CircleAction]:
         """Compare refused items again soon."""

@@ -17,8 +17,14 @@ from transport.relay.greeting import RefusalCause
 from transport.relay.relay_address import MAX_CODE_CHARACTERS
 
 SHARING_PATH: Final = "/v1/open-circle"
-SHARED: Final = (ItemKind.STATEMENT, ItemKind.CONTRIBUTION, ItemKind.VOTE)
-"""Cards stay among the members: they have addresses."""
+SHARED: Final = (
+    ItemKind.STATEMENT,
+    ItemKind.CONTRIBUTION,
+    ItemKind.VOTE,
+    ItemKind.MODERATION,
+)
+"""Cards stay among the members: they have addresses. A relay of 0.5.0, which tells no
+sums, would refuse moderation records."""
 NAME_BYTES: Final = 8
 """Of an id, enough to tell the items of one circle apart. If two begin alike, the
 second is brought when the first is replaced."""
@@ -47,7 +53,7 @@ _Statement: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=MAX_STATEMENT_B
 _Ranges: TypeAlias = Annotated[
     tuple[NameRange, ...], msgspec.Meta(max_length=MAX_RANGES)
 ]
-SharedSums: TypeAlias = tuple[SetSummary, SetSummary, SetSummary]
+SharedSums: TypeAlias = tuple[SetSummary, SetSummary, SetSummary, SetSummary]
 """Of the sets in `SHARED`, in that order."""
 
 

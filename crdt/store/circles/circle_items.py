@@ -76,7 +76,7 @@ def read_items_of(
         for author in authors
         for kind, slot, sequence, epoch, identity, content in connection.execute(
             "SELECT kind, slot, sequence, epoch, hash, content FROM circle_item"
-            f" WHERE circle = {CIRCLE_NUMBER} AND kind IN (1, 2, 3) AND author = ?",
+            f" WHERE circle = {CIRCLE_NUMBER} AND kind IN (1, 2, 3, 4) AND author = ?",
             (circle, author),
         )
     ]

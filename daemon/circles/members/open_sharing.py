@@ -53,6 +53,10 @@ _PAUSED: Final = Message("circle.reader_paused", "syncing is paused")
 _REFUSED: Final = Message(
     "circle.reader_refuses", "the relay does not accept some records"
 )
+_TOO_OLD: Final = Message(
+    "circle.reader_too_old",
+    "the relay is too old to hide texts or to show the question",
+)
 _LOST: Final = Message(
     "circle.reader_lost",
     "the relay has lost this circle, and this device has no receipt to bring it back",
@@ -94,6 +98,8 @@ class OpenSharing(RunningPart):
         """The sums of this device when the last visit began, if it went well."""
         self._compared: dict[ItemKind, _Compared] = {}
         self._refused = 0
+        self._withheld = 0
+        """Moderation records that a relay of 0.5.0 was not sent."""
         self._active_ms = -math.inf
         """When this device last made or brought records."""
         self._are_visits_cheap = False
@@ -103,7 +109,7 @@ class OpenSharing(RunningPart):
     @property
     def has_everything(self) -> bool:
         """Whether the last visit showed that the relay has all that is here now."""
-        return self._confirmed == self._sums() and not self._refused
+        return self._confirmed == self._sums() and not (self._refused or self._withheld)
 
     @property
     def cause(self) -> str | None:
@@ -111,6 +117,8 @@ class OpenSharing(RunningPart):
         if self._deps.is_paused() and not self.has_everything:
             return _PAUSED
         match self._visits.fault:
+            case None if self._withheld:
+                return _TOO_OLD
             case None:
                 return _REFUSED if self._refused else None
             case RelayError(failure=RelayFailure.WRONG_CODE):
@@ -182,6 +190,10 @@ class OpenSharing(RunningPart):
         """Bring what the relay lacks of a set; return how many items it refuses."""
         records, known = self._records, self._compared.get(kind)
         own, statements = records.sets.sum(kind), relay.sums.get(ItemKind.STATEMENT)
+        if kind is ItemKind.MODERATION:
+            self._withheld = 0 if relay.sums else own.count
+            if not relay.sums:
+                return 0
         if relay.sums.get(kind) == own:
             return 0
         # The same difference means the same items, so comparing would show nothing new.

@@ -49,7 +49,7 @@ from daemon.circles.records.sync_port import RecordsOfPeer, RecordsOfPeerDeps
 from daemon.clocks import Clocks
 from daemon.store_and_forward.box_client import MeetAtRelay, ReachBox, reaching_as
 from transport.circle_sync.actions import CircleEnd, CircleNews
-from transport.circle_sync.frames import CircleSetState, SetSummary
+from transport.circle_sync.frames import CircleSetState, ModerationState, SetSummary
 from transport.lifetime import RunningPart, run_with
 from transport.links.ice_servers import IceServers
 from transport.waiting import wait_at_most
@@ -189,13 +189,15 @@ class Participation(RunningPart):
     def state(self) -> CircleSetState:
         """Return the state of this device, as sessions send it to peers."""
         sums = (self._records.sets.sum(kind) for kind in ItemKind)
-        statements, cards, contributions, votes = (
+        statements, cards, contributions, votes, moderation = (
             SetSummary(each.count, each.total.to_bytes(_SUM_BYTES)) for each in sums
         )
+        result, is_hiding = self._result_hash(), self._records.sets.moderation.hidden
         return CircleSetState(
             (statements, cards, contributions, votes),
-            self._result_hash(),
+            None if is_hiding else result,
             self.is_paused,
+            ModerationState(moderation, result if is_hiding else None),
         )
 
     def pause(self, *, is_paused: bool) -> None:

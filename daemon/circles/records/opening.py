@@ -71,9 +71,8 @@ async def open_circle(
             for place in read_lww_entries(connection, stored.id, ItemKind.CONTRIBUTION)
             if place.author in sets.members
         )
-        for kind in (ItemKind.CARD, ItemKind.VOTE):
-            items = read_items(connection, stored.id, kind)
-            sets.load(each for each in items if each.entry.author in sets.members)
+        for kind in (ItemKind.CARD, ItemKind.VOTE, ItemKind.MODERATION):
+            sets.load(read_items(connection, stored.id, kind))
         return sets
 
     return CircleRecords(own, await store.read(read), store, clocks)

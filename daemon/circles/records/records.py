@@ -38,6 +38,7 @@ from consensus.records.contribution import (
     retract,
     sign_contribution,
 )
+from consensus.records.moderation import Decision
 from consensus.records.vote import Choice, cast_vote, next_vote_sequence, sign_vote
 from consensus.rule.parameters import PRESETS, Preset
 from crdt.circle_records.items import Item, ItemKind, ItemName, SetSum
@@ -48,7 +49,7 @@ from crdt.keys.crypto import SIGNATURE_BYTES
 from crdt.keys.identity import Identity
 from crdt.roster.circle_keys import CircleIdentity, CircleKeys, encode_circle_keys
 from crdt.roster.circle_membership import CircleMembership
-from crdt.roster.circle_roster import circle_preset, present_members
+from crdt.roster.circle_roster import circle_preset, present_founders, present_members
 from crdt.roster.membership import OwnStatement
 from crdt.roster.roster import MAX_STATEMENTS_OF_AN_AUTHOR, Roster
 from crdt.roster.statement import statement_hash
@@ -69,6 +70,7 @@ from crdt.store.circles.circle_notes import (
 from crdt.store.circles.circles import write_circle_keys, write_circle_statements
 from crdt.store.database import Connection
 from daemon.circles.records.changes import KeepResult, RecordsChange, entered
+from daemon.circles.records.deciding import signed_decisions
 from daemon.circles.records.store import CircleStore
 from daemon.clocks import Clocks
 from daemon.serial_tasks import SerialTasks, serial
@@ -283,6 +285,20 @@ class CircleRecords:
         await self._add(ItemKind.VOTE, vote.encoded + signature)
 
     @serial
+    async def decide(self, *decisions: Decision) -> None:
+        """Sign and store decisions of this person, all or none, and hand them on.
+
+        Raises `InvalidRecordError`, or `ConflictError` if this person is no founder or
+        has made too many.
+        """
+        kind, now_ms = ItemKind.MODERATION, self._clocks.wall_ms()
+        contents = signed_decisions(self.identity, self.sets, decisions, now_ms)
+        checked = await asyncio.to_thread(self._validated, kind, contents)
+        await self._store_records(
+            kind, [each for each in checked if isinstance(each, ValidRecord)]
+        )
+
+    @serial
     async def add_statement(
         self, write: Callable[[Roster, Identity, CircleKeys], OwnStatement[CircleKeys]]
     ) -> Sequence[Item]:
@@ -473,8 +489,10 @@ class CircleRecords:
             write_circle_statements(connection, circle, new)
             write_circle_keys(connection, circle, encode_circle_keys(after.keys))
 
+        founders = frozenset(present_founders(after.roster))
+        returning = (members - former) | (founders - self.sets.founders)
         back = await self._store.read(
-            lambda connection: read_items_of(connection, circle, members - former)
+            lambda connection: read_items_of(connection, circle, returning)
         )
         await self._store.write(write)
         self.sets.change_membership(after)

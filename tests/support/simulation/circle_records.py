@@ -13,7 +13,11 @@ import msgspec
 from crdt.circle_records.items import ItemKind, ItemName
 from tests.support.simulation.name_set import NameSet
 from transport.circle_sync.exchange import Kept, Loaded
-from transport.circle_sync.frames import MAX_PAYLOAD_BYTES, CircleSetState
+from transport.circle_sync.frames import (
+    MAX_PAYLOAD_BYTES,
+    CircleSetState,
+    ModerationState,
+)
 from transport.circle_sync.sorted_names import SortedNames
 
 
@@ -53,11 +57,13 @@ class SimRecords:
 
     def state(self) -> CircleSetState:
         """Return how this device stands."""
-        statement, card, contribution, vote = (
+        statement, card, contribution, vote, moderation = (
             self.sets[kind].summary for kind in ItemKind
         )
         sets = (statement, card, contribution, vote)
-        return CircleSetState(sets, self.result, self.is_paused)
+        return CircleSetState(
+            sets, self.result, self.is_paused, ModerationState(moderation)
+        )
 
     def make(self, kind: ItemKind, size: int) -> ItemName:
         """Make an item of this device's member, which is durable then."""

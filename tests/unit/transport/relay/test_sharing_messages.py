@@ -44,6 +44,7 @@ SUMS = (
     SetSummary(1, b"\x01" * 32),
     SetSummary(2, b"\x02" * 32),
     SetSummary(0, bytes(32)),
+    SetSummary(4, b"\x04" * 32),
 )
 WITH_SUMS = (
     CompareRanges(ItemKind.VOTE, (Listed(b"", b"", 8, b"12345678"),)),
