@@ -271,4 +271,8 @@ async def test_requests_do_not_read_all_ids_again(
             assert await here.circles.sums(here.id) == before
         vote = writer(here.circle, "ada").votes(1)
         await other_process.circles.keep(here.id, ItemKind.VOTE, [vote])
-        assert [each.count for each in await here.circles.sums(here.id)][1:] == [6, 1, 0]
+        assert [each.count for each in await here.circles.sums(here.id)][1:] == [
+            6,
+            1,
+            0,
+        ]
