@@ -95,7 +95,7 @@ class Mirror:
         self._ignored = IgnoredNotes(disk, self._agreed, self._files)
         self._new = NewFiles(disk, graph)
         self._renames = RenamedFiles(disk, graph)
-        self._question = Question(awake_ms)
+        self._question = Question(awake_ms, self._is_waiting)
         self._passed: dict[str, str] = {}
         """Files and folders of any kind that are not even read, with the reasons."""
 
@@ -266,7 +266,7 @@ class Mirror:
             follow_case(files, self._agreed.paths, self._disk.is_listed)
         self._reads.refused |= self._files.left_out
         self._files.left_out.clear()
-        waiting = {key for key in touched if self._place_of(key) in self._files}
+        waiting = set(filter(self._is_waiting, touched))
         self._agreed.touched |= waiting
         touched -= waiting
         if not files and not touched:
@@ -357,6 +357,9 @@ class Mirror:
             self.save()
         return bool(moved)
 
+    def _is_waiting(self, key: NodeKey) -> bool:
+        return self._place_of(key) in self._files
+
     def _place_of(self, key: NodeKey) -> str | None:
         """Return where the note of a node is, or would be."""
         if key in self._agreed.notes:
@@ -416,8 +419,11 @@ class Mirror:
         is_in_graph = not emptied and any(
             isinstance(e, RemoveFile) for e in removed[:1]
         )
-        gone = GoneNotes(len(removed) + len(emptied), self.notes, is_in_graph)
-        are_deleted = self._question.are_deleted(gone)
+        are_deleted = self._question.are_deleted(
+            {*(each.node for each in removed), *emptied},
+            self.notes,
+            is_in_graph=is_in_graph,
+        )
         if are_deleted is False:
             self._bring_back(actions, emptied)
         return bool(are_deleted)

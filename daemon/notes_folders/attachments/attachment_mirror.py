@@ -104,7 +104,7 @@ class AttachmentMirror:
         """Files that are not there any more, by their hashes."""
         self._removals: list[tuple[Todo, AgreedFile]] = []
         """What is gone on one side; with `Todo.TAKE`, files that are empty now."""
-        self._question = Question(awake_ms)
+        self._question = Question(awake_ms, self._is_waiting)
         self._permissions = Permissions(disk, graph.modes)
         self._named: dict[str, str] = {}
         """Files that are only on one side, with the reasons."""
@@ -539,8 +539,11 @@ class AttachmentMirror:
         """Remove what is gone on the other side, unless it may be an accident."""
         self._removals = self._certain_removals()
         is_in_graph = any(what is Todo.REMOVE_FILE for what, _ in self._removals[:1])
-        gone = GoneNotes(len(self._removals), len(self._agreed.files), is_in_graph)
-        are_deleted = self._question.are_deleted(gone)
+        are_deleted = self._question.are_deleted(
+            {each.node for _, each in self._removals},
+            len(self._agreed.files),
+            is_in_graph=is_in_graph,
+        )
         if are_deleted is False:
             self._bring_back()
         elif are_deleted is None:
@@ -548,6 +551,10 @@ class AttachmentMirror:
             self._files.add_settled({path: self._disk.mark(path) for path in paths})
         else:
             self._remove_all()
+
+    def _is_waiting(self, key: NodeKey) -> bool:
+        agreed = self._agreed.files.get(key)
+        return agreed is not None and agreed.path in self._files
 
     def _certain_removals(self) -> list[tuple[Todo, AgreedFile]]:
         """Return the removals that nothing speaks against.
