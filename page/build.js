@@ -1,4 +1,5 @@
-// Builds the page into the folder from which the daemon serves it, and the app for phones beside it.
+// Builds the page into the folder from which the daemon serves it, and beside it the app for phones
+// and the page that a relay serves to guests.
 //
 // `--watch` builds again whenever a source changes. `--tests` bundles the tests instead,
 // because older versions of Node.js do not run TypeScript.
@@ -12,6 +13,7 @@ import * as esbuild from "esbuild";
 const HERE = dirname(fileURLToPath(import.meta.url));
 const SITE = join(HERE, "..", "daemon", "page", "site");
 const [APP, OF_APP] = [join(SITE, "phone"), join(HERE, "src", "phone")];
+const [GUEST, OF_GUEST] = [join(SITE, "guest"), join(HERE, "src", "guest")];
 
 /** @satisfies {esbuild.BuildOptions} */
 const COMMON = {
@@ -64,6 +66,7 @@ const workers = {
 
 /**
  * Makes `import LANGUAGES from "languages:"` the list of the tables in `src/texts`, such as `de.ts`.
+ * `"languages:guest"` lists only their texts for guests.
  * esbuild splits by files, so each export of a table gets a copy of the file, of which it keeps only that.
  * @type {esbuild.Plugin}
  */
@@ -72,9 +75,12 @@ const languages = {
   setup(build) {
     const resolveDir = join(HERE, "src", "texts");
     build.onResolve({ filter: /^languages:/ }, ({ path }) => ({ path: path.slice("languages:".length) || "all", namespace: "languages" }));
-    build.onLoad({ filter: /^all$/, namespace: "languages" }, async () => {
+    build.onLoad({ filter: /^(all|guest)$/, namespace: "languages" }, async ({ path }) => {
       const names = (await readdir(resolveDir)).flatMap((file) => /^([a-z]{2})\.ts$/.exec(file)?.[1] ?? []);
       const entries = names.map((name) => {
+        if (path === "guest") {
+          return `${name}: () => import("languages:${name}-guest")`;
+        }
         const parts = name === "en" ? ["texts", "later"] : ["texts", "later", "messages"];
         return `${name}: { ${parts.map((part) => `${part}: () => import("languages:${name}-${part}")`)} }`;
       });
@@ -143,7 +149,8 @@ const document = (folder, entry) => ({
       const outputOf = (/** @type {string} */ source) =>
         /** @type {typeof outputs[0]} */ (outputs.find(([, { entryPoint }]) => entryPoint === source));
       const [[script, { cssBundle = "" }], [main]] = [outputOf(entry), outputOf(mainOf(entry))];
-      const fonts = outputs.filter(([name]) => /-latin-wght-normal.*woff2$/.test(name));
+      // A guest's first text does not share the network with fonts.
+      const fonts = outputs.filter(([name]) => folder !== GUEST && /-latin-wght-normal.*woff2$/.test(name));
       // A phone has all files, so both languages cost it less than to wait for one.
       const tables = outputs.filter(([, { entryPoint = "" }]) => folder === APP && /^languages:.*-(?:texts|later)$/.test(entryPoint));
       const chunks = [...neededBy([script, main], metafile), ...tables.map(([name]) => name)];
@@ -155,7 +162,8 @@ const document = (folder, entry) => ({
         .replace(/^.*FONT.*\n/m, (line) => linesFor(fonts.map(([name]) => name), line, "FONT"));
       const current = ["licences.txt", ...outputs.map(([name]) => basename(name))];
       await writeFile(join(folder, "files", "licences.txt"), await licences(metafile));
-      await writeFile(join(folder, "index.html"), folder === APP ? await asApp(html, current) : html);
+      const adapt = { [APP]: asApp, [GUEST]: asGuestPage }[folder];
+      await writeFile(join(folder, "index.html"), adapt ? await adapt(html, current) : html);
       for (const name of await readdir(join(folder, "files"))) {
         if (!current.includes(name)) {
           await rm(join(folder, "files", name));
@@ -166,13 +174,25 @@ const document = (folder, entry) => ({
 });
 
 /**
+ * Returns a document with the `head.html` of a folder of sources, and with relative addresses.
+ * @param {string} page
+ * @param {string} sources
+ */
+async function withHead(page, sources) {
+  const head = await readFile(join(sources, "head.html"), "utf8");
+  return page.replace(/^ *<title>/m, (line) => head + line).replaceAll('"/files/', '"files/');
+}
+
+/** A relay can be under a prefix of a proxy. The browser keeps this page clear of a notch. */
+const asGuestPage = (/** @type {string} */ page) => withHead(page.replace(", viewport-fit=cover", ""), OF_GUEST);
+
+/**
  * Writes what lets a phone install the page, from any folder of a host; returns its document.
  * @param {string} page
  * @param {string[]} names
  */
 async function asApp(page, names) {
-  const head = await readFile(join(OF_APP, "head.html"), "utf8");
-  const html = page.replace(/^ *<title>/m, (line) => head + line).replaceAll('"/files/', '"files/');
+  const html = await withHead(page, OF_APP);
   const own = ["manifest.json", "icon.png"];
   const files = ["./", ...own, ...names.map((name) => `files/${name}`)];
   const version = createHash("sha256").update(html + files).digest("hex");
@@ -292,5 +312,6 @@ if (process.argv.includes("--tests")) {
   await buildTests();
 } else {
   await buildPage(APP, "src/phone/entry.ts");
+  await buildPage(GUEST, "src/guest/entry.ts");
   await buildPage(SITE, "src/entry.ts"); // last: its document tells that all is built
 }

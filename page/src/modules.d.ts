@@ -23,3 +23,10 @@ declare module "languages:" {
   const languages: Partial<Record<string, Language>> & { en: Language };
   export default languages;
 }
+
+/** For each language, a function that loads the texts of the guest page. */
+declare module "languages:guest" {
+  type Load = () => Promise<{ default: import("./texts/en.ts").GuestTexts }>;
+  const languages: Partial<Record<string, Load>> & { en: Load };
+  export default languages;
+}

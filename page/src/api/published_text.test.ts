@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { shownText, withShownTexts } from "./published_text.ts";
+import { oneLine, shownText, withShownTexts } from "./published_text.ts";
 
 const TURNED = "stop \u202eton";
 const SHOWN = "stop \\u202eton";
@@ -29,4 +29,8 @@ test("own thoughts stay as they were written", () => {
       others: [{ text: SHOWN }],
     },
   );
+});
+
+test("what is pasted becomes one line that may be published", () => {
+  assert.equal(oneLine(" Ba\u0308nke\r\n\tim \u202ePark\u0085"), "B\u00e4nke im Park");
 });

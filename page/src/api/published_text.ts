@@ -2,7 +2,7 @@
 // the relay do (consensus/records/published_text.py). Older releases let them through.
 
 const DIRECTION_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g;
-const PUBLISHED_FIELDS = new Set(["text", "label", "name", "alias"]);
+const PUBLISHED_FIELDS = new Set(["text", "label", "name", "alias", "question", "description"]);
 const OF_CIRCLES = /^\w+ \/v1\/(circles|nodes\/\{key\}\/collective)/;
 /** Answers about own thoughts, and the field in which they have texts of circles. */
 const PARTS: Record<string, string> = {
@@ -19,22 +19,38 @@ export function shownText(text: string): string {
 export function withShownTexts(route: string, answer: Record<string, unknown>): unknown {
   const part = PARTS[route];
   if (part !== undefined) {
-    return { ...answer, [part]: shown(answer[part]) };
+    return { ...answer, [part]: withShownFields(answer[part]) };
   }
-  return OF_CIRCLES.test(route) ? shown(answer) : answer;
+  return OF_CIRCLES.test(route) ? withShownFields(answer) : answer;
 }
 
-function shown(value: unknown, field = ""): unknown {
+/** Returns a document with its published texts and names ready to be shown. */
+export function withShownFields(value: unknown, field = ""): unknown {
   if (typeof value === "string") {
     return PUBLISHED_FIELDS.has(field) ? shownText(value) : value;
   }
   if (Array.isArray(value)) {
-    return value.map((each) => shown(each, field));
+    return value.map((each) => withShownFields(each, field));
   }
   if (typeof value === "object" && value !== null) {
     return Object.fromEntries(
-      Object.entries(value).map(([name, each]) => [name, shown(each, name)]),
+      Object.entries(value).map(([name, each]) => [name, withShownFields(each, name)]),
     );
   }
   return value;
+}
+
+export const MOST_TEXT_BYTES = 280;
+
+export function bytesOf(text: string): number {
+  return new TextEncoder().encode(text).length;
+}
+
+/** Returns what somebody typed or pasted as a text that may be published: one line in NFC. */
+export function oneLine(typed: string): string {
+  return typed
+    .replace(DIRECTION_CONTROLS, "")
+    .replace(/[\s\p{Cc}]+/gu, " ")
+    .trim()
+    .normalize("NFC");
 }

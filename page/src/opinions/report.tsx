@@ -1,11 +1,12 @@
 // What a circle thinks: common ground, what divides, and its topics.
 
 import type { ComponentChildren } from "preact";
-import type { CircleDocument, ReportedFacet, StanceCount, VotedText } from "../api/schema.ts";
+import type { CircleDocument, ReportedFacet, VotedText } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { changesCircles } from "../circles/changes.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
+import { ReportList, VoteBar } from "./report_parts.tsx";
 import { Count } from "./voting.tsx";
 import { words } from "./words.ts";
 
@@ -47,14 +48,8 @@ export function Report({ circle: { id } }: { circle: CircleDocument }) {
   );
 }
 
-function Part({ title: [name, meaning], children }: { title: readonly string[]; children: ComponentChildren[] }) {
-  return (
-    <section>
-      <h2 class="kind">{name}</h2>
-      <p class="faint">{meaning}</p>
-      {children.length === 0 ? <p>{words.nothingYet}</p> : <ul class="circle-said-by">{children}</ul>}
-    </section>
-  );
+function Part({ title, children }: { title: readonly string[]; children: ComponentChildren[] }) {
+  return <ReportList title={title} empty={words.nothingYet}>{children}</ReportList>;
 }
 
 function voted({ id, text, votes, sides }: VotedText) {
@@ -62,24 +57,10 @@ function voted({ id, text, votes, sides }: VotedText) {
     <li key={id}>
       <q dir="auto">{text}</q>
       {sides.map((side, at) => (
-        <Bar key={at} name={words.side("AB".charAt(at))} votes={side} />
+        <VoteBar key={at} name={words.side("AB".charAt(at))} votes={side} inWords={words.votes} />
       ))}
-      <Bar name={words.all} votes={votes} />
+      <VoteBar name={words.all} votes={votes} inWords={words.votes} />
     </li>
-  );
-}
-
-function Bar({ name, votes }: { name: string; votes: StanceCount }) {
-  return (
-    <small class="opinion-bar">
-      <span>{name}</span>
-      <span aria-hidden="true">
-        <i style={{ flexGrow: votes.affirm }} />
-        <i style={{ flexGrow: votes.passed }} />
-        <i style={{ flexGrow: votes.dissent }} />
-      </span>
-      <span>{words.votes(votes)}</span>
-    </small>
   );
 }
 

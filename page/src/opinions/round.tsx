@@ -6,6 +6,7 @@ import { useAnswer } from "../api/use_answer.ts";
 import { changesCircles } from "../circles/changes.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
+import { RoundText } from "./round_parts.tsx";
 import { Answers, vote } from "./voting.tsx";
 import { words } from "./words.ts";
 
@@ -34,11 +35,7 @@ export function Round({ circle: { id } }: { circle: CircleDocument }) {
   }
   const left = value.left - (value.items.length - open.length);
   return (
-    <section class="opinion-round" aria-label={words.round}>
-      <p class="kind">{left > 0 && words.left(left)}</p>
-      <blockquote dir="auto" aria-live="polite">
-        {shown?.text ?? (left === 0 && <span class="faint">{words.allVoted}</span>)}
-      </blockquote>
+    <RoundText name={words.round} left={left > 0 && words.left(left)} text={shown?.text} instead={left === 0 && words.allVoted}>
       {shown && <Answers circle={id} of={shown} onDone={() => move([...answered, shown], null)} onGone={() => move([...answered, shown], null)} />}
       {shown && <p class="faint">{words.seen}</p>}
       <p class="circle-consensus-own">
@@ -49,6 +46,6 @@ export function Round({ circle: { id } }: { circle: CircleDocument }) {
           </Button>
         )}
       </p>
-    </section>
+    </RoundText>
   );
 }

@@ -4,9 +4,8 @@ import { type Problem, ask } from "../api/client.ts";
 import type { Stance, StanceCount } from "../api/schema.ts";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { StanceButtons } from "./round_parts.tsx";
 import { words } from "./words.ts";
-
-const STANCES: readonly Stance[] = ["affirm", "dissent", "pass"];
 
 /** Votes on a contribution; null takes the vote back. */
 export async function vote(circle: string, contribution: string, stance: Stance | null): Promise<void> {
@@ -27,7 +26,7 @@ interface AnswersProps {
 }
 
 export function Answers({ circle, of: { id, text }, given, onDone, onGone }: AnswersProps) {
-  const answer = (stance: Stance) => async () => {
+  const answer = async (stance: Stance) => {
     await vote(circle, id, stance === given ? null : stance).catch((problem: Problem) => {
       if (problem.status === 404) {
         onGone?.();
@@ -36,15 +35,7 @@ export function Answers({ circle, of: { id, text }, given, onDone, onGone }: Ans
     });
     onDone?.();
   };
-  return (
-    <div class="circle-vote" role="group" aria-label={text}>
-      {STANCES.map((stance) => (
-        <Button key={stance} {...(given !== undefined && { isPressed: stance === given })} onClick={answer(stance)}>
-          {words.stances[stance]}
-        </Button>
-      ))}
-    </div>
-  );
+  return <StanceButtons text={text} names={words.stances} given={given} Button={Button} onAnswer={answer} />;
 }
 
 export function Count({ votes, divided }: { votes: StanceCount; divided: boolean }) {

@@ -1,6 +1,7 @@
 // All texts of the page in German.
 
-import type { LaterTexts, Texts } from "./en.ts";
+import type { StanceCount } from "../api/schema.ts";
+import type { GuestTexts, LaterTexts, Texts } from "./en.ts";
 import type { MessageTable } from "./translate.ts";
 import { figuresIn, numberWords, upper } from "./words.ts";
 
@@ -677,6 +678,126 @@ export const de: Texts = {
   },
 };
 
+// Members and guests share these. They are constants so that the build can leave out the other tables.
+const stances = { affirm: "Ich stimme zu", dissent: "Ich widerspreche", pass: "Enthalten" };
+const textsLeft = (count: number) => `Noch ${figure(count)}`;
+const undoVote = "Die letzte Stimme zurücknehmen";
+const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
+  affirm + dissent + passed === 0 ? "Noch keine Stimme." : `${figure(affirm)} dafür, ${figure(dissent)} dagegen, ${figure(passed)} enthalten.`;
+const sideName = (name: string) => `Seite ${name}`;
+const tooFew = "Zu wenige haben abgestimmt, um Seiten zu erkennen: Dazu braucht es 20 Menschen mit je 7 Stimmen. Dies ist die bloße Zählung.";
+const noSides = "Die Stimmen zeigen keine zwei Seiten, die nicht auch der Zufall ergäbe. Dies ist die bloße Zählung.";
+const commonGround = ["Gemeinsamer Boden", "Auf jeder Seite stimmen die meisten zu, die darüber abgestimmt haben."];
+const whatDivides = ["Was trennt", "Eine Seite ist dafür, die andere dagegen."];
+const mostAgreed = ["Größte Zustimmung", "Mindestens drei stimmen zu, und mehr als zwei Drittel aller, die abgestimmt haben."];
+const contested = ["Umstritten", "Mindestens ein Drittel der Entschiedenen steht gegen den Rest."];
+
+const hiddenTexts = (count: number) => `Die Gründer haben ${many(count, "einen Text", "Texte")} ausgeblendet.`;
+const membersIn = (count: number) => many(count, "1 Mitglied", "Mitglieder");
+const guestsIn = (count: number) => many(count, "1 Gast", "Gäste");
+const votesIn = (count: number) => many(count, "1 Stimme", "Stimmen");
+
+const guestReport: GuestTexts["report"] = {
+  turnout: (members, memberVotes, guests, guestVotes) =>
+    `${membersIn(members)} mit ${votesIn(memberVotes)} und ${guestsIn(guests)} mit ${votesIn(guestVotes)}.`,
+  texts: (count) => `Es gibt ${many(count, "einen Text", "Texte")}.`,
+  hidden: hiddenTexts,
+  isOpen: "Die Runde ist noch offen.",
+  isClosed: "Die Runde ist geschlossen.",
+  byLink: "Die Gäste kamen über einen offenen Link. Ein offener Link kann nicht verhindern, dass ein Mensch mehrmals abstimmt.",
+  byCodes: (count) => `Jeder Gast brauchte einen Einmalcode. Ausgegebene Codes: ${figure(count)}.`,
+  uncounted: (count) => `Nicht gezählt: ${guestsIn(count)} mit Stimmen aus der Zeit, als noch kein Code nötig war.`,
+  twoSides: "Die Stimmen zeigen zwei Seiten.",
+  sideOf: (name, members, guests) => `Seite ${name} hat ${membersIn(members)} und ${guestsIn(guests)}.`,
+  too_few: tooFew,
+  no_sides: noSides,
+  common: commonGround,
+  divides: whatDivides,
+  agreed: mostAgreed,
+  contested,
+  nothingYet: "Noch nichts.",
+  members: "Mitglieder",
+  guests: "Gäste",
+  side: sideName,
+  votes: stanceCount,
+  membersDiffer: "Mitglieder und Gäste neigen zu entgegengesetzten Antworten.",
+  hash: "Hash dieses Berichts:",
+};
+
+export const guest: GuestTexts = {
+  language: "de",
+  parts: "Teile der Runde",
+  vote: "Abstimmen",
+  toReport: "Bericht",
+  seeReport: "Den Bericht sehen",
+  stances,
+  left: textsLeft,
+  undo: undoVote,
+  more: "Alles lesen",
+  less: "Weniger zeigen",
+  again: "Noch einmal versuchen",
+  loading: "Lädt …",
+  seen: "Das Relay und die Gründer sehen deine Stimmen, unter einem zufälligen Schlüssel und ohne Namen.",
+  noTexts: "Noch gibt es nichts abzustimmen. Neue Texte erscheinen hier.",
+  allVoted: "Du hast über alle Texte abgestimmt. Danke. Neue Texte erscheinen hier.",
+  unknown: "Unter diesem Link gibt es keine Runde.",
+  unknownMeans: "Vielleicht ist sie noch nicht offen, oder ein Teil des Links fehlt.",
+  notLoaded: "Die Runde wurde nicht geladen.",
+  closed: "Diese Runde ist geschlossen.",
+  closedMeans: "Stimmen lassen sich nicht mehr abgeben, ändern oder zurückziehen.",
+  noStorage: "Dieser Browser lässt die Seite nichts speichern. Du kannst abstimmen, aber lass diesen Tab offen: Danach kannst du deine Stimmen nicht mehr ändern und deinen Code nicht noch einmal benutzen.",
+  sending: "Wird gesendet …",
+  saved: (count) => (count === 0 ? "Deine Stimmen sind zurückgezogen." : `${votesIn(count)} gespeichert.`),
+  waiting: (count) => `${many(count, "1 Stimme wartet", "Stimmen warten")} auf das Senden.`,
+  refused: (count) => `${many(count, "1 Stimme wurde", "Stimmen wurden")} abgelehnt.`,
+  reasons: {
+    offline: "Das Relay ist nicht erreichbar.",
+    busy: "Das Relay ist ausgelastet.",
+    too_fast: "Das Relay ist ausgelastet.",
+    unknown: "Das Relay kennt diese Runde nicht mehr.",
+    closed: "Die Runde ist geschlossen.",
+    full: "Die Runde hat ihre Grenze erreicht.",
+    code_needed: "Für diese Runde brauchst du einen Code.",
+    wrong_code: "Dieser Code gehört nicht zu dieser Runde. Prüfe jedes Zeichen.",
+    used_code: "Dieser Code wurde schon in einem anderen Browser benutzt.",
+    private_report: "Der Bericht dieser Runde ist nicht öffentlich.",
+    invalid_text: "Er enthält ein Zeichen, das sich nicht veröffentlichen lässt, etwa ein sehr neues Emoji.",
+    too_many_proposals: "Du hast so viele Texte vorgeschlagen, wie ein Gast kann.",
+    invalid: "Das Relay hat die Anfrage nicht angenommen.",
+  },
+  code: {
+    name: "Dein Code",
+    hint: "Für diese Runde brauchst du einen Einmalcode von den Veranstaltern. Er gilt dann nur in diesem Browser.",
+    enter: "Weiter",
+    checking: "Wird geprüft …",
+    hasCode: "Dieser Browser hat schon einen Code und braucht keinen weiteren.",
+  },
+  own: {
+    title: (count) => (count === 0 ? "Stimmen" : `Stimmen (${figure(count)})`),
+    none: "In diesem Browser hast du keine Stimmen.",
+    saved: "Gespeichert",
+    gone: "Dieser Text wurde entfernt, daher zählt die Stimme nicht.",
+    answer: { waiting: "Wartet auf das Senden", refused: "Abgelehnt. Eine frühere Stimme zu diesem Text zählt weiter." },
+    withdrawal: { waiting: "Das Zurückziehen wartet auf das Senden", refused: "Das Zurückziehen wurde abgelehnt." },
+    withdraw: "Zurückziehen",
+    withdrawAll: "Alle Stimmen zurückziehen …",
+    withdrawAllNow: "Alle zurückziehen",
+    keepAll: "Behalten",
+  },
+  propose: {
+    title: "Vorschlag",
+    link: "Einen Text vorschlagen",
+    name: "Dein Text",
+    hint: "Eine Aussage, der andere zustimmen oder widersprechen können. Sie sehen sie erst, wenn die Gründer sie angenommen haben, und ohne Namen.",
+    size: (bytes, most) => `${bytes} von ${most} Bytes`,
+    send: "Vorschlag senden",
+    sent: "Gesendet. Die Gründer müssen den Text annehmen, bevor andere ihn sehen.",
+    notSent: "Der Text wurde nicht gesendet.",
+    own: "Deine Vorschläge",
+  },
+  report: guestReport,
+};
+
 export const later: LaterTexts = {
   map: {
     onMap: "Sein Name und sein Konsens stehen auf der öffentlichen Karte dieses Relays: Jeder kann einen Text lesen, der zur Überschrift wird.",
@@ -1233,10 +1354,10 @@ export const later: LaterTexts = {
     round: "Abstimmen",
     everything: (count) => `Alles Gesagte (${figure(count)})`,
     report: "Was wir denken",
-    stances: { affirm: "Ich stimme zu", dissent: "Ich widerspreche", pass: "Enthalten" },
+    stances,
     seen: "Mitglieder können deine Stimme sehen. Enthalte dich, wenn du unsicher bist oder der Text unklar ist.",
-    left: (count) => `Noch ${figure(count)}`,
-    undo: "Die letzte Stimme zurücknehmen",
+    left: textsLeft,
+    undo: undoVote,
     allVoted: "Es gibt nichts mehr abzustimmen.",
     toReport: "Sehen, was der Kreis denkt",
     full: "Ein Kreis behält deine 500 neuesten Stimmen. Jede Stimme zu einem anderen Text ersetzt jetzt deine älteste.",
@@ -1245,21 +1366,20 @@ export const later: LaterTexts = {
     orders: { newest: "Neueste zuerst", agreement: "Größte Zustimmung zuerst" },
     nothingFound: "Kein Text hat diese Wörter.",
     nothingTold: "Noch wurde nichts gesagt.",
-    votes: ({ affirm, dissent, passed }) =>
-      affirm + dissent + passed === 0 ? "Noch keine Stimme." : `${figure(affirm)} dafür, ${figure(dissent)} dagegen, ${figure(passed)} enthalten.`,
+    votes: stanceCount,
     divided: "Geteilt",
     all: "Alle",
-    side: (name) => `Seite ${name}`,
+    side: sideName,
     turnout: (authors, texts, voters, votes) =>
       `${figure(texts)} ${texts === 1 ? "Gedanke" : "Gedanken"} von ${menschen(authors)}, ${figure(votes)} ${votes === 1 ? "Stimme" : "Stimmen"} von ${menschen(voters)}.`,
     sides: (larger, smaller) =>
       `Die Stimmen zeigen zwei Seiten: A mit ${larger} Menschen und B mit ${smaller}. Wer auf welcher Seite steht, wird nicht genannt.`,
-    too_few: "Zu wenige haben abgestimmt, um Seiten zu erkennen: Dazu braucht es 20 Menschen mit je 7 Stimmen. Dies ist die bloße Zählung.",
-    no_sides: "Die Stimmen zeigen keine zwei Seiten, die nicht auch der Zufall ergäbe. Dies ist die bloße Zählung.",
-    common: ["Gemeinsamer Boden", "Auf jeder Seite stimmen die meisten zu, die darüber abgestimmt haben."],
-    divides: ["Was trennt", "Eine Seite ist dafür, die andere dagegen."],
-    agreed: ["Größte Zustimmung", "Mindestens drei stimmen zu, und mehr als zwei Drittel aller, die abgestimmt haben."],
-    contested: ["Umstritten", "Mindestens ein Drittel der Entschiedenen steht gegen den Rest."],
+    too_few: tooFew,
+    no_sides: noSides,
+    common: commonGround,
+    divides: whatDivides,
+    agreed: mostAgreed,
+    contested,
     topics: ["Themen", "Darüber wird gesprochen. Nur die Stimmen sagen, was man von einem Text hält."],
     nothingYet: "Noch nichts.",
     talk: (count) => `${figure(count)} Menschen sprechen darüber. Zu diesem Text:`,

@@ -2,6 +2,7 @@
 //
 // Each screen has a part of its own. A text with figures is a function. The build loads each
 // export separately: `en` at the start, and `later` with the first screen that needs it.
+// The page for guests loads only `guest`.
 
 import type { StanceCount } from "../api/schema.ts";
 import { figuresIn, numberWords, upper } from "./words.ts";
@@ -669,6 +670,126 @@ export const en = {
   },
 };
 
+// Members and guests share these. They are constants so that the build can leave out the other tables.
+const stances = { affirm: "I agree", dissent: "I disagree", pass: "Pass" };
+const textsLeft = (count: number) => `${figure(count)} left`;
+const undoVote = "Take back the last vote";
+const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
+  affirm + dissent + passed === 0 ? "No vote yet." : `${figure(affirm)} for, ${figure(dissent)} against, ${figure(passed)} passed.`;
+const sideName = (name: string) => `Side ${name}`;
+const tooFew = "Too few have voted to tell sides apart: that takes 20 people with 7 votes each. This is the plain tally.";
+const noSides = "The votes show no two sides beyond what chance would give. This is the plain tally.";
+const commonGround = ["Common ground", "Most of those who voted on it agree, on each side."];
+const whatDivides = ["What divides", "One side is for it, and the other one is against it."];
+const mostAgreed = ["Most agreed", "At least three agree, and more than two thirds of all who voted."];
+const contested = ["Contested", "At least a third of those who decided oppose the rest."];
+
+const hiddenTexts = (count: number) => `A founder has hidden ${many(count, "1 text", "texts")}.`;
+const membersIn = (count: number) => many(count, "1 member", "members");
+const guestsIn = (count: number) => many(count, "1 guest", "guests");
+const votesIn = (count: number) => many(count, "1 vote", "votes");
+
+const guestReport = {
+  turnout: (members: number, memberVotes: number, guests: number, guestVotes: number) =>
+    `${membersIn(members)} gave ${votesIn(memberVotes)}, and ${guestsIn(guests)} gave ${votesIn(guestVotes)}.`,
+  texts: (count: number) => (count === 1 ? "There is 1 text." : `There are ${figure(count)} texts.`),
+  hidden: hiddenTexts,
+  isOpen: "The round is still open.",
+  isClosed: "The round is closed.",
+  byLink: "Guests came by an open link. An open link cannot stop one person from voting many times.",
+  byCodes: (count: number) => `Each guest needed a one-time code. Codes issued: ${figure(count)}.`,
+  uncounted: (count: number) => `Not counted: ${guestsIn(count)} who voted before a code was needed.`,
+  twoSides: "The votes show two sides.",
+  sideOf: (name: string, members: number, guests: number) => `Side ${name} has ${membersIn(members)} and ${guestsIn(guests)}.`,
+  too_few: tooFew,
+  no_sides: noSides,
+  common: commonGround,
+  divides: whatDivides,
+  agreed: mostAgreed,
+  contested,
+  nothingYet: "Nothing yet.",
+  members: "Members",
+  guests: "Guests",
+  side: sideName,
+  votes: stanceCount,
+  membersDiffer: "Members and guests lean opposite ways.",
+  hash: "Hash of this report:",
+};
+
+export const guest = {
+  language: "en",
+  parts: "Parts of the round",
+  vote: "Vote",
+  toReport: "Report",
+  seeReport: "See the report",
+  stances,
+  left: textsLeft,
+  undo: undoVote,
+  more: "Read all",
+  less: "Show less",
+  again: "Try again",
+  loading: "Loading…",
+  seen: "The relay and the founders see your votes, under a random key and without a name.",
+  noTexts: "There is nothing to vote on yet. Texts appear here as they come.",
+  allVoted: "You have voted on every text. Thank you. New texts appear here.",
+  unknown: "There is no round at this link.",
+  unknownMeans: "It may not be open yet, or a part of the link is missing.",
+  notLoaded: "The round has not loaded.",
+  closed: "This round is closed.",
+  closedMeans: "Votes can no longer be given, changed or withdrawn.",
+  noStorage: "This browser lets the page store nothing. You can vote, but keep this tab open: after that, you cannot change your votes or use your code again.",
+  sending: "Sending…",
+  saved: (count: number): string => (count === 0 ? "Your votes are withdrawn." : `${votesIn(count)} saved.`),
+  waiting: (count: number) => `${many(count, "1 vote is", "votes are")} waiting to be sent.`,
+  refused: (count: number) => `${many(count, "1 vote was", "votes were")} refused.`,
+  reasons: {
+    offline: "The relay cannot be reached.",
+    busy: "The relay is busy.",
+    too_fast: "The relay is busy.",
+    unknown: "The relay no longer knows this round.",
+    closed: "The round is closed.",
+    full: "The round has reached its limit.",
+    code_needed: "This round needs a code.",
+    wrong_code: "This code does not belong to this round. Check each character.",
+    used_code: "This code was already used, in another browser.",
+    private_report: "The report of this round is not public.",
+    invalid_text: "It has a character that cannot be published, such as a very new emoji.",
+    too_many_proposals: "You have proposed as many texts as a guest can.",
+    invalid: "The relay has not accepted the request.",
+  },
+  code: {
+    name: "Your code",
+    hint: "This round needs a one-time code from its organisers. It then works only in this browser.",
+    enter: "Continue",
+    checking: "Checking…",
+    hasCode: "This browser already has a code, and needs no other one.",
+  },
+  own: {
+    title: (count: number) => (count === 0 ? "Your votes" : `Your votes (${figure(count)})`),
+    none: "You have no votes in this browser.",
+    saved: "Saved",
+    gone: "This text was removed, so the vote does not count.",
+    answer: { waiting: "Waiting to be sent", refused: "Refused. An earlier vote on this text still counts." },
+    withdrawal: { waiting: "The withdrawal is waiting to be sent", refused: "The withdrawal was refused." },
+    withdraw: "Withdraw",
+    withdrawAll: "Withdraw all votes…",
+    withdrawAllNow: "Withdraw all",
+    keepAll: "Keep them",
+  },
+  propose: {
+    title: "Propose",
+    link: "Propose a text",
+    name: "Your text",
+    hint: "One statement that others can agree or disagree with. They see it only after a founder has accepted it, and without a name.",
+    size: (bytes: number, most: number) => `${bytes} of ${most} bytes`,
+    send: "Propose it",
+    sent: "Sent. A founder must accept it before others see it.",
+    notSent: "It was not sent.",
+    own: "What you proposed",
+  },
+  report: guestReport,
+};
+
 export const later = {
   map: {
     onMap: "Its name and its consensus are on this relay's public map: everybody can read a text that becomes a label.",
@@ -1214,10 +1335,10 @@ export const later = {
     round: "Vote",
     everything: (count: number) => `All that was told (${figure(count)})`,
     report: "What we think",
-    stances: { affirm: "I agree", dissent: "I disagree", pass: "Pass" },
+    stances,
     seen: "Members can see your vote. Pass if you are unsure, or if the text is unclear.",
-    left: (count: number) => `${figure(count)} left`,
-    undo: "Take back the last vote",
+    left: textsLeft,
+    undo: undoVote,
     allVoted: "There is nothing left to vote on.",
     toReport: "See what the circle thinks",
     full: "A circle keeps your 500 newest votes. Each vote on another text now replaces your oldest one.",
@@ -1226,21 +1347,20 @@ export const later = {
     orders: { newest: "Newest first", agreement: "Most agreement first" },
     nothingFound: "No text has these words.",
     nothingTold: "Nothing was told yet.",
-    votes: ({ affirm, dissent, passed }: StanceCount) =>
-      affirm + dissent + passed === 0 ? "No vote yet." : `${figure(affirm)} for, ${figure(dissent)} against, ${figure(passed)} passed.`,
+    votes: stanceCount,
     divided: "Divided",
     all: "All",
-    side: (name: string) => `Side ${name}`,
+    side: sideName,
     turnout: (authors: number, texts: number, voters: number, votes: number) =>
       `${people(authors)} told ${figure(texts)} ${texts === 1 ? "thought" : "thoughts"}. ${people(voters)} gave ${figure(votes)} ${votes === 1 ? "vote" : "votes"}.`,
     sides: (larger: number, smaller: number) =>
       `The votes show two sides: A with ${larger} people, and B with ${smaller}. Nobody’s side is named.`,
-    too_few: "Too few have voted to tell sides apart: that takes 20 people with 7 votes each. This is the plain tally.",
-    no_sides: "The votes show no two sides beyond what chance would give. This is the plain tally.",
-    common: ["Common ground", "Most of those who voted on it agree, on each side."],
-    divides: ["What divides", "One side is for it, and the other one is against it."],
-    agreed: ["Most agreed", "At least three agree, and more than two thirds of all who voted."],
-    contested: ["Contested", "At least a third of those who decided oppose the rest."],
+    too_few: tooFew,
+    no_sides: noSides,
+    common: commonGround,
+    divides: whatDivides,
+    agreed: mostAgreed,
+    contested,
     topics: ["Topics", "People talk about these. Only the votes say what they think of a text."],
     nothingYet: "Nothing yet.",
     talk: (count: number) => `${people(count)} talk about it. On this text:`,
@@ -1367,3 +1487,4 @@ function was(count: number): string {
 
 export type Texts = typeof en;
 export type LaterTexts = typeof later;
+export type GuestTexts = typeof guest;

@@ -1,0 +1,109 @@
+// The guest page: the question, the links to its parts, and the open part.
+
+import { useState } from "preact/hooks";
+import { Description } from "../opinions/question.tsx";
+import { CodeForm } from "./code_form.tsx";
+import type { Guest } from "./guest.ts";
+import { OwnVotes } from "./own_votes.tsx";
+import { Button, reasonOf } from "./pieces.tsx";
+import { Propose } from "./propose.tsx";
+import type { RelayProblem } from "./relay.ts";
+import { LaterReport } from "./report_loading.tsx";
+import { Round } from "./round.tsx";
+import { SendingState } from "./sending_state.tsx";
+import { words } from "./words.ts";
+
+const LONG_DESCRIPTION = 200; // characters; more would push the buttons off a phone's screen
+
+interface GuestPageProps {
+  guest: Guest | null;
+  /** Why the round could not be fetched. */
+  problem: RelayProblem | null;
+  onRetry: () => void;
+}
+
+export function GuestPage({ guest, problem, onRetry }: GuestPageProps) {
+  if (guest === null) {
+    const isUnknown = problem?.code === "unknown";
+    return (
+      <main class="guest guest-absent">
+        <h1>{isUnknown ? words.unknown : words.notLoaded}</h1>
+        <p class="soft">{isUnknown ? words.unknownMeans : reasonOf(problem?.code ?? "offline")}</p>
+        <Button onClick={onRetry}>{words.again}</Button>
+      </main>
+    );
+  }
+  const { name, question, description, is_open, is_report_public } = guest.round;
+  const count = guest.votes().filter(({ stance }) => stance !== null).length;
+  const canVote = is_open && !guest.needsCode;
+  const parts = [
+    { hash: "#vote", title: words.vote, isLinked: true },
+    { hash: "#votes", title: words.own.title(count), isLinked: true },
+    { hash: "#propose", title: words.propose.title, isLinked: canVote },
+    { hash: "#report", title: words.toReport, isLinked: is_report_public },
+  ];
+  const open = parts.find(({ hash }) => hash === location.hash)?.hash ?? "#vote";
+  return (
+    <main class="guest">
+      <header>
+        {question && (
+          <p class="kind kind-others" dir="auto">
+            {name}
+          </p>
+        )}
+        <h1 dir="auto">{question || name}</h1>
+        <FoldedDescription text={description} />
+      </header>
+      <nav class="parts" aria-label={words.parts}>
+        {parts
+          .filter(({ isLinked }) => isLinked)
+          .map(({ hash, title }) => (
+            <a key={hash} href={hash} aria-current={hash === open ? "page" : undefined}>
+              {title}
+            </a>
+          ))}
+      </nav>
+      {guest.storage.isRefused && <p class="guest-note">{words.noStorage}</p>}
+      {guest.codeRefusal === "has_code" && <p class="guest-note">{words.code.hasCode}</p>}
+      <Part guest={guest} hash={open} />
+      {open !== "#report" && <SendingState guest={guest} problem={problem} onRetry={onRetry} />}
+    </main>
+  );
+}
+
+function Part({ guest, hash }: { guest: Guest; hash: string }) {
+  if (hash === "#report") {
+    return <LaterReport />;
+  }
+  if (hash === "#votes") {
+    return <OwnVotes guest={guest} />;
+  }
+  if (!guest.round.is_open) {
+    return (
+      <section>
+        <h2>{words.closed}</h2>
+        <p class="soft">{words.closedMeans}</p>
+        {guest.round.is_report_public && <a href="#report">{words.seeReport}</a>}
+      </section>
+    );
+  }
+  if (guest.needsCode) {
+    return <CodeForm guest={guest} />;
+  }
+  return hash === "#propose" ? <Propose guest={guest} /> : <Round guest={guest} />;
+}
+
+function FoldedDescription({ text }: { text: string }) {
+  const [isWhole, setWhole] = useState(false);
+  const isLong = text.length > LONG_DESCRIPTION || text.split("\n").length > 3;
+  return (
+    <div class={isLong && !isWhole ? "guest-folded" : undefined}>
+      <Description text={text} />
+      {isLong && (
+        <Button kind="text" onClick={() => setWhole(!isWhole)}>
+          {isWhole ? words.less : words.more}
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,59 @@
+// What a round looks like, for members and for guests. It imports neither client nor texts.
+
+import type { ComponentChildren, ComponentType } from "preact";
+import type { Stance } from "../api/schema.ts";
+
+const STANCES: readonly Stance[] = ["affirm", "dissent", "pass"];
+
+interface RoundTextProps {
+  name: string;
+  left: string | false;
+  text: string | undefined;
+  /** What is said if there is no text. */
+  instead: string | false;
+  children: ComponentChildren;
+}
+
+export function RoundText({ name, left, text, instead, children }: RoundTextProps) {
+  return (
+    <section class="opinion-round" aria-label={name}>
+      <p class="kind">{left}</p>
+      <blockquote dir="auto" aria-live="polite">
+        {text ?? (instead && <span class="faint">{instead}</span>)}
+      </blockquote>
+      {children}
+    </section>
+  );
+}
+
+export interface StanceButtonProps {
+  isPressed?: boolean;
+  onClick: () => unknown;
+  children: ComponentChildren;
+}
+
+interface StanceButtonsProps {
+  text: string;
+  names: Record<Stance, string>;
+  /** This person's vote, where it is shown. */
+  given: Stance | null | undefined;
+  Button: ComponentType<StanceButtonProps>;
+  onAnswer: (stance: Stance) => unknown;
+}
+
+export function StanceButtons({ text, names, given, Button, onAnswer }: StanceButtonsProps) {
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: these are buttons, not the fields of a form
+    <div class="circle-vote" role="group" aria-label={text}>
+      {STANCES.map((stance) => (
+        <Button
+          key={stance}
+          {...(given !== undefined && { isPressed: stance === given })}
+          onClick={() => onAnswer(stance)}
+        >
+          {names[stance]}
+        </Button>
+      ))}
+    </div>
+  );
+}
