@@ -11,7 +11,7 @@ from typing import Any, Final
 
 import msgspec
 
-from consensus.circle_sets.forms import place_of_vote
+from consensus.circle_sets.forms import place_of_decision, place_of_vote
 from consensus.errors import InvalidRecordError
 from consensus.opinions.facets import facets_of
 from consensus.opinions.report import (
@@ -28,6 +28,14 @@ from consensus.records.contribution import (
     Contribution,
     decode_contribution,
 )
+from consensus.records.moderation import (
+    DECISIONS_OF_A_FOUNDER,
+    MAX_MODERATION_BYTES,
+    Moderation,
+    ModerationRecord,
+    decode_moderation,
+    moderation_of,
+)
 from consensus.records.vote import VOTES_OF_AN_AUTHOR, Vote, decode_vote
 from consensus.rule.invitations import InvitedMember, InviteTree
 from consensus.rule.parameters import Preset
@@ -37,15 +45,32 @@ from consensus.rule.result import ConsensusNode, Result
 from crdt.circle_records.lww_map import LwwMap
 from crdt.errors import InvalidError
 
-MAX_LINE_BYTES: Final = 2 * MAX_RECORD_BYTES + 256
+MAX_LINE_BYTES: Final = 2 * max(MAX_RECORD_BYTES, MAX_MODERATION_BYTES) + 256
 
 
 class _Line(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     record: str | None = None
     vote: str | None = None
+    moderation: str | None = None
     member: str | None = None
     inviter: str | None = None
     vouched: bool = False
+
+
+class _FileRecords(msgspec.Struct):
+    """What the lines of a file have said so far."""
+
+    circle: bytes = b""
+    records: list[Contribution] = []
+    votes: list[Vote] = []
+    decisions: list[ModerationRecord] = []
+    invitations: dict[Author, InvitedMember] = {}
+
+    def check_circle(self, circle: bytes) -> None:
+        """Raise `ValueError` unless all records are of this circle."""
+        self.circle = self.circle or circle
+        if circle != self.circle:
+            raise ValueError(_OTHER_CIRCLE)
 
 
 def verify(
@@ -55,35 +80,44 @@ def verify(
 
     Raises an `InvalidError` that names the wrong line.
     """
-    records: list[Contribution] = []
-    votes: list[Vote] = []
-    invitations: dict[Author, InvitedMember] = {}
+    found = _FileRecords()
     for number, line in enumerate(lines, start=1):
         if line.strip():
             try:
-                _read(line, records, votes, invitations, preset.value.dimension)
+                _read(line, found, preset.value.dimension)
             except InvalidRecordError as error:
                 raise InvalidError(f"line {number}", error.detail) from None
             except ValueError as error:
                 raise InvalidError(f"line {number}", str(error)) from None
-    tree = InviteTree(invitations)
-    circle = records[0].circle if records else b""
-    result = consensus(circle, preset, tree, records)
+    tree, moderation = InviteTree(found.invitations), _moderation(found.decisions)
+    standing = RecordMap()
+    for record in found.records:
+        standing.put(record)
+    visible = [each for each in standing if each.id not in moderation.hidden]
+    result = consensus(found.circle, preset, tree, visible)
     shown: dict[str, Any] = {
         "nodes": [_shown(node) for node in result.nodes],
         "result_hash": result.hash.hex(),
     }
     if with_report:
-        shown["report"] = msgspec.to_builtins(_report(result, records, votes, tree))
+        report = _report(result, standing, found.votes, tree, moderation)
+        shown["report"] = msgspec.to_builtins(report)
     return shown
 
 
+def _moderation(decisions: list[ModerationRecord]) -> Moderation:
+    held = LwwMap(DECISIONS_OF_A_FOUNDER)
+    held.apply(held.plan(map(place_of_decision, decisions)))
+    return moderation_of(each for each in decisions if each.id in held)
+
+
 def _report(
-    result: Result, records: list[Contribution], votes: list[Vote], tree: InviteTree
+    result: Result,
+    standing: RecordMap,
+    votes: list[Vote],
+    tree: InviteTree,
+    moderation: Moderation,
 ) -> CircleReport:
-    standing = RecordMap()
-    for record in records:
-        standing.put(record)
     by_id = {each.id: each for each in standing}
     topics = [*map(topic_of, result.nodes)]
     listed = {each.key for each in listed_topics(topics)}
@@ -95,16 +129,11 @@ def _report(
     held = LwwMap(VOTES_OF_AN_AUTHOR)
     held.apply(held.plan(map(place_of_vote, votes)))
     kept = (each for each in votes if each.id in held)
-    return Opinions(map(told_text, standing), kept, tree).report(topics, facets)
+    opinions = Opinions(map(told_text, standing), kept, tree, moderation)
+    return opinions.report(topics, facets)
 
 
-def _read(
-    line: bytes,
-    records: list[Contribution],
-    votes: list[Vote],
-    invitations: dict[Author, InvitedMember],
-    dimension: int,
-) -> None:
+def _read(line: bytes, found: _FileRecords, dimension: int) -> None:
     """Add what a line has. Raises `InvalidRecordError` or `ValueError`."""
     if len(line) > MAX_LINE_BYTES:
         raise ValueError(_WRONG)
@@ -112,26 +141,27 @@ def _read(
         parsed = _DECODER.decode(line)
     except (msgspec.DecodeError, UnicodeDecodeError):
         raise ValueError(_WRONG) from None
-    if sum(x is not None for x in (parsed.record, parsed.vote, parsed.member)) != 1:
+    kinds = (parsed.record, parsed.vote, parsed.moderation, parsed.member)
+    if sum(each is not None for each in kinds) != 1:
         raise ValueError(_WRONG)
-    circle = records[0].circle if records else votes[0].circle if votes else None
     if parsed.vote is not None:
-        votes.append(decode_vote(_bytes(parsed.vote)))
-        if circle not in (None, votes[-1].circle):
-            raise ValueError(_OTHER_CIRCLE)
+        found.votes.append(decode_vote(_bytes(parsed.vote)))
+        found.check_circle(found.votes[-1].circle)
+    if parsed.moderation is not None:
+        found.decisions.append(decode_moderation(_bytes(parsed.moderation)))
+        found.check_circle(found.decisions[-1].circle)
     if parsed.record is not None:
         record = decode_contribution(_bytes(parsed.record))
-        if circle not in (None, record.circle):
-            raise ValueError(_OTHER_CIRCLE)
+        found.check_circle(record.circle)
         if record.is_live and len(record.vector) != dimension:
             detail = f"its vector has not the {dimension} numbers of the rule"
             raise ValueError(detail)
-        records.append(record)
+        found.records.append(record)
     if parsed.member is not None:
         member = _author(parsed.member)
         inviter = None if parsed.inviter is None else _author(parsed.inviter)
         invitation = InvitedMember(inviter, is_vouched=parsed.vouched)
-        if invitations.setdefault(member, invitation) != invitation:
+        if found.invitations.setdefault(member, invitation) != invitation:
             detail = "it contradicts an earlier line about the same member"
             raise ValueError(detail)
 

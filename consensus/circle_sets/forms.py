@@ -106,13 +106,18 @@ def _read_vote(content: bytes) -> Written:
     )
 
 
+def place_of_decision(record: ModerationRecord) -> LwwEntry:
+    """Return where a moderation record stands among those of its author."""
+    name = ItemName(0, record.id)
+    return LwwEntry(AuthorKey(record.author), record.slot, record.sequence, name)
+
+
 def _read_moderation(content: bytes) -> Written:
     encoded, signature = _split(content)
     record = decode_moderation(encoded)
-    name = ItemName(0, record.id)
     return Written(
         record.circle,
-        LwwEntry(AuthorKey(record.author), record.slot, record.sequence, name),
+        place_of_decision(record),
         record,
         lambda: verify_moderation(record, signature),
     )

@@ -11,6 +11,8 @@ Rules of this file:
 from collections.abc import Container, Iterable, Mapping, Sequence
 from typing import Final
 
+import msgspec
+
 from consensus.circle_sets.forms import FORMS, Value
 from consensus.records.contribution import Contribution
 from consensus.records.moderation import Moderation, ModerationRecord, moderation_of
@@ -26,6 +28,14 @@ MAX_QUARANTINED: Final = 4_096
 """How many quarantined records are remembered, the newest."""
 MAX_IGNORED: Final = 8_192
 """How many items to ignore are remembered, the newest."""
+
+
+class _Visible(msgspec.Struct, frozen=True):
+    standing: Container[bytes]
+    hidden: Container[bytes]
+
+    def __contains__(self, identity: object) -> bool:
+        return identity in self.standing and identity not in self.hidden
 
 
 class RecordSets:
@@ -76,6 +86,11 @@ class RecordSets:
         if self._moderation[0] != total:
             self._moderation = total, moderation_of(self.moderation_records)
         return self._moderation[1]
+
+    @property
+    def visible(self) -> Container[bytes]:
+        """The ids of the contributions that stand and are not hidden."""
+        return _Visible(self.maps[ItemKind.CONTRIBUTION], self.moderation.hidden)
 
     def authors(self, kind: ItemKind) -> frozenset[AuthorKey]:
         """Return who may have records of a kind."""

@@ -4,6 +4,7 @@ Rules of this file:
 
 1. Whatever is said of a text is said by votes on this very text.
 2. A report has counts, and no key of a person.
+3. Fields for moderation are hashed only if they are set, so older hashes stay.
 """
 
 import hashlib
@@ -20,6 +21,7 @@ from consensus.opinions.facets import Facet
 from consensus.opinions.sides import MIN_VOTERS, Sides, VoteTable, sides_of
 from consensus.opinions.stances import StanceCount, Stances, stances_of
 from consensus.records.contribution import Author, Contribution
+from consensus.records.moderation import Moderation
 from consensus.records.vote import Vote
 from consensus.rule.invitations import InviteTree
 from consensus.rule.result import ConsensusNode
@@ -29,6 +31,9 @@ MOST_LISTED: Final = 20
 _LEAST: Final = 2
 """One vote says nothing of a group."""
 _NOT_LISTED: Final = Fraction(0)
+_GUEST: Final = b""
+_UNMODERATED: Final = Moderation()
+_HASHED_IF_SET: Final = frozenset({"question", "description", "hidden", "by_guest"})
 
 
 class ReportBasis(StrEnum):
@@ -42,11 +47,17 @@ class ReportBasis(StrEnum):
 
 
 class ToldText(msgspec.Struct, frozen=True):
-    """What a report needs of a live contribution."""
+    """What a report needs of a live contribution, or of a guest's accepted text."""
 
     id: bytes
     author: Author
+    """Empty for a guest."""
     text: str
+
+    @property
+    def by_guest(self) -> bool:
+        """Whether a guest proposed it."""
+        return self.author == _GUEST
 
 
 class Topic(msgspec.Struct, frozen=True):
@@ -70,6 +81,8 @@ class VotedText(msgspec.Struct, frozen=True):
     """Of the larger and of the smaller side; empty without sides."""
     divided: bool
     """Whether one side carries it and the other one rejects it."""
+    by_guest: bool = False
+    """Whether a guest proposed it. Such a text is in no topic."""
 
 
 class ReportedFacet(msgspec.Struct, frozen=True):
@@ -102,6 +115,8 @@ class Turnout(msgspec.Struct, frozen=True):
     topics: int
     sides: tuple[int, ...]
     """How many counted voters each side has; empty without sides."""
+    hidden: int = 0
+    """Texts that a founder has hidden. They and their votes are in no other count."""
 
 
 class CircleReport(msgspec.Struct, frozen=True):
@@ -116,6 +131,8 @@ class CircleReport(msgspec.Struct, frozen=True):
     those who decided say the opposite of the rest."""
     topics: tuple[ReportedTopic, ...]
     hash: str = ""
+    question: str = ""
+    description: str = ""
 
 
 def told_text(contribution: Contribution) -> ToldText | None:
@@ -140,10 +157,23 @@ class Opinions:
     """The votes of a circle on its contributions, and the sides that they show."""
 
     def __init__(
-        self, texts: Iterable[ToldText | None], votes: Iterable[Vote], tree: InviteTree
+        self,
+        texts: Iterable[ToldText | None],
+        votes: Iterable[Vote],
+        tree: InviteTree,
+        moderation: Moderation = _UNMODERATED,
     ) -> None:
-        """Count the standing votes of members on their live contributions."""
-        self.texts: Final = {each.id: each for each in texts if each is not None}
+        """Count the standing votes of members; `texts` includes hidden ones."""
+        told = {each.id: each for each in texts if each is not None}
+        told |= {
+            id_: ToldText(id_, _GUEST, x) for id_, x in moderation.accepted.items()
+        }
+        self.moderation: Final = moderation
+        self.hidden: Final = {
+            id_: told.pop(id_) for id_ in sorted(moderation.hidden) if id_ in told
+        }
+        self.texts: Final = told
+        """What can be voted on: live contributions and guests' texts, unless hidden."""
         self.stances: Final[Stances] = stances_of(votes, self.texts)
         self._tree = tree
 
@@ -167,7 +197,8 @@ class Opinions:
         sides = () if self._sides is None else self._by_side(id_, self._sides)
         total = StanceCount.of(self.stances.get(id_, {}).values())
         is_divided = bool(sides) and _gap(sides) > 0
-        return VotedText(id_.hex(), self.texts[id_].text, total, sides, is_divided)
+        told = self.texts[id_]
+        return VotedText(id_.hex(), told.text, total, sides, is_divided, told.by_guest)
 
     def reported(self, facets: Iterable[Facet]) -> tuple[ReportedFacet, ...]:
         """Return facets with the votes on their labels."""
@@ -200,8 +231,11 @@ class Opinions:
                 for each in listed_topics(topics)
                 if each.label_id in self.texts
             ),
+            question=self.moderation.question,
+            description=self.moderation.description,
         )
-        digest = hashlib.sha256(msgspec.msgpack.encode(report)).hexdigest()
+        hashed = _without_unset(msgspec.to_builtins(report))
+        digest = hashlib.sha256(msgspec.msgpack.encode(hashed)).hexdigest()
         return msgspec.structs.replace(report, hash=digest)
 
     def _groups(self, id_: bytes) -> tuple[StanceCount, ...]:
@@ -240,14 +274,27 @@ class Opinions:
 
     def _turnout(self, topics: int) -> Turnout:
         return Turnout(
-            authors=len({each.author for each in self.texts.values()}),
+            authors=len({each.author for each in self.texts.values()} - {_GUEST}),
             texts=len(self.texts),
             voters=len({each for on_it in self.stances.values() for each in on_it}),
             votes=sum(map(len, self.stances.values())),
             counted_voters=self._voters_and_sides[0],
             topics=topics,
             sides=tuple(map(len, self._sides or ())),
+            hidden=len(self.hidden),
         )
+
+
+def _without_unset(value: object) -> object:
+    if isinstance(value, dict):
+        return {
+            name: _without_unset(each)
+            for name, each in value.items()
+            if each or name not in _HASHED_IF_SET
+        }
+    if isinstance(value, list | tuple):
+        return [*map(_without_unset, value)]
+    return value
 
 
 def agreement(groups: Sequence[StanceCount]) -> Fraction:

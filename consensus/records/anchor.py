@@ -5,6 +5,7 @@ result. So two anchors about equal sets with different results show a fault or a
 """
 
 import hashlib
+from collections.abc import Iterable
 from typing import Annotated, Final, Literal
 
 import msgspec
@@ -41,13 +42,16 @@ class Anchor(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields
         return is_same and self.result_hash != other.result_hash
 
 
-def basis_of(statements: SetSum, contributions: SetSum) -> bytes:
+def basis_of(
+    statements: SetSum, contributions: SetSum, hidden: Iterable[bytes] = ()
+) -> bytes:
     """Return the fingerprint of the sets on which a result depends.
 
-    The statements matter, too: they say whose contributions count.
+    The statements matter, too: they say whose contributions count. So do the ids of
+    hidden texts, of which a device of 0.5.0 knows nothing.
     """
     both = statements.fingerprint + contributions.fingerprint
-    return hashlib.sha256(both).digest()
+    return hashlib.sha256(both + b"".join(sorted(hidden))).digest()
 
 
 def sign_anchor(author: SigningKey, anchor: Anchor) -> bytes:

@@ -20,7 +20,13 @@ from daemon.api import (
     state,
 )
 from daemon.api.access import phones, programs, sessions, tickets
-from daemon.api.circles import circles, collective, consensus, contributions, opinions
+from daemon.api.circles import (
+    circles,
+    collective,
+    consensus,
+    contributions,
+    opinions,
+)
 from daemon.api.devices import (
     devices,
     enrolment,
@@ -69,7 +75,7 @@ _DECLARED: Final = (
     *_declared(arranging, note_export, space_moves),
     *_declared(phones, spaces),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
-    *_declared(circles, contributions, consensus, opinions, collective),
+    *_declared(circles, contributions, consensus, opinions, moderation, collective),
 )
 _OF_THE_DAEMON: Final = (
     *_declared(sessions, first_run, models, outer_address, spaces),
@@ -79,7 +85,7 @@ _OF_THE_DAEMON: Final = (
 _PERSONAL: Final = (
     *(
         each
-        for each in _declared(circles, contributions, consensus, opinions, collective)
+        for each in _declared(circles, contributions, consensus, opinions, moderation, collective)
         if each.method != "GET"
     ),
     pairing.post_pairing,

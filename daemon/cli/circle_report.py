@@ -11,6 +11,7 @@ from daemon.cli.text import many, safe_line
 from daemon.client import Document
 
 _MARKUP: Final = re.compile(r"[\\`*_\[\]<>&|~#$@!=%^{}]|:(?=//)|(?<=www)\.")
+_BLOCK: Final = re.compile(r"^[-+]|(?<=\d)[.)](?= |$)")
 _TALLY: Final = "This is the plain tally."
 _BASES: Final = {
     "too_few": (
@@ -43,14 +44,29 @@ def votes_in_words(votes: Document) -> str:
     )
 
 
+def question_lines(report: Document) -> Iterator[str]:
+    """Yield the question and the description of a report, if it has them."""
+    if question := report.get("question"):
+        yield f"Question: **“{_text(question)}”**\n"
+    if description := report.get("description"):
+        for line in description.split("\n"):
+            # A line could otherwise begin a list, a rule or a block of code.
+            plain = _BLOCK.sub(r"\\\g<0>", _text(line.strip()))
+            yield f"> {plain}  " if plain else ">"
+        yield ""
+
+
 def _lines(name: str, report: Document) -> Iterator[str]:
     turnout = report["turnout"]
     yield f"# What {_text(name)} thinks\n"
+    yield from question_lines(report)
     yield (
         f"{_people(turnout['authors'])} published"
         f" {many(turnout['texts'], 'contribution')}."
         f" {_people(turnout['voters'])} cast {many(turnout['votes'], 'vote')}.\n"
     )
+    if hidden := turnout.get("hidden"):
+        yield f"A founder has hidden {many(hidden, 'more text')}.\n"
     yield _basis(report)
     titles = _LISTS_OF_SIDES if turnout["sides"] else _LISTS_OF_TALLY
     for (title, meaning), part in zip(titles, ("common", "divided"), strict=True):
@@ -87,6 +103,8 @@ def _listed(texts: Sequence[Document]) -> Iterator[str]:
         sides = zip("AB", each["sides"], strict=False)
         parts = [votes_in_words(each["votes"]).capitalize()]
         parts += (f"Side {name}: {votes_in_words(votes)}" for name, votes in sides)
+        if each.get("by_guest"):
+            parts.append("Proposed by a guest")
         yield f"{number}. “{_text(each['text'])}”  "
         yield f"{' ' * len(f'{number}. ')}{'. '.join(parts)}."
 

@@ -125,6 +125,17 @@ def paragraph(text: str) -> str:
     return textwrap.fill(safe_line(text), _COLUMNS)
 
 
+def print_question(circle: Document, *, err: bool = False) -> None:
+    """Print what a circle asks, if anything. A daemon of 0.5.0 does not tell."""
+    question, description = circle.get("question"), circle.get("description")
+    if question:
+        click.secho(paragraph(question), bold=True, err=err)
+    if description:
+        click.echo("\n".join(map(paragraph, description.split("\n"))), err=err)
+    if question or description:
+        click.echo(err=err)
+
+
 CIRCLE_OPTION: Final = click.option(
     "--circle",
     metavar="CIRCLE",

@@ -33,6 +33,7 @@ class VotedTextObject:
     votes: VotesObject
     sides: list[VotesObject] = strawberry.field(description="The larger side first.")
     divided: bool = strawberry.field(description="One side is for it, one against.")
+    by_guest: bool = strawberry.field(description="A guest proposed it.")
 
     @classmethod
     def of(cls, found: VotedText) -> Self:
@@ -43,6 +44,7 @@ class VotedTextObject:
             votes=VotesObject.of(found.votes),
             sides=[*map(VotesObject.of, found.sides)],
             divided=found.divided,
+            by_guest=found.by_guest,
         )
 
 
@@ -93,7 +95,7 @@ class TurnoutObject:
 
     authors: int = strawberry.field(description="Members who have published a text.")
     texts: int = strawberry.field(
-        description="Published texts that were not withdrawn."
+        description="Texts of members and guests that are not withdrawn or hidden."
     )
     voters: int = strawberry.field(description="Members who have voted on a text.")
     votes: int = strawberry.field(description="Votes on texts, including passes.")
@@ -105,12 +107,18 @@ class TurnoutObject:
     sides: tuple[int, ...] = strawberry.field(
         description="Counted voters on each side; empty without sides."
     )
+    hidden: int = strawberry.field(
+        description="Texts that a founder has hidden. They and their votes are in no"
+        " other count."
+    )
 
 
 @strawberry.type(name="Report")
 class ReportObject:
     """What a circle thinks."""
 
+    question: str = strawberry.field(description="Empty if no founder has set one.")
+    description: str
     basis: str = strawberry.field(
         description="sides; or the plain tally: too_few or no_sides"
     )
@@ -127,6 +135,8 @@ class ReportObject:
         """Return the object for a report."""
         counts = {x: getattr(found.turnout, x) for x in found.turnout.__struct_fields__}
         return cls(
+            question=found.question,
+            description=found.description,
             basis=found.basis.value,
             turnout=TurnoutObject(**counts),
             common=[*map(VotedTextObject.of, found.common)],

@@ -12,6 +12,8 @@ from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Final
 
+from msgspec.structs import replace
+
 from consensus.records.contribution import Contribution, epoch_at
 from consensus.rule.resonance import Resonance
 from crdt.circle_records.items import ItemKind
@@ -45,14 +47,20 @@ class _Computed:
         self._resonance = Resonance(held.circle, held.preset)
         self._last: tuple[int, Result] | None = None
         """The consensus and its epoch, as long as only votes have come since."""
+        self._hidden = held.sets.moderation.hidden
+        self._withheld: dict[bytes, Contribution] = {}
+        """Hidden contributions, which may be shown again."""
         self._put(records)
 
     def catch_up(self, later: LaterRecords) -> bool:
         """Take what came later; return False if all has to be read again instead."""
         if not self.held.catch_up(later):
             return False
-        if later.statements or later.contributions or later.former_members:
-            self._last = None
+        former, self._hidden = self._hidden, self.held.sets.moderation.hidden
+        is_same = not (later.statements or later.contributions or later.former_members)
+        if is_same and former == self._hidden:
+            return True
+        self._last = None
         for author in later.former_members:
             self._resonance.forget(author)
         self._put(later.contributions)
@@ -63,19 +71,34 @@ class _Computed:
         sets, epoch = self.held.sets, epoch_at(now_ms)
         if self._last is None or self._last[0] != epoch:
             self._last = epoch, self._resonance.result(self.held.tree, epoch)
-        standing = sets.maps[ItemKind.CONTRIBUTION]
-        return self.comparer.compare(
+        result = self.comparer.compare(
             self._last[1],
             sets.votes,
-            standing,
-            held=standing.sum,
+            sets.visible,
+            held=sets.sum(ItemKind.CONTRIBUTION),
             members=len(sets.members),
             now=datetime.fromtimestamp(now_ms / 1000, UTC),
         )
+        return replace(result, hidden=sorted(self._hidden))
 
     def _put(self, records: Sequence[Contribution]) -> None:
         members = self.held.sets.members
         self._resonance.put(each for each in records if each.author in members)
+        if self._hidden or self._withheld:
+            self._withhold()
+
+    def _withhold(self) -> None:
+        """Take hidden contributions out of the consensus, and put others back."""
+        sets, hidden = self.held.sets, self._hidden
+        gone = {each.id: each for each in self._resonance.records if each.id in hidden}
+        self._resonance.drop(gone.values())
+        visible, standing = sets.visible, sets.maps[ItemKind.CONTRIBUTION]
+        self._resonance.put(x for x in self._withheld.values() if x.id in visible)
+        self._withheld = {
+            id_: each
+            for id_, each in (self._withheld | gone).items()
+            if id_ in hidden and id_ in standing
+        }
 
 
 class CircleJob:

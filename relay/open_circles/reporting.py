@@ -80,7 +80,9 @@ async def _report(
             for each in listed_topics(topics)
             if each.texts >= LARGE_FROM
         }
-    opinions = await asyncio.to_thread(Opinions, texts, held.sets.votes, tree)
+    opinions = await asyncio.to_thread(
+        Opinions, texts, held.sets.votes, tree, held.sets.moderation
+    )
     return await asyncio.to_thread(opinions.report, topics, facets)
 
 

@@ -72,6 +72,8 @@ class NewResult(msgspec.Struct, frozen=True):
     gone: Sequence[bytes]
     continued: Mapping[bytes, bytes]
     """By the keys of some gone nodes, those of the nodes that continue them."""
+    hidden: Sequence[bytes] = ()
+    """The ids of hidden texts, sorted."""
 
 
 async def store_result(connection: PostgresConnection, result: NewResult) -> None:
@@ -81,14 +83,17 @@ async def store_result(connection: PostgresConnection, result: NewResult) -> Non
     """
     is_on_map = await connection.fetchval(
         "UPDATE open_circle SET result_hash = $2, fingerprint = $3, members = $4,"
-        " contributions = $5, computed_at = $6 WHERE circle_id = $1"
-        " RETURNING sponsor IS NOT NULL",
+        " contributions = $5, computed_at = $6,"
+        # A long array that is kept is not written again.
+        " hidden = CASE WHEN hidden = $7::bytea[] THEN hidden ELSE $7 END"
+        " WHERE circle_id = $1 RETURNING sponsor IS NOT NULL",
         result.circle,
         result.result_hash,
         result.fingerprint,
         result.members,
         result.contributions,
         result.computed_at,
+        result.hidden,
     )
     if is_on_map is None:
         raise NotFoundError("This relay does not keep that circle any more.")

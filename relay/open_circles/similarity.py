@@ -45,11 +45,15 @@ async def nearest(
     connection: PostgresConnection, query: SimilarityQuery
 ) -> list[tuple[MapContribution, float]]:
     """Return the closest contributions with their cosines, the closest first."""
-    arguments = query.circle, query.model, query.excluding, query.numbers, query.first
+    hidden = await connection.fetchval(
+        "SELECT hidden FROM open_circle WHERE circle_id = $1", query.circle
+    )
+    filters = query.circle, query.model, query.excluding, hidden or []
+    arguments = *filters, query.numbers, query.first
     size = len(query.numbers)
     similar = (
         f"SELECT {TEXT_COLUMNS}, embedding::halfvec({size})"
-        f" <=> $4::real[]::halfvec({size}) AS distance"
+        f" <=> $5::real[]::halfvec({size}) AS distance"
         f" FROM contribution WHERE {_matches(size)}"
     )
     async with connection.transaction(readonly=True):
@@ -57,15 +61,17 @@ async def nearest(
             await connection.execute(setting)
         rows = await connection.fetch(
             f"WITH found AS MATERIALIZED (({similar} AND is_indexed"
-            " ORDER BY distance LIMIT $5) UNION ALL"
-            f" ({similar} AND NOT is_indexed ORDER BY distance LIMIT $5))"
-            " SELECT * FROM found ORDER BY distance, contribution_id LIMIT $5",
+            " ORDER BY distance LIMIT $6) UNION ALL"
+            f" ({similar} AND NOT is_indexed ORDER BY distance LIMIT $6))"
+            " SELECT * FROM found ORDER BY distance, contribution_id LIMIT $6",
             *arguments,
         )
-        if len(rows) < query.first and len(rows) < await _count(connection, query):
+        if len(rows) < query.first and len(rows) < await _count(
+            connection, size, filters
+        ):
             await connection.execute("SET LOCAL enable_indexscan = off")
             rows = await connection.fetch(
-                f"{similar} ORDER BY distance, contribution_id LIMIT $5", *arguments
+                f"{similar} ORDER BY distance, contribution_id LIMIT $6", *arguments
             )
     return [(MapContribution(*values), 1 - distance) for *values, distance in rows]
 
@@ -74,17 +80,17 @@ def _matches(dimension: int) -> str:
     """Return the condition for the contributions that can be compared."""
     return (
         "circle_id = $1 AND model = $2 AND author_id <> $3"
+        " AND contribution_id <> ALL($4::bytea[])"
         f" AND vector_dims(embedding) = {dimension}"
     )
 
 
-async def _count(connection: PostgresConnection, query: SimilarityQuery) -> int:
+async def _count(
+    connection: PostgresConnection, dimension: int, filters: tuple[object, ...]
+) -> int:
     """Return how many contributions an answer without a limit would have."""
     count: int = await connection.fetchval(
-        f"SELECT count(*) FROM contribution WHERE {_matches(len(query.numbers))}",
-        query.circle,
-        query.model,
-        query.excluding,
+        f"SELECT count(*) FROM contribution WHERE {_matches(dimension)}", *filters
     )
     return count
 

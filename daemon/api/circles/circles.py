@@ -15,6 +15,7 @@ from daemon.circles.members.circle import Circle
 from daemon.circles.members.joining import NobodyAnswersError
 from daemon.circles.members.overview import CircleView, MemberView
 from daemon.circles.members.waiting_joins import WaitingCircle
+from daemon.circles.publishing.question import question_of
 from daemon.interchange.timestamps import format_time
 from fractality_client.messages import Message
 
@@ -30,17 +31,25 @@ _PRESET_NAMES: Final[Mapping[Preset, shapes.PresetName]] = {
 async def post_circle(call: Call, body: shapes.CircleContent) -> web.Response:
     """Found a circle."""
     preset = Preset[body.preset.upper()]
-    if body.on_map and body.open_at is None:
+    if (body.on_map or body.guests) and body.open_at is None:
         raise InvalidError(
-            "on_map",
+            "on_map" if body.on_map else "guests",
             Message(
                 "circle.relay_needed",
                 "it needs the address of a relay to open the circle at",
             ),
         )
+    asked = question_of(body.question, body.description)
     circle = await call.service.circles.found(
-        body.name, preset, body.alias, body.open_at, is_on_map=body.on_map
+        body.name,
+        preset,
+        body.alias,
+        body.open_at,
+        is_on_map=body.on_map,
+        has_guests=body.guests,
     )
+    if asked.question or asked.description:
+        await circle.records.decide(asked)
     return json_response(await circle_document(call, circle), HTTPStatus.CREATED)
 
 
@@ -108,6 +117,7 @@ async def join_circle(call: Call, body: shapes.JoinCircleContent) -> web.Respons
             body.alias,
             accepts_reader=body.accepts_reader,
             accepts_map=body.accepts_map,
+            accepts_guests=body.accepts_guests,
         )
     except NobodyAnswersError:
         waiting = await circles.waiting.add(body.ticket, body.alias)
@@ -174,6 +184,7 @@ async def circle_document(call: Call, circle: Circle) -> shapes.CircleDocument:
     view = circle.overview()
     me = view.member(view.author)
     live = await circle.records.live_counts()
+    moderation = circle.records.sets.moderation
     return shapes.CircleDocument(
         id=view.id.hex(),
         name=view.name,
@@ -199,6 +210,9 @@ async def circle_document(call: Call, circle: Circle) -> shapes.CircleDocument:
                 view.members, key=lambda each: (each.state != "member", each.alias)
             )
         ],
+        question=moderation.question,
+        description=moderation.description,
+        has_guests=circle.has_guests,
     )
 
 
@@ -227,6 +241,8 @@ def _counts(
         mine=live.get(view.author, 0),
         votes=view.votes,
         consensus=None if known is None else len(known),
+        hidden=view.hidden,
+        mine_hidden=view.own_hidden,
     )
 
 

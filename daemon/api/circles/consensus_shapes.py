@@ -24,6 +24,9 @@ class ContributionsQuery(Request, frozen=True):
     """Words that must all occur in the text."""
     order: Literal["newest", "agreement"] = "newest"
     """By agreement across both sides, or in the tally; texts without votes are last."""
+    hidden: bool = False
+    """True: only hidden texts, of which only a founder gets those of others. Otherwise
+    they are listed only with `mine`."""
 
 
 class ConsensusQuery(Request, frozen=True):
@@ -93,6 +96,9 @@ class PreviewDocument(msgspec.Struct, frozen=True):
     """Whether this text is already published, so that publishing changes nothing."""
     notice: str
     """Text that the person should read before publishing."""
+    question: str = ""
+    """What the circle asks; empty if no founder has set it."""
+    description: str = ""
 
 
 class ContributionDocument(msgspec.Struct, frozen=True):
@@ -117,6 +123,10 @@ class ContributionDocument(msgspec.Struct, frozen=True):
     """This person's vote on it."""
     divided: bool = False
     """Whether one side of the circle is for it, and the other one against."""
+    hidden: bool = False
+    """Whether a founder has hidden it. Then it has no `votes`."""
+    by_guest: bool = False
+    """Whether a guest proposed it. Then `author` and `alias` are empty."""
 
 
 class ContributionList(msgspec.Struct, frozen=True):

@@ -5,12 +5,15 @@ import unicodedata
 from collections.abc import Mapping, Sequence
 from functools import partial
 from http import HTTPStatus
+from typing import TypeAlias
 
+import msgspec
 from aiohttp import web
 from msgspec.structs import replace
 
 from consensus.opinions.report import Opinions
-from consensus.records.contribution import epoch_start_ms
+from consensus.records.contribution import Contribution, epoch_start_ms
+from consensus.records.moderation import AcceptText, guest_text_id
 from consensus.rule.result import ConsensusNode
 from crdt.errors import ConflictError
 from crdt.ids import AuthorKey, check_key
@@ -21,9 +24,20 @@ from daemon.api.paging import page_of
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.ledger import PublishedText
-from daemon.circles.publishing.publishing import CONSENT, ON_MAP, WITHDRAWN
+from daemon.circles.publishing.publishing import CONSENT, ON_MAP, WITH_GUESTS, WITHDRAWN
 from daemon.interchange.timestamps import format_time
 from fractality_client.messages import Message
+
+
+class _GuestText(msgspec.Struct, frozen=True):
+    """A text that a guest proposed and a founder accepted."""
+
+    id: bytes
+    text: str
+    since_ms: int
+
+
+_Listed: TypeAlias = PublishedText | _GuestText
 
 
 @route(
@@ -51,6 +65,8 @@ async def get_preview(call: Call) -> web.Response:
             week_of=format_time(epoch_start_ms(record.epoch)),
             already=draft.is_out,
             notice=_consent(circle),
+            question=circle.records.sets.moderation.question,
+            description=circle.records.sets.moderation.description,
         )
     )
 
@@ -106,32 +122,65 @@ async def list_contributions(
     circle = circle_of(call)
     ledger = call.service.publishing.ledger
     listed = ledger.own if query.mine else partial(ledger.everything, is_bare=True)
-    told = await listed(circle.records)
+    told: list[_Listed] = [*await listed(circle.records)]
+    if not query.mine:
+        told += _accepted_texts(circle, call.service.publishing.wall_ms())
     opinions = await call.service.bridge.reporting.opinions(circle)
-    found = await asyncio.to_thread(_chosen, told, opinions, query)
+    found = await asyncio.to_thread(
+        _chosen, told, _listable(circle, opinions, query), opinions, query
+    )
     page, following = page_of(
-        found, lambda text: text.contribution.id.hex(), query.limit, query.cursor
+        found, lambda text: _told(text).id.hex(), query.limit, query.cursor
     )
     look = await call.service.bridge.refresh(circle)
-    places = look.places([text.contribution.id for text in page])
+    places = look.places([_told(text).id for text in page])
     items = [_document(circle, text, places) for text in page]
     items = await asyncio.to_thread(_with_votes, items, opinions, circle.records.author)
     return json_response(shapes.ContributionList(items, following))
 
 
+def _accepted_texts(circle: Circle, now_ms: int) -> list[_GuestText]:
+    """Return guests' texts. The sequence of a record is its founder's time."""
+    since = {
+        record.decision.text: min(record.sequence, now_ms)
+        for record in circle.records.sets.moderation_records
+        if isinstance(record.decision, AcceptText)
+    }
+    return [_GuestText(guest_text_id(text), text, ms) for text, ms in since.items()]
+
+
+def _told(text: _Listed) -> Contribution | _GuestText:
+    return text if isinstance(text, _GuestText) else text.contribution
+
+
+def _listable(
+    circle: Circle, opinions: Opinions, query: shapes.ContributionsQuery
+) -> set[bytes]:
+    """Return the ids to list. Only its author and founders get a hidden text."""
+    me = circle.records.author
+    own = {id_ for id_, each in opinions.hidden.items() if each.author == me}
+    if query.hidden:
+        return {*opinions.hidden} if me in circle.records.sets.founders else own
+    return {*opinions.texts, *own} if query.mine else {*opinions.texts}
+
+
 def _chosen(
-    told: Sequence[PublishedText], opinions: Opinions, query: shapes.ContributionsQuery
-) -> list[PublishedText]:
+    told: Sequence[_Listed],
+    ids: set[bytes],
+    opinions: Opinions,
+    query: shapes.ContributionsQuery,
+) -> list[_Listed]:
     words = unicodedata.normalize("NFC", query.q or "").casefold().split()
     found = [
         each
         for each in told
-        if each.contribution.id in opinions.texts
-        and all(word in each.contribution.text.casefold() for word in words)
+        if _told(each).id in ids
+        and all(word in _told(each).text.casefold() for word in words)
     ]
+    found.sort(key=lambda each: (-each.since_ms, _told(each).id))
     if query.order == "agreement":
         ranks = {id_: rank for rank, id_ in enumerate(opinions.ranked())}
-        found.sort(key=lambda each: ranks.get(each.contribution.id, len(ranks)))
+        found.sort(key=lambda each: ranks.get(_told(each).id, len(ranks)))
     return found
 
 
@@ -141,15 +190,33 @@ def _with_votes(
     found = []
     for item in items:
         id_ = bytes.fromhex(item.id)
+        if id_ in opinions.hidden:
+            found.append(item)
+            continue
         voted, own = opinions.voted(id_), opinions.stances.get(id_, {}).get(me)
         found.append(replace(item, votes=voted.votes, vote=own, divided=voted.divided))
     return found
 
 
 def _document(
-    circle: Circle, text: PublishedText, places: Mapping[bytes, ConsensusNode]
+    circle: Circle, text: _Listed, places: Mapping[bytes, ConsensusNode]
 ) -> shapes.ContributionDocument:
     """Return a published text as a document, with its consensus node."""
+    is_hidden = _told(text).id in circle.records.sets.moderation.hidden
+    if isinstance(text, _GuestText):
+        return shapes.ContributionDocument(
+            id=text.id.hex(),
+            author="",
+            alias="",
+            mine=False,
+            text=text.text,
+            node=None,
+            since=format_time(text.since_ms),
+            consensus=None,
+            label=None,
+            hidden=is_hidden,
+            by_guest=True,
+        )
     contribution = text.contribution
     place = places.get(contribution.id)
     return shapes.ContributionDocument(
@@ -162,9 +229,11 @@ def _document(
         since=format_time(text.since_ms),
         consensus=None if place is None else place.key.hex(),
         label=None if place is None else place.label,
+        hidden=is_hidden,
     )
 
 
 def _consent(circle: Circle) -> str:
     is_on_map = circle.sharing is not None and circle.sharing.reader.is_on_map
-    return f"{CONSENT} {ON_MAP}" if is_on_map else CONSENT
+    parts = {CONSENT: True, ON_MAP: is_on_map, WITH_GUESTS: circle.has_guests}
+    return " ".join(part for part, applies in parts.items() if applies)

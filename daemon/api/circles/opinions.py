@@ -1,11 +1,12 @@
 """Routes of what a circle thinks: votes on contributions, a round, and the report."""
 
-from typing import Annotated, Final
+from collections.abc import Collection
+from typing import Annotated, Final, TypeAlias
 
 import msgspec
 from aiohttp import web
 
-from consensus.opinions.report import CircleReport, Opinions
+from consensus.opinions.report import CircleReport
 from consensus.opinions.stances import Stance, StanceCount
 from consensus.records.vote import VOTES_OF_AN_AUTHOR
 from crdt.errors import InvalidError, NotFoundError
@@ -16,6 +17,7 @@ from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.voting import cast_on_text, room_for_votes
 from fractality_client.messages import Message
 
+IdDigits: TypeAlias = Annotated[str, msgspec.Meta(pattern=r"^[0-9a-fA-F]{8,64}$")]
 _FULL: Final = (
     f"A circle keeps your {VOTES_OF_AN_AUTHOR} newest votes. Each vote on another text"
     " now replaces your oldest one."
@@ -32,7 +34,7 @@ class RoundQuery(Request, frozen=True):
 class StanceContent(Request, frozen=True):
     """The person's vote on a contribution; null takes it back."""
 
-    contribution: Annotated[str, msgspec.Meta(pattern=r"^[0-9a-fA-F]{8,64}$")]
+    contribution: IdDigits
     """Its id, or the first digits of that. A consensus node's key names its label."""
     vote: Stance | None
 
@@ -42,6 +44,7 @@ class AskedText(msgspec.Struct, frozen=True):
 
     id: str
     text: str
+    by_guest: bool = False
 
 
 class RoundDocument(msgspec.Struct, frozen=True):
@@ -52,6 +55,9 @@ class RoundDocument(msgspec.Struct, frozen=True):
     """On how many this person has not voted."""
     notice: str | None
     """Says so if one more vote replaces the person's oldest one."""
+    question: str = ""
+    """What the circle asks; empty if no founder has set it."""
+    description: str = ""
 
 
 class StanceDocument(msgspec.Struct, frozen=True):
@@ -80,6 +86,8 @@ class RecordsDocument(msgspec.Struct, frozen=True):
     members: list[InvitedDocument]
     contributions: list[str]
     votes: list[str]
+    moderation: list[str] = []
+    """The decisions of its present founders."""
 
 
 @route(
@@ -92,7 +100,7 @@ async def post_stance(call: Call, body: StanceContent) -> web.Response:
     """Vote on a contribution. A vote on a node's label counts for the node, too."""
     circle, bridge = circle_of(call), call.service.bridge
     opinions = await bridge.reporting.opinions(circle)
-    id_ = await _named(call, circle, opinions, body.contribution.lower())
+    id_ = await named_text(call, circle, opinions.texts, body.contribution)
     await cast_on_text(circle, await circle.consensus.result(), id_, body.vote)
     await bridge.refresh(circle)
     me = circle.records.author
@@ -114,13 +122,18 @@ async def get_round(call: Call, query: RoundQuery) -> web.Response:
     """Return contributions on which this person has not voted, the best first."""
     circle, reporting = circle_of(call), call.service.bridge.reporting
     ids = await reporting.round(circle, await circle.consensus.result())
-    texts = (await reporting.opinions(circle)).texts
+    opinions = await reporting.opinions(circle)
+    texts, asked = opinions.texts, opinions.moderation
     items = [
-        AskedText(id_.hex(), texts[id_].text)
+        AskedText(id_.hex(), texts[id_].text, texts[id_].by_guest)
         for id_ in ids[: query.limit]
         if id_ in texts
     ]
-    return json_response(RoundDocument(items, len(ids), _notice(circle)))
+    return json_response(
+        RoundDocument(
+            items, len(ids), _notice(circle), asked.question, asked.description
+        )
+    )
 
 
 @route(
@@ -140,23 +153,28 @@ async def get_report(call: Call) -> web.Response:
     {200: RecordsDocument},
 )
 async def get_records(call: Call) -> web.Response:
-    """Return the contributions, votes and members of a circle, for a verification."""
+    """Return the records and the members of a circle, for a verification."""
     circle = circle_of(call)
     members = [
         InvitedDocument(who.hex(), x.inviter.hex() if x.inviter else None, x.is_vouched)
         for who, x in sorted(circle.invitations().items())
     ]
     votes = sorted(each.encoded.hex() for each in circle.records.sets.votes)
+    decided = sorted(x.encoded.hex() for x in circle.records.sets.moderation_records)
     records = await circle.records.read_contributions(lambda each: each.encoded.hex())
-    return json_response(RecordsDocument(members, sorted(records), votes))
+    return json_response(RecordsDocument(members, sorted(records), votes, decided))
 
 
-async def _named(call: Call, circle: Circle, opinions: Opinions, text: str) -> bytes:
-    found = [id_ for id_ in opinions.texts if id_.hex().startswith(text)]
+async def named_text(
+    call: Call, circle: Circle, ids: Collection[bytes], digits: str
+) -> bytes:
+    """Return the one of `ids` that begins so, or whose node's key does."""
+    text = digits.lower()
+    found = [id_ for id_ in ids if id_.hex().startswith(text)]
     if not found:
         nodes = (await call.service.bridge.refresh(circle)).result.nodes
         labels = (each.label_id for each in nodes if each.key.hex().startswith(text))
-        found = [id_ for id_ in labels if id_ in opinions.texts]
+        found = [id_ for id_ in labels if id_ in ids]
     if not found:
         message = Message(
             "circle.contribution_not_found",

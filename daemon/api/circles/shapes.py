@@ -26,6 +26,13 @@ class CircleContent(Confidential, Request, frozen=True):
     on_map: bool = False
     """Whether its consensus is on the public map of that relay. Then the code behind
     `#` is a map code. It cannot be changed later."""
+    guests: bool = False
+    """Whether founders may let anybody with a link read all texts and vote, at that
+    relay. It cannot be changed later."""
+    question: str = ""
+    """What the circle asks: one line of at most 280 bytes."""
+    description: str = ""
+    """Plain text of at most 4,000 bytes, which may have several lines."""
 
 
 class AnchorContent(Confidential, Request, frozen=True):
@@ -61,6 +68,9 @@ class JoinCircleContent(Confidential, Request, frozen=True):
     """Accepts that a relay reads the circle, if its founder has opened it to one."""
     accepts_map: bool = False
     """Accepts that, and that its consensus is on the relay's public map."""
+    accepts_guests: bool = False
+    """Accepts that a relay reads it, and that founders can let anybody with a link read
+    all texts and vote."""
 
 
 class InviteDocument(Confidential, frozen=True):
@@ -101,6 +111,10 @@ class CountsDocument(msgspec.Struct, frozen=True):
     votes: int
     consensus: int | None
     """Number of consensus nodes in the last result; null before the first."""
+    hidden: int = 0
+    """Number of texts that a founder has hidden; `contributions` includes members'."""
+    mine_hidden: int = 0
+    """How many of them are this person's."""
 
 
 class ChecksDocument(WithMessages, frozen=True):
@@ -144,7 +158,7 @@ class CircleDocument(WithMessages, frozen=True):
     me: str
     alias: str
     is_admin: bool
-    """Whether this person may remove members and vouch for them."""
+    """Whether this person may remove members, vouch, set the question, hide texts."""
     counts: CountsDocument
     fingerprint: str
     """Fingerprint of the set of contributions: equal on devices with the same set."""
@@ -159,6 +173,11 @@ class CircleDocument(WithMessages, frozen=True):
     checks: ChecksDocument
     members: list[MemberDocument]
     """All members; those who left or were removed come last."""
+    question: str = ""
+    """What the circle asks; empty if no founder has set it."""
+    description: str = ""
+    has_guests: bool = False
+    """Whether founders may let anybody with a link read all texts and vote."""
 
 
 class WaitingCircleDocument(WithMessages, frozen=True):

@@ -46,9 +46,9 @@ class Details(msgspec.Struct):
         contributions = await records.read_contributions(
             lambda each: PublishedWords(each.id, each.author, each.text, each.epoch)
         )
-        found = await asyncio.to_thread(
-            details, result.nodes, contributions, records.author
-        )
+        hidden = records.sets.moderation.hidden
+        visible = (each for each in contributions if each.id not in hidden)
+        found = await asyncio.to_thread(details, result.nodes, visible, records.author)
         self._known[records.circle] = result.hash, found
         return found
 

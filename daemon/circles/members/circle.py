@@ -8,7 +8,12 @@ from typing import Final
 
 import msgspec
 
-from consensus.records.contribution import Author, epoch_at, without_encoding
+from consensus.records.contribution import (
+    Author,
+    Contribution,
+    epoch_at,
+    without_encoding,
+)
 from consensus.rule.invitations import InvitedMember
 from consensus.rule.parameters import Preset
 from consensus.rule.result import Result
@@ -91,6 +96,8 @@ class Circle:
         )
         """Brings records to the relay that may read the circle, None in a blind one."""
         self.consensus: Final = self._new_consensus()
+        self._hidden = records.sets.moderation.hidden
+        """What the consensus leaves out."""
         records.on_change(self._on_change)
 
     @property
@@ -102,6 +109,11 @@ class Circle:
     def preset(self) -> Preset:
         """The thresholds of consensus that the founder chose."""
         return self.records.preset
+
+    @property
+    def has_guests(self) -> bool:
+        """Whether founders may let anybody with a link read its texts and vote."""
+        return self.sharing is not None and self.sharing.reader.has_guests
 
     @property
     def is_active(self) -> bool:
@@ -238,18 +250,22 @@ class Circle:
         return self._has_left or (member is not None and member.has_left)
 
     def _new_consensus(self) -> CircleConsensus:
-        records, clocks = self.records, self._deps.participation.clocks
+        clocks = self._deps.participation.clocks
         return CircleConsensus(
             self.id,
             self.preset,
             ConsensusInputs(
-                lambda: records.read_contributions(without_encoding),
+                self._visible_contributions,
                 self.invitations,
                 lambda: epoch_at(clocks.wall_ms()),
             ),
             self._deps.threads,
             on_result=self._note,
         )
+
+    async def _visible_contributions(self) -> Sequence[Contribution]:
+        found = await self.records.read_contributions(without_encoding)
+        return [each for each in found if each.id not in self._hidden]
 
     def _result_hash(self) -> bytes | None:
         """Return the hash of the present consensus, None if it is not computed yet."""
@@ -263,9 +279,12 @@ class Circle:
     def _on_change(self, change: RecordsChange) -> None:
         for author in change.gone:
             self.consensus.forget(author)
-        self.consensus.put(change.contributions)
-        if change.has_lost:
+        former, self._hidden = self._hidden, self.records.sets.moderation.hidden
+        # A text can come after the decision to hide it, and replace a visible one.
+        has_hidden = any(each.id in self._hidden for each in change.contributions)
+        if change.has_lost or has_hidden or former != self._hidden:
             self.consensus.reload()
+        self.consensus.put(change.contributions)
         if change.are_members_changed:
             self.consensus.members_changed()
         self.participation.changed(change)

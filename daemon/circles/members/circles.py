@@ -189,11 +189,13 @@ class Circles(RunningPart, MeshListener):
         open_at: str | None = None,
         *,
         is_on_map: bool = False,
+        has_guests: bool = False,
     ) -> Circle:
         """Found a circle.
 
         `open_at` is the address of a relay that may read it, with an access code, or
-        with a map code if it `is_on_map` there.
+        with a map code if it `is_on_map` there. If it `has_guests`, founders may let
+        anybody with a link read and vote there.
         Raises `InvalidError` for an invalid name, alias or address, and `ConflictError`
         if that relay refuses.
         """
@@ -216,7 +218,9 @@ class Circles(RunningPart, MeshListener):
         founding, keys = (
             make(None)
             if open_at is None
-            else await found_at(open_at, make, is_on_map=is_on_map)
+            else await found_at(
+                open_at, make, is_on_map=is_on_map, has_guests=has_guests
+            )
         )
         statement = decode_statement(founding)
         who = circle_identity(self._identity, statement)
@@ -230,11 +234,13 @@ class Circles(RunningPart, MeshListener):
         *,
         accepts_reader: bool = False,
         accepts_map: bool = False,
+        accepts_guests: bool = False,
     ) -> Circle:
         """Join the circle of a ticket.
 
-        `accepts_reader` says that a relay may read the circle, if it is open, and
-        `accepts_map` that its consensus may be on the relay's public map. Raises
+        `accepts_reader` says that a relay may read the circle, if it is open,
+        `accepts_map` that its consensus may be on the relay's public map, and
+        `accepts_guests` that guests may read its texts and vote. Raises
         `InvalidError` for an invalid ticket or alias, `ConflictError` if the inviter
         refuses or the person has not accepted that, and `NobodyAnswersError`. Then the
         request may wait: see `waiting`.
@@ -257,7 +263,12 @@ class Circles(RunningPart, MeshListener):
             )
             raise ConflictError(message)
         self._check_room()
-        check_accepted(founding_of(parsed), reading=accepts_reader, mapping=accepts_map)
+        check_accepted(
+            founding_of(parsed),
+            reading=accepts_reader,
+            mapping=accepts_map,
+            guests=accepts_guests,
+        )
         joined = await join_circle(
             self._identity, parsed, alias, self._card, self._join_deps
         )

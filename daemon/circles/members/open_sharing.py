@@ -36,7 +36,8 @@ from daemon.store_and_forward.visits import Visits
 from fractality_client.messages import Message
 from transport.dialing.reasons import RelayFailure
 from transport.lifetime import RunningPart, run_with
-from transport.relay.failures import RelayError
+from transport.relay.failures import REFUSALS, RelayError
+from transport.relay.greeting import RefusalCause
 from transport.relay.relay_address import (
     RelayAddress,
     parse_relay_address,
@@ -222,6 +223,7 @@ async def found_at(
     make: Callable[[ReadingRelay], tuple[bytes, CircleKeys]],
     *,
     is_on_map: bool = False,
+    has_guests: bool = False,
 ) -> tuple[bytes, CircleKeys]:
     """Return the founding that `make` returns, when the relay has taken the circle.
 
@@ -231,7 +233,9 @@ async def found_at(
     try:
         async with visiting(invitation.address) as relay:
             made = make(
-                ReadingRelay(str(invitation.address), relay.public_key, is_on_map)
+                ReadingRelay(
+                    str(invitation.address), relay.public_key, is_on_map, has_guests
+                )
             )
             await relay.open(made[0], invitation.code)
     except RelayError as error:
@@ -248,6 +252,12 @@ async def found_at(
                 " must run 0.4.0 or newer, with --open-circles. Ask who runs it for a"
                 " map code, and add that to the address in place of the access code.",
                 reason=error.failure,
+            )
+        if has_guests and error.failure is REFUSALS[RefusalCause.UNKNOWN]:
+            message = Message(
+                "circle.guests_refused",
+                "The circle was not founded: its relay is too old for guests. Nothing"
+                " was changed. Ask who runs it to update it to 0.6.0 or newer.",
             )
         raise ConflictError(message) from None
     return made
@@ -271,7 +281,7 @@ async def bring_anchor(
         circle=records.circle,
         author=records.author,
         result_hash=result_hash,
-        fingerprint=basis_of(statements, held),
+        fingerprint=basis_of(statements, held, records.sets.moderation.hidden),
         contributions=held.count,
         time_ms=time_ms,
     )
@@ -290,15 +300,28 @@ async def bring_anchor(
     return [each for each in others if each in records.members]
 
 
-def check_accepted(founding: Statement, *, reading: bool, mapping: bool) -> None:
+def check_accepted(
+    founding: Statement, *, reading: bool, mapping: bool, guests: bool
+) -> None:
     """Raise `ConflictError` if more people read a circle than one has accepted.
 
-    It tells what that means. Who accepts `mapping` accepts `reading`, too.
+    It tells what that means. Who accepts `mapping` or `guests` accepts `reading`, too.
     """
     reader = reading_relay(founding)
-    if reader is None or mapping:
+    if reader is None:
         return
-    if reader.is_on_map:
+    if reader.has_guests and not guests:
+        message = Message(
+            "circle_join.guests_warning",
+            "This circle admits guests: its founders can let anybody with a link read"
+            " all texts in it and vote on them. The relay at {relay} reads all"
+            " thoughts, votes and pseudonyms in it, and shows them to everybody who"
+            " knows the circle's id. Nobody can take that back later. Nothing was sent"
+            " yet. To accept that, join with --accept-guests.",
+            relay=reader.address,
+        )
+        raise ConflictError(message, "accepts_guests")
+    if reader.is_on_map and not mapping:
         message = Message(
             "circle_join.map_warning",
             "This circle is on the public map of the relay at {relay}. That relay"
@@ -309,7 +332,7 @@ def check_accepted(founding: Statement, *, reading: bool, mapping: bool) -> None
             relay=reader.address,
         )
         raise ConflictError(message, "accepts_map")
-    if not reading:
+    if not (reading or mapping or guests):
         message = Message(
             "circle_join.open_warning",
             "This circle is open: the relay at {relay} reads all thoughts, votes and"

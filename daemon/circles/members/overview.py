@@ -52,6 +52,9 @@ class CircleView(msgspec.Struct, frozen=True):
     fix: str | None
     sync: CircleHealth = CircleHealth.ALONE
     """Whether the sets are in step, in one word."""
+    hidden: int = 0
+    """Texts that exist and are hidden, including those of guests."""
+    own_hidden: int = 0
 
     def member(self, author: AuthorKey) -> MemberView | None:
         """Return a present or former member, None if there is no such person."""
@@ -72,6 +75,8 @@ def circle_view(
     founder = founding_of(roster).author_key
     own = person(roster, records.author)
     is_removed = own is not None and own.is_removed
+    moderation, held = records.sets.moderation, records.sets.maps[ItemKind.CONTRIBUTION]
+    hidden = [each for each in map(held.find, moderation.hidden) if each is not None]
     return CircleView(
         id=records.circle,
         name=circle_name(roster),
@@ -91,6 +96,8 @@ def circle_view(
         cause=found.cause,
         fix=found.fix,
         sync=found.state,
+        hidden=len(hidden) + len(moderation.hidden & moderation.accepted.keys()),
+        own_hidden=sum(each.author == records.author for each in hidden),
     )
 
 

@@ -44,6 +44,10 @@ ON_MAP: Final = (
     "This circle is on a public map: if this text becomes the label of a consensus,"
     " everybody can read it."
 )
+WITH_GUESTS: Final = (
+    "This circle admits guests: its founders can let anybody with a link read this"
+    " text."
+)
 WITHDRAWN: Final = (
     "It is withdrawn: it no longer takes part in consensus, and each device of the"
     " circle deletes its text when it learns of this. Members who have read it may keep"

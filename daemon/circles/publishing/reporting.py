@@ -40,10 +40,13 @@ class Reporting:
         if self._opinions is not None and self._opinions[0] == state:
             return self._opinions[1]
         votes, tree = sets.votes, InviteTree(circle.invitations())
+        moderation = sets.moderation
         told = (circle.id, sets.sum(ItemKind.CONTRIBUTION))
         if self._texts[0] != told:
             self._texts = told, await circle.records.read_contributions(told_text)
-        found = await asyncio.to_thread(Opinions, self._texts[1], votes, tree)
+        found = await asyncio.to_thread(
+            Opinions, self._texts[1], votes, tree, moderation
+        )
         self._opinions = state, found
         return found
 

@@ -36,7 +36,7 @@ class Voting(msgspec.Struct):
         known = self._known.get(records.circle)
         if known is not None and known[0] == state:
             return known[1]
-        standing = sets.maps[ItemKind.CONTRIBUTION]
+        standing = sets.visible
         place = {id_: node.key for node in result.nodes for id_ in node.members}
         found = await asyncio.to_thread(votes_by_node, sets.votes, place, standing)
         self._known[records.circle] = state, found

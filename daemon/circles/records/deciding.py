@@ -17,6 +17,7 @@ from consensus.records.moderation import (
 from consensus.records.vote import next_vote_sequence
 from crdt.circle_records.items import ItemKind
 from crdt.errors import ConflictError
+from crdt.ids import AuthorKey
 from crdt.roster.circle_keys import CircleIdentity
 from fractality_client.messages import Message
 
@@ -24,6 +25,12 @@ _NO_FOUNDER: Final = Message(
     "circle.founder_only",
     "Only a founder of this circle can do that; nothing was changed.",
 )
+
+
+def check_founder(sets: RecordSets, author: AuthorKey) -> None:
+    """Raise `ConflictError` unless this person is a founder of the circle now."""
+    if author not in sets.founders:
+        raise ConflictError(_NO_FOUNDER)
 
 
 def signed_decisions(
@@ -38,8 +45,7 @@ def signed_decisions(
     the bound would drop an older decision.
     """
     author, held = identity.author_key, sets.maps[ItemKind.MODERATION]
-    if author not in sets.founders:
-        raise ConflictError(_NO_FOUNDER)
+    check_founder(sets, author)
     by_slot = {slot_of(each): each for each in decisions}
     new = sum(held.get(author, slot) is None for slot in by_slot)
     if len(held.entries_of(author)) + new > DECISIONS_OF_A_FOUNDER:

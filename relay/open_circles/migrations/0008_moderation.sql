@@ -5,3 +5,6 @@ CREATE TABLE circle_moderation (
     encoded bytea NOT NULL,
     PRIMARY KEY (circle_id, record_id)
 );
+
+-- The ids of the texts that the stored result leaves out, and searches with it.
+ALTER TABLE open_circle ADD COLUMN hidden bytea[] NOT NULL DEFAULT '{}';

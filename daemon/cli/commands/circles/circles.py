@@ -13,8 +13,9 @@ from daemon.cli.circles import (
     chosen_circle,
     chosen_member,
     circle_path,
+    print_question,
 )
-from daemon.cli.commands.circles import opinions
+from daemon.cli.commands.circles import moderation, opinions
 from daemon.cli.exits import Exit
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import (
@@ -50,6 +51,7 @@ _MEMBER_COLUMNS: Final = (
 )
 _JOIN_SECONDS: Final = 120.0
 _MAX_TICKET: Final = 8192
+_GUESTS: Final = "founders can let anybody with a link read all texts and vote"
 
 
 @click.group("circle", short_help="Create, join, show and leave circles.")
@@ -84,6 +86,14 @@ def circle() -> None:
     help="Publish the circle's consensus on that relay's collective map. The address"
     " must end in # and a map code. Cannot be changed later.",
 )
+@click.option(
+    "--guests",
+    is_flag=True,
+    help="Allow founders to let anybody with a link read all texts and vote, at that"
+    " relay. Cannot be changed later.",
+)
+@click.option("--question", metavar="TEXT", help="What the circle asks, in one line.")
+@moderation.DESCRIPTION_OPTION
 @pass_session
 def found(
     session: Session,
@@ -93,6 +103,9 @@ def found(
     alias: str | None,
     open_at: str | None,
     on_map: bool,
+    guests: bool,
+    question: str | None,
+    description: str | None,
 ) -> None:
     """Create the circle NAME, with you as its founder.
 
@@ -102,8 +115,15 @@ def found(
     if open_at == "-":
         open_at = sys.stdin.readline(_MAX_TICKET).strip()
     content = {"name": name, "preset": preset, "alias": alias, "open_at": open_at}
-    mapped = {"on_map": True} if on_map else {}  # an older daemon does not know it
-    answer = session.client().call("POST", "/v1/circles", {**content, **mapped})
+    newer = {
+        "on_map": on_map,
+        "guests": guests,
+        "question": question,
+        "description": description,
+    }
+    # An older daemon does not know these.
+    given = {name: value for name, value in newer.items() if value}
+    answer = session.client().call("POST", "/v1/circles", {**content, **given})
     if session.as_json:
         print_json(answer)
         return
@@ -167,6 +187,11 @@ def invite(session: Session, *, which: str | None, uses: int, valid: int) -> Non
 @click.option(
     "--accept-map", is_flag=True, help="Accept that the circle's consensus is public."
 )
+@click.option(
+    "--accept-guests",
+    is_flag=True,
+    help="Accept that founders can let anybody with a link read all texts and vote.",
+)
 @pass_session
 def join(
     session: Session,
@@ -175,6 +200,7 @@ def join(
     alias: str | None,
     accept_open: bool,
     accept_map: bool,
+    accept_guests: bool,
 ) -> None:
     """Join a circle with a TICKET from one of its members.
 
@@ -190,6 +216,7 @@ def join(
         "alias": alias,
         "accepts_reader": accept_open,
         **({"accepts_map": True} if accept_map else {}),
+        **({"accepts_guests": True} if accept_guests else {}),
     }
     answer = client.call("POST", "/v1/circles/join", content)
     if session.as_json:
@@ -218,6 +245,8 @@ def _tell_reader(document: Document) -> None:
         )
         if document["reader"].get("on_map"):
             click.echo("Its name and its consensus are on that relay's public map.")
+        if document.get("has_guests"):
+            click.echo(f"Its {_GUESTS}.")
 
 
 @circle.command("list")
@@ -296,6 +325,7 @@ def show(session: Session, which: str | None) -> None:
         print_json(answer)
         return
     click.secho(safe_line(answer["name"]), bold=True)
+    print_question(answer)
     print_circle(answer)
     aliases = {each["id"]: each["alias"] for each in answer["members"]}
     apart = "through a relay" if is_by_relay(answer) else "not connected"
@@ -322,6 +352,12 @@ def print_circle(document: Document) -> None:
     ]
     if document["reader"] is not None:
         fields.append(("relay", _reader_state(document["reader"])))
+    if document.get("has_guests"):
+        fields.append(("guests", _GUESTS))
+    if hidden := counts.get("hidden"):
+        fields.append(
+            ("hidden", f"{many(hidden, 'text')}, {counts['mine_hidden']} yours")
+        )
     if document["fix"]:
         fields.append(("to do", safe_line(document["fix"])))
     print_fields(fields, indent=2)
@@ -468,6 +504,9 @@ def vouch(session: Session, *, member: str, circle: str | None) -> None:
     click.echo(f"You vouched for {safe_line(person['alias'])}.")
 
 
+circle.add_command(moderation.hide)
+circle.add_command(moderation.question)
+circle.add_command(moderation.unhide)
 circle.add_command(opinions.contributions)
 circle.add_command(opinions.quick_round)
 circle.add_command(opinions.records)

@@ -19,6 +19,7 @@ from daemon.cli.circles import (
     chosen_circle,
     circle_path,
     paragraph,
+    print_question,
 )
 from daemon.cli.commands.circles.opinions import ask_about_label, vote_on_text
 from daemon.cli.commands.completion import NODE_KEY, WHOLE_KEY
@@ -87,6 +88,7 @@ def _print_preview(circle: Document, preview: Document, *, with_bytes: bool) -> 
     """Show what will be sent: on stderr, because stdout is for the answer."""
     from consensus.rule.parameters import Preset
 
+    print_question(preview, err=True)
     click.echo(
         f"This is all that {many(circle['counts']['members'], 'member')} of"
         f" {safe_line(circle['name'])} will receive:\n",
@@ -288,6 +290,8 @@ def vote(session: Session, *, key: str, choice: str, circle: str | None) -> None
     client = session.client()
     chosen = chosen_circle(client, circle)
     path = circle_path(chosen, f"consensus/{quote(key, safe='')}/vote")
+    if not session.as_json:
+        print_question(chosen, err=True)
     said = None if choice == "withdraw" else choice
     try:
         answer = None if said == "pass" else client.call("POST", path, {"vote": said})

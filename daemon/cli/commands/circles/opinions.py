@@ -9,7 +9,13 @@ import click
 
 from daemon.cli.asking import choose
 from daemon.cli.circle_report import markdown_of, votes_in_words
-from daemon.cli.circles import SHORT_KEY, chosen_circle, circle_path, paragraph
+from daemon.cli.circles import (
+    SHORT_KEY,
+    chosen_circle,
+    circle_path,
+    paragraph,
+    print_question,
+)
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import Column, hint, print_json, print_table
 from daemon.cli.session import Session, pass_session
@@ -26,6 +32,7 @@ _COLUMNS: Final = (
     Column("by", spare=True),
     Column("text", wide=True),
 )
+_HIDDEN_COLUMNS: Final = (Column("id"), Column("by"), Column("text", wide=True))
 _ANSWERS: Final = {"a": "affirm", "d": "dissent", "p": "pass"}
 _DONE: Final = {
     "affirm": "You affirm",
@@ -43,15 +50,27 @@ _AT_ONCE: Final = 1_000
     "--search", metavar="WORDS", help="List only texts that contain all these words."
 )
 @click.option("--agreed", is_flag=True, help="Sort by agreement, highest first.")
+@click.option(
+    "--hidden",
+    is_flag=True,
+    help="List hidden texts: all of them if you are a founder, otherwise your own.",
+)
 @pass_session
 def contributions(
-    session: Session, *, which: str | None, search: str | None, agreed: bool
+    session: Session,
+    *,
+    which: str | None,
+    search: str | None,
+    agreed: bool,
+    hidden: bool,
 ) -> None:
     """List a circle's contributions and their votes."""
     client = session.client()
-    path = circle_path(chosen_circle(client, which), "contributions")
+    chosen = chosen_circle(client, which)
+    path = circle_path(chosen, "contributions")
     order = "agreement" if agreed else "newest"
     query = {"mine": "false", "q": search, "order": order, "limit": _AT_ONCE}
+    query |= {"hidden": "true"} if hidden else {}
     page = client.get(path, query)
     found = {each["id"]: each for each in items(page)}
     while page["next"] is not None:
@@ -59,15 +78,29 @@ def contributions(
         found |= {each["id"]: each for each in items(page)}
     if session.as_json:
         print_json({"items": [*found.values()]})
-    elif not found:
-        click.echo(
-            "No contribution contains these words."
-            if search
-            else "No contributions yet."
-        )
+        return
+    print_question(chosen, err=True)
+    if not found:
+        nothing = "No hidden texts to list." if hidden else "No contributions yet."
+        click.echo("No contribution contains these words." if search else nothing)
+    elif hidden:
+        print_table(_HIDDEN_COLUMNS, [*map(_hidden_row, found.values())])
     else:
         print_table(_COLUMNS, [*map(_row, found.values())])
         hint("To vote on one: fractality vote ID affirm (or dissent, or pass)")
+    if not hidden and (own := chosen["counts"].get("mine_hidden")):
+        hint(
+            f"A founder has hidden {own} of your texts. To list them: fractality circle"
+            " contributions --hidden"
+        )
+
+
+def _hidden_row(told: Document) -> tuple[str, ...]:
+    return safe_line(told["id"])[:SHORT_KEY], _by(told), safe_line(told["text"])
+
+
+def _by(told: Document) -> str:
+    return "(a guest)" if told.get("by_guest") else safe_line(told["alias"])
 
 
 def _row(told: Document) -> tuple[str, ...]:
@@ -75,7 +108,7 @@ def _row(told: Document) -> tuple[str, ...]:
         safe_line(told["id"])[:SHORT_KEY],
         *(str(told["votes"][each]) for each in ("affirm", "dissent", "passed")),
         safe_line(told["vote"] or ""),
-        safe_line(told["alias"]),
+        _by(told),
         ("(divided) " if told["divided"] else "") + safe_line(told["text"]),
     )
 
@@ -104,9 +137,11 @@ def quick_round(session: Session, *, which: str | None, limit: int) -> None:
         return
     if answer["notice"]:
         hint(paragraph(answer["notice"]))
+    print_question(answer, err=True)
     done = 0
     for each in items(answer):
-        if not _ask(client, chosen, each["id"], each["text"], "stop"):
+        text = each["text"] + (" (proposed by a guest)" if each.get("by_guest") else "")
+        if not _ask(client, chosen, each["id"], text, "stop"):
             break
         done += 1
     click.echo(f"\n{many(done, 'vote')} cast, {answer['left'] - done} left.")
@@ -137,13 +172,14 @@ def records(session: Session, *, which: str | None) -> None:
     """Export a circle's records for 'fractality verify'.
 
     The output lists the members, and reveals every contribution and vote to whoever
-    gets it.
+    gets it, including hidden texts.
     """
     client = session.client()
     answer = client.get(circle_path(chosen_circle(client, which), "records"))
     told = ({"record": each} for each in answer["contributions"])
     votes = ({"vote": each} for each in answer["votes"])
-    for line in chain(answer["members"], told, votes):
+    decided = ({"moderation": each} for each in answer.get("moderation", ()))
+    for line in chain(answer["members"], told, votes, decided):
         click.echo(json.dumps(line))
 
 

@@ -26,8 +26,9 @@ def verify(file: BinaryIO, preset: str, *, report: bool = False) -> None:
 
     FILE has one JSON object per line, as printed by 'fractality circle records'.
     {"record": HEX} is a contribution. {"vote": HEX} is a vote, which affects only the
-    report. {"member": HEX, "inviter": HEX or null, "vouched": true or false} describes
-    a membership; an author without such a line counts as a founder.
+    report. {"moderation": HEX} is a decision of a founder, such as hiding a text.
+    {"member": HEX, "inviter": HEX or null, "vouched": true or false} describes a
+    membership; an author without such a line counts as a founder.
     """
     # numpy is slow to load, and other commands should not wait for it.
     from consensus import verify as verification

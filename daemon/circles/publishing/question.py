@@ -1,0 +1,51 @@
+"""Makes a circle's question and description from what a founder typed."""
+
+import unicodedata
+from typing import Final
+
+from consensus.errors import InvalidRecordError
+from consensus.records.moderation import MAX_DESCRIPTION_BYTES, SetQuestion
+from consensus.records.published_text import (
+    MAX_TEXT_BYTES,
+    check_text,
+    refuse_direction_controls,
+)
+from crdt.errors import InvalidError
+from fractality_client.messages import Message
+
+_UNFIT: Final = Message(
+    "circle.question_unfit",
+    "it must have no control characters (only a description can have several lines),"
+    " and only characters that all devices know (Unicode 14)",
+)
+
+
+def question_of(question: str, description: str) -> SetQuestion:
+    """Return both in Unicode NFC, trimmed, and with LF as the end of a line.
+
+    Raises `InvalidError` naming the one that cannot be published.
+    """
+    question = unicodedata.normalize("NFC", question).strip()
+    lines = description.replace("\r\n", "\n")
+    description = unicodedata.normalize("NFC", lines).strip()
+    _check(question, "question", MAX_TEXT_BYTES)
+    _check(description.replace("\n", " "), "description", MAX_DESCRIPTION_BYTES)
+    return SetQuestion(question, description)
+
+
+def _check(text: str, field: str, most_bytes: int) -> None:
+    if not text:
+        return
+    if (size := len(text.encode())) > most_bytes:
+        detail = Message(
+            "circle.question_too_long",
+            "it has {size} bytes of UTF-8, and a circle takes at most {limit}",
+            size=size,
+            limit=most_bytes,
+        )
+        raise InvalidError(field, detail)
+    try:
+        check_text(text, most_bytes)
+    except InvalidRecordError:
+        raise InvalidError(field, _UNFIT) from None
+    refuse_direction_controls(text, field)
