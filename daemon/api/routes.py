@@ -25,6 +25,7 @@ from daemon.api.circles import (
     collective,
     consensus,
     contributions,
+    moderation,
     opinions,
 )
 from daemon.api.devices import (
@@ -85,7 +86,9 @@ _OF_THE_DAEMON: Final = (
 _PERSONAL: Final = (
     *(
         each
-        for each in _declared(circles, contributions, consensus, opinions, moderation, collective)
+        for each in _declared(
+            circles, contributions, consensus, opinions, moderation, collective
+        )
         if each.method != "GET"
     ),
     pairing.post_pairing,

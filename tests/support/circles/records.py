@@ -13,6 +13,7 @@ from consensus.records.contribution import (
     retract,
     sign_contribution,
 )
+from consensus.records.moderation import Decision, decide, sign_moderation
 from consensus.records.vote import Choice, cast_vote, sign_vote
 from crdt.circle_records.card import make_card
 from crdt.circle_records.items import Item, ItemKind
@@ -161,6 +162,11 @@ class Writer:
             names=tuple(names) or (consensus,),
         )
         return vote.encoded + sign_vote(self.who.author.signing_key(), vote)
+
+    def decides(self, decision: Decision, sequence: int = 1) -> bytes:
+        """Return a signed moderation record."""
+        record = decide(self.who.circle, self.who.author_key, sequence, decision)
+        return record.encoded + sign_moderation(self.who.author.signing_key(), record)
 
     def is_at(self, *addresses: str, sequence: int = 1) -> bytes:
         """Return a signed card."""

@@ -8,6 +8,7 @@ from random import Random
 import msgspec
 import pytest
 
+from consensus.opinions.report import CircleReport
 from consensus.opinions.stances import Stance, StanceCount
 from consensus.rule.parameters import Preset
 from consensus.verify import verify
@@ -40,12 +41,13 @@ def report_of(lines):
 
 
 def test_the_golden_case_in_any_order():
-    """Also with every line twice."""
+    """Also with every line twice. The fields for moderation do not change its hash."""
     golden = json.loads(GOLDEN.read_text())
     lines = golden["lines"] * 2
     Random(1).shuffle(lines)
 
-    assert report_of(lines) == golden["report"]
+    made = msgspec.convert(report_of(lines), CircleReport)
+    assert made == msgspec.convert(golden["report"], CircleReport)
     assert golden["report"]["turnout"]["sides"] == [16, 10]
     assert [each["people"] for each in golden["report"]["topics"][0]["facets"]] == [
         12,

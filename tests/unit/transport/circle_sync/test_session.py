@@ -16,7 +16,7 @@ from tests.support.circles.session_sides import (
     with_votes,
 )
 from tests.support.simulation.circle_records import SimRecords
-from transport.circle_sync.actions import ResultsDiffer
+from transport.circle_sync.actions import Progress, Report, ResultsDiffer
 from transport.circle_sync.frames import (
     Acknowledge,
     Announce,
@@ -25,6 +25,7 @@ from transport.circle_sync.frames import (
     Give,
     Hello,
     Listed,
+    ModerationState,
     Request,
     StateChanged,
 )
@@ -258,3 +259,40 @@ def test_after_a_pause_devices_look_again() -> None:
     came = side.hear(StateChanged(there)) + side.pass_time(3000)
 
     assert len(said(came, Compare)) == 1
+
+
+def test_moderation_records_go_only_to_a_peer_that_announces_them() -> None:
+    """Neither before its Hello nor to 0.5.0, for which the set counts as equal."""
+    there = SimRecords(9).state()
+    for state in (there, msgspec.structs.replace(there, moderation=None)):
+        side = Side()
+        side.make(ItemKind.MODERATION)
+        side.greet(state)
+        side.make(ItemKind.MODERATION)
+        side.pass_time(5000)
+
+        frames = [*said(side.actions, Give), *said(side.actions, Compare)]
+        assert bool(frames) is (state is there)
+        news = [each.news for each in of(side.actions, Report)]
+        progress = [each for each in news if isinstance(each, Progress)]
+        assert progress[-1].is_equal is (state is not there)
+
+
+def test_results_with_hidden_texts_are_compared() -> None:
+    """But not with that of 0.5.0, which counts those texts."""
+    plain = SimRecords(9).state()
+    assert plain.moderation is not None
+    here, other = (
+        msgspec.structs.replace(
+            plain, moderation=ModerationState(plain.moderation.summary, result * 32)
+        )
+        for result in (b"a", b"b")
+    )
+    released = CircleSetState(plain.sets, b"b" * 32, is_paused=False)
+    for there, alarms in ((here, 0), (other, 1), (released, 0)):
+        side = Side()
+        side.greet(there)
+        side.now_ms += 1000
+        side.do(side.session.changed(here, ItemKind.VOTE, [], side.now_ms, is_own=True))
+
+        assert len(of(side.actions, ResultsDiffer)) == alarms
