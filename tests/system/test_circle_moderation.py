@@ -8,8 +8,8 @@ from urllib.request import Request, urlopen
 from markdown_it import MarkdownIt
 
 from relay.graphql.serving import PATH
-from tests.support.daemons.circle import PROGRAM, VARIABLES, Circle
 from relay.server.open_web import QUESTIONS_PER_SECOND
+from tests.support.daemons.circle import PROGRAM, VARIABLES, Circle
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import Daemon, environment, make_home, wait_until
 from tests.support.daemons.device_groups import start
