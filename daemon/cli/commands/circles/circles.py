@@ -443,7 +443,8 @@ def leave(session: Session, *, which: str | None, yes: bool) -> None:
     """Leave CIRCLE permanently.
 
     You cannot return under this pseudonym, and your contributions no longer count.
-    Members may keep copies of what they have read.
+    Members may keep copies of what they have read. If you are a founder, your question
+    is removed, and texts that you hid are shown again.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
