@@ -13,6 +13,7 @@ import msgspec
 
 from consensus.circle_sets.forms import place_of_decision, place_of_vote
 from consensus.errors import InvalidRecordError
+from consensus.guests.verify import GuestVerification
 from consensus.opinions.facets import facets_of
 from consensus.opinions.report import (
     CircleReport,
@@ -52,6 +53,9 @@ class _Line(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     record: str | None = None
     vote: str | None = None
     moderation: str | None = None
+    founding: str | None = None
+    guest_vote: str | None = None
+    has_code: bool = False
     member: str | None = None
     inviter: str | None = None
     vouched: bool = False
@@ -60,11 +64,13 @@ class _Line(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 class _FileRecords(msgspec.Struct):
     """What the lines of a file have said so far."""
 
+    preset: Preset
     circle: bytes = b""
     records: list[Contribution] = []
     votes: list[Vote] = []
     decisions: list[ModerationRecord] = []
     invitations: dict[Author, InvitedMember] = {}
+    guests: GuestVerification | None = None
 
     def check_circle(self, circle: bytes) -> None:
         """Raise `ValueError` unless all records are of this circle."""
@@ -80,11 +86,11 @@ def verify(
 
     Raises an `InvalidError` that names the wrong line.
     """
-    found = _FileRecords()
+    found = _FileRecords(preset)
     for number, line in enumerate(lines, start=1):
         if line.strip():
             try:
-                _read(line, found, preset.value.dimension)
+                _read(line, found)
             except InvalidRecordError as error:
                 raise InvalidError(f"line {number}", error.detail) from None
             except ValueError as error:
@@ -94,14 +100,18 @@ def verify(
     for record in found.records:
         standing.put(record)
     visible = [each for each in standing if each.id not in moderation.hidden]
-    result = consensus(found.circle, preset, tree, visible)
+    result = consensus(found.circle, found.preset, tree, visible)
     shown: dict[str, Any] = {
         "nodes": [_shown(node) for node in result.nodes],
         "result_hash": result.hash.hex(),
     }
     if with_report:
-        report = _report(result, standing, found.votes, tree, moderation)
-        shown["report"] = msgspec.to_builtins(report)
+        opinions = Opinions(
+            map(told_text, standing), _kept(found.votes), tree, moderation
+        )
+        shown["report"] = msgspec.to_builtins(_report(result, standing, opinions))
+        if found.guests is not None:
+            shown["guest_report"] = msgspec.to_builtins(found.guests.report(opinions))
     return shown
 
 
@@ -111,29 +121,25 @@ def _moderation(decisions: list[ModerationRecord]) -> Moderation:
     return moderation_of(each for each in decisions if each.id in held)
 
 
-def _report(
-    result: Result,
-    standing: RecordMap,
-    votes: list[Vote],
-    tree: InviteTree,
-    moderation: Moderation,
-) -> CircleReport:
+def _kept(votes: list[Vote]) -> list[Vote]:
+    held = LwwMap(VOTES_OF_AN_AUTHOR)
+    held.apply(held.plan(map(place_of_vote, votes)))
+    return [each for each in votes if each.id in held]
+
+
+def _report(result: Result, standing: RecordMap, opinions: Opinions) -> CircleReport:
     by_id = {each.id: each for each in standing}
     topics = [*map(topic_of, result.nodes)]
     listed = {each.key for each in listed_topics(topics)}
     facets = {
-        node.key: facets_of((by_id[each] for each in node.members), tree)
+        node.key: facets_of((by_id[each] for each in node.members), opinions.tree)
         for node in result.nodes
         if node.key in listed
     }
-    held = LwwMap(VOTES_OF_AN_AUTHOR)
-    held.apply(held.plan(map(place_of_vote, votes)))
-    kept = (each for each in votes if each.id in held)
-    opinions = Opinions(map(told_text, standing), kept, tree, moderation)
     return opinions.report(topics, facets)
 
 
-def _read(line: bytes, found: _FileRecords, dimension: int) -> None:
+def _read(line: bytes, found: _FileRecords) -> None:
     """Add what a line has. Raises `InvalidRecordError` or `ValueError`."""
     if len(line) > MAX_LINE_BYTES:
         raise ValueError(_WRONG)
@@ -142,8 +148,11 @@ def _read(line: bytes, found: _FileRecords, dimension: int) -> None:
     except (msgspec.DecodeError, UnicodeDecodeError):
         raise ValueError(_WRONG) from None
     kinds = (parsed.record, parsed.vote, parsed.moderation, parsed.member)
-    if sum(each is not None for each in kinds) != 1:
+    of_guests = (parsed.founding, parsed.guest_vote)
+    if sum(each is not None for each in (*kinds, *of_guests)) != 1:
         raise ValueError(_WRONG)
+    _read_of_guests(parsed, found)
+    dimension = found.preset.value.dimension
     if parsed.vote is not None:
         found.votes.append(decode_vote(_bytes(parsed.vote)))
         found.check_circle(found.votes[-1].circle)
@@ -164,6 +173,20 @@ def _read(line: bytes, found: _FileRecords, dimension: int) -> None:
         if found.invitations.setdefault(member, invitation) != invitation:
             detail = "it contradicts an earlier line about the same member"
             raise ValueError(detail)
+
+
+def _read_of_guests(parsed: _Line, found: _FileRecords) -> None:
+    if parsed.founding is not None:
+        if found.circle:
+            detail = "a founding must come before all records"
+            raise ValueError(detail)
+        found.guests = GuestVerification(_bytes(parsed.founding))
+        found.circle, found.preset = found.guests.circle, found.guests.preset
+    if parsed.guest_vote is not None:
+        if found.guests is None:
+            detail = "a guest's vote needs the circle's founding before it"
+            raise ValueError(detail)
+        found.guests.add(_bytes(parsed.guest_vote), has_code=parsed.has_code)
 
 
 def _author(text: str) -> Author:

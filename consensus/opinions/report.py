@@ -13,7 +13,7 @@ from enum import StrEnum
 from fractions import Fraction
 from functools import cached_property
 from math import prod
-from typing import Final
+from typing import Final, TypeAlias
 
 import msgspec
 
@@ -34,6 +34,9 @@ _NOT_LISTED: Final = Fraction(0)
 _GUEST: Final = b""
 _UNMODERATED: Final = Moderation()
 _HASHED_IF_SET: Final = frozenset({"question", "description", "hidden", "by_guest"})
+
+ListWeight: TypeAlias = Callable[[Sequence[StanceCount]], Fraction]
+"""Takes the counts of a text by group; returns 0 if it is not to be listed."""
 
 
 class ReportBasis(StrEnum):
@@ -175,12 +178,12 @@ class Opinions:
         self.texts: Final = told
         """What can be voted on: live contributions and guests' texts, unless hidden."""
         self.stances: Final[Stances] = stances_of(votes, self.texts)
-        self._tree = tree
+        self.tree: Final = tree
 
     @cached_property
     def _voters_and_sides(self) -> tuple[int, Sides | None]:
         """Found only when needed: of a full circle it takes most of a second."""
-        table = VoteTable(self.stances, self._tree)
+        table = VoteTable(self.stances, self.tree)
         return len(table.voters), sides_of(table)
 
     @property
@@ -196,9 +199,10 @@ class Opinions:
         """Return a live contribution with the votes on it."""
         sides = () if self._sides is None else self._by_side(id_, self._sides)
         total = StanceCount.of(self.stances.get(id_, {}).values())
-        is_divided = bool(sides) and _gap(sides) > 0
         told = self.texts[id_]
-        return VotedText(id_.hex(), told.text, total, sides, is_divided, told.by_guest)
+        return VotedText(
+            id_.hex(), told.text, total, sides, is_divided(sides), told.by_guest
+        )
 
     def reported(self, facets: Iterable[Facet]) -> tuple[ReportedFacet, ...]:
         """Return facets with the votes on their labels."""
@@ -220,12 +224,12 @@ class Opinions:
             for id_, on_it in self.stances.items()
             if len(on_it) >= _LEAST
         }
-        has_sides = self._sides is not None
+        common, divided = list_weights(has_sides=self._sides is not None)
         report = CircleReport(
-            basis=self._basis(),
+            basis=basis_of_report(*self._voters_and_sides),
             turnout=self._turnout(len(topics)),
-            common=self._first(counts, _common if has_sides else _affirmed),
-            divided=self._first(counts, _gap if has_sides else _contested),
+            common=tuple(map(self.voted, listed_texts(counts, common))),
+            divided=tuple(map(self.voted, listed_texts(counts, divided))),
             topics=tuple(
                 self._topic(each, facets.get(each.key, ()))
                 for each in listed_topics(topics)
@@ -243,7 +247,7 @@ class Opinions:
         if self._sides is not None:
             return self._by_side(id_, self._sides)
         on_it = self.stances[id_]
-        counted = self._tree.first_counted(sorted(on_it))
+        counted = self.tree.first_counted(sorted(on_it))
         return (StanceCount.of(on_it[each] for each in counted),)
 
     def _by_side(self, id_: bytes, sides: Sides) -> tuple[StanceCount, ...]:
@@ -253,24 +257,9 @@ class Opinions:
             for side in sides
         )
 
-    def _first(
-        self,
-        counts: Mapping[bytes, Sequence[StanceCount]],
-        weight: Callable[[Sequence[StanceCount]], Fraction],
-    ) -> tuple[VotedText, ...]:
-        weights = ((weight(groups), id_) for id_, groups in counts.items())
-        ranked = sorted((-each, id_) for each, id_ in weights if each)
-        return tuple(self.voted(id_) for _, id_ in ranked[:MOST_LISTED])
-
     def _topic(self, topic: Topic, facets: Sequence[Facet]) -> ReportedTopic:
         label, inside = self.voted(topic.label_id), self.reported(facets)
         return ReportedTopic(topic.key.hex(), label, topic.people, topic.texts, inside)
-
-    def _basis(self) -> ReportBasis:
-        if self._sides is not None:
-            return ReportBasis.SIDES
-        is_enough = self._voters_and_sides[0] >= MIN_VOTERS
-        return ReportBasis.NO_SIDES if is_enough else ReportBasis.TOO_FEW
 
     def _turnout(self, topics: int) -> Turnout:
         return Turnout(
@@ -301,6 +290,32 @@ def agreement(groups: Sequence[StanceCount]) -> Fraction:
     """Return how likely it is that one more voter of each group affirms."""
     affirm = prod(each.affirm + 1 for each in groups)
     return Fraction(affirm, prod(each.seen + 2 for each in groups))
+
+
+def basis_of_report(voters: int, sides: Sides | None) -> ReportBasis:
+    """Return what the lists rest on, given the number of counted voters."""
+    if sides is not None:
+        return ReportBasis.SIDES
+    return ReportBasis.NO_SIDES if voters >= MIN_VOTERS else ReportBasis.TOO_FEW
+
+
+def list_weights(*, has_sides: bool) -> tuple[ListWeight, ListWeight]:
+    """Return what orders the common ground, and what orders the dividing texts."""
+    return (_common, _gap) if has_sides else (_affirmed, _contested)
+
+
+def listed_texts(
+    counts: Mapping[bytes, Sequence[StanceCount]], weight: ListWeight
+) -> list[bytes]:
+    """Return the ids of the texts of one list, given their counts by group."""
+    weights = ((weight(groups), id_) for id_, groups in counts.items())
+    ranked = sorted((-each, id_) for each, id_ in weights if each)
+    return [id_ for _, id_ in ranked[:MOST_LISTED]]
+
+
+def is_divided(sides: Sequence[StanceCount]) -> bool:
+    """Whether one side carries a text and the other one rejects it."""
+    return bool(sides) and _gap(sides) > 0
 
 
 def _common(sides: Sequence[StanceCount]) -> Fraction:

@@ -4,7 +4,7 @@ Rule: all members get nearly the same order. Votes that are spread thinly over m
 texts would say nothing of any.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from fractions import Fraction
 from typing import Final
 
@@ -29,9 +29,20 @@ def round_of(
     `people` says for each label for how many people it stands. Equal texts come once.
     """
     counts = {id_: StanceCount.of(on_it.values()) for id_, on_it in stances.items()}
+    met = {texts[id_].text for id_, on_it in stances.items() if voter in on_it}
+    return ranked_texts(texts, counts, people, met)
+
+
+def ranked_texts(
+    texts: Mapping[bytes, ToldText],
+    counts: Mapping[bytes, StanceCount],
+    people: Mapping[bytes, int],
+    left_out: Iterable[str] = (),
+) -> list[bytes]:
+    """Return the ids of texts, first those on which one more vote tells most."""
     kinds = {id_: (counts.get(id_, _NONE), people.get(id_, 1)) for id_ in texts}
     worths = {kind: float(worth(*kind)) for kind in {*kinds.values()}}
-    met = {texts[id_].text for id_, on_it in stances.items() if voter in on_it}
+    met = set(left_out)
     found = []
     for id_ in sorted(texts, key=lambda each: (-worths[kinds[each]], each)):
         if texts[id_].text not in met:

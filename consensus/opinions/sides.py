@@ -10,10 +10,11 @@ Rules of this file:
 
 import hashlib
 from collections import Counter
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
-from itertools import accumulate
+from itertools import accumulate, chain
 from math import isqrt
-from typing import Final, TypeAlias
+from typing import Final, Protocol, TypeAlias
 
 import numpy as np
 
@@ -30,66 +31,54 @@ MIN_SIDE: Final = 5
 SHUFFLES: Final = 19
 MARGIN: Final = Fraction(21, 20)
 """How much stronger than in every shuffle the difference of the sides must be."""
-_STEPS: Final = 32
-_UNIT: Final = 256
-_SCALE: Final = 2**12
+STEPS: Final = 32
+UNIT: Final = 256
+SCALE: Final = 2**12
+VALUES: Final = {Stance.AFFIRM: UNIT, Stance.DISSENT: -UNIT}
 _COLUMNS_AT_ONCE: Final = 4_096
 
 Sides: TypeAlias = tuple[frozenset[Author], frozenset[Author]]
 """The larger side comes first."""
 
 
+class AnyVoteTable(Protocol):
+    """Votes in which sides can be looked for."""
+
+    @property
+    def voters(self) -> Sequence[Author]:
+        """Those who can be on a side."""
+
+    def split(self) -> Sides | None:
+        """Return the voters on both sides of the main axis; None if all vote alike."""
+
+    def beats_chance(self) -> bool:
+        """Whether the votes are more ordered than after every shuffle of each text."""
+
+
 class VoteTable:
     """The votes of counted voters for and against, less the mean of each text."""
 
     def __init__(self, stances: Stances, tree: InviteTree) -> None:
-        cast = Counter(author for on_it in stances.values() for author in on_it)
-        active = [author for author, count in cast.items() if count >= MIN_VOTES]
-        active.sort(key=lambda author: (-cast[author], author))
-        self.voters: Final = sorted(tree.first_counted(active))
+        cast = votes_by_author(stances)
+        self.voters: Final = sorted(tree.first_counted(active_voters(cast)))
         self._cast = [cast[each] for each in self.voters]
-        numbers = {author: number for number, author in enumerate(self.voters)}
-        cells = [
-            (column, numbers[author], _UNIT if stance is Stance.AFFIRM else -_UNIT)
-            for column, id_ in enumerate(sorted(stances))
-            for author, stance in sorted(stances[id_].items())
-            if author in numbers and stance is not Stance.PASS
-        ]
-        columns, rows, values = np.array(cells, np.int64).reshape(-1, 3).T
-        sums = np.bincount(columns, values).astype(np.int64)[columns]
-        values = values - divided(sums, np.bincount(columns)[columns])
-        tells = values != 0  # 0 where all say the same
-        self._columns = np.unique(columns[tells], return_inverse=True)[1]
-        self._rows, self._values = rows[tells], values[tells]
+        centred = centred_votes(stances, self.voters, VALUES)
+        self._columns, self._rows, self._values = centred
 
     def split(self) -> Sides | None:
         """Return the voters on both sides of the main axis; None if all vote alike."""
         gram = self._gram(self._values)
-        lengths = np.array([isqrt(_UNIT * each) for each in self._cast], np.int64)
-        positions: list[int] = divided(gram @ _axis(gram), lengths).tolist()
-        ordered = sorted(zip(positions, self.voters, strict=True))
-        cut = _best_cut([position for position, _ in ordered])
-        if cut is None:
-            return None
-        voters = [voter for _, voter in ordered]
-        one, other = frozenset(voters[:cut]), frozenset(voters[cut:])
-        is_first = (-len(one), min(one)) < (-len(other), min(other))
-        return (one, other) if is_first else (other, one)
+        lengths = np.array([isqrt(UNIT * each) for each in self._cast], np.int64)
+        return cut_in_two(self.voters, divided(gram @ _axis(gram), lengths).tolist())
 
     def beats_chance(self) -> bool:
         """Whether the votes are more ordered than after every shuffle of each text."""
         real = _strength(self._gram(self._values))
-        return all(
-            real > MARGIN * _strength(self._gram(self._shuffled(number)))
+        shuffles = (
+            shuffled_votes(self._columns, self._values, number)
             for number in range(SHUFFLES)
         )
-
-    def _shuffled(self, number: int) -> Numbers:
-        seed = b"fractality/1 shuffle" + bytes([number])
-        stream = hashlib.shake_256(seed).digest(4 * len(self._values))
-        lots = self._columns << 32 | np.frombuffer(stream, ">u4")
-        shuffled: Numbers = self._values[np.argsort(lots, kind="stable")]
-        return shuffled
+        return all(real > MARGIN * _strength(self._gram(each)) for each in shuffles)
 
     def _gram(self, values: Numbers) -> Numbers:
         """Return the product of each voter's row with that of each other one."""
@@ -106,7 +95,7 @@ class VoteTable:
         return gram.astype(np.int64)
 
 
-def sides_of(table: VoteTable) -> Sides | None:
+def sides_of(table: AnyVoteTable) -> Sides | None:
     """Return the two sides, or None if the votes do not show any."""
     if len(table.voters) < MIN_VOTERS:
         return None
@@ -116,14 +105,68 @@ def sides_of(table: VoteTable) -> Sides | None:
     return sides
 
 
+def votes_by_author(stances: Stances) -> Counter[Author]:
+    """Return how many votes each has cast, passes included."""
+    return Counter(author for on_it in stances.values() for author in on_it)
+
+
+def active_voters(cast: Counter[Author]) -> list[Author]:
+    """Return those with enough votes for a side, most votes first."""
+    active = [author for author, count in cast.items() if count >= MIN_VOTES]
+    return sorted(active, key=lambda author: (-cast[author], author))
+
+
+def centred_votes(
+    stances: Stances, voters: Sequence[Author], values_of: Mapping[Stance, int]
+) -> tuple[Numbers, Numbers, Numbers]:
+    """Return text, voter and value of each vote that differs from its text's mean.
+
+    Stances that `values_of` lacks are left out.
+    """
+    numbers = {author: number for number, author in enumerate(voters)}
+    cells = (
+        (column, numbers[author], values_of[stance])
+        for column, id_ in enumerate(sorted(stances))
+        for author, stance in sorted(stances[id_].items())
+        if author in numbers and stance in values_of
+    )
+    flat = np.fromiter(chain.from_iterable(cells), np.int64)
+    columns, rows, values = flat.reshape(-1, 3).T
+    sums = np.bincount(columns, values).astype(np.int64)[columns]
+    values = values - divided(sums, np.bincount(columns)[columns])
+    tells = values != 0  # 0 where all say the same
+    return np.unique(columns[tells], return_inverse=True)[1], rows[tells], values[tells]
+
+
+def shuffled_votes(columns: Numbers, values: Numbers, number: int) -> Numbers:
+    """Return the values, shuffled within each text in the way that a number fixes."""
+    seed = b"fractality/1 shuffle" + bytes([number])
+    stream = hashlib.shake_256(seed).digest(4 * len(values))
+    lots = columns << 32 | np.frombuffer(stream, ">u4")
+    shuffled: Numbers = values[np.argsort(lots, kind="stable")]
+    return shuffled
+
+
+def cut_in_two(voters: Sequence[Author], positions: Sequence[int]) -> Sides | None:
+    """Return the two groups of voters on an axis; None if all have one position."""
+    ordered = sorted(zip(positions, voters, strict=True))
+    cut = _best_cut([position for position, _ in ordered])
+    if cut is None:
+        return None
+    along = [voter for _, voter in ordered]
+    one, other = frozenset(along[:cut]), frozenset(along[cut:])
+    is_first = (-len(one), min(one)) < (-len(other), min(other))
+    return (one, other) if is_first else (other, one)
+
+
 def _axis(gram: Numbers) -> Numbers:
     """Return the weight of each voter on the main axis, by power iteration."""
     axis = np.zeros(len(gram), np.int64)
     if gram.any():
-        axis[gram.diagonal().argmax()] = _SCALE
-        for _ in range(_STEPS):
+        axis[gram.diagonal().argmax()] = SCALE
+        for _ in range(STEPS):
             product = gram @ axis
-            axis = divided(product * _SCALE, np.abs(product).max())
+            axis = divided(product * SCALE, np.abs(product).max())
     return axis
 
 

@@ -1,0 +1,88 @@
+"""Finds the two main sides among thousands of voters, in whole numbers.
+
+The method is that of `consensus.opinions.sides`, but the axis is one of texts, and no
+product of the table with itself is formed. So time and memory grow with the number of
+votes, not with the square of the voters.
+"""
+
+from collections.abc import Collection
+from fractions import Fraction
+from math import isqrt
+from typing import Final
+
+import numpy as np
+
+from consensus.opinions.sides import (
+    MARGIN,
+    SCALE,
+    SHUFFLES,
+    STEPS,
+    UNIT,
+    VALUES,
+    Sides,
+    centred_votes,
+    cut_in_two,
+    shuffled_votes,
+    votes_by_author,
+)
+from consensus.opinions.stances import Stance, Stances
+from consensus.records.contribution import Author
+from consensus.rule.exact import Numbers, divided
+
+_VALUES: Final = {**VALUES, Stance.PASS: 0}
+"""A pass is a neutral vote, as in Polis: it tells something if most others affirm."""
+
+
+class SparseVoteTable:
+    """The votes of some voters, less the mean of each text."""
+
+    def __init__(self, stances: Stances, voters: Collection[Author]) -> None:
+        cast = votes_by_author(stances)
+        self.voters: Final = sorted(voters)
+        self._cast = [cast[each] for each in self.voters]
+        centred = centred_votes(stances, self.voters, _VALUES)
+        self._columns, self._rows, self._values = centred
+
+    def split(self) -> Sides | None:
+        """Return the voters on both sides of the main axis; None if all vote alike."""
+        lengths = np.array([isqrt(UNIT * each) for each in self._cast], np.int64)
+        along = self._by_voter(self._values, self._axis(self._values))
+        return cut_in_two(self.voters, divided(along, lengths).tolist())
+
+    def beats_chance(self) -> bool:
+        """Whether the votes are more ordered than after every shuffle of each text."""
+        real = self._strength(self._values)
+        shuffles = (
+            shuffled_votes(self._columns, self._values, number)
+            for number in range(SHUFFLES)
+        )
+        return all(real > MARGIN * self._strength(each) for each in shuffles)
+
+    def _axis(self, values: Numbers) -> Numbers:
+        """Return the weight of each text on the main axis, by power iteration."""
+        squares = _sums(self._columns, values * values)
+        axis = np.zeros(len(squares), np.int64)
+        if squares.any():
+            axis[squares.argmax()] = SCALE
+            for _ in range(STEPS):
+                along = _scaled(self._by_voter(values, axis))
+                axis = _scaled(_sums(self._columns, values * along[self._rows]))
+        return axis
+
+    def _by_voter(self, values: Numbers, axis: Numbers) -> Numbers:
+        return _sums(self._rows, values * axis[self._columns], len(self.voters))
+
+    def _strength(self, values: Numbers) -> Fraction:
+        """Return how much of the differences in the votes lies along the main axis."""
+        axis = self._axis(values)
+        along: list[int] = self._by_voter(values, axis).tolist()
+        return Fraction(sum(each * each for each in along), int(axis @ axis) or 1)
+
+
+def _sums(places: Numbers, numbers: Numbers, length: int = 0) -> Numbers:
+    # Each number is below 2 ** 22, so the sums stay below 2 ** 53: floats are exact.
+    return np.bincount(places, numbers, length).astype(np.int64)
+
+
+def _scaled(numbers: Numbers) -> Numbers:
+    return divided(numbers * SCALE, int(np.abs(numbers).max()) or 1)
