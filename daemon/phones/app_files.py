@@ -9,7 +9,8 @@ import daemon
 from crdt.errors import ConflictError, InvalidError
 from fractality_client.messages import Message
 
-_APP: Final = Path(daemon.__file__).with_name("page") / "site" / "phone"
+SITE: Final = Path(daemon.__file__).with_name("page") / "site"
+_APP: Final = SITE / "phone"
 _MANIFEST: Final = "manifest.json"
 _ASK_SECONDS: Final = 10
 _MANIFEST_BYTES: Final = 4096

@@ -10,9 +10,9 @@ Rules of this file:
 
 import asyncio
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
-from typing import Final
+from typing import Final, TypeVar
 
 import msgspec
 
@@ -36,6 +36,8 @@ from relay.open_circles.tables import OpenCircleTables
 from transport.circle_sync.frames import NameRange
 from transport.circle_sync.reconciliation import answer_ranges
 from transport.relay.sharing_messages import SHARED
+
+Found = TypeVar("Found")
 
 _HARMLESS: Final = frozenset(
     {RecordFault.DUPLICATE, RecordFault.SUPERSEDED, RecordFault.BEYOND_BOUND}
@@ -77,6 +79,11 @@ class OpenCircle:
         """Whether somebody belongs to the circle, as far as the relay was told."""
         async with self._changing:
             return author in (await self._present()).sets.members
+
+    async def inspect(self, look: Callable[[HeldCircle], Found]) -> Found:
+        """Return what `look` finds in the present records."""
+        async with self._changing:
+            return look(await self._present())
 
     async def sums(self) -> CircleSums:
         """Return the sums of the sets that members bring."""

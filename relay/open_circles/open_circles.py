@@ -16,13 +16,15 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any, Final, TypeVar
 
+from consensus.guests.access import link_of
 from crdt.circle_records.items import ItemKind, SetSum
 from crdt.errors import StoreError
 from crdt.ids import AuthorKey, CircleId
 from crdt.roster.circle_roster import decode_founding
-from crdt.roster.statement_kinds import FoundCircle
+from crdt.roster.statement_kinds import FoundCircle, FoundGuestCircle
 from relay.database.listening import keep_listening
 from relay.open_circles.change_tables import RESULT_CHANNEL
+from relay.open_circles.held_circle import HeldCircle
 from relay.open_circles.open_circle import CircleSums, KeptRecords, OpenCircle
 from relay.open_circles.record_tables import NewCircle
 from relay.open_circles.tables import OpenCircleTables
@@ -78,7 +80,8 @@ class OpenCircles(RunningPart):
         statement = decode_founding(founding)
         circle, body = CircleId(statement.hash), statement.body
         if isinstance(body, FoundCircle):
-            new = NewCircle(circle, founding, body.name, body.preset, sponsor)
+            link = link_of(founding) if isinstance(body, FoundGuestCircle) else None
+            new = NewCircle(circle, founding, body.name, body.preset, sponsor, link)
             await self.tables.add(new)
         return circle
 
@@ -113,6 +116,15 @@ class OpenCircles(RunningPart):
         Raises `NotFoundError` if the relay does not keep the circle, or `StoreError`.
         """
         return await self._with(circle, lambda found: found.lacking(kind, prefixes))
+
+    async def inspect(
+        self, circle: CircleId, look: Callable[[HeldCircle], Found]
+    ) -> Found:
+        """Return what `look` finds in the present records, which it must not keep.
+
+        Raises `NotFoundError` if the relay does not keep the circle, or `StoreError`.
+        """
+        return await self._with(circle, lambda found: found.inspect(look))
 
     async def is_kept(self, circle: CircleId) -> bool:
         """Whether the relay keeps a circle. Raises `StoreError`."""

@@ -17,6 +17,7 @@ from crdt.ids import AuthorKey, CircleId
 from crdt.keys.crypto import SIGNATURE_BYTES
 from relay.database.connecting import PostgresConnection
 from relay.open_circles.halfvecs import VECTOR, from_halfvec, to_halfvec
+from relay.open_circles.slices import slice_of
 
 _SEQUENCE_BYTES: Final = 8
 
@@ -42,6 +43,7 @@ class NewCircle(msgspec.Struct, frozen=True):
     preset: int
     sponsor: bytes | None = None
     """Whose map code has brought it to the collective map, if it is there."""
+    guest_link: str | None = None
 
 
 class NewRecords(msgspec.Struct, frozen=True):
@@ -67,6 +69,14 @@ async def add_circle(connection: PostgresConnection, new: NewCircle) -> None:
         new.preset,
         new.sponsor,
     )
+    if new.guest_link is not None:
+        await connection.execute(
+            "INSERT INTO guest_link (slice, link, circle_id) VALUES ($1, $2, $3)"
+            " ON CONFLICT DO NOTHING",
+            slice_of(new.guest_link.encode()),
+            new.guest_link,
+            new.circle,
+        )
 
 
 async def store_records(connection: PostgresConnection, records: NewRecords) -> None:

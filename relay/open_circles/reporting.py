@@ -7,7 +7,7 @@ Rules of this file:
 """
 
 import asyncio
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from typing import Final
 
 from consensus.opinions.facets import LARGE_FROM, Facet, facets_of, taken_ids
@@ -68,13 +68,8 @@ async def _report(
         revision = await last_revision(connection, circle)
         held = await asyncio.to_thread(HeldCircle, stored, revision)
         tree, members = held.tree, held.sets.members
-        rows = await connection.fetch(
-            "SELECT contribution_id, author_id, text FROM contribution"
-            " WHERE circle_id = $1 AND text <> ''",
-            circle,
-        )
-        texts = [ToldText(*row) for row in rows if row[1] in members]
-        topics = await _topics(connection, circle)
+        texts = await read_texts(connection, circle, members)
+        topics = await read_topics(connection, circle)
         facets = {
             each.key: await _facets(connection, circle, each, tree)
             for each in listed_topics(topics)
@@ -86,7 +81,20 @@ async def _report(
     return await asyncio.to_thread(opinions.report, topics, facets)
 
 
-async def _topics(connection: PostgresConnection, circle: CircleId) -> list[Topic]:
+async def read_texts(
+    connection: PostgresConnection, circle: CircleId, members: Container[bytes]
+) -> list[ToldText]:
+    """Return the live contributions of the members, including hidden ones."""
+    rows = await connection.fetch(
+        "SELECT contribution_id, author_id, text FROM contribution"
+        " WHERE circle_id = $1 AND text <> ''",
+        circle,
+    )
+    return [ToldText(*row) for row in rows if row[1] in members]
+
+
+async def read_topics(connection: PostgresConnection, circle: CircleId) -> list[Topic]:
+    """Return the consensus nodes of a circle."""
     rows = await connection.fetch(
         "SELECT node_key, label_id, contributor_count, counted_authors, member_count"
         " FROM consensus_node WHERE circle_id = $1",

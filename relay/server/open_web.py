@@ -17,6 +17,8 @@ from relay.collective.directory import CellDirectory
 from relay.collective.takedowns import is_revoked
 from relay.graphql.objects import circle_of
 from relay.graphql.serving import PATH, MapView
+from relay.guests.founders import FounderVisit
+from relay.guests.guests import Guests
 from relay.open_circles.anchor_tables import NewAnchor
 from relay.open_circles.open_circles import OpenCircles
 from relay.open_circles.receipts import CircleAdmission, admission_by, receipt_of
@@ -28,6 +30,7 @@ from relay.server.web import Routes, visitor_address
 from transport.circle_sync.frames import ID_BYTES, SetSummary
 from transport.rate_limit import TokenBuckets
 from transport.relay.greeting import RefusalCause
+from transport.relay.guest_messages import FounderRequest
 from transport.relay.sharing import receive_member
 from transport.relay.sharing_messages import (
     MAX_ANCHORS,
@@ -71,11 +74,13 @@ class OpenWeb:
         self,
         access_control: AccessControl,
         circles: OpenCircles,
+        guests: Guests,
         *,
         is_behind_proxy: bool,
     ) -> None:
         self._access_control = access_control
         self._circles = circles
+        self._guests = guests
         self._is_behind_proxy = is_behind_proxy
         self._questions: TokenBuckets[str] = TokenBuckets(
             QUESTIONS, QUESTIONS_PER_SECOND
@@ -136,7 +141,9 @@ class OpenWeb:
         members[address] += 1
         try:
             socket, response = await WebSocket.accept(request)
-            member = SharingMember(self._access_control, self._circles, address)
+            member = SharingMember(
+                self._access_control, self._circles, self._guests, address
+            )
             answer = partial(self._answer, member, address)
             await receive_member(socket, self._access_control.keys, answer)
         finally:
@@ -171,12 +178,18 @@ class SharingMember:
     """Somebody who brings records of an open circle."""
 
     def __init__(
-        self, access_control: AccessControl, circles: OpenCircles, address: str
+        self,
+        access_control: AccessControl,
+        circles: OpenCircles,
+        guests: Guests,
+        address: str,
     ) -> None:
         self._access_control = access_control
         self._circles = circles
+        self._guests = guests
         self._address = address
         self._circle: CircleId | None = None
+        self._founder: FounderVisit | None = None
 
     async def answer(self, request: SharingRequest) -> SharingAnswer:
         """Do what a request asks for."""
@@ -207,6 +220,8 @@ class SharingMember:
             case BringItems(kind, contents):
                 kept = await self._circles.keep(circle, kind, contents)
                 return SharingDone(await self._sums(circle), kept.left_out)
+            case _ if isinstance(request, FounderRequest) and self._founder:
+                return await self._founder.answer(request)
             case _:
                 return SharingRefused(RefusalCause.MALFORMED)
 
@@ -225,6 +240,7 @@ class SharingMember:
             admission = found
             await self._circles.add(founding, admission.sponsor)
         self._circle = circle
+        self._founder = FounderVisit(self._guests, founding)
         receipt = receipt_of(keys, admission)
         return SharingDone(await self._sums(circle), receipt=receipt)
 

@@ -66,6 +66,8 @@ class RelayOptions(msgspec.Struct, frozen=True):
     """HOST:PORT at which other processes of the relay reach this one; None guesses."""
     phone_app: Mapping[str, Path] | None = None
     """The files of the app for phones by their names, if it is to serve them."""
+    guest_page: Path | None = None
+    """The folder of the page on which guests of open circles vote."""
 
 
 class RunningRelay(Confidential, frozen=True):
@@ -186,8 +188,11 @@ async def _open_circles(
     options: RelayOptions, access_control: AccessControl
 ) -> AsyncIterator[MoreWeb]:
     """Serve open circles; yield their routes. Only such a relay loads GraphQL."""
+    from relay.guests.guests import Guests
     from relay.open_circles.open_circles import OpenCircles
     from relay.open_circles.tables import OpenCircleTables
+    from relay.server.guest_page import guest_page_routes
+    from relay.server.guest_web import GuestWeb
     from relay.server.open_web import OpenWeb
 
     mailbox = access_control.mailbox
@@ -196,12 +201,18 @@ async def _open_circles(
     archive = options.folder / "archive"
     async with (
         OpenCircles(tables, _wall_ms, archive=archive) as circles,
+        Guests(circles, mailbox.connections, _steady_ms) as guests,
         running_workers(WorkerOrder(mailbox.dsn, disk), options.workers),
     ):
         await _check_database(mailbox.dsn, options.folder)
         is_behind_proxy = options.is_behind_proxy
-        web = OpenWeb(access_control, circles, is_behind_proxy=is_behind_proxy)
-        yield MoreWeb(web.routes(_wall_ms), web.figures)
+        web = OpenWeb(access_control, circles, guests, is_behind_proxy=is_behind_proxy)
+        routes = [
+            *web.routes(_wall_ms),
+            *GuestWeb(guests, _steady_ms, is_behind_proxy=is_behind_proxy).routes(),
+            *guest_page_routes(options.guest_page),
+        ]
+        yield MoreWeb(routes, web.figures)
 
 
 async def _check_database(dsn: str, folder: Path) -> None:

@@ -44,6 +44,11 @@ class RelayAddress(msgspec.Struct, frozen=True):
         return f"{scheme}://{self.host}{self.path}{LINK_PATH}"
 
     @property
+    def web_url(self) -> str:
+        """The URL of its pages, without a slash at the end."""
+        return str(self) if self.is_https else f"http://{self}"
+
+    @property
     def pass_url(self) -> str:
         """The URL of the WebSocket for a link that the relay passes on."""
         return self.url.removesuffix(LINK_PATH) + PASS_PATH

@@ -113,7 +113,7 @@ class OpenRelay:
 
         The relay has not checked that they are members. Raises `RelayError`.
         """
-        answer = await self._ask(BringAnchor(anchor, code))
+        answer = await self.ask(BringAnchor(anchor, code))
         if not isinstance(answer, AnchorsHeld):
             raise RelayError(RelayFailure.MALFORMED)
         return answer.anchors
@@ -138,11 +138,11 @@ class OpenRelay:
 
     async def cells(self, model: bytes) -> dict[int, bytes]:
         """Return the centres of the collective map, by cell. Raises `RelayError`."""
-        return await self._listed_cells(model, await self._ask(AskCells(model)))
+        return await self._listed_cells(model, await self.ask(AskCells(model)))
 
     async def root(self, model: bytes) -> MapRoot:
         """Return the top of a model's tree of centres. Raises `RelayError`."""
-        answer = await self._ask(AskCells(model, as_tree=True))
+        answer = await self.ask(AskCells(model, as_tree=True))
         if not isinstance(answer, BranchesHeld):  # a relay of 0.5.0 has one level
             centres = await self._listed_cells(model, answer)
             return MapRoot(1, centres, len(centres))
@@ -155,7 +155,7 @@ class OpenRelay:
         """Return some branches, in that order. Raises `RelayError`."""
         found: list[BranchOnMap] = []
         while wanted := ids[len(found) : len(found) + MAX_BRANCHES]:
-            answer = await self._ask(AskBranches(tuple(wanted)))
+            answer = await self.ask(AskBranches(tuple(wanted)))
             page = answer.branches if isinstance(answer, BranchesHeld) else ()
             if not page or [each.id for each in page] != [*wanted[: len(page)]]:
                 raise RelayError(RelayFailure.MALFORMED)
@@ -173,7 +173,7 @@ class OpenRelay:
             found.update(answer.cells)
             if len(answer.cells) < MAP_PAGE:
                 return found
-            answer = await self._ask(AskCells(model, max(found)))
+            answer = await self.ask(AskCells(model, max(found)))
         raise RelayError(RelayFailure.MALFORMED)
 
     async def nodes(self, cell: int) -> list[NodeOnMap]:
@@ -181,7 +181,7 @@ class OpenRelay:
         found: list[NodeOnMap] = []
         for _ in range(MAX_NODE_PAGES):
             after = found[-1].id if found else b""
-            answer = await self._ask(AskNodes(cell, after, with_holders=True))
+            answer = await self.ask(AskNodes(cell, after, with_holders=True))
             if not isinstance(answer, NodesHeld):
                 break
             found += answer.nodes
@@ -196,7 +196,7 @@ class OpenRelay:
         held = await asyncio.to_thread(SortedNames.of, names)
         ranges, lacking = opening_ranges(held), set[bytes]()
         for _ in range(LEAST_ROUNDS + len(held) // NAMES_OF_ROUND):
-            answer = await self._ask(CompareRanges(kind, tuple(ranges)))
+            answer = await self.ask(CompareRanges(kind, tuple(ranges)))
             if not isinstance(answer, RangesCompared):
                 break
             self._note(answer.sums)
@@ -216,7 +216,7 @@ class OpenRelay:
         for start in range(0, len(names), MAX_ITEMS):
             some = names[start : start + MAX_ITEMS]
             joined = b"".join(each.id[:NAME_BYTES] for each in some)
-            match await self._ask(CompareItems(kind, joined)):
+            match await self.ask(CompareItems(kind, joined)):
                 case ItemsLacking(places) if all(0 <= at < len(some) for at in places):
                     lacking += (some[place].id for place in places)
                 case _:
@@ -224,7 +224,7 @@ class OpenRelay:
         return lacking
 
     async def _done(self, request: SharingRequest) -> SharingDone:
-        answer = await self._ask(request)
+        answer = await self.ask(request)
         if not isinstance(answer, SharingDone):
             raise RelayError(RelayFailure.MALFORMED)
         if answer.sums is not None:
@@ -237,7 +237,8 @@ class OpenRelay:
             for kind, each in zip(SHARED, sums, strict=True)
         }
 
-    async def _ask(self, request: SharingRequest) -> SharingAnswer:
+    async def ask(self, request: SharingRequest) -> SharingAnswer:
+        """Return the answer to any request. Raises `RelayError` for a refusal."""
         async with asyncio.timeout(ANSWER_SECONDS):
             await self._connection.send(msgspec.msgpack.encode(request))
             encoded = await self._connection.receive(MAX_REQUEST_BYTES)

@@ -14,6 +14,7 @@ from crdt.decoding import read_msgpack
 from crdt.roster.statement import MAX_STATEMENT_BYTES
 from transport.circle_sync.frames import MAX_RANGES, NameRange, SetSummary
 from transport.relay.greeting import RefusalCause
+from transport.relay.guest_messages import FounderAnswer, FounderRequest
 from transport.relay.relay_address import MAX_CODE_CHARACTERS
 
 SHARING_PATH: Final = "/v1/open-circle"
@@ -230,6 +231,7 @@ SharingRequest: TypeAlias = (
     | AskCells
     | AskBranches
     | AskNodes
+    | FounderRequest
 )
 SharingAnswer: TypeAlias = (
     ItemsLacking
@@ -240,6 +242,7 @@ SharingAnswer: TypeAlias = (
     | CellsHeld
     | BranchesHeld
     | NodesHeld
+    | FounderAnswer
 )
 
 

@@ -14,7 +14,7 @@ import click
 from crdt.errors import StoreError
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.session import default_home
-from daemon.phones.app_files import app_files
+from daemon.phones.app_files import SITE, app_files
 from daemon.services.notify import READY, notify
 from fractality_client import platform
 from transport.relay.relay_address import RELAY_PORT
@@ -211,6 +211,7 @@ def run(
         is_behind_proxy=behind_proxy,
         has_open_circles=open_circles,
         phone_app=app_files() if phone_app else None,
+        guest_page=SITE / "guest",
         pass_limits=PassLimits(pass_links, pass_rate * 1024),
         stun_host=host or _EVERYWHERE,  # no proxy passes UDP on
         **as_given,

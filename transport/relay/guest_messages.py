@@ -1,0 +1,97 @@
+"""The messages by which a founder reads at a relay what guests have sent.
+
+Specification: docs/protocol/guests.md. They belong to the connection of an open circle.
+"""
+
+from typing import Annotated, Final, TypeAlias
+
+import msgspec
+
+from crdt.decoding import Bytes32, Bytes64
+
+MAX_GUEST_VOTES: Final = 1_000_000
+"""Of a round, including withdrawn ones."""
+MAX_PROPOSALS: Final = 1_000
+"""That wait for a founder."""
+VOTES_OF_A_PAGE: Final = 2_000
+
+_Start: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=32)]
+
+
+class AskChallenge(msgspec.Struct, frozen=True, array_like=True, tag=8):
+    """Asks for random bytes to sign."""
+
+
+class ProveFounder(msgspec.Struct, frozen=True, array_like=True, tag=9):
+    """Proves to be a founder, which the requests below need."""
+
+    author: Bytes32
+    signature: Bytes64
+    """Of the circle's id and the challenge."""
+
+
+class AskGuestReport(msgspec.Struct, frozen=True, array_like=True, tag=10):
+    """Asks for the report of members and guests."""
+
+
+class AskProposals(msgspec.Struct, frozen=True, array_like=True, tag=11):
+    """Deletes some proposals, and asks for those that still wait."""
+
+    dropped: Annotated[tuple[Bytes32, ...], msgspec.Meta(max_length=MAX_PROPOSALS)] = ()
+    """The ids of their texts."""
+
+
+class AskGuestVotes(msgspec.Struct, frozen=True, array_like=True, tag=12):
+    """Asks for the guests' votes that follow one, ordered by guest and text."""
+
+    after_guest: _Start = b""
+    after_text: _Start = b""
+
+
+class FounderChallenge(msgspec.Struct, frozen=True, array_like=True, tag=8):
+    """The answer to `AskChallenge`."""
+
+    challenge: Bytes32
+
+
+class GuestReportHeld(msgspec.Struct, frozen=True, array_like=True, tag=10):
+    """The answer to `AskGuestReport`."""
+
+    report: bytes
+    """In JSON."""
+
+
+class ProposalsHeld(msgspec.Struct, frozen=True, array_like=True, tag=11):
+    """The answer to `AskProposals`, the oldest first."""
+
+    texts: Annotated[
+        tuple[Annotated[str, msgspec.Meta(max_length=280)], ...],
+        msgspec.Meta(max_length=MAX_PROPOSALS),
+    ]
+
+
+class SentGuestVote(msgspec.Struct, frozen=True, array_like=True):
+    """A guest's vote; the signed record follows from it."""
+
+    guest: Bytes32
+    text_id: Bytes32
+    sequence: Annotated[int, msgspec.Meta(ge=0)]
+    stance: Annotated[int, msgspec.Meta(ge=1, le=3)]
+    signature: Bytes64
+    has_code: bool
+
+
+class GuestVotesHeld(msgspec.Struct, frozen=True, array_like=True, tag=12):
+    """The answer to `AskGuestVotes`. A full page is not the last."""
+
+    votes: Annotated[
+        tuple[SentGuestVote, ...], msgspec.Meta(max_length=VOTES_OF_A_PAGE)
+    ]
+
+
+FounderRequest: TypeAlias = (
+    AskChallenge | ProveFounder | AskGuestReport | AskProposals | AskGuestVotes
+)
+FounderAnswer: TypeAlias = (
+    FounderChallenge | GuestReportHeld | ProposalsHeld | GuestVotesHeld
+)
