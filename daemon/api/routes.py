@@ -25,6 +25,7 @@ from daemon.api.circles import (
     collective,
     consensus,
     contributions,
+    guests,
     moderation,
     opinions,
 )
@@ -76,7 +77,9 @@ _DECLARED: Final = (
     *_declared(arranging, note_export, space_moves),
     *_declared(phones, spaces),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
-    *_declared(circles, contributions, consensus, opinions, moderation, collective),
+    *_declared(
+        circles, contributions, consensus, opinions, moderation, guests, collective
+    ),
 )
 _OF_THE_DAEMON: Final = (
     *_declared(sessions, first_run, models, outer_address, spaces),
@@ -87,7 +90,7 @@ _PERSONAL: Final = (
     *(
         each
         for each in _declared(
-            circles, contributions, consensus, opinions, moderation, collective
+            circles, contributions, consensus, opinions, moderation, guests, collective
         )
         if each.method != "GET"
     ),

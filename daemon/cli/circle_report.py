@@ -4,7 +4,7 @@ Rule: people's texts stay text, whatever program shows the Markdown.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import Final
 
 from daemon.cli.text import many, safe_line
@@ -13,7 +13,7 @@ from daemon.client import Document
 _MARKUP: Final = re.compile(r"[\\`*_\[\]<>&|~#$@!=%^{}]|:(?=//)|(?<=www)\.")
 _BLOCK: Final = re.compile(r"^[-+]|(?<=\d)[.)](?= |$)")
 _TALLY: Final = "This is the plain tally."
-_BASES: Final = {
+TALLIES: Final = {
     "too_few": (
         "Too few votes to identify sides: that needs 20 people with 7 votes"
         f" each. {_TALLY}"
@@ -44,8 +44,9 @@ def votes_in_words(votes: Document) -> str:
     )
 
 
-def question_lines(report: Document) -> Iterator[str]:
-    """Yield the question and the description of a report, if it has them."""
+def title_lines(name: str, report: Document) -> Iterator[str]:
+    """Yield the title of a report, and its question and description if it has them."""
+    yield f"# What {_text(name)} thinks\n"
     if question := report.get("question"):
         yield f"Question: **“{_text(question)}”**\n"
     if description := report.get("description"):
@@ -56,22 +57,38 @@ def question_lines(report: Document) -> Iterator[str]:
         yield ""
 
 
+def hidden_lines(report: Document) -> Iterator[str]:
+    """Yield how many texts are hidden, if any are."""
+    if hidden := report["turnout"].get("hidden"):
+        yield f"A founder has hidden {many(hidden, 'more text')}.\n"
+
+
+def list_lines(
+    report: Document, counts: Callable[[Document], list[str]]
+) -> Iterator[str]:
+    """Yield both lists; `counts` words the votes on a text, apart from its sides."""
+    titles = _LISTS_OF_SIDES if report["turnout"]["sides"] else _LISTS_OF_TALLY
+    for (title, meaning), part in zip(titles, ("common", "divided"), strict=True):
+        yield f"\n## {title}\n\n{meaning}\n"
+        yield from _listed(report[part], counts)
+
+
+def hash_line(report: Document) -> str:
+    """Return the last line of a report."""
+    return f"\nHash of this report: `{safe_line(report['hash'])}`"
+
+
 def _lines(name: str, report: Document) -> Iterator[str]:
     turnout = report["turnout"]
-    yield f"# What {_text(name)} thinks\n"
-    yield from question_lines(report)
+    yield from title_lines(name, report)
     yield (
         f"{_people(turnout['authors'])} published"
         f" {many(turnout['texts'], 'contribution')}."
         f" {_people(turnout['voters'])} cast {many(turnout['votes'], 'vote')}.\n"
     )
-    if hidden := turnout.get("hidden"):
-        yield f"A founder has hidden {many(hidden, 'more text')}.\n"
+    yield from hidden_lines(report)
     yield _basis(report)
-    titles = _LISTS_OF_SIDES if turnout["sides"] else _LISTS_OF_TALLY
-    for (title, meaning), part in zip(titles, ("common", "divided"), strict=True):
-        yield f"\n## {title}\n\n{meaning}\n"
-        yield from _listed(report[part])
+    yield from list_lines(report, lambda x: [votes_in_words(x["votes"]).capitalize()])
     yield "\n## Topics\n"
     yield (
         "Topics group similar contributions. Only the votes show what people think.\n"
@@ -82,12 +99,12 @@ def _lines(name: str, report: Document) -> Iterator[str]:
         yield "None yet: a topic needs contributions from three people."
     elif more := turnout["topics"] - len(report["topics"]):
         yield f"\nNot listed: {many(more, 'smaller topic')}."
-    yield f"\nHash of this report: `{safe_line(report['hash'])}`"
+    yield hash_line(report)
 
 
 def _basis(report: Document) -> str:
     if report["basis"] != "sides":
-        return _BASES[report["basis"]]
+        return TALLIES[report["basis"]]
     larger, smaller = report["turnout"]["sides"]
     return (
         f"The votes show two sides: A with {larger} people, and B with {smaller}."
@@ -96,12 +113,14 @@ def _basis(report: Document) -> str:
     )
 
 
-def _listed(texts: Sequence[Document]) -> Iterator[str]:
+def _listed(
+    texts: Sequence[Document], counts: Callable[[Document], list[str]]
+) -> Iterator[str]:
     if not texts:
         yield "Nothing yet."
     for number, each in enumerate(texts, start=1):
         sides = zip("AB", each["sides"], strict=False)
-        parts = [votes_in_words(each["votes"]).capitalize()]
+        parts = counts(each)
         parts += (f"Side {name}: {votes_in_words(votes)}" for name, votes in sides)
         if each.get("by_guest"):
             parts.append("Proposed by a guest")

@@ -59,6 +59,7 @@ SECTIONS: Final = {
         "consensus": "circles.consensus.consensus",
         "vote": "circles.consensus.vote",
         "integrate": "circles.consensus.integrate",
+        "guests": "circles.guests.guests",
         "wisdom": "circles.wisdom.wisdom",
         "verify": "circles.verifying.verify",
     },

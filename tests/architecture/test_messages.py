@@ -21,6 +21,7 @@ ANSWERED = {"EmbeddingError", "ProblemError", "RefusedError", "StoreError"}
 BEFORE_THE_API = {"KeyUnavailableError", "NewerStoreError", "OlderStoreError"}
 """These end the start of the daemon."""
 NOT_IN_THE_API = (
+    "consensus/guests/verify.py",
     "consensus/rule/",
     "consensus/verify.py",
     "crdt/replica/upgrading.py",

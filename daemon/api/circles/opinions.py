@@ -154,7 +154,11 @@ async def get_report(call: Call) -> web.Response:
 )
 async def get_records(call: Call) -> web.Response:
     """Return the records and the members of a circle, for a verification."""
-    circle = circle_of(call)
+    return json_response(await records_document(circle_of(call)))
+
+
+async def records_document(circle: Circle) -> RecordsDocument:
+    """Return the records and the members of a circle."""
     members = [
         InvitedDocument(who.hex(), x.inviter.hex() if x.inviter else None, x.is_vouched)
         for who, x in sorted(circle.invitations().items())
@@ -162,7 +166,7 @@ async def get_records(call: Call) -> web.Response:
     votes = sorted(each.encoded.hex() for each in circle.records.sets.votes)
     decided = sorted(x.encoded.hex() for x in circle.records.sets.moderation_records)
     records = await circle.records.read_contributions(lambda each: each.encoded.hex())
-    return json_response(RecordsDocument(members, sorted(records), votes, decided))
+    return RecordsDocument(members, sorted(records), votes, decided)
 
 
 async def named_text(

@@ -152,6 +152,17 @@ class OpenSharing(RunningPart):
         if self._are_visits_cheap or not self.has_everything:
             self._visits.hurry()
 
+    @asynccontextmanager
+    async def connected(self) -> "AsyncIterator[OpenRelay]":
+        """Connect with the relay; raises `RelayError`, also in the block."""
+        async with visiting(parse_relay_address(self.reader.address)) as relay:
+            await self._open(relay)
+            yield relay
+
+    async def bring_all(self, relay: "OpenRelay") -> None:
+        """Bring what the relay lacks. Raises `RelayError`."""
+        self._refused = sum([await self._bring(relay, each) for each in SHARED])
+
     def _cancel_check(self) -> None:
         if self._check is not None:
             self._check.cancel()
@@ -167,9 +178,8 @@ class OpenSharing(RunningPart):
             return self._pace.rests[1]
         sums, clocks = self._sums(), self._deps.clocks
         try:
-            async with visiting(parse_relay_address(self.reader.address)) as relay:
-                await self._open(relay)
-                self._refused = sum([await self._bring(relay, x) for x in SHARED])
+            async with self.connected() as relay:
+                await self.bring_all(relay)
         except FractalityError:
             self._confirmed = ()
             raise

@@ -500,6 +500,20 @@ EXAMPLES: Final = {
     "GET /v1/circles/{id}/round": Example(CIRCLE),
     "GET /v1/circles/{id}/report": Example(CIRCLE),
     "GET /v1/circles/{id}/records": Example(CIRCLE),
+    "GET /v1/circles/{id}/export": Example(CIRCLE),
+    "GET /v1/circles/{id}/guests": Example(CIRCLE, refusal=409),
+    "PUT /v1/circles/{id}/guests": Example(
+        CIRCLE, document={"is_open": True}, refusal=409
+    ),
+    "POST /v1/circles/{id}/guests/codes": Example(
+        CIRCLE, document={"count": 1}, refusal=409
+    ),
+    "GET /v1/circles/{id}/guests/proposals": Example(CIRCLE, refusal=409),
+    "POST /v1/circles/{id}/guests/proposals": Example(
+        CIRCLE, document={"ids": ["0" * 64], "accept": True}, refusal=409
+    ),
+    "GET /v1/circles/{id}/guests/report": Example(CIRCLE, refusal=409),
+    "GET /v1/circles/{id}/guests/records": Example(CIRCLE, refusal=409),
     "POST /v1/circles/{id}/votes": Example(
         CIRCLE, document={"contribution": "0" * 8, "vote": "pass"}, refusal=404
     ),

@@ -15,7 +15,7 @@ from daemon.cli.circles import (
     circle_path,
     print_question,
 )
-from daemon.cli.commands.circles import moderation, opinions
+from daemon.cli.commands.circles import guests, moderation, opinions
 from daemon.cli.exits import Exit
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import (
@@ -508,6 +508,7 @@ def vouch(session: Session, *, member: str, circle: str | None) -> None:
 circle.add_command(moderation.hide)
 circle.add_command(moderation.question)
 circle.add_command(moderation.unhide)
+circle.add_command(guests.export)
 circle.add_command(opinions.contributions)
 circle.add_command(opinions.quick_round)
 circle.add_command(opinions.records)

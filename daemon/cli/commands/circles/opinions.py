@@ -2,7 +2,6 @@
 
 import json
 import sys
-from itertools import chain
 from typing import Final
 
 import click
@@ -22,6 +21,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line
 from daemon.client import Client, Document
+from daemon.record_lines import record_lines
 
 _COLUMNS: Final = (
     Column("id"),
@@ -176,10 +176,7 @@ def records(session: Session, *, which: str | None) -> None:
     """
     client = session.client()
     answer = client.get(circle_path(chosen_circle(client, which), "records"))
-    told = ({"record": each} for each in answer["contributions"])
-    votes = ({"vote": each} for each in answer["votes"])
-    decided = ({"moderation": each} for each in answer.get("moderation", ()))
-    for line in chain(answer["members"], told, votes, decided):
+    for line in record_lines(answer):
         click.echo(json.dumps(line))
 
 

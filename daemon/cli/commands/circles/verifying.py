@@ -29,6 +29,9 @@ def verify(file: BinaryIO, preset: str, *, report: bool = False) -> None:
     report. {"moderation": HEX} is a decision of a founder, such as hiding a text.
     {"member": HEX, "inviter": HEX or null, "vouched": true or false} describes a
     membership; an author without such a line counts as a founder.
+
+    With a file from 'fractality guests records', each guest's signature is checked, the
+    preset is that of the file, and --report also prints guest_report.
     """
     # numpy is slow to load, and other commands should not wait for it.
     from consensus import verify as verification

@@ -1,0 +1,131 @@
+"""The limits of a round: its size, the rates of requests, and who may read it."""
+
+import pytest
+from aiohttp import web
+from aiohttp.test_utils import TestClient, TestServer
+
+from consensus.guests.signed import GuestVote
+from consensus.opinions.stances import Stance
+from consensus.rule.parameters import Preset
+from crdt.ids import CircleId
+from crdt.keys.crypto import SigningKey
+from relay.database.connecting import connect
+from relay.guests import writing
+from relay.guests.writing import NewGuestVotes, NewProposal, UsedCode, store_requests
+from relay.server.guest_web import ADDRESS_BURST, ALL_BURST, GuestWeb
+from tests.support.circles.homes import homes, ticket
+from tests.unit.relay.server.test_open_web import relay_at
+from transport.relay import founder_visit
+from transport.relay.failures import RelayError
+
+CIRCLE, CODE = CircleId(bytes(32)), b"code"
+
+
+def votes(guest, *texts):
+    cast = [GuestVote(guest, each, 1, Stance.AFFIRM, bytes(64)) for each in texts]
+    return NewGuestVotes(CIRCLE, guest, {CODE}, needs_code=False, votes=cast, gone=())
+
+
+def proposal(guest, text):
+    return NewProposal(CIRCLE, guest, {CODE}, needs_code=False, text=text)
+
+
+@pytest.mark.parametrize("size", [1, 4, 100])
+async def test_half_of_a_round_is_kept_for_codes(tmp_path, dsn, monkeypatch, size):
+    """The result is the same however many requests share a transaction."""
+    monkeypatch.setattr(writing, "MAX_GUESTS", 4)
+    monkeypatch.setattr(writing, "MAX_GUEST_VOTES", 8)
+    monkeypatch.setattr(writing, "MAX_PROPOSALS", 1)
+    expected = [
+        (votes(b"a", b"1", b"2", b"3"), None),
+        (votes(b"a", b"1", b"2", b"3"), None),
+        (votes(b"b", b"1", b"2"), "FULL"),
+        (proposal(b"b", "one"), None),
+        (proposal(b"b", "two"), "FULL"),
+        (votes(b"c", b"1"), "FULL"),
+        (UsedCode(CIRCLE, b"c", {CODE}, needs_code=False, code_hash=CODE), None),
+        (UsedCode(CIRCLE, b"a", {CODE}, needs_code=False, code_hash=CODE), "USED_CODE"),
+        (votes(b"c", b"1", b"2", b"3", b"4", b"5"), None),
+        (votes(b"c", b"6"), "FULL"),
+    ]
+    async with relay_at(tmp_path, dsn):
+        connection, found = await connect(dsn), []
+        for start in range(0, len(expected), size):
+            batch = [request for request, _ in expected[start : start + size]]
+            async with connection.transaction():
+                refusals = await store_requests(connection, batch)
+            found += (
+                refusals[at].fault.name if at in refusals else None
+                for at in range(len(batch))
+            )
+        stored = await connection.fetchval("SELECT count(*) FROM guest_vote")
+        await connection.close()
+
+    assert (found, stored) == ([fault for _, fault in expected], 8)
+
+
+class AnyVoteIsStored:
+    """Stands in for the rounds behind the limits."""
+
+    async def vote(self, link, items):
+        return []
+
+
+async def test_one_address_cannot_use_up_the_rate_of_all():
+    """Each vote of a request counts; a hall of 500 may vote once a second."""
+    now_ms, app = [0], web.Application()
+    served = GuestWeb(AnyVoteIsStored(), lambda: now_ms[0], is_behind_proxy=True)
+    app.add_routes(served.routes())
+
+    async def send(address, hundreds):
+        statuses = set()
+        for _ in range(hundreds):
+            async with client.post(
+                f"/v1/rounds/{'A' * 22}/votes",
+                json={"votes": ["00"] * 100},
+                headers={"X-Forwarded-For": address},
+            ) as answer:
+                statuses.add((answer.status, answer.headers.get("Retry-After")))
+        return statuses
+
+    async with TestClient(TestServer(app)) as client:
+        assert await send("hall", ADDRESS_BURST // 100) == {(200, None)}
+        assert await send("hall", 3) == {(429, "1")}
+        assert await send("other", (ALL_BURST - ADDRESS_BURST) // 100) == {(200, None)}
+        assert await send("third", 1) == {(503, "1")}
+        now_ms[0] += 1000
+        assert await send("hall", 5) == {(200, None)}
+
+
+async def test_only_a_founder_reads_what_guests_have_sent(tmp_path, dsn):
+    """Neither without a proof, nor as a member, nor with a founder's key alone."""
+    async with (
+        relay_at(tmp_path, dsn) as relay,
+        homes(tmp_path, "ada", "ben") as (ada, ben),
+    ):
+        address = f"127.0.0.1:{relay.port}#{relay.code}"
+        circle = await ada.circles.found(
+            "mill", Preset.STRICT, "ada", address, has_guests=True
+        )
+        joined = await ben.circles.join(
+            await ticket(circle), "ben", accepts_reader=True, accepts_guests=True
+        )
+        founder, member = (
+            each.records.identity.author.signing_key() for each in (circle, joined)
+        )
+        forger = SigningKey(bytes(32))
+        forger.public_key = founder.public_key
+
+        async def read(key):
+            async with circle.sharing.connected() as visit:
+                await circle.sharing.bring_all(visit)
+                if key is not None:
+                    await founder_visit.prove_founder(visit, circle.id, key)
+                pages = [each async for each in founder_visit.fetch_votes(visit)]
+                assert b'"too_few"' in await founder_visit.fetch_report(visit)
+                return pages, await founder_visit.fetch_proposals(visit, [bytes(32)])
+
+        assert await read(founder) == ([()], ())
+        for key in (None, member, forger):
+            with pytest.raises(RelayError):
+                await read(key)
