@@ -199,7 +199,9 @@ def _sample(
     opinions = _opinions(cast)
     table, report = VoteTable(opinions.stances, FOUNDERS), opinions.report([], {})
     split = table.split() or (frozenset(), frozenset())
-    ari = _ari([(each in split[0], groups[each]) for each in table.voters])
+    ari = adjusted_rand_index(
+        [(each in split[0], groups[each]) for each in table.voters]
+    )
     theirs = set(top_of_polis(cast, groups)[:_TOP])
     ours = set(opinions.ranked()[:_TOP])
     shuffled = {
@@ -231,7 +233,7 @@ def _votes(cast: Cast) -> list[Vote]:
     ]
 
 
-def _ari(pairs: Sequence[tuple[Hashable, Hashable]]) -> float:
+def adjusted_rand_index(pairs: Sequence[tuple[Hashable, Hashable]]) -> float:
     """Return the adjusted Rand index of two groupings."""
 
     def together(names: Iterable[Hashable]) -> int:

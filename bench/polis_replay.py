@@ -42,10 +42,7 @@ def main() -> int:
         "--hold", type=int, default=0, help="seconds to stay, at the end"
     )
     arguments = parser.parse_args()
-    if arguments.folder is None:
-        sys.exit(f"Name a folder. {_SOURCE}")
-    if not all((arguments.folder / each).is_file() for each in _FILES):
-        sys.exit(f"No conversation was found in {arguments.folder}. {_SOURCE}")
+    checked_conversation(arguments.folder)
     cast, groups = read_polis(arguments.folder / "participants-votes.csv")
     people = sorted(cast, key=lambda each: (-len(cast[each]), each))[: arguments.people]
     texts = {
@@ -82,6 +79,15 @@ def main() -> int:
         sys.stdout.flush()
         time.sleep(arguments.hold)
     return 0 if equal == len(daemons) else 1
+
+
+def checked_conversation(folder: Path | None) -> Path:
+    """Return the folder of a conversation; exit with its source if it is none."""
+    if folder is None:
+        sys.exit(f"Name a folder. {_SOURCE}")
+    if not all((folder / each).is_file() for each in _FILES):
+        sys.exit(f"No conversation was found in {folder}. {_SOURCE}")
+    return folder
 
 
 def _started(stack: ExitStack, folder: Path, number: int) -> DaemonProcess:
