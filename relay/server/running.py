@@ -3,6 +3,7 @@
 import asyncio
 import gc
 import os
+import resource
 import signal
 import sys
 import time
@@ -83,6 +84,9 @@ def run_relay(options: RelayOptions, welcome: Callable[[RunningRelay], None]) ->
 
     Raises `StoreError`.
     """
+    # The usual soft limit of 1,024 is less than the browsers of one hall connect.
+    most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     asyncio.run(_run(options, welcome))
 
 

@@ -147,7 +147,7 @@ class RelayWeb:
         )
         await runner.setup()
         try:
-            site = web.TCPSite(runner, host, port)
+            site = web.TCPSite(runner, host, port, backlog=MAX_VISITORS)
             await site.start()
             yield runner.addresses[0][1]
         finally:

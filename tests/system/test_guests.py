@@ -5,18 +5,20 @@ import io
 import itertools
 import json
 import random
+import socket
 import zipfile
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from dataclasses import dataclass
 from typing import Any
+from urllib.request import urlopen
 
 import pytest
 
 from bench.guest_crowd import SigningGuest
 from consensus.opinions.stances import Stance
 from consensus.records.moderation import guest_text_id
-from tests.compat.programs import TODAY, WITH_MODEL, ask
+from tests.compat.programs import TODAY, WITH_MODEL, Program, ask
 from tests.support.daemons.daemons import wait_until
 from tests.support.relay.guests import RoundAt
 from tests.support.relay.running import relays
@@ -321,6 +323,18 @@ def test_acknowledged_votes_outlast_a_kill_and_a_restore():
         relay.start("--open-circles")
         assert park.report() == report
         assert park.one.outcome() == "ok"
+
+
+def test_browsers_use_up_no_file_descriptors():
+    """The relay raises its soft limit, so a device can still connect."""
+    limited = Program(("sh", "-c", 'ulimit -Sn 128; exec "$@"', "-", *TODAY.command))
+    with scratch_folder() as folder, ExitStack() as ending:
+        relay = limited.relay(ending, folder / "relay")
+        for _ in range(200):
+            ending.enter_context(socket.create_connection(("127.0.0.1", relay.port)))
+
+        with urlopen(f"http://{relay.name}/healthz", timeout=30) as answer:
+            assert answer.status == 200
 
 
 def test_a_circle_without_guests_gets_none(town):
