@@ -11,6 +11,8 @@ from typing import Final
 
 import pytest
 
+from consensus.records.moderation import SetQuestion
+from crdt.circle_records.items import ItemKind
 from crdt.errors import DamagedError, NewerStoreError, StoreError, StoreInUseError
 from crdt.ids import SpaceId
 from relay.database.connecting import connect
@@ -20,6 +22,7 @@ from relay.server.upkeep_jobs import RelayPlace, back_up, distribute, restore
 from relay.upkeep.backup_folder import CONTENTS_FILE, RowSum
 from relay.upkeep.catalog import has_citus, read_distributed, read_tables
 from tests.support.circles.contributions import vector
+from tests.support.circles.records import writer
 from tests.support.relay.collective import world
 from tests.support.relay.engines import new_database
 from tests.support.relay.open_circles import town
@@ -41,6 +44,8 @@ async def place(dsn: str, tmp_path: Path) -> RelayPlace:
     async with Mailbox(dsn) as mailbox:
         await mailbox.register(SpaceId(bytes(16)), bytes(32), 1000)
     async with town(dsn) as there:
+        asked = writer(there.circle, "ada").decides(SetQuestion("Why?", ""))
+        await there.circles.keep(there.id, ItemKind.MODERATION, [asked])
         for topic in (1, 2):
             await there.say(topic)
             await there.circles.compute(there.id)
@@ -100,6 +105,7 @@ async def test_all_comes_back(
     assert await everything(other) == await everything(place) == before
     assert before["parts of the history"]
     assert contents.tables["open_circles.collective_node"].rows == 1
+    assert contents.tables["open_circles.circle_moderation"].rows == 1
     assert contents.tables["open_circles.activity"].rows == 2
     for path in (backup, *backup.rglob("*"), other.folder / KEYS_FILE):
         assert stat.S_IMODE(path.stat().st_mode) & 0o077 == 0

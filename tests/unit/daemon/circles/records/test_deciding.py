@@ -1,18 +1,23 @@
 """Founders' decisions on a device: who may make them, and which are in force."""
 
+from hashlib import sha256
 from random import Random
 
 import pytest
 
 from consensus.circle_sets.validation import RecordFault
 from consensus.records.moderation import AcceptText, HideText, Moderation, SetQuestion
+from consensus.rule.parameters import Preset
 from crdt.circle_records.items import ItemKind
 from crdt.errors import ConflictError
+from crdt.keys.crypto import SIGNATURE_BYTES
 from crdt.roster.statement_kinds import Role
 from daemon.circles.publishing.question import question_of
 from daemon.circles.records import deciding
+from tests.support.circles.contributions import MODELS, vector
+from tests.support.circles.homes import homes
 from tests.support.circles.people import Circle
-from tests.support.circles.records import Keeper, exchange, writer
+from tests.support.circles.records import Keeper, Writer, exchange, writer
 
 TEXTS = [bytes([number]) * 32 for number in range(3)]
 
@@ -104,3 +109,19 @@ def test_a_question_is_normalised():
     assert question_of(" A cafe\u0301? ", "One\r\n\r\nTwo\r\n") == SetQuestion(
         "A café?", "One\n\nTwo"
     )
+
+
+async def test_a_text_can_come_after_the_decision_to_hide_it(tmp_path):
+    """It replaces its former text in the consensus, and does not enter it itself."""
+    async with homes(tmp_path, "ada") as (ada,):
+        circle = await ada.circles.found("mill", Preset.STRICT, "ada")
+        records, who = circle.records, Writer(circle.records.identity)
+        first, second = who.says("mill"), who.says("mill", 2, "another text")
+        await records.keep(ItemKind.CONTRIBUTION, [first])
+        id_ = sha256(second[:-SIGNATURE_BYTES]).digest()
+        await records.decide(HideText(id_, is_hidden=True))
+        assert await circle.consensus.nearest(vector(0), MODELS[0], 5)
+
+        await records.keep(ItemKind.CONTRIBUTION, [second])
+
+        assert not await circle.consensus.nearest(vector(0), MODELS[0], 5)
