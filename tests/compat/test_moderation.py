@@ -28,12 +28,23 @@ def founded(ending, folder, relay):
     return circle
 
 
+def check_guests_are_refused(ada, ben, relay):
+    """Ben's device refuses the ticket of a circle with guests, and stores nothing."""
+    old = released(LAST_RELEASE)
+    guests = {"name": "hall", "open_at": relay.invitation, "guests": True}
+    ask(ada, "POST", "/v1/circles", guests)
+    ticket = ask(ada, "POST", "/v1/circles/hall/invites", {})["ticket"]
+    refused = old.run(ben.home, "circle", "join", ticket, "--accept-open", check=False)
+    assert (refused.returncode, "ticket" in refused.stderr) == (2, True)
+    assert len(ben.api.get("/v1/circles")["items"]) == 1
+
+
 def test_a_member_of_the_last_release_stays_in_sync(ending):
     """Directly and through a mailbox, without an alarm or a contradicting anchor.
 
     It still shows a hidden text, and cannot join a circle with guests.
     """
-    folder, old = ending.enter_context(scratch_folder()), released(LAST_RELEASE)
+    folder = ending.enter_context(scratch_folder())
     relay = TODAY.relay(ending, folder / "relay", "--open-circles")
     circle = founded(ending, folder, relay)
     ada, ben, cleo = members = circle.members
@@ -55,7 +66,13 @@ def test_a_member_of_the_last_release_stays_in_sync(ending):
     assert circle.get(1, "consensus")["items"]
     for each in (ben, ada, cleo, ben):
         assert not ask(each, "POST", f"{circle.route}/anchors", {})["differing"]
-    # A vote carries the state of each device to the others, with its result.
+    # A pause is told at once, with the result. An alarm would come first in `cause`.
+    for each in (ada, cleo):
+        ask(each, "POST", "/v1/sync", {"paused": True})
+    wait_until(lambda: circle.get(1)["cause"])
+    assert circle.get(1)["cause"] == "all linked devices are paused"
+    for each in (ada, cleo):
+        ask(each, "POST", "/v1/sync", {"paused": False})
     other = circle.get(0, "contributions")["items"][0]["id"]
     for each in members:
         ask(
@@ -67,12 +84,7 @@ def test_a_member_of_the_last_release_stays_in_sync(ending):
     wait_until(lambda: all(circle.get(n)["counts"]["votes"] == 3 for n in range(3)))
     wait_until(lambda: all(is_in_sync(number, 2) for number in range(3)))
 
-    guests = {"name": "hall", "open_at": relay.invitation, "guests": True}
-    ask(ada, "POST", "/v1/circles", guests)
-    ticket = ask(ada, "POST", "/v1/circles/hall/invites", {})["ticket"]
-    refused = old.run(ben.home, "circle", "join", ticket, "--accept-open", check=False)
-    assert (refused.returncode, "ticket" in refused.stderr) == (2, True)
-    assert len(ben.api.get("/v1/circles")["items"]) == 1
+    check_guests_are_refused(ada, ben, relay)
 
     ben.stop()
     cleo.stop()
