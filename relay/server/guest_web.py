@@ -14,6 +14,7 @@ import msgspec
 from aiohttp import web
 
 from consensus.guests.access import LINK_PATTERN
+from crdt.confidential import Confidential
 from crdt.errors import NotFoundError, StoreError
 from relay.guests.guests import MAX_LISTED, Guests
 from relay.guests.refusals import GuestFault, GuestRefusedError
@@ -49,7 +50,7 @@ class _Votes(msgspec.Struct, frozen=True):
     votes: Annotated[list[_Hex], msgspec.Meta(min_length=1, max_length=MAX_SENT_VOTES)]
 
 
-class _Code(msgspec.Struct, frozen=True):
+class _Code(Confidential, frozen=True):
     guest: _Key
     code: Annotated[str, msgspec.Meta(max_length=100)]
 

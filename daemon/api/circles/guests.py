@@ -1,6 +1,7 @@
 """Routes by which a founder runs the round for guests, and exports a circle's votes."""
 
 import asyncio
+import os
 from contextlib import aclosing
 from typing import Annotated, Final
 
@@ -11,6 +12,7 @@ from consensus.guests.access import MAX_CODES
 from consensus.guests.report import NOT_OPENED, GuestReport, GuestStances, JointOpinions
 from consensus.guests.signed import GuestVote
 from consensus.records.moderation import GuestAccess, SetGuestRound
+from crdt.confidential import Confidential
 from crdt.roster.circle_roster import circle_name
 from daemon.api.circles.circles import circle_of
 from daemon.api.circles.opinions import records_document
@@ -63,7 +65,7 @@ class GuestsDocument(msgspec.Struct, frozen=True):
     """Why the relay may not know these settings yet. The daemon keeps trying."""
 
 
-class GuestCode(msgspec.Struct, frozen=True):
+class GuestCode(Confidential, frozen=True):
     """A one-time code, and the link that contains it."""
 
     code: str
@@ -119,7 +121,7 @@ async def put_guests(call: Call, body: GuestSettings) -> web.Response:
 async def post_codes(call: Call, body: CodesContent) -> web.Response:
     """Return new codes. They are needed only while the round's access is `codes`."""
     guests = GuestRound(circle_of(call))
-    codes, pending = await guests.issue_codes(body.count)
+    codes, pending = await guests.issue_codes(body.count, os.urandom)
     items = [GuestCode(each, f"{guests.url}#code={each}") for each in codes]
     return json_response(GuestCodesDocument(items, pending), 201)
 
@@ -185,7 +187,7 @@ async def get_guest_records(call: Call) -> web.StreamResponse:
 )
 async def get_tables(call: Call) -> web.Response:
     """Return a zip file of four tables. If the circle has guests, only to a founder."""
-    from daemon.circles.publishing.csv_export import zipped_tables
+    from daemon.interchange.polis_zip import zipped_tables
 
     circle, guests = circle_of(call), GuestStances({}, set())
     if circle.sharing is not None and circle.sharing.reader.has_guests:

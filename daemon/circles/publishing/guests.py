@@ -4,8 +4,7 @@ Rule: a founder's decisions are records, which reach the relay sooner or later. 
 guests send stays at the relay, so reading it needs a connection.
 """
 
-import os
-from collections.abc import AsyncGenerator, AsyncIterator, Sequence
+from collections.abc import AsyncGenerator, AsyncIterator, Callable, Sequence
 from contextlib import asynccontextmanager
 from typing import TYPE_CHECKING, Final
 
@@ -83,7 +82,9 @@ class GuestRound:
         except ConflictError as error:
             return str(error)
 
-    async def issue_codes(self, count: int) -> tuple[list[str], str | None]:
+    async def issue_codes(
+        self, count: int, randomness: Callable[[int], bytes]
+    ) -> tuple[list[str], str | None]:
         """Make one-time codes; return them, and what `decide` returns.
 
         Only their hashes are kept.
@@ -97,7 +98,7 @@ class GuestRound:
                 left=max(left, 0),
             )
             raise ConflictError(message)
-        codes = [new_code(os.urandom(CODE_BYTES)) for _ in range(count)]
+        codes = [new_code(randomness(CODE_BYTES)) for _ in range(count)]
         hashes = [code_hash(self.id, each) for each in codes]
         return codes, await self.decide(
             *(

@@ -21,7 +21,7 @@ def zipped_tables(name: str, opinions: JointOpinions, now_ms: int) -> bytes:
     zipped = io.BytesIO()
     with zipfile.ZipFile(zipped, "w", zipfile.ZIP_DEFLATED) as archive:
         for file, rows in PolisTables(opinions, facts).files().items():
-            member = archive.open(file, "w", force_zip64=True)
+            member = archive.open(file, mode="w", force_zip64=True)
             with io.TextIOWrapper(member, "utf-8", newline="") as text:
                 csv.writer(text).writerows(rows)
     return zipped.getvalue()
