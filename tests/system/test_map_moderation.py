@@ -80,6 +80,14 @@ def test_a_takedown_holds_until_it_is_undone() -> None:
         assert all(showing(relay, ada, node).values())
         assert WORDS not in relay.log
 
+        # A founder's hiding takes the text off the map, too.
+        (own,) = ask(ada, "GET", f"/v1/circles/{CIRCLES[0]}/consensus")["items"]
+        path = f"/v1/circles/{CIRCLES[0]}/hidden"
+        hidden = ask(ada, "POST", path, {"contribution": own["key"], "hidden": True})
+        wait_until(lambda: not on_map(relay), 60)
+        ask(ada, "POST", path, {"contribution": hidden["id"], "hidden": False})
+        wait_until(lambda: on_map(relay), 60)
+
 
 def test_a_node_a_circle_and_a_code_are_taken_down_by_commands() -> None:
     """The operator copies the address and the circle's id from the node's page."""

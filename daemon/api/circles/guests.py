@@ -16,6 +16,7 @@ from crdt.confidential import Confidential
 from crdt.roster.circle_roster import circle_name
 from daemon.api.circles.circles import circle_of
 from daemon.api.circles.opinions import records_document
+from daemon.api.circles.polis_zip import zipped_tables
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.circles.members.circle import Circle
@@ -187,8 +188,6 @@ async def get_guest_records(call: Call) -> web.StreamResponse:
 )
 async def get_tables(call: Call) -> web.Response:
     """Return a zip file of four tables. If the circle has guests, only to a founder."""
-    from daemon.interchange.polis_zip import zipped_tables
-
     circle, guests = circle_of(call), GuestStances({}, set())
     if circle.sharing is not None and circle.sharing.reader.has_guests:
         guests = await GuestRound(circle).stances()

@@ -11,6 +11,7 @@ from crdt.ids import CircleId
 from crdt.keys.crypto import SigningKey
 from relay.database.connecting import connect
 from relay.guests import writing
+from relay.guests.reading import count_votes, read_votes
 from relay.guests.writing import NewGuestVotes, NewProposal, UsedCode, store_requests
 from relay.server.guest_web import ADDRESS_BURST, ALL_BURST, GuestWeb
 from tests.support.circles.homes import homes, ticket
@@ -21,8 +22,12 @@ from transport.relay.failures import RelayError
 CIRCLE, CODE = CircleId(bytes(32)), b"code"
 
 
+def ids(*numbers):
+    return [each.to_bytes(32) for each in numbers]
+
+
 def votes(guest, *texts):
-    cast = [GuestVote(guest, each, 1, Stance.AFFIRM, bytes(64)) for each in texts]
+    cast = [GuestVote(guest, each, 1, Stance.AFFIRM, bytes(64)) for each in ids(*texts)]
     return NewGuestVotes(CIRCLE, guest, {CODE}, needs_code=False, votes=cast, gone=())
 
 
@@ -37,16 +42,16 @@ async def test_half_of_a_round_is_kept_for_codes(tmp_path, dsn, monkeypatch, siz
     monkeypatch.setattr(writing, "MAX_GUEST_VOTES", 8)
     monkeypatch.setattr(writing, "MAX_PROPOSALS", 1)
     expected = [
-        (votes(b"a", b"1", b"2", b"3"), None),
-        (votes(b"a", b"1", b"2", b"3"), None),
-        (votes(b"b", b"1", b"2"), "FULL"),
+        (votes(b"a", 1, 2, 3), None),
+        (votes(b"a", 1, 2, 3), None),
+        (votes(b"b", 1, 2), "FULL"),
         (proposal(b"b", "one"), None),
         (proposal(b"b", "two"), "FULL"),
-        (votes(b"c", b"1"), "FULL"),
+        (votes(b"c", 1), "FULL"),
         (UsedCode(CIRCLE, b"c", {CODE}, needs_code=False, code_hash=CODE), None),
         (UsedCode(CIRCLE, b"a", {CODE}, needs_code=False, code_hash=CODE), "USED_CODE"),
-        (votes(b"c", b"1", b"2", b"3", b"4", b"5"), None),
-        (votes(b"c", b"6"), "FULL"),
+        (votes(b"c", 1, 2, 3, 4, 5), None),
+        (votes(b"c", 6), "FULL"),
     ]
     async with relay_at(tmp_path, dsn):
         connection, found = await connect(dsn), []
@@ -59,9 +64,12 @@ async def test_half_of_a_round_is_kept_for_codes(tmp_path, dsn, monkeypatch, siz
                 for at in range(len(batch))
             )
         stored = await connection.fetchval("SELECT count(*) FROM guest_vote")
+        packed = await read_votes(connection, CIRCLE)
+        counts = await count_votes(connection, CIRCLE)
         await connection.close()
 
     assert (found, stored) == ([fault for _, fault in expected], 8)
+    assert (counts[ids(1)[0]].affirm, packed.unpacked({CODE}).with_code) == (2, {b"c"})
 
 
 class AnyVoteIsStored:
