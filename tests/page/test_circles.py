@@ -237,7 +237,7 @@ def test_an_open_circle_says_who_reads_it(browser: Browser) -> None:
         page.get_by_role("link", name="Circles").click()
         page.get_by_role("textbox", name="Its name").fill("Town hall")
         page.get_by_role("radio", name="What is close, in many languages").check()
-        page.get_by_text("Let everybody read it…").click()
+        page.get_by_text("Let everybody read it, or admit guests…").click()
         page.get_by_role("textbox", name="Address of a relay").fill(relay.invitation)
         page.get_by_role("button", name="Found it, open to all").click()
         expect(page.get_by_text(f"The relay {relay.name} reads all")).to_be_visible()

@@ -3,29 +3,32 @@
 import { useState } from "preact/hooks";
 import type { CircleDocument, CircleList } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Everything } from "../opinions/everything.tsx";
+import { Everything, titleOfEverything } from "../opinions/everything.tsx";
 import { Report } from "../opinions/report.tsx";
 import { Round } from "../opinions/round.tsx";
 import { words } from "../opinions/words.ts";
 import type { ScreenProps } from "../screens.ts";
-import { ErrorLine, FromScript } from "../shell/pieces.tsx";
+import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { Parts } from "../shell/parts.tsx";
 import { addressTo } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
 import { laterTexts, texts } from "../texts/texts.ts";
 import { changesCircles } from "./changes.ts";
 import { Enter } from "./enter.tsx";
+import { Guests } from "./guests/guests.tsx";
 import { HealthLine } from "./health.tsx";
-import { News } from "./news.tsx";
+import { News, PlainLine } from "./news.tsx";
 import { People } from "./people.tsx";
+import { AboutCircle, canModerate } from "./question.tsx";
 import { Resonance } from "./resonance.tsx";
 import { Told } from "./told.tsx";
 
 /** The parts of a circle that have an address of their own; others are consensus nodes. */
 const PARTS = new Map([
-  ["all", { Part: Everything, title: ({ counts }: CircleDocument) => words.everything(counts.contributions) }],
+  ["all", { Part: Everything, title: titleOfEverything }],
   ["round", { Part: Round, title: () => words.round }],
   ["report", { Part: Report, title: () => words.report }],
+  ["guests", { Part: Guests, title: () => laterTexts().guests.title }],
   ["people", { Part: People, title: ({ counts }: CircleDocument) => texts.circles.people(counts.members) }],
   ["told", { Part: Told, title: ({ counts }: CircleDocument) => texts.circles.told(counts.mine) }],
 ]);
@@ -78,13 +81,16 @@ function Circle({ circle, part }: { circle: CircleDocument; part: string | undef
   const given = { path: { id }, query: { limit } };
   const { value: found, problem } = useAnswer("GET /v1/circles/{id}/consensus", given, changesCircles);
   const Part = PARTS.get(part ?? "")?.Part;
+  const question = circle.state === "active" && circle.question;
   return (
     <>
-      <News circle={circle} nodes={found?.items ?? null} />
+      {question ? <Headline>{question}</Headline> : <News circle={circle} nodes={found?.items ?? null} />}
+      <AboutCircle key={`about ${id}`} circle={circle} />
       <HealthLine circle={circle} />
       <CircleParts circle={circle} part={part} />
       <ErrorLine problem={problem} />
       {Part && <Part key={id} circle={circle} />}
+      {!Part && found && question && <News circle={circle} nodes={found.items} Line={PlainLine} />}
       {!Part && found && (
         <Resonance
           circle={circle}
@@ -107,6 +113,7 @@ function CircleParts({ circle, part }: { circle: CircleDocument; part: string | 
     { title: laterTexts().mindMap.mindMap, href: addressTo("consensus", id), isOpen: false },
     ...[...PARTS]
       .filter(([each]) => each !== "round" || state === "active")
+      .filter(([each]) => each !== "guests" || (circle.has_guests && canModerate(circle)))
       .map(([each, { title }]) => ({ title: title(circle), href: addressTo("circles", id, each), isOpen: part === each })),
   ];
   return <Parts name={name} parts={parts} />;

@@ -8,6 +8,8 @@ import { Button } from "../shell/pieces.tsx";
 import { go } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
+import { moderation } from "./moderation_texts.ts";
+import { QuestionFields } from "./question.tsx";
 
 const PRESETS = ["strict", "broad", "multilingual"] as const;
 
@@ -20,20 +22,28 @@ export function Found() {
   const [preset, setPreset] = useState<Preset>("strict");
   const [reader, setReader] = useState("");
   const [isOnMap, setOnMap] = useState(false);
+  const [hasGuests, setGuests] = useState(false);
+  const [asked, setAsked] = useState({ question: "", description: "" });
   const found = async () => {
-    const opening = { open_at: reader.trim() || null, on_map: isOnMap };
-    const body: CircleContent = { name: name.trim(), alias: alias.trim() || null, preset, ...opening };
-    go("circles", (await ask("POST /v1/circles", { body })).id);
+    const opening = { open_at: reader.trim() || null, on_map: isOnMap, guests: hasGuests };
+    const body: CircleContent = { name: name.trim(), alias: alias.trim() || null, preset, ...opening, ...asked };
+    go("circles", (await ask("POST /v1/circles", { body })).id, ...(hasGuests ? ["guests"] : []));
   };
   return (
     <section>
       <h2>{enter.found}</h2>
       <Field name={enter.name} value={name} onText={setName} />
+      <QuestionFields asked={asked} onChange={setAsked} />
       <Field name={enter.alias} hint={enter.aliasMeans} value={alias} onText={setAlias} />
       <Presets chosen={preset} onChoose={setPreset} />
       <details>
         <summary>{enter.open}</summary>
         <Field name={enter.reader} hint={enter.openMeans} value={reader} onText={setReader} />
+        <label class="notes-choice">
+          <input type="checkbox" checked={hasGuests} onChange={({ currentTarget }) => setGuests(currentTarget.checked)} />
+          {moderation.admitGuests}
+        </label>
+        {hasGuests && <p class="soft">{moderation.admitMeans}</p>}
         <label class="notes-choice">
           <input type="checkbox" checked={isOnMap} onChange={({ currentTarget }) => setOnMap(currentTarget.checked)} />
           {words.found}

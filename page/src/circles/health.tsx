@@ -5,6 +5,7 @@ import { ModelOffer } from "../shell/model_offer.tsx";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
+import { moderation } from "./moderation_texts.ts";
 
 /** Who can read the circle, whether all have the same, and whether it was checked. */
 export function HealthLine({ circle }: { circle: CircleDocument }) {
@@ -18,6 +19,7 @@ export function HealthLine({ circle }: { circle: CircleDocument }) {
         <p class="circle-open">
           {health.open(reader.address)}
           {reader.on_map && ` ${words.onMap}`}
+          {circle.has_guests && ` ${moderation.hasGuests}`}
           {reader.cause && ` ${health.readerLacks(messageOf(reader, "cause"))}`}
         </p>
       )}

@@ -10,12 +10,21 @@ import { Button } from "../shell/pieces.tsx";
 import { go } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
+import { moderation } from "./moderation_texts.ts";
+
+const TITLES: Record<string, string> = { accepts_map: words.isOnMap, accepts_guests: moderation.admitsGuests };
+
+/** What must be accepted next, and what was accepted before: a circle can have guests and be on a map. */
+interface Warning {
+  problem: Problem;
+  accepted: Partial<JoinCircleContent>;
+}
 
 export function Join() {
   const { enter } = texts.circles;
   const [ticket, setTicket] = useState("");
   const [alias, setAlias] = useState("");
-  const [warning, setWarning] = useState<Problem | null>(null);
+  const [warning, setWarning] = useState<Warning | null>(null);
   const join = async (accepted: Partial<JoinCircleContent>) => {
     try {
       await enterBy({ ticket: ticket.trim(), alias: alias.trim() || null, ...accepted });
@@ -23,7 +32,7 @@ export function Join() {
       if (!(error instanceof Problem && error.field?.startsWith("accepts_"))) {
         throw error;
       }
-      setWarning(error);
+      setWarning({ problem: error, accepted });
     }
   };
   return (
@@ -47,12 +56,12 @@ export function Join() {
       </Button>
       {warning !== null && (
         <Question
-          title={warning.field === "accepts_map" ? words.isOnMap : enter.isOpen}
-          means={[warning.message]}
+          title={TITLES[warning.problem.field ?? ""] ?? enter.isOpen}
+          means={[warning.problem.message]}
           action={enter.joinOpen}
           kind="others"
-          onYes={() => join({ [warning.field ?? ""]: true })}
-          onClose={() => setWarning(null)}
+          onYes={() => join({ ...warning.accepted, [warning.problem.field ?? ""]: true })}
+          onClose={() => setWarning((now) => (now === warning ? null : now))}
         />
       )}
     </section>

@@ -1,28 +1,40 @@
 // What is new in a circle, in one sentence.
 
+import type { ComponentType } from "preact";
 import type { CircleDocument, ConsensusDocument } from "../api/schema.ts";
 import { Headline } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { isSplit } from "./minds.ts";
 
-/** `nodes` are null until the daemon has worked them out. */
-export function News({ circle, nodes }: { circle: CircleDocument; nodes: readonly ConsensusDocument[] | null }) {
+interface NewsProps {
+  circle: CircleDocument;
+  /** Null until the daemon has worked them out. */
+  nodes: readonly ConsensusDocument[] | null;
+  Line?: ComponentType<{ children: string; more: string }>;
+}
+
+/** For a circle whose headline is its question. */
+export function PlainLine({ children, more }: { children: string; more: string }) {
+  return <p class="soft">{children} {more}</p>;
+}
+
+export function News({ circle, nodes, Line = Headline }: NewsProps) {
   const { news } = texts.circles;
   const { members, contributions, consensus } = circle.counts;
   if (circle.state !== "active") {
-    return <Headline more={news.goneMore}>{circle.state === "left" ? news.left : news.removed}</Headline>;
+    return <Line more={news.goneMore}>{circle.state === "left" ? news.left : news.removed}</Line>;
   }
   if (nodes === null) {
-    return <Headline more={texts.common.loading}>{circle.name}</Headline>;
+    return <Line more={texts.common.loading}>{circle.name}</Line>;
   }
   if (nodes.length > 0) {
     const split = nodes.filter(isSplit).length;
     const unsplit = circle.counts.votes === 0 ? news.noVote : news.notSplit;
     const count = Math.max(nodes.length, consensus ?? 0);
-    return <Headline more={split > 0 ? news.split(split) : unsplit}>{news.resonate(count, members)}</Headline>;
+    return <Line more={split > 0 ? news.split(split) : unsplit}>{news.resonate(count, members)}</Line>;
   }
   if (members === 1) {
-    return <Headline more={news.aloneMore}>{news.alone}</Headline>;
+    return <Line more={news.aloneMore}>{news.alone}</Line>;
   }
-  return <Headline more={news.quietMore}>{contributions === 0 ? news.silent : news.quiet}</Headline>;
+  return <Line more={news.quietMore}>{contributions === 0 ? news.silent : news.quiet}</Line>;
 }

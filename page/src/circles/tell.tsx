@@ -10,6 +10,8 @@ import { tell } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { words } from "./map_texts.ts";
+import { moderation } from "./moderation_texts.ts";
+import { CircleQuestion } from "./question.tsx";
 
 interface TellProps {
   node: NodeDocument;
@@ -33,10 +35,11 @@ export function Tell({ node, circle, onClose }: TellProps) {
     return asked === null ? onClose() : setLabel(asked);
   };
   if (label !== null) {
-    return <AskLabel key="label" circle={circle.id} label={label} onClose={onClose} />;
+    return <AskLabel key="label" circle={circle} label={label} onClose={onClose} />;
   }
   return (
     <Dialog title={texts.tell.title(circle.name)} onClose={onClose}>
+      <CircleQuestion circle={circle} />
       <ErrorLine problem={problem} />
       {preview && (
         <>
@@ -47,6 +50,7 @@ export function Tell({ node, circle, onClose }: TellProps) {
           {circle.reader && <p>{texts.circles.health.open(circle.reader.address)}</p>}
           {circle.reader?.on_map && <p>{words.onMap}</p>}
           <p class="faint">{texts.tell.more(circle.alias)}</p>
+          {circle.has_guests && <p>{moderation.hasGuests}</p>}
           <p class="faint">{texts.tell.forgotten}</p>
         </>
       )}

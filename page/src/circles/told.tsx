@@ -10,6 +10,7 @@ import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { changesCircles } from "./changes.ts";
+import { moderation } from "./moderation_texts.ts";
 import { Tell } from "./tell.tsx";
 
 const FIRST_SHOWN = 50;
@@ -45,7 +46,7 @@ interface ToldThoughtProps {
   onChange: () => void;
 }
 
-function ToldThought({ circle, told: { text, node, since, consensus, label }, onChange }: ToldThoughtProps) {
+function ToldThought({ circle, told: { text, node, since, consensus, label, hidden }, onChange }: ToldThoughtProps) {
   const takeBack = async (key: string) => {
     const path = { id: circle.id, key };
     await ask("DELETE /v1/circles/{id}/contributions/{key}", { path });
@@ -57,6 +58,7 @@ function ToldThought({ circle, told: { text, node, since, consensus, label }, on
       <q dir="auto">{text}</q>
       <small>
         {texts.circles.since(ago(since))}{" "}
+        {hidden && <strong class="opinion-divided">{moderation.ownHidden}</strong>}
         {consensus && (
           <a class="circle-resonates" href={addressTo("circles", circle.id, consensus)}>
             {texts.circles.resonates} {label !== text && <bdi>{label}</bdi>}

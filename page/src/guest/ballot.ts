@@ -3,11 +3,12 @@
 // Rule: tabs share the storage, and plain HTTP has no locks. So nothing is cached, and each vote
 // and each receipt has an entry of its own: no tab writes back what it has read.
 
-import type { AskedText, Stance } from "../api/schema.ts";
+import type { Stance } from "../api/schema.ts";
 import { type GuestVote, newSecret } from "./records.ts";
+import type { RoundEntry } from "./relay.ts";
 import type { RoundStorage } from "./storage.ts";
 
-interface StoredVote extends GuestVote, AskedText {
+interface StoredVote extends GuestVote, RoundEntry {
   /** The sequence of the first vote on this text. It keeps the list in order. */
   first: number;
 }
@@ -52,7 +53,7 @@ export class Ballot {
   }
 
   /** Stores the same answer to some texts; null withdraws. */
-  cast(texts: readonly AskedText[], stance: Stance | null, now: number): void {
+  cast(texts: readonly RoundEntry[], stance: Stance | null, now: number): void {
     let sequence = Math.max(now, 0, ...this.votes().map((each) => each.sequence + 1));
     for (const { id, text } of texts) {
       const first = this.storage.get<StoredVote>(`vote.${id}`)?.first ?? sequence;

@@ -1,10 +1,16 @@
 // A guest in a round: which text comes next, and the sending of code, votes and proposals.
 
-import type { AskedText, Stance } from "../api/schema.ts";
+import type { Stance } from "../api/schema.ts";
 import { RetriedTask } from "./backoff.ts";
 import { Ballot, type OwnVote } from "./ballot.ts";
 import { proposalSignature, publicKeyOf, signedVotes } from "./records.ts";
-import { askRelay, asProblem, type GuestRound, type RelayProblem } from "./relay.ts";
+import {
+  askRelay,
+  asProblem,
+  type GuestRound,
+  type RelayProblem,
+  type RoundEntry,
+} from "./relay.ts";
 import { RoundStorage } from "./storage.ts";
 
 const TEXTS_AHEAD = 50;
@@ -21,7 +27,7 @@ export class Guest {
   readonly refusals = new Map<number, string>();
   private readonly ballot: Ballot;
   /** The text that somebody reads must stay while the order changes. */
-  private shown: AskedText | undefined;
+  private shown: RoundEntry | undefined;
   private votesInOrder = 0;
 
   constructor(
@@ -69,7 +75,7 @@ export class Guest {
   }
 
   /** Returns the text to vote on, and how many have no vote yet. */
-  next(): { text: AskedText | undefined; left: number } {
+  next(): { text: RoundEntry | undefined; left: number } {
     const answered = this.votes().filter(({ stance, isGone }) => stance !== null && !isGone);
     const ids = new Set(answered.map(({ id }) => id));
     const { texts, total } = this.round;
@@ -82,7 +88,7 @@ export class Guest {
   }
 
   /** Stores the same answer to some texts, and sends it once the next text is drawn. */
-  vote(texts: readonly AskedText[], stance: Stance | null): void {
+  vote(texts: readonly RoundEntry[], stance: Stance | null): void {
     this.ballot.cast(texts, stance, Date.now());
     this.onChange();
     setTimeout(() => this.sending.request());
@@ -92,7 +98,7 @@ export class Guest {
   }
 
   /** Withdraws a vote, and shows its text again. */
-  undo(text: AskedText): void {
+  undo(text: RoundEntry): void {
     this.shown = text;
     this.vote([text], null);
   }

@@ -16,6 +16,7 @@ const loading = new RetriedTask(load, draw);
 export async function main(): Promise<void> {
   document.documentElement.lang = words.language;
   loading.now();
+  draw();
   addEventListener("hashchange", () => {
     takeCode();
     draw();

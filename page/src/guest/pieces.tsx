@@ -1,8 +1,9 @@
 // Small pieces of the guest page. Those of `shell/` would bring the daemon's client with them.
 
-import type { AskedText, Stance } from "../api/schema.ts";
+import type { Stance } from "../api/schema.ts";
 import { type StanceButtonProps, StanceButtons } from "../opinions/round_parts.tsx";
 import type { Guest } from "./guest.ts";
+import type { RoundEntry } from "./relay.ts";
 import { words } from "./words.ts";
 
 export function Button(props: StanceButtonProps & { kind?: "quiet" | "text" }) {
@@ -21,7 +22,7 @@ export function Button(props: StanceButtonProps & { kind?: "quiet" | "text" }) {
 
 interface AnswersProps {
   guest: Guest;
-  of: AskedText;
+  of: RoundEntry;
   given?: Stance | null;
 }
 

@@ -1,9 +1,13 @@
 // Asks the relay that served the page: docs/protocol/guests.md.
 
 import { withShownFields } from "../api/published_text.ts";
-import type { AskedText } from "../api/schema.ts";
 
 const PATIENCE_MS = 20_000;
+
+export interface RoundEntry {
+  id: string;
+  text: string;
+}
 
 export interface GuestRound {
   round: string;
@@ -13,7 +17,7 @@ export interface GuestRound {
   access: "link" | "codes";
   is_open: boolean;
   is_report_public: boolean;
-  texts: AskedText[];
+  texts: RoundEntry[];
   total: number;
 }
 

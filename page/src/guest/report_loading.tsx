@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import type { GuestReport } from "../opinions/guest_report.tsx";
+import type { GuestReport } from "../api/schema.ts";
 import { Button, reasonOf } from "./pieces.tsx";
 import { askRelay, RelayProblem } from "./relay.ts";
 import { words } from "./words.ts";

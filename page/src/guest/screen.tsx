@@ -1,7 +1,6 @@
 // The guest page: the question, the links to its parts, and the open part.
 
-import { useState } from "preact/hooks";
-import { Description } from "../opinions/question.tsx";
+import { Description } from "../opinions/description.tsx";
 import { CodeForm } from "./code_form.tsx";
 import type { Guest } from "./guest.ts";
 import { OwnVotes } from "./own_votes.tsx";
@@ -13,7 +12,7 @@ import { Round } from "./round.tsx";
 import { SendingState } from "./sending_state.tsx";
 import { words } from "./words.ts";
 
-const LONG_DESCRIPTION = 200; // characters; more would push the buttons off a phone's screen
+const LONG_QUESTION = 70; // characters; in large type, more would push the answers off the screen
 
 interface GuestPageProps {
   guest: Guest | null;
@@ -23,6 +22,9 @@ interface GuestPageProps {
 }
 
 export function GuestPage({ guest, problem, onRetry }: GuestPageProps) {
+  if (guest === null && problem === null) {
+    return <p class="guest faint">{words.loading}</p>;
+  }
   if (guest === null) {
     const isUnknown = problem?.code === "unknown";
     return (
@@ -51,8 +53,10 @@ export function GuestPage({ guest, problem, onRetry }: GuestPageProps) {
             {name}
           </p>
         )}
-        <h1 dir="auto">{question || name}</h1>
-        <FoldedDescription text={description} />
+        <h1 class={question.length > LONG_QUESTION ? "guest-long" : undefined} dir="auto">
+          {question || name}
+        </h1>
+        <Description text={description} words={words} />
       </header>
       <nav class="parts" aria-label={words.parts}>
         {parts
@@ -91,19 +95,4 @@ function Part({ guest, hash }: { guest: Guest; hash: string }) {
     return <CodeForm guest={guest} />;
   }
   return hash === "#propose" ? <Propose guest={guest} /> : <Round guest={guest} />;
-}
-
-function FoldedDescription({ text }: { text: string }) {
-  const [isWhole, setWhole] = useState(false);
-  const isLong = text.length > LONG_DESCRIPTION || text.split("\n").length > 3;
-  return (
-    <div class={isLong && !isWhole ? "guest-folded" : undefined}>
-      <Description text={text} />
-      {isLong && (
-        <Button kind="text" onClick={() => setWhole(!isWhole)}>
-          {isWhole ? words.less : words.more}
-        </Button>
-      )}
-    </div>
-  );
 }

@@ -24,7 +24,7 @@ export function SendingState({ guest, problem, onRetry }: SendingStateProps) {
       {/* Only trouble is read out: "saved" would interrupt each next text. */}
       <div role="status">
         {trouble && (
-          <p class="error-line">
+          <p class="error-line guest-trouble">
             {trouble}{" "}
             <Button kind="text" onClick={onRetry}>
               {words.again}

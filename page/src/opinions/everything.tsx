@@ -4,9 +4,12 @@ import { useState } from "preact/hooks";
 import type { CircleDocument } from "../api/schema.ts";
 import { useAnswer, useLast } from "../api/use_answer.ts";
 import { changesCircles } from "../circles/changes.ts";
+import { moderation } from "../circles/moderation_texts.ts";
+import { canModerate } from "../circles/question.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
+import { HideButton } from "./hiding.tsx";
 import { Answers, Count } from "./voting.tsx";
 import { words } from "./words.ts";
 
@@ -15,12 +18,19 @@ const MOST_WORDS = 1000; // characters, as the daemon takes them
 
 type Order = keyof typeof words.orders;
 
+/** The count leaves out guests' texts and includes hidden ones, so it is given only without such. */
+export function titleOfEverything({ counts, has_guests }: CircleDocument): string {
+  return has_guests || counts.hidden ? moderation.everything : words.everything(counts.contributions);
+}
+
 export function Everything({ circle }: { circle: CircleDocument }) {
   const [q, setWords] = useState("");
   const [order, setOrder] = useState<Order>("newest");
   const [cursors, setCursors] = useState<readonly string[]>([]);
+  const [hidden, setHidden] = useState(false);
+  const hiddenCount = circle.counts.hidden ?? 0;
   return (
-    <section class="opinion-list" aria-label={words.everything(circle.counts.contributions)}>
+    <section class="opinion-list" aria-label={titleOfEverything(circle)}>
       <div class="opinion-search" onInput={() => setCursors([])}>
         <input
           type="search"
@@ -37,12 +47,18 @@ export function Everything({ circle }: { circle: CircleDocument }) {
             </option>
           ))}
         </select>
+        {canModerate(circle) && (hidden || hiddenCount > 0) && (
+          <label class="notes-choice">
+            <input type="checkbox" checked={hidden} onInput={(event) => setHidden(event.currentTarget.checked)} />
+            {moderation.onlyHidden(hiddenCount)}
+          </label>
+        )}
       </div>
       {[undefined, ...cursors].map((cursor, at) => (
         <Some
           key={at}
           circle={circle}
-          query={{ q, order, ...(cursor && { cursor }) }}
+          query={{ q, order, ...(hidden && { hidden }), ...(cursor && { cursor }) }}
           onMore={at === cursors.length ? (next) => setCursors([...cursors, next]) : null}
         />
       ))}
@@ -52,11 +68,12 @@ export function Everything({ circle }: { circle: CircleDocument }) {
 
 interface SomeProps {
   circle: CircleDocument;
-  query: { q: string; order: Order; cursor?: string };
+  query: { q: string; order: Order; hidden?: boolean; cursor?: string };
   onMore: ((cursor: string) => void) | null;
 }
 
-function Some({ circle: { id, state }, query, onMore }: SomeProps) {
+function Some({ circle, query, onMore }: SomeProps) {
+  const { id, state } = circle;
   const given = { path: { id }, query: { ...query, mine: false, limit: SHOWN } };
   const { value, problem, refresh } = useAnswer("GET /v1/circles/{id}/contributions", given, changesCircles);
   const found = useLast(value);
@@ -64,13 +81,14 @@ function Some({ circle: { id, state }, query, onMore }: SomeProps) {
   return (
     <>
       <ErrorLine problem={problem} onRetry={refresh} />
-      {found?.items.length === 0 && <p class="faint">{query.q ? words.nothingFound : words.nothingTold}</p>}
+      {found?.items.length === 0 && <p class="faint">{query.q ? words.nothingFound : query.hidden ? moderation.noneHidden : words.nothingTold}</p>}
       <ul class="circle-said-by">
         {found?.items.map((each) => (
           <li key={each.id}>
             <q dir="auto">{each.text}</q>
             <small>
-              <bdi>{each.mine ? texts.circles.you : each.alias}</bdi> ·{" "}
+              <bdi>{each.mine ? texts.circles.you : each.by_guest ? moderation.byGuest : each.alias}</bdi> ·{" "}
+              {each.hidden && moderation.hidden}
               {each.votes && <Count votes={each.votes} divided={each.divided ?? false} />}{" "}
               {each.consensus && (
                 <a class="circle-resonates" href={addressTo("circles", id, each.consensus)}>
@@ -78,7 +96,10 @@ function Some({ circle: { id, state }, query, onMore }: SomeProps) {
                 </a>
               )}
             </small>
-            {state === "active" && <Answers circle={id} of={each} given={each.vote ?? null} onDone={refresh} />}
+            <div class="opinion-ways">
+              {state === "active" && !each.hidden && <Answers circle={id} of={each} given={each.vote ?? null} onDone={refresh} />}
+              <HideButton circle={circle} of={each} onDone={refresh} />
+            </div>
           </li>
         ))}
       </ul>

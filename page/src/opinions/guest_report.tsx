@@ -1,37 +1,8 @@
 // The report of members' and guests' votes, for founders and at the public link.
 
-import type { StanceCount } from "../api/schema.ts";
+import type { GuestReport, GuestVotedText } from "../api/schema.ts";
 import type { GuestTexts } from "../texts/en.ts";
 import { ReportList, VoteBar } from "./report_parts.tsx";
-
-interface GuestVotedText {
-  id: string;
-  text: string;
-  members: StanceCount;
-  guests: StanceCount;
-  sides: StanceCount[];
-  members_differ: boolean;
-}
-
-export interface GuestReport {
-  access: "link" | "codes";
-  is_open: boolean;
-  basis: "sides" | "too_few" | "no_sides";
-  turnout: {
-    texts: number;
-    hidden: number;
-    members: number;
-    member_votes: number;
-    guests: number;
-    guest_votes: number;
-    codes: number;
-    uncounted_guests: number;
-    sides: { members: number; guests: number }[];
-  };
-  common: GuestVotedText[];
-  divided: GuestVotedText[];
-  hash: string;
-}
 
 type Words = GuestTexts["report"];
 

@@ -1,7 +1,8 @@
 // Asks an author whether they agree with the label of the node that their thought has entered.
 
 import { ask } from "../api/client.ts";
-import type { AskedText } from "../api/schema.ts";
+import type { AskedText, CircleDocument } from "../api/schema.ts";
+import { CircleQuestion } from "../circles/question.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { Answers } from "./voting.tsx";
@@ -12,12 +13,13 @@ export async function labelToAsk(id: string, contribution: string): Promise<Aske
   const { items } = await ask("GET /v1/circles/{id}/contributions", { path: { id }, query: { limit: 1000 } });
   const key = items.find((each) => each.id === contribution)?.consensus;
   const node = key ? await ask("GET /v1/circles/{id}/consensus/{key}", { path: { id, key } }) : null;
-  return node?.label_id && node.vote === null ? { id: node.label_id, text: node.label } : null;
+  return node?.label_id && node.vote === null ? { id: node.label_id, text: node.label, by_guest: false } : null;
 }
 
-export function AskLabel({ circle, label, onClose }: { circle: string; label: AskedText; onClose: () => void }) {
+export function AskLabel({ circle, label, onClose }: { circle: CircleDocument; label: AskedText; onClose: () => void }) {
   return (
     <Dialog title={words.askTitle} onClose={onClose}>
+      <CircleQuestion circle={circle} />
       <p>{words.askLabel}</p>
       <blockquote class="tell-text" dir="auto">
         {label.text}
@@ -25,7 +27,7 @@ export function AskLabel({ circle, label, onClose }: { circle: string; label: As
       <p class="faint">{words.seen}</p>
       <div class="dialog-ways">
         <Button onClick={onClose}>{words.sayNothing}</Button>
-        <Answers circle={circle} of={label} onDone={onClose} />
+        <Answers circle={circle.id} of={label} onDone={onClose} />
       </div>
     </Dialog>
   );

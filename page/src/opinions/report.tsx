@@ -4,13 +4,14 @@ import type { ComponentChildren } from "preact";
 import type { CircleDocument, ReportedFacet, VotedText } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { changesCircles } from "../circles/changes.ts";
+import { moderation } from "../circles/moderation_texts.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { ReportList, VoteBar } from "./report_parts.tsx";
 import { Count } from "./voting.tsx";
 import { words } from "./words.ts";
 
-export function Report({ circle: { id } }: { circle: CircleDocument }) {
+export function Report({ circle: { id, has_guests } }: { circle: CircleDocument }) {
   const { value: report, problem, refresh } = useAnswer("GET /v1/circles/{id}/report", { path: { id } }, changesCircles);
   if (report === null) {
     return <ErrorLine problem={problem} onRetry={refresh} />;
@@ -22,6 +23,8 @@ export function Report({ circle: { id } }: { circle: CircleDocument }) {
       <p>
         {words.turnout(turnout.authors, turnout.texts, turnout.voters, turnout.votes)}{" "}
         {basis === "sides" ? words.sides(larger, smaller) : words[basis]}
+        {turnout.hidden ? ` ${moderation.hiddenTexts(turnout.hidden)}` : ""}
+        {has_guests && ` ${moderation.withoutGuests}`}
       </p>
       <div class="opinion-lists">
         <Part title={basis === "sides" ? words.common : words.agreed}>{report.common.map(voted)}</Part>

@@ -6,17 +6,21 @@ import { useAnswer } from "../api/use_answer.ts";
 import { changesCircles } from "../circles/changes.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
+import { HideButton } from "./hiding.tsx";
 import { RoundText } from "./round_parts.tsx";
 import { Answers, vote } from "./voting.tsx";
 import { words } from "./words.ts";
 
-export function Round({ circle: { id } }: { circle: CircleDocument }) {
+export function Round({ circle }: { circle: CircleDocument }) {
+  const { id } = circle;
   const { value, problem, refresh } = useAnswer("GET /v1/circles/{id}/round", { path: { id } }, changesCircles);
   const [answered, setAnswered] = useState<readonly AskedText[]>([]);
   // The votes of others change the order. The text that somebody reads must stay.
   const [kept, setKept] = useState<AskedText | null>(null);
   const open = value?.items.filter((each) => !answered.some((done) => done.id === each.id)) ?? [];
-  const shown = kept ?? open[0];
+  // Until the daemon has answered again, its list still has a text that was just hidden.
+  const [outdated, setOutdated] = useState<{ list: unknown; id: string } | null>(null);
+  const shown = kept ?? open.find((each) => outdated?.list !== value || each.id !== outdated.id);
   if (kept === null && shown !== undefined) {
     setKept(shown);
   }
@@ -24,6 +28,10 @@ export function Round({ circle: { id } }: { circle: CircleDocument }) {
     setAnswered(done);
     setKept(next);
     refresh();
+  };
+  const setHidden = (text: AskedText) => {
+    setOutdated({ list: value, id: text.id });
+    move(answered, null);
   };
   const last = answered.at(-1);
   const undo = async (text: AskedText) => {
@@ -45,6 +53,7 @@ export function Round({ circle: { id } }: { circle: CircleDocument }) {
             {words.undo}
           </Button>
         )}
+        {shown && <HideButton circle={circle} of={shown} onDone={() => setHidden(shown)} />}
       </p>
     </RoundText>
   );
