@@ -12,6 +12,7 @@ import signal
 import socket
 import subprocess
 from abc import ABC, abstractmethod
+from base64 import b64decode
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from pathlib import Path
@@ -26,6 +27,8 @@ from tests.support.runs.requirements import require
 ENTER, _SHIFT, _CONTROL = "\ue007", "\ue008", "\ue009"
 _MARIONETTE_PORT: Final = 2828
 _WEBDRIVER_PORT: Final = 4444
+_BARS: Final = 86
+"""About the height of a window's toolbars, in pixels."""
 _COMPOSE_IN_FIREFOX: Final = """
     const [text, isDone] = arguments;
     const window = Services.wm.getMostRecentWindow("navigator:browser");
@@ -60,6 +63,10 @@ class Engine(ABC):
     def type(self, keys: str) -> None: ...
 
     @abstractmethod
+    def picture(self) -> bytes:
+        """Return what the tab shows, as a PNG."""
+
+    @abstractmethod
     def compose(self, reading: str, character: str) -> None:
         """Enter a character as an input method does, after some provisional text."""
 
@@ -81,6 +88,9 @@ class Chromium(Engine):
 
     def type(self, keys: str) -> None:
         self._page.keyboard.type(keys.replace(ENTER, "\n"))
+
+    def picture(self) -> bytes:
+        return self._page.screenshot()
 
     def compose(self, reading: str, character: str) -> None:
         for end in range(1, len(reading) + 1):
@@ -141,9 +151,11 @@ class Marionette:
 class Firefox(_WithActions):
     """Its composition is injected as by Firefox's own tests of input methods."""
 
-    def __init__(self, marionette: Marionette) -> None:
+    def __init__(self, marionette: Marionette, size: tuple[int, int]) -> None:
         self._ask = marionette.ask
         self._ask("WebDriver:NewSession")
+        if size != WIDE:
+            self._ask("WebDriver:SetWindowRect", width=size[0], height=size[1] + _BARS)
 
     def open(self, address: str) -> None:
         self._ask("WebDriver:Navigate", url=address)
@@ -151,6 +163,9 @@ class Firefox(_WithActions):
     def value(self, expression: str) -> Any:
         script = f"return {expression}"
         return self._ask("WebDriver:ExecuteScript", script=script, sandbox=None)
+
+    def picture(self) -> bytes:
+        return b64decode(self._ask("WebDriver:TakeScreenshot", full=False))
 
     def _perform(self, source: dict[str, Any]) -> None:
         self._ask("WebDriver:PerformActions", actions=[source])
@@ -166,15 +181,18 @@ class Firefox(_WithActions):
 class WebKit(_WithActions):
     """WebKitGTK's MiniBrowser. Its keys go through a real input method, GTK's."""
 
-    def __init__(self) -> None:
+    def __init__(self, size: tuple[int, int]) -> None:
         wait_until(lambda: _is_listening(_WEBDRIVER_PORT), 60)
         self._session = "/session"
         self._session += "/" + self._ask("", capabilities={})["sessionId"]
+        if size != WIDE:
+            self._ask("/window/rect", width=size[0], height=size[1] + _BARS)
 
-    def _ask(self, path: str, **given: Any) -> Any:
+    def _ask(self, path: str, method: str = "POST", **given: Any) -> Any:
+        body = json.dumps(given) if method == "POST" else None
         connection = http.client.HTTPConnection("127.0.0.1", _WEBDRIVER_PORT, 120)
         try:
-            connection.request("POST", self._session + path, json.dumps(given))
+            connection.request(method, self._session + path, body)
             response = connection.getresponse()
             answer = json.load(response)["value"]
         finally:
@@ -188,6 +206,9 @@ class WebKit(_WithActions):
     def value(self, expression: str) -> Any:
         return self._ask("/execute/sync", script=f"return {expression}", args=[])
 
+    def picture(self) -> bytes:
+        return b64decode(self._ask("/screenshot", "GET"))
+
     def _perform(self, source: dict[str, Any]) -> None:
         self._ask("/actions", actions=[source])
 
@@ -197,9 +218,11 @@ class WebKit(_WithActions):
 
 
 @contextmanager
-def running_engine(name: str, folder: Path) -> Iterator[Engine]:
+def running_engine(
+    name: str, folder: Path, size: tuple[int, int] = WIDE
+) -> Iterator[Engine]:
     """Run "chromium", "firefox" or "webkit" with an empty profile in a folder."""
-    width, height = WIDE
+    width, height = size
     with ExitStack() as cleanup:
         if name == "chromium":
             browser = cleanup.enter_context(chromium())
@@ -210,15 +233,15 @@ def running_engine(name: str, folder: Path) -> Iterator[Engine]:
             flags = ("--headless", "--marionette", "--remote-allow-system-access")
             command = (require("firefox-esr"), *flags, "--profile", str(folder))
             cleanup.enter_context(_process_group(command, folder))
-            yield Firefox(Marionette(cleanup))
+            yield Firefox(Marionette(cleanup), size)
         else:
-            screen = ("-displayfd", "1", "-screen", "0", f"{width}x{height}x24")
+            screen = ("-displayfd", "1", "-screen", "0", "{}x{}x24".format(*WIDE))
             command = (require("Xvfb"), *screen, "-nolisten", "unix")
             server = cleanup.enter_context(_process_group(command, folder))
             display = f":{int(server.stdout.readline())}"
             command = (require("WebKitWebDriver"), f"--port={_WEBDRIVER_PORT}")
             cleanup.enter_context(_process_group(command, folder, DISPLAY=display))
-            yield WebKit()
+            yield WebKit(size)
 
 
 @contextmanager
