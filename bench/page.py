@@ -2,8 +2,8 @@
 
 It tells how soon an edit is seen on another device's page, how soon a page with many
 thoughts is there, and how smoothly the land moves; and what `page_search`,
-`page_note` and `page_mind_map` tell. The thoughts of the land that moves are made up in
-the page: no store has them, so a million takes a minute.
+`page_note`, `page_mind_map` and `page_guest` tell. The thoughts of the land that moves
+are made up in the page: no store has them, so a million takes a minute.
 """
 
 import argparse
@@ -21,6 +21,7 @@ from playwright.sync_api import Browser, Page, Route, expect
 
 from bench.devices import in_step, pair, wait_until
 from bench.generator import batch_lines
+from bench.page_guest import measure_guest
 from bench.page_mind_map import measure_mind_map
 from bench.page_note import measure_note
 from bench.page_search import measure_search
@@ -136,6 +137,7 @@ def measure_page(sizes: list[int], stored: int = _STORED) -> Iterator[Figure]:
         yield from _measured(Path(folder), browser, sizes, stored)
         yield from measure_search(browser, Path(folder))
         yield from measure_mind_map(browser, Path(folder))
+    yield from measure_guest()
 
 
 def _measured(
