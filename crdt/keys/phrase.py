@@ -12,10 +12,12 @@ from typing import Final
 from mnemonic import Mnemonic
 
 from crdt.errors import InvalidError
+from crdt.keys.crypto import derive
 from fractality_client.messages import Message
 
 ENTROPY_BYTES: Final = 32
 WORD_COUNT: Final = 24
+_MARK_BYTES: Final = 8
 _IDENTIFYING_LETTERS: Final = 4
 _LETTERS: Final = re.compile(r"[^\W\d_]+")
 _NUMBERED: Final = re.compile(
@@ -35,6 +37,17 @@ def new_phrase(entropy: bytes) -> str:
         msg = f"a phrase takes {ENTROPY_BYTES} bytes of entropy, not {len(entropy)}"
         raise ValueError(msg)
     return _english().to_mnemonic(entropy)
+
+
+def marked_as_shared(entropy: bytes) -> bytes:
+    """Return entropy whose last bytes tell that its phrase is a shared space's."""
+    random = entropy[:-_MARK_BYTES]
+    return random + derive(random, "shared space mark")[:_MARK_BYTES]
+
+
+def is_marked_as_shared(entropy: bytes) -> bool:
+    """Whether a phrase is that of a shared space; a roster does not tell."""
+    return entropy == marked_as_shared(entropy)
 
 
 def words_in(text: str) -> list[str]:

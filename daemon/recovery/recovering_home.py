@@ -9,7 +9,7 @@ from crdt.errors import ConflictError
 from crdt.ids import SpaceId, format_id
 from crdt.keys.crypto import person_keys
 from crdt.keys.device_names import open_name
-from crdt.keys.phrase import parse_phrase
+from crdt.keys.phrase import is_marked_as_shared, parse_phrase
 from crdt.roster.membership import Membership
 from crdt.roster.recovery import recover
 from crdt.store.key_sources import KeySource
@@ -52,6 +52,15 @@ async def recover_home(
     it; then the home has no store.
     """
     entropy = parse_phrase(words)
+    if is_marked_as_shared(entropy):  # private notes would reach all its members
+        message = Message(
+            "recovery.of_shared_space",
+            "This is the recovery phrase of a shared space, which cannot become your"
+            " personal one. Nothing was changed. Set up this device first. Then ask an"
+            " admin for an invitation, or restore a backup: fractality space restore"
+            " FILE --as MEMBER",
+        )
+        raise ConflictError(message)
     refuse_existing(home)
     identity, person = new_device(entropy, name), person_keys(entropy)
     found = await source(person, identity)

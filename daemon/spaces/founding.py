@@ -7,7 +7,7 @@ from typing import TypeVar
 from crdt.ids import format_id
 from crdt.keys.crypto import KEY_BYTES
 from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES, check_name, new_identity
-from crdt.keys.phrase import ENTROPY_BYTES, new_phrase
+from crdt.keys.phrase import ENTROPY_BYTES, marked_as_shared, new_phrase
 from crdt.keys.space_keys import new_space_keys
 from crdt.roster.member_names import check_member, name_of_device
 from daemon.home.home_exchange import NewDevice, write_device
@@ -21,7 +21,7 @@ async def found_shared_space(
     spaces: SharedSpaces[Served], name: str, member: str, device: str | None
 ) -> tuple[SharedSpace[Served], str]:
     """Return a new space and its 24 words. Raises a `RefusedError`."""
-    entropy = secrets.token_bytes(ENTROPY_BYTES)
+    entropy = marked_as_shared(secrets.token_bytes(ENTROPY_BYTES))
     identity = new_identity(
         entropy,
         secrets.token_bytes(DEVICE_RANDOMNESS_BYTES),
