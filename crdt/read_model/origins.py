@@ -67,6 +67,12 @@ def written_here(connection: apsw.Connection, source: str) -> set[NodeKey]:
     return {NodeKey(str(key)) for (key,) in rows}
 
 
+def is_changed_here(connection: apsw.Connection, number: int) -> bool:
+    """Whether this device has made the last stored change of a node."""
+    query = "SELECT 1 FROM node WHERE id = ? AND changed_by = ?"
+    return connection.execute(query, (number, OWN_DEVICE)).fetchone() is not None
+
+
 def note_keys(connection: apsw.Connection, limit: int = -1) -> list[NodeKey]:
     """Return the visible notes of all sources, or some of them."""
     rows = connection.execute(

@@ -41,6 +41,7 @@ from crdt.graph.shard_content import AllEntries, shard_content
 from crdt.ids import DeviceId, NodeKey, ShardNumber, shard_of
 from crdt.index.graph_index import GHOST, GraphIndex
 from crdt.keys.space_keys import SpaceKeys
+from crdt.read_model.origins import is_changed_here
 from crdt.read_model.rows import read_edge, read_node
 from crdt.read_model.streams import record_point
 from crdt.replica.staging.awaited_nodes import AwaitedNodes
@@ -71,6 +72,8 @@ PIECE_CHARACTERS: Final = 256 * 1024
 """Entries with more are written in several pieces, so that an envelope has room."""
 EDIT_MS = 60_000
 """Changes of a body within this time are one change of its node."""
+_TURN_MS = 1_000
+"""The same after another device's change: two editors must not note each letter."""
 ChangeOrigin: TypeAlias = tuple[int, int]
 """(local number of a device, sequence of its envelope); of this device, number 0, the
 sequence is 0 until the envelope is sealed."""
@@ -293,9 +296,12 @@ class WriteBatch:
         """Stage that a body is changed now, which is a change of its node.
 
         While somebody writes, this is noted once a minute: each time costs an entry.
+        It is noted sooner if the node would else name another device as its author.
         """
         before = self.node(number)
-        if before is None or self.now_ms - before.updated_ms < EDIT_MS:
+        if before is None or (age_ms := self.now_ms - before.updated_ms) < _TURN_MS:
+            return
+        if age_ms < EDIT_MS and is_changed_here(self.connection, number):
             return
         version = next_version(before.version)
         after = msgspec.structs.replace(

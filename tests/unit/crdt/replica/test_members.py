@@ -258,3 +258,20 @@ def test_old_changes_keep_their_authors():
         while admin.replica.maintenance.thin_past(admin.now_ms + 10 * DAY_MS):
             pass
         assert versions(admin, "a") == [("local", "one"), (writer.identity.device, "")]
+
+
+def test_a_text_edit_soon_after_another_member_s_names_its_author():
+    """On all devices. Further edits of the same member are noted once a minute."""
+    with members(Role.WRITER) as (admin, writer):
+        do(admin, PutNode("a", "A"), PutBody("a", "one"))
+        sync(admin, writer)
+        first_ms = writer.now_ms = admin.now_ms + 3_000
+        for new in ("two", "three"):
+            do(writer, PutBody("a", new))
+            writer.now_ms += 3_000
+        sync(writer, admin)
+
+        for device, author in (admin, writer.identity.device), (writer, "local"):
+            with read(device) as reader:
+                assert reader.figures(["a"], first_ms)[0].author == author
+                assert reader.node("a").updated_ms == first_ms
