@@ -205,7 +205,8 @@ async def post_space_invitation(call: Call, body: MemberContent) -> web.Response
 async def delete_space_member(call: Call) -> web.Response:
     """Remove all devices of a member; new changes are encrypted with a new key."""
     async with _using(call) as service:
-        await members.remove_member(service.devices, call.path["name"])
+        pairing = service.peering.pairing
+        await members.remove_member(service.devices, pairing, call.path["name"])
         return json_response(_open_document(service))
 
 
@@ -215,7 +216,7 @@ async def delete_space(call: Call, query: LeaveQuery) -> web.Response:
     if not query.force:
         async with _using(call) as service:
             await service.peering.handover.before_stop()
-            members.check_leaving(service.devices)
+            members.check_leaving(service.devices, service.files)
     await call.service.spaces.delete(await _named(call))
     call.service.access.phones.forget_space(call.path["id"])
     await call.service.access.store_if_possible()
@@ -269,7 +270,7 @@ def _document(space: SharedSpace[Service]) -> SpaceDocument:
 
 def _open_document(service: Service) -> SpaceDocument:
     view, own = service.mesh.view, service.identity.device
-    me = members.names_in(view).get(own, member_of(service.identity.device_name))
+    me = view.member_name(own) or member_of(service.identity.device_name)
     online = service.mesh.connections.linked | {own}
     return SpaceDocument(
         id=service.space,

@@ -329,6 +329,11 @@ class Attachments(RunningPart):
             is_pending=is_lacking or known.lacks(file, others),
         )
 
+    def count_only_here(self) -> int:
+        """Return how many files of the graph only this device is known to hold."""
+        held = (each for each in self.local_files.held if each in self.references)
+        return sum(not self.copies(each).holders for each in held)
+
     def safe_on(self, node: Node) -> tuple[int, bool] | None:
         """Return how many devices hold a node's file, and if another one will.
 

@@ -226,11 +226,12 @@ class Pairing:
                 return code, [str(each) for each in relays]
         return code, ()
 
-    async def cancel(self) -> None:
-        """End the open invitation, if there is one."""
+    async def cancel(self, member: str | None = None) -> None:
+        """End the open invitation, if there is one; with `member`, only theirs."""
         async with self._lock:
-            if self._invitation is not None:
-                self._invitation.cancel()
+            invitation = self._invitation
+            if invitation is not None and member in (None, invitation.proposal.member):
+                invitation.cancel()
                 self._changed_state()
 
     async def answer(self, message: bytes, address: str) -> bytes | None:

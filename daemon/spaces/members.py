@@ -7,14 +7,14 @@ from typing import Final
 import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
-from crdt.ids import DeviceId
-from crdt.roster.member_names import check_member, member_names
+from crdt.roster.member_names import check_member
 from crdt.roster.roster import Member, Role
 from crdt.roster.rules import MAX_READERS, readers
 from daemon.access.programs import NotGrantedError
+from daemon.attachments.attachments import Attachments
 from daemon.devices.overview import Overview
 from daemon.devices.space_view import SpaceView
-from daemon.pairing.pairing import MemberOffer
+from daemon.pairing.pairing import MemberOffer, Pairing
 from fractality_client.messages import Message
 
 _BY_RIGHTS: Final = [Role.ADMIN, Role.WRITER, Role.READER]
@@ -32,17 +32,12 @@ class SpaceMember(msgspec.Struct, frozen=True):
         return min((each.role for each in self.devices), key=_BY_RIGHTS.index)
 
 
-def names_in(view: SpaceView) -> dict[DeviceId, str]:
-    """Return the member of each present or former device."""
-    return member_names(view.holding.roster, view.keys)
-
-
 def members_of(view: SpaceView) -> list[SpaceMember]:
     """Return the present members, by name."""
     devices = defaultdict[str, list[Member]](list)
-    for device, name in names_in(view).items():
-        member = view.member(device)
-        if member is not None and not member.is_removed:
+    for member in view.holding.roster.members.values():
+        name = view.member_name(member.device)
+        if name is not None and not member.is_removed:
             devices[name].append(member)
     return [SpaceMember(name, devices[name]) for name in sorted(devices)]
 
@@ -72,8 +67,11 @@ def offer_for(view: SpaceView, name: str, role: Role | None) -> MemberOffer:
     return MemberOffer(member.name, member.role)
 
 
-async def remove_member(devices: Overview, name: str) -> None:
-    """Remove all devices of a member. Each removal changes the key."""
+async def remove_member(devices: Overview, pairing: Pairing, name: str) -> None:
+    """Remove all devices of a member, and end an invitation for a further one.
+
+    Each removal changes the key.
+    """
     view = devices.mesh.view
     _check_admin(view)
     member = _find(view, name)
@@ -89,11 +87,12 @@ async def remove_member(devices: Overview, name: str) -> None:
             " you.",
         )
         raise ConflictError(message)
-    for each in member.devices:
+    await pairing.cancel(member.name)
+    for each in (_find(view, member.name) or member).devices:  # one may have joined
         await devices.revoke(each.device)
 
 
-def check_leaving(devices: Overview) -> None:
+def check_leaving(devices: Overview, files: Attachments) -> None:
     """Raise `ConflictError` if others would miss this device's copy or its rights."""
     view = devices.mesh.view
     own = view.member(view.identity.device)
@@ -105,6 +104,14 @@ def check_leaving(devices: Overview) -> None:
             "space.leave_unsynced",
             "No other device or relay is known to have all that this device has."
             " Nothing was deleted. Let it sync first, or leave by force.",
+        )
+        raise ConflictError(message, "force")
+    if count := files.count_only_here():
+        message = Message(
+            "space.leave_files",
+            "No other device or relay is known to have {count} of the attachments."
+            " Nothing was deleted. Let them sync first, or leave by force.",
+            count=count,
         )
         raise ConflictError(message, "force")
     others = [view.holding.roster.members[each] for each in view.other_devices]

@@ -155,6 +155,10 @@ def test_a_move_overwrites_nothing_and_a_failed_one_loses_nothing(daemon):
         == "Mine"
     )
 
+    for key, label in ("red-roof-x7k2q", "Red roof, new"), ("my-debts-x7k2q", "Plan"):
+        shared.put_node(key, label)
+        assert (move(shared, key, own).document["key"] == key) is (label != "Plan")
+
     absent = {"file": {"hash": "0" * 64, "size": 5}}
     daemon.api.put_node("lost", type="file", metadata=absent)
     daemon.api.put_edge("taken", "lost", type="attachment")

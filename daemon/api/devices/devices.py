@@ -14,7 +14,6 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.devices.report import DeviceReport
 from daemon.interchange.timestamps import format_time
-from daemon.spaces.members import names_in
 from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
 
@@ -196,8 +195,8 @@ async def list_devices(call: Call) -> web.Response:
 async def patch_device(call: Call, body: DevicePatch) -> web.Response:
     """Give a device another name."""
     device, name = device_of(call), body.name
-    member = names_in(call.service.mesh.view).get(device)
-    if call.service.is_shared and member is not None:
+    member = call.service.mesh.view.member_name(device)
+    if member is not None:
         name = name_of_device(member, name.removeprefix(f"{member}, "))
     report = await call.service.devices.rename(device, name)
     return json_response(device_document(report))

@@ -10,6 +10,7 @@ Rules of this file:
 """
 
 import os
+import re
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from functools import partial
@@ -35,7 +36,7 @@ from daemon.api.shapes import Request
 from daemon.attachments.described import FILE_FIELD, described_file, file_metadata
 from daemon.interchange.markdown.attachments import ATTACHED
 from fractality_client.messages import Message
-from fractality_client.new_keys import END_BYTES, new_thought_key
+from fractality_client.new_keys import END_BYTES, is_made_key, key_stem, new_thought_key
 
 _READ_ONLY: Final = Message(
     "move.read_only",
@@ -60,7 +61,7 @@ class MovedNote(msgspec.Struct, frozen=True):
 
     space: str
     key: str
-    """A new one if the former was taken there, or came from the path of a file."""
+    """A new one if the former was taken there, or came from a path or an old label."""
     attachments: int
 
 
@@ -144,9 +145,18 @@ async def _copied(node: Node, source: Service, target: Service) -> Node:
             raise ConflictError(message)
         # Without the hashes of its earlier versions.
         metadata[FILE_FIELD] = file_metadata(wanted, described.type)[FILE_FIELD]
-    # The key of a file or a note from a folder tells its path.
-    key = _new_key(node) if origin_of(node) else node.key
+    key = _new_key(node) if _tells_more(node) else node.key
     return msgspec.structs.replace(node, key=key, metadata=metadata)
+
+
+def _tells_more(node: Node) -> bool:
+    """Whether the key of a node tells its path, or words of a former label."""
+    if origin_of(node):
+        return True
+    words = set(re.findall(r"[^\W_]+", node.label.lower()))
+    stem = node.key.rpartition("-")[0]
+    is_made = is_made_key(node.key, node.label)
+    return is_made and stem != key_stem("") and not words >= set(stem.split("-"))
 
 
 def _new_key(node: Node) -> NodeKey:
