@@ -67,7 +67,7 @@ _REWRITE: Final = "rewrite due"
 _COPY_NAME: Final = f"{DATABASE_NAME}.new"
 _FOLD: Final = apsw.SQLITE_CHECKPOINT_PASSIVE
 _SHORTEN: Final = apsw.SQLITE_CHECKPOINT_TRUNCATE
-_RESTORE: Final = Message(
+DAMAGE_ADVICE: Final = Message(
     "store.damaged.fix",
     "Nothing was changed. Restore a backup with 'fractality restore FILE' into a new"
     " home, or keep this folder and ask for help.",
@@ -89,7 +89,7 @@ def store_errors(folder: Path | None = None) -> Iterator[None]:
         message = Message(
             "store.damaged",
             "The store's file is damaged: a part of it fails its check. {advice}",
-            advice=_RESTORE,
+            advice=DAMAGE_ADVICE,
         )
         raise DamagedError(message) from error
     except (apsw.IOError, apsw.CantOpenError) as error:
@@ -473,7 +473,7 @@ def verify_no_store(home: Path) -> None:
             "store.file_missing",
             "The file {name} is missing from the home. {advice}",
             name=DATABASE_NAME,
-            advice=_RESTORE,
+            advice=DAMAGE_ADVICE,
         )
         raise DamagedError(message)
 
@@ -496,7 +496,7 @@ def verify_commits(connection: Connection, marked: int) -> None:
             "The last {count} acknowledged writes are missing from the store: its file"
             " or its log was changed, cut short or replaced by an older copy. {advice}",
             count=missing,
-            advice=_RESTORE,
+            advice=DAMAGE_ADVICE,
         )
         raise DamagedError(message)
 
@@ -524,7 +524,7 @@ def _verify_key(path: Path, key: bytes) -> None:
             "store.file_missing",
             "The file {name} is missing from the home. {advice}",
             name=path.name,
-            advice=_RESTORE,
+            advice=DAMAGE_ADVICE,
         )
         raise KeyUnavailableError(message) from error
     if not hmac.compare_digest(expected, _key_check(key).encode()):
@@ -542,7 +542,7 @@ def _verify_length(path: Path, page_bytes: int) -> None:
         message = Message(
             "store.truncated",
             "The store's file was cut short. {advice}",
-            advice=_RESTORE,
+            advice=DAMAGE_ADVICE,
         )
         raise DamagedError(message)
 

@@ -4,6 +4,7 @@ Rule: a problem says what happened and what to do. It never holds a secret, the 
 of a node or a traceback.
 """
 
+from contextvars import ContextVar
 from http import HTTPStatus
 from typing import Final
 
@@ -24,12 +25,15 @@ from crdt.errors import (
 )
 from daemon.access.programs import NotGrantedError
 from daemon.faults import NotJsonError
+from daemon.home.space_commands import with_space
 from daemon.sources.importing import UnclearSourceError
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import CodedMessage
 
 CONTENT_TYPE: Final = "application/problem+json"
 _RETRY_SECONDS: Final = 5
+NAMED_SPACE: Final = ContextVar[str | None]("space", default=None)
+"""The shared space of the present request. Commands in its answer name that space."""
 
 
 class Problem(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -70,8 +74,9 @@ class ProblemError(FractalityError):
 def problem(status: HTTPStatus, detail: str, field: str | None = None) -> Problem:
     """Return a problem document for a status."""
     name = status.phrase.lower().replace(" ", "-")
+    text = str(with_space(detail, NAMED_SPACE.get()))
     document = Problem(
-        f"urn:fractality:problem:{name}", status.phrase, status, str(detail), field
+        f"urn:fractality:problem:{name}", status.phrase, status, text, field
     )
     if not isinstance(detail, Message):
         return document

@@ -24,10 +24,11 @@ from daemon.access.access import Holder
 from daemon.access.programs import NotGrantedError, ProgramRight
 from daemon.api import program_calls
 from daemon.api.credentials import check_access, check_space
-from daemon.api.problems import ProblemError, problem_response
+from daemon.api.problems import NAMED_SPACE, ProblemError, problem_response
 from daemon.api.service import Service
 from daemon.api.shapes import NoQuery, TicketQuery
 from daemon.faults import decoding_fault, places
+from daemon.home.space_commands import with_space
 from fractality_client.messages import Message, message_enc_hook
 
 logger = logging.getLogger(__name__)
@@ -130,10 +131,16 @@ def route(
 def json_response(document: Any, status: int = HTTPStatus.OK) -> web.Response:
     """Return a response with a struct as JSON."""
     return web.Response(
-        body=msgspec.json.encode(document, enc_hook=message_enc_hook),
+        body=msgspec.json.encode(document, enc_hook=_message_text),
         status=status,
         content_type="application/json",
     )
+
+
+def _message_text(value: object) -> str:
+    if isinstance(value, Message):
+        return str(with_space(value, NAMED_SPACE.get()))
+    return message_enc_hook(value)
 
 
 async def read_limited(request: web.Request, limit: int) -> bytes:
@@ -186,6 +193,7 @@ def aiohttp_handler(
         is_of_daemon = route.scope == "daemon" and not isinstance(holder, Program)
         if space is None or is_of_daemon:
             return await serve(service, request, holder)
+        NAMED_SPACE.set(space.id)
         with space.using() as shared:
             return await serve(shared, request, holder)
 
@@ -211,6 +219,7 @@ def guard(service: Service) -> Middleware:
 
     @web.middleware
     async def guarded(request: web.Request, handler: _Handle) -> web.StreamResponse:
+        NAMED_SPACE.set(None)  # a connection has many requests
         response = await _answered(request, handler)
         resource = request.match_info.route.resource
         pattern = "none" if resource is None else resource.canonical

@@ -22,7 +22,7 @@ from daemon.api.circles.shapes import CircleDocument
 from daemon.api.devices.devices import DeviceDocument, NamedId, device_document
 from daemon.api.devices.folders import FolderDocument, folder_document
 from daemon.api.notes_folders import NotesFolderDocument, notes_folder_document
-from daemon.api.problems import ProblemError
+from daemon.api.problems import NAMED_SPACE, ProblemError
 from daemon.api.remnants import trash_notice
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import watch_connection
@@ -183,7 +183,7 @@ async def get_status(call: Call) -> web.Response:
                 *await trash_notice(service),
             ],
             pending_erasures=await service.read(lambda r: r.pending_erasures()),
-            paused=list(_paused(call)),
+            paused=[each.in_space(NAMED_SPACE.get()) for each in _paused(call)],
             other_versions=[node.key for node in others],
         )
     )

@@ -16,18 +16,15 @@ import msgspec
 
 from daemon.cli.exits import home_option
 from daemon.cli.session import Session, default_home
-from daemon.cli.space_option import works_in_a_space
 from daemon.cli.text import cut, safe_json, safe_line, width
-from fractality_client import platform
 
 _GAP: Final = "  "
 _LEAST_WIDTH: Final = 12
 _COMMAND: Final = re.compile(
-    r"(?<!there: )(?<!other device, run: )\bfractality (?=[a-z])"
+    r"(?<!there: )(?<!other device, run: )\bfractality (?=[a-z]|--space )"
     r"(?![^']*' on (?:that|the other) device)"
 )
 """A command to run here. Another device has another home."""
-_WORD: Final = re.compile(r"[a-z-]+")
 
 
 def to_json(document: Any) -> str:
@@ -65,17 +62,8 @@ def pasteable(text: str) -> str:
     session = None if context is None else context.find_root().obj
     if isinstance(session, Session):
         option = safe_line(home_option(session.home, default_home().absolute()))
-        text = _COMMAND.sub(
-            lambda found: f"fractality{option}{_space_option(session, found)} ", text
-        )
+        text = _COMMAND.sub(lambda _: f"fractality{option} ", session.in_space(text))
     return text
-
-
-def _space_option(session: Session, command: re.Match[str]) -> str:
-    words = _WORD.findall(command.string[command.end() :])
-    if session.space is None or not works_in_a_space(words):
-        return ""
-    return f" --space {platform.quote(safe_line(session.space))}"
 
 
 class Column(msgspec.Struct, frozen=True):

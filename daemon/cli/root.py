@@ -19,6 +19,7 @@ from daemon.cli.output import print_json
 from daemon.cli.session import Session, default_home
 from daemon.cli.space_option import take_space
 from daemon.cli.text import safe_line
+from daemon.client import ProblemError
 from daemon.home.machine_home import give_back
 from fractality_client import platform
 
@@ -256,7 +257,10 @@ def _fail(ctx: click.Context, error: FractalityError) -> NoReturn:
     if ctx.params["as_json"]:
         print_json(problem(error, default_home()))
     else:
-        _say(sentence(error, default_home()))
+        text = sentence(error, default_home())
+        # The daemon has named the space in its own texts.
+        is_own = isinstance(ctx.obj, Session) and not isinstance(error, ProblemError)
+        _say(ctx.obj.in_space(text) if is_own else text)
     ctx.exit(exit_status(error))
 
 

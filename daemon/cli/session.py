@@ -6,10 +6,13 @@ from pathlib import Path
 import click
 import msgspec
 
+from daemon.cli.text import safe_line
 from daemon.client import Client, connect
 from daemon.client import default_home as default_home
 from daemon.home.machine_home import give_back
+from daemon.home.space_commands import with_space
 from daemon.home.space_folders import space_folders
+from fractality_client import platform
 from fractality_client.spaces import shared_space_id
 
 
@@ -26,6 +29,10 @@ class Session(msgspec.Struct, frozen=True, dict=True):
     def shared_id(self) -> str | None:
         """The id of the chosen space, None for the personal one; may ask the daemon."""
         return shared_space_id(self.home, self.space)
+
+    def in_space(self, text: str) -> str:
+        """Return a text in which commands name the chosen space."""
+        return with_space(text, self.space and platform.quote(safe_line(self.space)))
 
     def has_shared_spaces(self) -> bool:
         """Whether the home has any, open or closed."""

@@ -1,7 +1,7 @@
-"""The option `--space`: which commands take it, and where it may stand.
+"""The option `--space`, and where it may stand.
 
-Rule: a command that is not listed here refuses the option. So none, not even a new one,
-can act on the personal space when another space was asked for.
+Rule: a command that `space_commands` does not list refuses the option. So none, not
+even a new one, can act on the personal space when another space was asked for.
 """
 
 from collections.abc import Sequence
@@ -9,19 +9,9 @@ from typing import Final
 
 import click
 
+from daemon.home.space_commands import works_in_a_space
+
 OPTION: Final = "--space"
-_IN_A_SPACE: Final = frozenset(
-    {
-        *("add", "show", "list", "today", "log", "edit", "rm", "restore-node"),
-        *("erase", "history", "undo", "link", "unlink", "move", "rename", "merge"),
-        *("tag", "pulse", "search", "resonant", "neighbours", "tree", "path"),
-        *("networks", "attach", "files", "import", "export", "folder", "backup"),
-        *("devices", "why", "deletions", "erasures", "sync", "peers", "revoke"),
-        *("relay add", "relay list", "relay remove", "space move"),
-        *("open", "programs", "mcp", "words", "status", "events", "doctor"),
-    }
-)
-"""Commands, or groups with all their commands, that work in the chosen space."""
 _INSTEAD: Final = {
     "pair": "To add a device to a space: fractality space invite SPACE MEMBER",
     "join": "To join a space: fractality space join CODE",
@@ -29,11 +19,6 @@ _INSTEAD: Final = {
     "space": "It takes the space as an argument, if it needs one.",
     "token": "For a token of one space: fractality programs add NAME --space SPACE",
 }
-
-
-def works_in_a_space(words: Sequence[str]) -> bool:
-    """Whether the command that begins with these words takes the option."""
-    return any(" ".join(words[:end]) in _IN_A_SPACE for end in (1, 2))
 
 
 def take_space(

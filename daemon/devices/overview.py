@@ -30,7 +30,7 @@ from daemon.devices.status import PeerStatus, SpaceState, Unlinked, explain, spa
 from daemon.home.upgrade import steps_left
 from daemon.owner.owner import Owner
 from daemon.version import VERSION
-from fractality_client.messages import Message
+from fractality_client.messages import Message, join_messages
 from transport.dialing.reasons import NeverSeen, NoAddress, NoRoute, explained
 from transport.discovery.local_addresses import is_any_nearby
 
@@ -311,6 +311,8 @@ class Overview(msgspec.Struct, frozen=True):
         status = self._status(member)
         trouble = None if is_this else status.trouble
         cause, fix = (None, None) if trouble is None else explain(trouble)
+        if fix and self.mesh.view.is_shared and "join CODE --again" in fix:
+            fix = join_messages((fix, _JOINING_SHARED))
         return DeviceReport(
             device=member.device,
             name=self.mesh.view.name(member),
@@ -347,3 +349,10 @@ class Overview(msgspec.Struct, frozen=True):
                 incoming=status.pending_in,
             )
         return explained(self.mesh.connections.explain(member.device)).text
+
+
+_JOINING_SHARED: Final = Message(
+    "sync.join_shared_again.fix",
+    "(That command is for a personal space. In this shared one, export what only that"
+    " device has, leave the space there, and ask an admin for a new invitation.)",
+)

@@ -164,6 +164,7 @@ def restore_space(
                 paused = setup.paused_parts(database.writer)
         space = format_id(held.keys.space_id)
         _install_space(folder, home / SPACES_NAME / space)
+    paused = [each.in_space(space) for each in paused]
     return RestoredSpace(space, held.identity.person_name, paused, found)
 
 

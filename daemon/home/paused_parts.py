@@ -5,6 +5,7 @@ from typing import Final, Literal, TypeAlias
 
 import msgspec
 
+from daemon.home.space_commands import with_space
 from fractality_client import platform
 
 PartKind: TypeAlias = Literal[
@@ -26,6 +27,10 @@ class PausedPart(msgspec.Struct, frozen=True):
     """Its folder; null for `sync`."""
     command: str
     """The command that resumes it."""
+
+    def in_space(self, space: str | None) -> "PausedPart":
+        """Return it as a part of the shared space with this id, if one is given."""
+        return PausedPart(self.kind, self.path, with_space(self.command, space))
 
 
 def paused_part(kind: PartKind, path: str | None = None) -> PausedPart:

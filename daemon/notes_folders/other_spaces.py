@@ -54,8 +54,8 @@ def check_nothing_personal(folder: Path) -> None:
             "notes_folder.has_personal_files",
             "This folder is inside a personal notes folder, and is not empty. All"
             " members of the space could read its files. Nothing was changed. Choose an"
-            " empty folder, or share these files: 'fractality folder add FOLDER --space"
-            " SPACE --share-existing'.",
+            " empty folder, or share these files: 'fractality folder add FOLDER"
+            " --share-existing'.",
         )
         raise ConflictError(message)
 

@@ -8,9 +8,16 @@ from typing import Final
 from msgspec.structs import replace
 
 from crdt.errors import FractalityError, StoreError
-from crdt.store.database import DATABASE_NAME, connect, store_errors, verify_store
+from crdt.store.database import (
+    DAMAGE_ADVICE,
+    DATABASE_NAME,
+    connect,
+    store_errors,
+    verify_store,
+)
 from daemon.home.home import has_store
 from daemon.home.setup import load_secrets
+from daemon.home.space_commands import with_space
 from daemon.home.space_folders import space_folders
 from daemon.operations.backups import backup_age
 from daemon.operations.finding import CheckFailedError, Finding
@@ -43,7 +50,7 @@ def examine_spaces(home: Path, key: bytes, chosen: str | None) -> Iterator[Findi
         if wanted not in (None, space.id):
             continue
         folder = folder_of_space(home, space.id)
-        findings = [*_examine(folder, key)]
+        findings = [_in_space(each, space.id) for each in _examine(folder, key)]
         if (cause := closed.get(space.id)) and all(each.ok for each in findings):
             findings.append(
                 Finding(ok=False, title="closed", detail=cause, fix=_RESTART)
@@ -85,10 +92,21 @@ def _examine(folder: Path, key: bytes) -> Iterator[Finding]:
     try:
         verify_store(folder, key)
     except StoreError as error:
-        yield Finding(ok=False, title="store", detail=str(error), fix=fix)
+        yield Finding(ok=False, title="store", detail=_fault(str(error)), fix=fix)
         return
     for each in examine_file(folder, key):
-        yield replace(each, fix=fix) if each.fix == RESTORE else each
+        is_damaged = each.fix == RESTORE
+        yield replace(each, detail=_fault(each.detail), fix=fix) if is_damaged else each
+
+
+def _fault(detail: str) -> str:
+    """Return what is damaged, without the advice for a personal store."""
+    return detail.replace(DAMAGE_ADVICE, "").rstrip()
+
+
+def _in_space(finding: Finding, space: str) -> Finding:
+    fix = finding.fix and with_space(finding.fix, space)
+    return replace(finding, detail=with_space(finding.detail, space), fix=fix)
 
 
 def _backup(folder: Path) -> str:

@@ -21,7 +21,14 @@ from contextlib import (
 from pathlib import Path
 from typing import Final, Generic, TypeVar
 
-from crdt.errors import ConflictError, FractalityError, NotFoundError, StoreError
+from crdt.errors import (
+    ConflictError,
+    DamagedError,
+    FractalityError,
+    NotFoundError,
+    StoreError,
+    WrongKeyError,
+)
 from daemon.faults import logged
 from daemon.home.home import make_private
 from daemon.home.space_folders import SPACES_NAME, space_folders
@@ -39,6 +46,11 @@ UNKNOWN_SPACE: Final = Message(
     "request.foreign_space", "This device does not belong to that space."
 )
 _STOPPED: Final = Message("space.stopped", "It is being closed.")
+_DAMAGED: Final = Message(
+    "space.damaged",
+    "Its files on this device are damaged. To get the space back, leave it, then ask an"
+    " admin for a new invitation or restore a backup of it.",
+)
 _FAULT: Final = Message(
     "space.fault", "It had an internal error; see the daemon's log."
 )
@@ -201,11 +213,16 @@ async def _run(
                 await _cancel(space.users)
     except Exception as group:  # noqa: BLE001  # it ends only this space
         error = _first(group)
-        is_known = isinstance(error, FractalityError)
-        space.cause = message_of(error) if is_known else _FAULT
+        space.cause = _cause(error)
         logger.error("shared space %s was closed: %s", space.id, logged(error))  # noqa: TRY400  # no content
     finally:
         space.is_settled.set()
+
+
+def _cause(error: Exception) -> str:
+    if isinstance(error, DamagedError | WrongKeyError):
+        return _DAMAGED  # their own advice is for the personal space
+    return message_of(error) if isinstance(error, FractalityError) else _FAULT
 
 
 async def _cancel(tasks: set[asyncio.Task[object]]) -> None:

@@ -105,7 +105,8 @@ async def _open_shared(
 def _prepare(folder: Path, key: bytes) -> None:
     install_joined_device(folder)
     if not has_store(folder):  # opening would make an empty one
-        raise DamagedError(Message("space.no_store", "Its store is missing."))
+        message = "its store is missing"
+        raise DamagedError(message)
     upgrade_home(folder, key, lambda text, has_steps: None)
 
 

@@ -1,12 +1,14 @@
 """Shared spaces from the command line and the client, on real daemons."""
 
 import json
+import re
 import subprocess
 from pathlib import Path
 
 import pytest
 
 from crdt.keys.phrase import words_in
+from daemon.home.home import has_store
 from daemon.home.setup import change_passphrase, open_key
 from daemon.operations.space_examination import examine_spaces
 from fractality_client import FractalityError, list_spaces, open_graph
@@ -15,6 +17,7 @@ from tests.support.daemons.daemons import (
     PROGRAM,
     environment,
     make_home,
+    node_path,
     serving,
     wait_until,
 )
@@ -198,3 +201,38 @@ def test_a_new_passphrase_keeps_spaces_opening(tmp_path: Path):
     change_passphrase(home, str, lambda: "a new and long passphrase")
     key = open_key(home, lambda: "a new and long passphrase").key
     assert [each.ok for each in examine_spaces(home, key, None)] == [True]
+
+
+def test_quoted_commands_name_their_space(daemon, tmp_path: Path):
+    """In errors, fixes and paused parts; a key that looks like one stays as it is."""
+    space = new_space(daemon, "quotes")
+    api, key, named = in_space(daemon, space), "fractality rm it", f"--space {space}"
+    for each in (api, daemon.api):
+        each.put_node(key)
+        each.request("DELETE", node_path(key))
+    done(daemon, "folder", "add", str(tmp_path / "notes"), "--space", "quotes")
+    done(daemon, "folder", "pause", str(tmp_path / "notes"), "--space", "quotes")
+    done(daemon, "sync", "--pause", "--space", "quotes")
+
+    detail = api.request("GET", node_path(key)).document["detail"]
+    assert f"'{key}' is in the trash. 'fractality {named} restore-node'" in detail
+    assert "--space" not in daemon.api.request("GET", node_path(key)).document["detail"]
+    status = api.get("/v1/status")
+    assert status["paused"][0]["command"] == f"fractality {named} sync --resume"
+    assert f"fractality {named} folder resume" in status["notes_folders"][0]["fix"]
+    for words in (["status"], ["why"], ["revoke", "nobody"], ["programs", "list"]):
+        told = CommandLine(daemon.home).run(*words, "--space", "quotes").output
+        options = re.findall(r"fractality((?: --\w+ \S+)*) (?!space)[a-z]", told)
+        assert {each.count("--space") for each in options} == {1}, told
+
+
+def test_the_words_of_a_space_make_no_personal_one(daemon, tmp_path: Path):
+    """Its members would get all that is written there."""
+    wish = {"name": "kin", "member": "Ann"}
+    words = daemon.api.request("POST", "/v1/spaces", wish).document["words"]
+    line, at = CommandLine(tmp_path / "new"), f"127.0.0.1:{peer_port(daemon)}"
+
+    refused = line.run("recover", at, input=words)
+
+    assert (refused.exit_code, "of a shared space" in refused.stderr) == (4, True)
+    assert not has_store(tmp_path / "new")

@@ -121,7 +121,9 @@ def test_a_member_is_removed_with_all_devices(people: list[Daemon]) -> None:
     ):
         assert code_of(daemon.api.request(method, people_path + path, body)) == refusal
 
+    invite(ada, space, "Ben")
     left = ada.api.request("DELETE", f"{people_path}/members/Ben").document
+    assert in_space(ada, space).get("/v1/pairing")["state"] == "ended"
     in_space(ada, space).put_node("later")
 
     assert [each["name"] for each in left["members"]] == ["Ada"]
@@ -154,6 +156,26 @@ def test_leaving_loses_nothing_unasked(people: list[Daemon]) -> None:
     assert "Traceback" not in ada.log
 
 
+def test_leaving_loses_no_attachment(people: list[Daemon], tmp_path: Path) -> None:
+    """The other device has all nodes, but fetches no file until it is opened."""
+    ada, other = people[0], Daemon(tmp_path / "other")
+    make_home(other.home)
+    with (other.home / "config.toml").open("a") as settings:
+        settings.write("\nfiles_mb = 0\n")
+    space = new_space(ada)
+    api = in_space(ada, space)
+    api.put_node("roof")
+    start(other)
+    try:
+        theirs = join_space(ada, space, other, "Ben", "admin")
+        api.request("POST", "/v1/nodes/roof/files?name=a.txt", content=b"tiles")
+        wait_equal(api, theirs)
+        refused = ada.api.request("DELETE", f"/v1/spaces/{space}")
+    finally:
+        other.stop()
+    assert code_of(refused) == (409, "space.leave_files")
+
+
 @pytest.mark.parametrize("damage", ["noise", "missing"])
 def test_a_damaged_space_closes_alone(people: list[Daemon], damage: str) -> None:
     """It says why, gets no empty store, and is left only by force."""
@@ -170,6 +192,7 @@ def test_a_damaged_space_closes_alone(people: list[Daemon], damage: str) -> None
     refused = in_space(cleo, broken).put_node("mill")
     assert code_of(refused) == (503, "space.closed")
     assert listed(cleo, broken)["closed"] in refused.document["detail"]
+    assert listed(cleo, broken)["messages"]["closed"]["code"] == "space.damaged"
     assert store.exists() == (damage == "noise")
     assert in_space(cleo, whole).put_node("mill").status == 201
     assert cleo.api.put_node(f"after-{damage}").status == 201

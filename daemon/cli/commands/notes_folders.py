@@ -116,8 +116,7 @@ def add(
     there = "On your other devices: fractality folder add FOLDER"
     if session.shared_id is not None:
         click.echo("All members of the space can read what is in this folder.")
-        there += " --space SPACE"
-    click.secho(there, err=True, dim=True)
+    click.secho(session.in_space(there), err=True, dim=True)
 
 
 @folder.command("list", short_help="List your notes folders.")
@@ -202,7 +201,7 @@ def print_why_notes_folder(found: Document) -> None:
     click.echo(f"notes in {click.style(safe_line(found['path']), bold=True)}")
     fields = [("in sync", "yes" if found["in_step"] else "not yet")]
     if stalled := _stall(found):
-        fields.append(("but", f"{stalled}: see 'fractality why'"))
+        fields.append(("but", pasteable(f"{stalled}: see 'fractality why'")))
     if found["cause"]:
         fields.append(("cause", safe_line(found["cause"])))
     if found["fix"]:

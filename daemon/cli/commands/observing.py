@@ -12,7 +12,14 @@ from daemon.cli.commands.notes_folders import NOTES_FOLDER_COLUMNS, notes_folder
 from daemon.cli.commands.paused import print_paused
 from daemon.cli.embedding_progress import progress_text
 from daemon.cli.numbers import WholeNumber
-from daemon.cli.output import hint, print_fields, print_json, print_table, to_json
+from daemon.cli.output import (
+    hint,
+    pasteable,
+    print_fields,
+    print_json,
+    print_table,
+    to_json,
+)
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import value_text
 from daemon.cli.text import duration, many, safe_line
@@ -68,7 +75,7 @@ def _print_parts(answer: Document) -> None:
         click.echo(f"\n{safe_line(step)}")
     if count := answer.get("pending_erasures"):
         click.echo(f"\nOther devices erased content of {many(count, 'node')}.")
-        click.echo("'fractality erasures' lists it, and can restore it.")
+        click.echo(pasteable("'fractality erasures' lists it, and can restore it."))
     if answer.get("other_versions"):
         click.echo(
             "\nTwo devices made conflicting changes, and both versions were"

@@ -319,8 +319,6 @@ def restore(session: Session, *, file: Path, member: str, device: str | None) ->
         f"Restored the space {safe_line(made.name)}, with this device as an admin."
     )
     print_attachments(made.attachments)
-    root = click.get_current_context().find_root()
-    root.obj = msgspec.structs.replace(session, space=made.id)  # for the next commands
     print_paused(msgspec.to_builtins(made.paused))
 
 

@@ -24,7 +24,7 @@ const SCRIPTS: Record<Kind, string> = {
   now: ARRANGING,
   today: `fractality today\n${ARRANGING}`,
   time: `fractality log --limit 100\n${ARRANGING}`,
-  trash: "fractality list --trash\nfractality restore KEY\nfractality erase --trash",
+  trash: "fractality list --trash\nfractality restore-node KEY\nfractality erase --trash",
 };
 
 export function Alive({ names: [name] }: ScreenProps) {

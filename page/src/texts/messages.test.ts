@@ -48,3 +48,9 @@ test("an answer without codes shows its English", () => {
   assert.deepEqual(entriesOf(answer, "left_out"), [["a.md", "it is too large"]]);
   assert.equal(problemText({ detail: "must not be empty" }), "Must not be empty.");
 });
+
+test("a command keeps the shared space that the daemon has named in it", () => {
+  const text = "Run 'fractality sync --resume', or 'fractality run'.";
+  const fix = text.replace("fractality", "fractality --space abc");
+  assert.equal(messageOf({ fix, messages: { fix: { code: "any", values: {}, text } } }, "fix"), fix);
+});

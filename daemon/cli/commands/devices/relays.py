@@ -96,12 +96,13 @@ def add(session: Session, *, place: str) -> None:
         " shows the progress."
     )
     if names := answer.get("unknown_to"):
-        click.echo(
+        text = (
             f"Not connected, so not informed yet: {safe_line(', '.join(names))}. A"
             " device learns of the relay at its next connection. If it is in another"
             " network, run there:\n  fractality relay add"
             f" {platform.quote(safe_line(answer['name']))}"
         )
+        click.echo(pasteable(text))
 
 
 @relay.command("list", short_help="List your relays and shared folders.")

@@ -1,7 +1,6 @@
 """A suggested command names the home only if it is meant for this device."""
 
 from pathlib import Path
-from unittest.mock import Mock
 
 import click
 import pytest
@@ -23,6 +22,6 @@ from daemon.cli.session import Session
 )
 def test_only_commands_for_this_device_name_its_home(text, is_here):
     """Pasted on another device, the option would name a home that is not there."""
-    session = Mock(Session, home=Path("/srv/desk"), space=None)
+    session = Session(Path("/srv/desk"), as_json=False)
     with click.Context(click.Command("why"), obj=session):
         assert ("--home" in pasteable(text)) is is_here
