@@ -301,7 +301,7 @@ class NotesDisk:
                     content = file.read(min(before.size, max_bytes) + 1)
             except FileNotFoundError:
                 return None
-        if self.mark(path) != before:
+        if not before.is_still(self.mark(path)):
             message = "A note was changed while it was read. It is read again."
             raise NoteChangedError(message)
         return before, content
@@ -321,7 +321,7 @@ class NotesDisk:
         Raises `NoteChangedError` at the end if it has another one now.
         """
         with self._read_faults(path), changes():
-            if self.mark(path) == mark:
+            if mark.is_still(self.mark(path)):
                 with self._open(path) as file:
                     while chunk := file.read(_CHUNK_BYTES):
                         self._advance()
@@ -578,7 +578,7 @@ class NotesDisk:
             mark, is_same = None, not self.has(path)
         elif isinstance(expected, FileMark):
             mark = self.mark(path)
-            is_same = mark == expected
+            is_same = expected.is_still(mark)
         else:
             mark, content = self.read(path, 1 << 30) or (None, b"")
             is_same = mark is not None and content_digest(content) == expected

@@ -229,6 +229,8 @@ class _Planner:
         elif node is None:
             yield RemoveFile(key)
         elif (path := self._better_path(node, agreed.path)) is not None:
+            if file is not None and file.mark != agreed.file:
+                yield NoteSame(key, file.mark)  # the disk may refuse the name for good
             yield MoveFile(key, path)
         elif node.state != agreed.state:
             yield WriteFile(key, agreed.path)

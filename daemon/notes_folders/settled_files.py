@@ -58,7 +58,10 @@ class SettlingFiles:
         """Return the mark of a file that waits, and whether it has settled."""
         mark, seen = self._disk.mark(path), self.seen[path]
         if seen is None or seen.mark != mark:
-            seen = self.seen[path] = SeenFile(mark, now_ms)
+            since_ms = now_ms
+            if seen and seen.mark and seen.mark.is_still(mark):
+                since_ms = seen.since_ms
+            seen = self.seen[path] = SeenFile(mark, since_ms)
         return mark, now_ms >= self._due_ms(path, seen)
 
     def next_ms(self) -> int | None:

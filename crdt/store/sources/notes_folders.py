@@ -56,6 +56,10 @@ class FileMark(msgspec.Struct, frozen=True, array_like=True):
         """Whether a file with the other mark has the bytes that it had with this."""
         return self == other and self.touched_ns != YOUNG
 
+    def is_still(self, later: "FileMark | None") -> bool:
+        """Whether a later mark is this one, but that the file is no longer young."""
+        return self == later or (self.touched_ns == YOUNG and self.is_renamed(later))
+
     def is_renamed(self, other: "FileMark | None") -> bool:
         """Whether another mark is this one, but for what a new name changes."""
         return other == FileMark(

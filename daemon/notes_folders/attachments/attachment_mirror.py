@@ -35,6 +35,7 @@ from daemon.notes_folders.attachments.attachment_planning import (
 from daemon.notes_folders.attachments.file_bytes import FileBytes
 from daemon.notes_folders.disk import ignore_file
 from daemon.notes_folders.disk.errors import (
+    CHANGED,
     HELD,
     READ_ONLY,
     UNOPENABLE,
@@ -363,12 +364,14 @@ class AttachmentMirror:
         if mark is None:
             return
         file = self._hash(path, mark, None)
-        if self._disk.mark(known.path) is not None:
+        if (there := self._disk.mark(known.path)) is not None:
             if file != known.hash:
                 self._keep_both(path, mark, file)
                 self.files_changed([known.path])
                 return
-            self._disk.remove(known.path, known.mark)
+            if self._hash(known.path, there, known) != known.hash:
+                raise NoteChangedError(CHANGED)
+            self._disk.remove(known.path, there)
         self._agreed.agree(replace(known, path=path, mark=UNMARKED))
         self._files.seen[path] = None
 

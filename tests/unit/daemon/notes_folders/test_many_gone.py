@@ -20,6 +20,8 @@ def asked(request: pytest.FixtureRequest) -> Iterator[WithPictures]:
         for number in range(12):
             laptop.write(f"{number}.{request.param}", f"{number}")
         exchange(laptop, phone)
+        _change_marks(phone, 12, LONG_AGO // 2)  # so that none gets old by itself
+        phone.settle()
         for path in laptop.folder.iterdir():
             path.unlink()
         exchange(laptop, phone)
@@ -38,9 +40,9 @@ def _answer(one: WithPictures, *, are_deleted: bool) -> None:
     one.pictures.answer(are_deleted=are_deleted)
 
 
-def _change_marks(one: WithPictures, count: int) -> None:
+def _change_marks(one: WithPictures, count: int, seconds: int = LONG_AGO) -> None:
     for path in sorted(one.folder.glob("[0-9]*"))[:count]:
-        os.utime(path, (LONG_AGO, LONG_AGO))
+        os.utime(path, (seconds, seconds))
 
 
 def test_nothing_is_removed_without_an_answer(asked: WithPictures) -> None:

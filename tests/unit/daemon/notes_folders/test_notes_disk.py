@@ -1,5 +1,6 @@
 """The files of a folder, while another program writes them as well."""
 
+import os
 import random
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
@@ -12,10 +13,12 @@ import pytest
 
 from crdt.store.sources.notes_folders import (
     UNMARKED,
+    YOUNG,
     NotesFolder,
     PlannedWrite,
     content_digest,
 )
+from daemon.notes_folders import notes_disk
 from daemon.notes_folders.changed_files import ChangedFiles
 from daemon.notes_folders.disk.errors import NoteChangedError
 from daemon.notes_folders.notes_disk import NotesDisk
@@ -208,3 +211,29 @@ def test_what_a_program_saves_meanwhile_stays(
         saving.result()
     last = note.read_bytes() if note.exists() else b""
     assert saved <= {*known, last}
+
+
+def test_a_file_that_only_gets_old_is_not_changed(
+    folder: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    """On a disk with times to the second, that can happen in the middle of any act."""
+    (folder / _PATH).write_bytes(b"tea")
+    os.utime(folder / _PATH, (10**9, 10**9))
+    disk, tick = NotesDisk(NotesFolder(str(folder), "notes", "0")), "_TICK_NS"
+    files, mark = ChangedFiles(disk, lambda _: None, lambda: 0), disk.mark
+    monkeypatch.setattr(notes_disk, tick, 10**20)
+    files.add([_PATH])
+    young, _ = files.look(_PATH, 0)
+
+    def ageing(path: str):
+        found = mark(path)
+        monkeypatch.setattr(notes_disk, tick, 0)
+        return found
+
+    monkeypatch.setattr(disk, "mark", ageing)
+    assert disk.read(_PATH, 10) == (young, b"tea")
+    assert young.touched_ns == YOUNG != mark(_PATH).touched_ns
+    assert files.look(_PATH, 10_000) == (mark(_PATH), True)
+    assert [*disk.chunks(_PATH, young)] == [b"tea"]
+    disk.remove(_PATH, young)
+    assert not disk.has(_PATH)

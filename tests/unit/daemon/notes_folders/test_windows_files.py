@@ -1,5 +1,6 @@
 """Names that Windows misreads, and files that a program holds there."""
 
+import os
 import sys
 from collections.abc import Iterator
 
@@ -73,6 +74,11 @@ def test_an_awkward_name_is_another_one_on_that_device_alone(
     assert desk.read() == {path: f"text {at}\n" for at, path in enumerate(local)}
     assert not list(desk.folder.parent.glob("outside*"))
     assert (desk.mirror.left_out, desk.pictures.left_out) == ({}, {})
+
+    for path in local[:2]:  # their marks change at different times
+        os.utime(desk.folder / path, (10**9, 10**9))
+        desk.look()
+    desk.settle()
 
     desk.write(local[0], "edited\n")
     (desk.folder / local[1]).unlink()
