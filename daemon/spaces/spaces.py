@@ -46,10 +46,10 @@ UNKNOWN_SPACE: Final = Message(
     "request.foreign_space", "This device does not belong to that space."
 )
 _STOPPED: Final = Message("space.stopped", "It is being closed.")
-_DAMAGED: Final = Message(
+DAMAGED_SPACE: Final = Message(
     "space.damaged",
-    "Its files on this device are damaged. To get the space back, leave it, then ask an"
-    " admin for a new invitation or restore a backup of it.",
+    "Its store is damaged. To get the space back, leave it, then ask an admin"
+    " for a new invitation or restore a backup of it.",
 )
 _FAULT: Final = Message(
     "space.fault", "It had an internal error; see the daemon's log."
@@ -221,7 +221,7 @@ async def _run(
 
 def _cause(error: Exception) -> str:
     if isinstance(error, DamagedError | WrongKeyError):
-        return _DAMAGED  # their own advice is for the personal space
+        return DAMAGED_SPACE  # their own advice is for the personal space
     return message_of(error) if isinstance(error, FractalityError) else _FAULT
 
 

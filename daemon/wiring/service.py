@@ -27,7 +27,7 @@ from daemon.meaning.model_downloads import ModelDownloads
 from daemon.owner.owner import Owner
 from daemon.pairing.nearby import nearby_deps
 from daemon.spaces.joining import SpaceJoiner
-from daemon.spaces.spaces import SharedSpaces
+from daemon.spaces.spaces import DAMAGED_SPACE, SharedSpaces
 from daemon.version import VERSION
 from daemon.wiring.circles import connect_circles
 from daemon.wiring.graph import (
@@ -105,8 +105,7 @@ async def _open_shared(
 def _prepare(folder: Path, key: bytes) -> None:
     install_joined_device(folder)
     if not has_store(folder):  # opening would make an empty one
-        message = "its store is missing"
-        raise DamagedError(message)
+        raise DamagedError(DAMAGED_SPACE)
     upgrade_home(folder, key, lambda text, has_steps: None)
 
 

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from contextlib import ExitStack
+from pathlib import Path
 from typing import Final
 
 import pytest
@@ -11,8 +12,8 @@ from playwright.sync_api import Browser, Locator, Page, expect
 from tests.page.mind_maps import topic
 from tests.page.writing import body_of, choose_action, expect_body, put_note
 from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
-from tests.support.daemons.daemons import Api, Daemon, node_path
-from tests.support.daemons.device_groups import devices, peer_port
+from tests.support.daemons.daemons import Api, Daemon, node_path, wait_until
+from tests.support.daemons.device_groups import devices, peer_port, start
 from tests.support.daemons.spaces import in_space, join_space, new_space, wait_equal
 from tests.support.replicas.replicas import scratch_folder
 
@@ -163,6 +164,10 @@ def test_two_people_write_together(browser: Browser, people: list[Daemon]) -> No
         expect(other.locator(".sheet-foot")).to_contain_text("Changed by Ada")
         type_at_once(one, other, of_ada, of_ben)
         assert body_of(ada.api, "holiday") == "A tent is the secret present."
+        choose_action(one, "Earlier versions")
+        expect(one.locator(".past li", has_text="Ben").first).to_be_visible()
+        check(one, "history")
+        press(one, "Close")
 
         for page, daemon in ((one, ada), (other, ben)):
             visit(page, daemon, space, "mind-map/holiday")
@@ -249,3 +254,52 @@ def test_a_reader_is_removed_and_leaves(browser: Browser, people: list[Daemon]) 
             "This space is not on this device"
         )
         check(tab, "unknown")
+
+
+def test_a_damaged_space_says_what_to_do(
+    browser: Browser, people: list[Daemon]
+) -> None:
+    """It gives no advice for the personal space, and is left after a warning."""
+    ada = people[0]
+    space = new_space(ada)
+    ada.stop()
+    store = ada.home / "spaces" / space / "store.db"
+    store.write_bytes(bytes(store.stat().st_size))
+    start(ada)
+    with signed_in(browser, ada.api, NARROW) as page:
+        visit(page, ada, space, "say")
+        expect(page.get_by_role("heading")).to_have_text("This space cannot be opened")
+        expect(page.get_by_role("alert")).to_contain_text("leave it, then ask an admin")
+        check(page, "damaged")
+        page.get_by_role("link", name="Show my spaces").click()
+        expect(page.get_by_role("region", name="Closed space")).to_contain_text("is damaged")
+        check(page, "damaged-listed")
+        press(page, "Leave")
+        expect(page.get_by_role("button", name="Leave and delete")).to_be_disabled()
+        check(page, "damaged-leave")
+        page.get_by_role("dialog").get_by_role("alert").get_by_role("button").click()
+        expect(page.get_by_role("region", name="Closed space")).to_have_count(0)
+
+
+def test_personal_files_are_shared_only_after_a_question(
+    browser: Browser, people: list[Daemon], tmp_path: Path
+) -> None:
+    """The folder lies inside a personal notes folder."""
+    ada, folder = people[0], tmp_path / "vault" / "house"
+    folder.mkdir(parents=True)
+    (folder / "roof.md").write_text("Tiles.\n")
+    ada.api.request("POST", "/v1/notes-folders", {"path": str(folder.parent)})
+    space = new_space(ada)
+    shared = in_space(ada, space)
+    with signed_in(browser, ada.api) as page:
+        visit(page, ada, space, "notes")
+        for answer in ("Cancel", "Share the files"):
+            assert shared.get("/v1/notes-folders")["items"] == []
+            page.get_by_label("Path of a notes folder").fill(str(folder))
+            press(page, "Keep in sync")
+            expect(page.get_by_role("dialog")).to_contain_text("is not empty")
+            check(page, "share-files")
+            press(page, answer)
+        wait_until(
+            lambda: [x["label"] for x in shared.get("/v1/nodes")["items"]] == ["roof"]
+        )

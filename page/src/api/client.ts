@@ -44,6 +44,8 @@ export class Problem extends Error {
     readonly field: string | null = null,
     /** What the person can choose from, if the source of a folder is not clear. */
     readonly choice: SourceChoice | null = null,
+    /** The stable name of what the message says. */
+    readonly code: string = "",
   ) {
     super(message);
   }
@@ -127,5 +129,5 @@ async function problemOf(response: Response): Promise<Problem> {
   const { field = null, sources, new_source, ...problem } = await response.json().catch(() => ({}));
   await loadMessages();
   const message = shownText(problemText(problem));
-  return new Problem(message, response.status, field, sources ? { sources, new_source } : null);
+  return new Problem(message, response.status, field, sources ? { sources, new_source } : null, problem.code);
 }

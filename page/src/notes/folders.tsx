@@ -7,6 +7,7 @@ import { useAnswer } from "../api/use_answer.ts";
 import { AddField, Entry, Part } from "../devices/parts.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { ShareFiles } from "../spaces/share_files.tsx";
 import { entriesOf, sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 import { Browse, unquoted } from "./browse.tsx";
@@ -18,17 +19,21 @@ import { WhichSource } from "./which_source.tsx";
 export function NotesFolders() {
   const { value, refresh } = useAnswer("GET /v1/notes-folders", {});
   const [takesNew, setTakesNew] = useState(true);
-  const [unclear, setUnclear] = useState<{ path: string; choice: SourceChoice } | null>(null);
+  const [unclear, setUnclear] = useState<{ path: string; choice: SourceChoice; shares: boolean } | null>(null);
+  const [personal, setPersonal] = useState<string | null>(null);
   usePolling(refresh);
-  const add = async (path: string, source: string | null = null) => {
+  const add = async (path: string, source: string | null = null, shares = false) => {
     try {
-      await ask("POST /v1/notes-folders", { body: { path: unquoted(path), source, new_thoughts: takesNew } });
+      await ask("POST /v1/notes-folders", { body: { path: unquoted(path), source, new_thoughts: takesNew, share_existing: shares } });
       setUnclear(null);
     } catch (error) {
-      if (!(error instanceof Problem && error.choice)) {
+      if (error instanceof Problem && error.choice) {
+        setUnclear({ path, choice: error.choice, shares });
+      } else if (error instanceof Problem && error.code === "notes_folder.has_personal_files") {
+        setPersonal(path);
+      } else {
         throw error;
       }
-      setUnclear({ path, choice: error.choice });
     }
     refresh();
   };
@@ -46,7 +51,7 @@ export function NotesFolders() {
         ))}
         {unclear && (
           <Entry name={unclear.path} ways={<Button onClick={() => setUnclear(null)}>{texts.common.cancel}</Button>}>
-            <WhichSource choice={unclear.choice} onChoose={(source) => add(unclear.path, source)} />
+            <WhichSource choice={unclear.choice} onChoose={(source) => add(unclear.path, source, unclear.shares)} />
           </Entry>
         )}
       </ul>
@@ -55,6 +60,7 @@ export function NotesFolders() {
       </Browse>
       <AddField name={words.folders.field} like={words.folders.like} action={words.folders.add} onAdd={add} />
       {choice}
+      {personal !== null && <ShareFiles path={personal} onYes={() => add(personal, null, true)} onClose={() => setPersonal(null)} />}
     </Part>
   );
 }

@@ -7,6 +7,7 @@ import { marked } from "../land/marked.ts";
 import { useFinding } from "../shell/finding.ts";
 
 const FIRST = 6;
+export const MOST_MEANT = 4;
 const PAGE = 30;
 const MOST_LETTERS = 500; // of a search
 const LEAST_MEANT = 3; // characters: fewer mean nothing
@@ -104,6 +105,13 @@ export async function findWorded(
 
 function shortEnough(words: string): string {
   return [...words].slice(0, MOST_LETTERS).join("");
+}
+
+/** Returns the hits in another space that only their meaning finds. */
+export async function findMeant(words: string, space: string | null, signal: AbortSignal): Promise<SearchHit[]> {
+  const query = { q: shortEnough(words), limit: 2 * FIRST };
+  const { items } = words.length < LEAST_MEANT ? { items: [] } : await ask("GET /v1/search", { query, space, signal });
+  return items.filter(({ found_by }) => found_by === "meaning");
 }
 
 interface Meant {

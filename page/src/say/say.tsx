@@ -24,12 +24,11 @@ import { placeOfNew } from "../tree/arranging.ts";
 import { keepDraft, keptDraft } from "./draft.ts";
 import { FilterFields } from "./filters.tsx";
 import { HitList, idOfHit, isUnwritten, placeOfHit } from "./hit_list.tsx";
-import { type Filters, type Worded, useMeant, useWorded } from "./hits.ts";
+import { type Filters, MOST_MEANT, type Worded, useMeant, useWorded } from "./hits.ts";
 import { isSameTitle } from "./marks.ts";
 import { newThought } from "./new_thought.ts";
 import { finding } from "./texts.ts";
 
-const MOST_MEANT = 4;
 const ALL = "all";
 /** Ids of the choices that are no hits. */
 const MORE = "say-more";

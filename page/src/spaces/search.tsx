@@ -5,16 +5,19 @@ import { Problem } from "../api/client.ts";
 import type { SearchHit } from "../api/schema.ts";
 import { pageOf } from "../api/space.ts";
 import { HitList, idOfHit } from "../say/hit_list.tsx";
-import { type Filters, findWorded, type Worded } from "../say/hits.ts";
+import { type Filters, findMeant, findWorded, MOST_MEANT, type Worded } from "../say/hits.ts";
 import { finding } from "../say/texts.ts";
+import { useFinding } from "../shell/finding.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { idOf, otherSpaces, type Space } from "./current.ts";
-import { nameOfSpace } from "./texts.ts";
+import { nameOfSpace, words as spaceWords } from "./texts.ts";
 
 interface HitGroup extends Worded {
   space: Space;
   problem: Problem | null;
+  /** Whether its hits are close in meaning, and lack the words. */
+  isMeant?: boolean;
 }
 
 interface HitsElsewhere {
@@ -24,7 +27,7 @@ interface HitsElsewhere {
   more: (group: HitGroup) => Promise<void>;
 }
 
-/** Finds what has all words. The last answer stays until the next one is there. */
+/** Finds what has all words, and without `filters` what is close in meaning. The last answer stays until the next one is there. */
 export function useElsewhere(words: string, filters: Filters | null): HitsElsewhere {
   const [groups, setGroups] = useState<readonly HitGroup[]>([]);
   const others = otherSpaces.value;
@@ -57,8 +60,31 @@ export function useElsewhere(words: string, filters: Filters | null): HitsElsewh
     const longer = { ...group, items: [...group.items, ...added], next };
     setGroups((all) => all.map((each) => (each === group ? longer : each)));
   };
-  const links = groups.flatMap(({ space, items }) => items.map((hit) => linkTo(space, hit)));
-  return { groups, addresses: new Map(links.map(({ id, href }) => [id, href])), more };
+  const all = [...groups, ...useMeantElsewhere(filters ? "" : words, groups)];
+  const links = all.flatMap(({ space, items }) => items.map((hit) => linkTo(space, hit)));
+  return { groups: all, addresses: new Map(links.map(({ id, href }) => [id, href])), more };
+}
+
+/** Returns what is close in meaning, and not among the hits by words. Those report any problem. */
+function useMeantElsewhere(words: string, worded: readonly HitGroup[]): HitGroup[] {
+  const others = otherSpaces.value;
+  const look = (paused: string, signal: AbortSignal) =>
+    Promise.all(
+      others.map(async (space) => {
+        const items = await findMeant(paused, idOf(space), signal).catch(() => []);
+        return { space, items };
+      }),
+    );
+  const found = useFinding(others.length > 0 ? words : "", look, others.map(({ id }) => id).join());
+  return (words === "" ? [] : (found ?? [])).flatMap(({ space, items: hits }) => {
+    const known = worded.find((each) => each.space.id === space.id)?.items ?? [];
+    const items = hits
+      .filter((hit) => !known.some(({ node }) => node.key === hit.node.key))
+      .slice(0, MOST_MEANT);
+    return items.length > 0
+      ? [{ space, items, words, next: null, problem: null, isMeant: true }]
+      : [];
+  });
 }
 
 /** Two spaces can have the same key. The words stay out of the address, as always. */
@@ -78,10 +104,11 @@ export function Elsewhere({ hits: { groups, more }, chosen, onAll }: ElsewherePr
   return (
     <>
       {groups.map((group) => {
-        const { space, items, words, next, problem } = group;
+        const { space, items, words, next, problem, isMeant } = group;
+        const name = isMeant ? spaceWords.closeIn(nameOfSpace(space)) : nameOfSpace(space);
         return (
-          <section key={space.id} aria-label={nameOfSpace(space)}>
-            <h2 class={space.personal ? "kind" : "kind kind-others"}>{nameOfSpace(space)}</h2>
+          <section key={`${space.id} ${isMeant}`} aria-label={name}>
+            <h2 class={space.personal ? "kind" : "kind kind-others"}>{name}</h2>
             <ErrorLine problem={problem} />
             <HitList
               hits={items}

@@ -3,9 +3,14 @@
 import { laterTexts, texts } from "../texts/texts.ts";
 import type { Space } from "./current.ts";
 
+const SHOWN_OF_ID = 6;
+
 export const words = laterTexts().spaces;
 
-export function nameOfSpace({ personal, name, id }: Space): string {
+export function nameOfSpace({ personal, name, id, closed }: Space): string {
+  if (closed) {
+    return words.closedName(id.slice(0, SHOWN_OF_ID)); // its name is in its store
+  }
   return personal ? words.personal : name || id;
 }
 
