@@ -216,7 +216,7 @@ async def delete_space(call: Call, query: LeaveQuery) -> web.Response:
     if not query.force:
         async with _using(call) as service:
             await service.peering.handover.before_stop()
-            members.check_leaving(service.devices, service.files)
+            await members.check_leaving(service.devices, service.files)
     await call.service.spaces.delete(await _named(call))
     call.service.access.phones.forget_space(call.path["id"])
     await call.service.access.store_if_possible()

@@ -329,8 +329,10 @@ class Attachments(RunningPart):
             is_pending=is_lacking or known.lacks(file, others),
         )
 
-    def count_only_here(self) -> int:
+    async def count_only_here(self) -> int:
         """Return how many files of the graph only this device is known to hold."""
+        await self._wait_begun()
+        await self.follow_up()
         held = (each for each in self.local_files.held if each in self.references)
         return sum(not self.copies(each).holders for each in held)
 

@@ -92,7 +92,7 @@ async def remove_member(devices: Overview, pairing: Pairing, name: str) -> None:
         await devices.revoke(each.device)
 
 
-def check_leaving(devices: Overview, files: Attachments) -> None:
+async def check_leaving(devices: Overview, files: Attachments) -> None:
     """Raise `ConflictError` if others would miss this device's copy or its rights."""
     view = devices.mesh.view
     own = view.member(view.identity.device)
@@ -106,7 +106,7 @@ def check_leaving(devices: Overview, files: Attachments) -> None:
             " Nothing was deleted. Let it sync first, or leave by force.",
         )
         raise ConflictError(message, "force")
-    if count := files.count_only_here():
+    if count := await files.count_only_here():
         message = Message(
             "space.leave_files",
             "No other device or relay is known to have {count} of the attachments."

@@ -225,7 +225,7 @@ def test_a_reader_is_removed_and_leaves(browser: Browser, people: list[Daemon]) 
     ):
         visit(reader, ben, space, "say")
         reader.get_by_role("textbox", name="Find a thought").fill("train")
-        expect(reader.get_by_role("link", name="Holiday")).to_be_visible()
+        expect(reader.locator(".say-hit", has_text="Holiday")).to_be_visible()
         expect(reader.get_by_role("button", name="Keep as")).to_have_count(0)
         reader.keyboard.press("Enter")
         text = reader.get_by_role("textbox", name="Text")
@@ -272,7 +272,9 @@ def test_a_damaged_space_says_what_to_do(
         expect(page.get_by_role("alert")).to_contain_text("leave it, then ask an admin")
         check(page, "damaged")
         page.get_by_role("link", name="Show my spaces").click()
-        expect(page.get_by_role("region", name="Closed space")).to_contain_text("is damaged")
+        expect(page.get_by_role("region", name="Closed space")).to_contain_text(
+            "is damaged"
+        )
         check(page, "damaged-listed")
         press(page, "Leave")
         expect(page.get_by_role("button", name="Leave and delete")).to_be_disabled()

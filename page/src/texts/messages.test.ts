@@ -52,5 +52,8 @@ test("an answer without codes shows its English", () => {
 test("a command keeps the shared space that the daemon has named in it", () => {
   const text = "Run 'fractality sync --resume', or 'fractality run'.";
   const fix = text.replace("fractality", "fractality --space abc");
-  assert.equal(messageOf({ fix, messages: { fix: { code: "any", values: {}, text } } }, "fix"), fix);
+  assert.equal(
+    messageOf({ fix, messages: { fix: { code: "any", values: {}, text } } }, "fix"),
+    fix,
+  );
 });

@@ -64,11 +64,16 @@ export function problemText({ detail = "", code = "", values = {} }: ProblemText
 }
 
 function translated(message: CodedMessage | undefined, english: string): string {
-  return message === undefined ? english : withSpaceOf(english, translate(message, table.value, texts.language));
+  return message === undefined
+    ? english
+    : withSpaceOf(english, translate(message, table.value, texts.language));
 }
 
 /** Names a shared space in the commands of a translation in which the daemon has named it. */
 function withSpaceOf(english: string, text: string): string {
   const named = [...english.matchAll(/\bfractality --space \w+ ([a-z-]+)/g)];
-  return text.replace(/\bfractality ([a-z][a-z-]*)/g, (whole, command: string) => named.find((each) => each[1] === command)?.[0] ?? whole);
+  return text.replace(
+    /\bfractality ([a-z][a-z-]*)/g,
+    (whole, command: string) => named.find((each) => each[1] === command)?.[0] ?? whole,
+  );
 }
