@@ -153,7 +153,9 @@ const document = (folder, entry) => ({
       const fonts = outputs.filter(([name]) => folder !== GUEST && /-latin-wght-normal.*woff2$/.test(name));
       // A phone has all files, so both languages cost it less than to wait for one.
       const tables = outputs.filter(([, { entryPoint = "" }]) => folder === APP && /^languages:.*-(?:texts|later)$/.test(entryPoint));
-      const chunks = [...neededBy([script, main], metafile), ...tables.map(([name]) => name)];
+      // Each table for guests imports the same helpers, which would cost one more round trip.
+      const helpers = folder === GUEST ? neededBy([outputOf("languages:en-guest")[0]], metafile) : [];
+      const chunks = [...new Set([...neededBy([script, main], metafile), ...helpers]), ...tables.map(([name]) => name)];
       const template = await readFile(join(HERE, "src", "index.html"), "utf8");
       const html = template
         .replace("SCRIPT", `/files/${basename(script)}`)

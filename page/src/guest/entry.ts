@@ -2,9 +2,5 @@
 
 import "./guest.css";
 import { startApp } from "../start.ts";
-import { loadWords } from "./words.ts";
 
-void startApp(async () => {
-  const [{ main }] = await Promise.all([import("./main.tsx"), loadWords()]);
-  return main;
-});
+void startApp(async () => (await import("./main.tsx")).main);

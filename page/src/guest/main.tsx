@@ -5,17 +5,19 @@ import { RetriedTask } from "./backoff.ts";
 import { Guest } from "./guest.ts";
 import { askRelay, type GuestRound } from "./relay.ts";
 import { GuestPage } from "./screen.tsx";
-import { words } from "./words.ts";
+import { loadWords, words } from "./words.ts";
 
 const IDLE_POLL_MS = 30_000;
 const CODE = "#code=";
 
 let guest: Guest | null = null;
+const wordsLoaded = loadWords();
 const loading = new RetriedTask(load, draw);
 
 export async function main(): Promise<void> {
-  document.documentElement.lang = words.language;
   loading.now();
+  await wordsLoaded;
+  document.documentElement.lang = words.language;
   draw();
   addEventListener("hashchange", () => {
     takeCode();
@@ -44,7 +46,8 @@ function resume(): void {
 
 async function load(): Promise<void> {
   const limit = Guest.limitFor(guest);
-  const round = await askRelay<GuestRound>(`?limit=${limit}`);
+  // The first answer can come before the texts, which are needed to draw anything.
+  const round = await askRelay<GuestRound>(`?limit=${limit}`).finally(() => wordsLoaded);
   guest ??= new Guest(round, draw, () => loading.request());
   guest.update(round);
   document.title = round.question || round.name;
