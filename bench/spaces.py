@@ -66,17 +66,23 @@ def _cost(folder: Path) -> Iterator[Figure]:
             for _ in range(_SPACES):
                 _fill(_share(shared, other)[0])
         with plain, shared:
-            time.sleep(_SETTLE_SECONDS)
-            before = [each.processor_seconds() for each in (plain, shared)]
-            time.sleep(_IDLE_SECONDS)
-            without, used = plain.processor_seconds(), shared.processor_seconds()
-            seconds = (used - before[1]) - (without - before[0])
-            yield Figure("idle CPU, added", _SPACES, "%", 100 * seconds / _IDLE_SECONDS)
+            yield _idle("each connected with a member", plain, shared)
             added = resident_megabytes(shared.pid) - resident_megabytes(plain.pid)
             yield Figure("memory, added", _SPACES, "MB", added)
             start = shared.start_seconds / plain.start_seconds
             yield Figure("personal space: start", _SPACES, "times", start)
             yield from _personal_requests(plain, shared)
+    with plain, shared:
+        yield _idle("no member online", plain, shared)
+
+
+def _idle(case: str, plain: DaemonProcess, shared: DaemonProcess) -> Figure:
+    time.sleep(_SETTLE_SECONDS)
+    before = [each.processor_seconds() for each in (plain, shared)]
+    time.sleep(_IDLE_SECONDS)
+    without, used = plain.processor_seconds(), shared.processor_seconds()
+    share = ((used - before[1]) - (without - before[0])) / _IDLE_SECONDS
+    return Figure(f"idle CPU, added; {case}", _SPACES, "%", 100 * share)
 
 
 def _personal_requests(plain: DaemonProcess, shared: DaemonProcess) -> Iterator[Figure]:
