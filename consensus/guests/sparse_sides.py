@@ -42,6 +42,7 @@ class SparseVoteTable:
         self._cast = [cast[each] for each in self.voters]
         centred = centred_votes(stances, self.voters, _VALUES)
         self._columns, self._rows, self._values = centred
+        self._text_starts = np.flatnonzero(np.diff(self._columns, prepend=-1))
 
     def split(self) -> Sides | None:
         """Return the voters on both sides of the main axis; None if all vote alike."""
@@ -60,28 +61,29 @@ class SparseVoteTable:
 
     def _axis(self, values: Numbers) -> Numbers:
         """Return the weight of each text on the main axis, by power iteration."""
-        squares = _sums(self._columns, values * values)
+        squares = self._by_text(values * values)
         axis = np.zeros(len(squares), np.int64)
         if squares.any():
             axis[squares.argmax()] = SCALE
             for _ in range(STEPS):
                 along = _scaled(self._by_voter(values, axis))
-                axis = _scaled(_sums(self._columns, values * along[self._rows]))
+                axis = _scaled(self._by_text(values * along[self._rows]))
         return axis
 
+    def _by_text(self, numbers: Numbers) -> Numbers:
+        sums: Numbers = np.add.reduceat(numbers, self._text_starts)
+        return sums
+
     def _by_voter(self, values: Numbers, axis: Numbers) -> Numbers:
-        return _sums(self._rows, values * axis[self._columns], len(self.voters))
+        # Each product is below 2 ** 22, so sums stay below 2 ** 53: floats are exact.
+        products = values * axis[self._columns]
+        return np.bincount(self._rows, products, len(self.voters)).astype(np.int64)
 
     def _strength(self, values: Numbers) -> Fraction:
         """Return how much of the differences in the votes lies along the main axis."""
         axis = self._axis(values)
         along: list[int] = self._by_voter(values, axis).tolist()
         return Fraction(sum(each * each for each in along), int(axis @ axis) or 1)
-
-
-def _sums(places: Numbers, numbers: Numbers, length: int = 0) -> Numbers:
-    # Each number is below 2 ** 22, so the sums stay below 2 ** 53: floats are exact.
-    return np.bincount(places, numbers, length).astype(np.int64)
 
 
 def _scaled(numbers: Numbers) -> Numbers:
