@@ -52,6 +52,8 @@ class Crowd:
         """`urls` has the round's API at each process; each hall has an address."""
         self._urls = urls
         self._halls = halls
+        self._turns = [*range(AT_ONCE)]
+        """For each seat, which URL it uses; after a failure it takes the next."""
         self.acknowledged: Final[dict[tuple[bytes, bytes], Stance]] = {}
         """By guest and text."""
         self.repeated = 0
@@ -89,11 +91,11 @@ class Crowd:
                 )
 
     async def _send(
-        self, web: ClientSession, turn: int, path: str, body: object
+        self, web: ClientSession, seat: int, path: str, body: object
     ) -> Any:
         method = "GET" if body is None else "POST"
         while True:
-            url = self._urls[turn % len(self._urls)] + path
+            url = self._urls[self._turns[seat] % len(self._urls)] + path
             with suppress(ClientError):
                 async with web.request(method, url, json=body) as answer:
                     if answer.ok:
@@ -101,5 +103,5 @@ class Crowd:
                     if answer.status not in _RETRIED:
                         raise RuntimeError(await answer.text())
             self.repeated += 1
-            turn += 1
+            self._turns[seat] += 1
             await asyncio.sleep(1)

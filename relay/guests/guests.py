@@ -47,7 +47,7 @@ MAX_LISTED: Final = 2_000
 PUBLIC_REPORT_MS: Final = 30_000
 """How old the votes in the public report of an open round may be."""
 AT_ONCE: Final = 16
-"""Requests with votes that are carried out together; the others wait their turn."""
+"""Requests that are carried out together; the others wait their turn."""
 _HELD_ROUNDS: Final = 64
 _ROW_BYTES: Final = 400
 _DROP: Final = one_by_one(drop_proposals)
@@ -157,7 +157,8 @@ class Guests(RunningPart):
         if hashed not in found.view.records.moderation.code_hashes:
             raise GuestRefusedError(GuestFault.WRONG_CODE)
         request = UsedCode(*found.request_of(guest), hashed)
-        await self._writer.write(store_requests, request, _ROW_BYTES)
+        async with self._turns:
+            await self._writer.write(store_requests, request, _ROW_BYTES)
 
     async def propose(
         self, link: str, guest: Author, text: str, signature: bytes
@@ -167,7 +168,8 @@ class Guests(RunningPart):
         _check_proposal(found.round_id, guest, text, signature)
         if guest_text_id(text) not in found.view.records.moderation.accepted:
             request = NewProposal(*found.request_of(guest), text)
-            await self._writer.write(store_requests, request, _ROW_BYTES)
+            async with self._turns:
+                await self._writer.write(store_requests, request, _ROW_BYTES)
 
     async def public_report(self, link: str) -> GuestReport:
         """Return the report of a round, if its founders have made it public."""

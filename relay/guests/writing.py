@@ -206,8 +206,8 @@ class _RoundBatch:
         self._sequences |= {slot: each.sequence for slot, each in newer.items()}
 
     async def _use_code(self, request: UsedCode, row: _GuestRow) -> None:
-        await self._store_guests()
-        if await self._connection.fetchval(
+        is_taken = any(x.code_hash == request.code_hash for x in self._guests.values())
+        if is_taken or await self._connection.fetchval(
             "SELECT true FROM guest WHERE circle_id = $1 AND code_hash = $2",
             self._circle,
             request.code_hash,

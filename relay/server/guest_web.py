@@ -6,6 +6,7 @@ Addresses are used for that alone; they are neither stored nor logged.
 
 import asyncio
 import re
+from collections import Counter
 from collections.abc import Awaitable, Callable
 from http import HTTPStatus
 from typing import Annotated, Final, TypeAlias, TypeVar
@@ -27,8 +28,8 @@ ADDRESS_PER_SECOND: Final = 500
 ALL_BURST: Final = 20_000
 """The same for all addresses together."""
 ALL_PER_SECOND: Final = 1_000
-MAX_WAITING: Final = 1_024
-"""Requests that are being answered."""
+MAX_WAITING: Final = 2_048
+"""Requests that are being answered; one address can have half of them."""
 MAX_SENT_VOTES: Final = 100
 MAX_BODY_BYTES: Final = 64 * 1024
 BODY_SECONDS: Final = 10
@@ -75,6 +76,7 @@ class GuestWeb:
         )
         self._of_all = TokenBucket(ALL_BURST, ALL_PER_SECOND, steady_ms())
         self._waiting = 0
+        self._waiting_at = Counter[str]()
 
     def routes(self) -> Routes:
         """Return the routes to add to those of the relay."""
@@ -134,17 +136,24 @@ class GuestWeb:
         link = request.match_info["link"]
         if not re.fullmatch(LINK_PATTERN, link):
             raise GuestRefusedError(GuestFault.UNKNOWN)
-        if self._waiting >= MAX_WAITING:
+        address = self._address(request)
+        if max(self._waiting, 2 * self._waiting_at[address]) >= MAX_WAITING:
             raise GuestRefusedError(GuestFault.BUSY)
         self._waiting += 1
+        self._waiting_at[address] += 1
         try:
             return await answer(request, link)
         finally:
             self._waiting -= 1
+            self._waiting_at[address] -= 1
+            if not self._waiting_at[address]:
+                del self._waiting_at[address]
+
+    def _address(self, request: web.Request) -> str:
+        return visitor_address(request, is_behind_proxy=self._is_behind_proxy)
 
     def _take(self, request: web.Request, tokens: int) -> None:
-        address = visitor_address(request, is_behind_proxy=self._is_behind_proxy)
-        now_ms = self._steady_ms()
+        address, now_ms = self._address(request), self._steady_ms()
         for _ in range(tokens):
             if not self._of_address.take(address, now_ms):
                 raise GuestRefusedError(GuestFault.TOO_FAST)

@@ -1,5 +1,7 @@
 """The limits of a round: its size, the rates of requests, and who may read it."""
 
+import asyncio
+
 import pytest
 from aiohttp import web
 from aiohttp.test_utils import TestClient, TestServer
@@ -13,8 +15,10 @@ from relay.database.connecting import connect
 from relay.guests import writing
 from relay.guests.reading import count_votes, read_votes
 from relay.guests.writing import NewGuestVotes, NewProposal, UsedCode, store_requests
+from relay.server import guest_web
 from relay.server.guest_web import ADDRESS_BURST, ALL_BURST, GuestWeb
 from tests.support.circles.homes import homes, ticket
+from tests.support.waiting import until
 from tests.unit.relay.server.test_open_web import relay_at
 from transport.relay import founder_visit
 from transport.relay.failures import RelayError
@@ -75,26 +79,34 @@ async def test_half_of_a_round_is_kept_for_codes(tmp_path, dsn, monkeypatch, siz
 class AnyVoteIsStored:
     """Stands in for the rounds behind the limits."""
 
+    def __init__(self):
+        self.asked, self.may_answer = 0, asyncio.Event()
+        self.may_answer.set()
+
     async def vote(self, link, items):
+        self.asked += 1
+        await self.may_answer.wait()
         return []
 
 
+async def post(client, address):
+    """Send a hundred votes; return the status and `Retry-After`."""
+    async with client.post(
+        f"/v1/rounds/{'A' * 22}/votes",
+        json={"votes": ["00"] * 100},
+        headers={"X-Forwarded-For": address},
+    ) as answer:
+        return answer.status, answer.headers.get("Retry-After")
+
+
 async def test_one_address_cannot_use_up_the_rate_of_all():
-    """Each vote of a request counts; a hall of 500 may vote once a second."""
+    """Each vote of a request counts; 500 more are taken each second."""
     now_ms, app = [0], web.Application()
     served = GuestWeb(AnyVoteIsStored(), lambda: now_ms[0], is_behind_proxy=True)
     app.add_routes(served.routes())
 
     async def send(address, hundreds):
-        statuses = set()
-        for _ in range(hundreds):
-            async with client.post(
-                f"/v1/rounds/{'A' * 22}/votes",
-                json={"votes": ["00"] * 100},
-                headers={"X-Forwarded-For": address},
-            ) as answer:
-                statuses.add((answer.status, answer.headers.get("Retry-After")))
-        return statuses
+        return {await post(client, address) for _ in range(hundreds)}
 
     async with TestClient(TestServer(app)) as client:
         assert await send("hall", ADDRESS_BURST // 100) == {(200, None)}
@@ -103,6 +115,24 @@ async def test_one_address_cannot_use_up_the_rate_of_all():
         assert await send("third", 1) == {(503, "1")}
         now_ms[0] += 1000
         assert await send("hall", 5) == {(200, None)}
+
+
+async def test_one_address_cannot_take_all_places(monkeypatch):
+    """Its requests that wait leave room for those of others."""
+    monkeypatch.setattr(guest_web, "MAX_WAITING", 4)
+    guests, app = AnyVoteIsStored(), web.Application()
+    app.add_routes(GuestWeb(guests, lambda: 0, is_behind_proxy=True).routes())
+    guests.may_answer.clear()
+
+    async with TestClient(TestServer(app)) as client:
+        waiting = [asyncio.create_task(post(client, "slow")) for _ in range(2)]
+        await until(lambda: guests.asked == 2)
+        assert await post(client, "slow") == (503, "1")
+        waiting.append(asyncio.create_task(post(client, "other")))
+        await until(lambda: guests.asked == 3)
+        guests.may_answer.set()
+        assert {*await asyncio.gather(*waiting)} == {(200, None)}
+        assert await post(client, "slow") == (200, None)
 
 
 async def test_only_a_founder_reads_what_guests_have_sent(tmp_path, dsn):
