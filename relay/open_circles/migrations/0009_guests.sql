@@ -7,7 +7,7 @@ CREATE TABLE guest_link (
     PRIMARY KEY (slice, link)
 );
 
--- Each write for a round locks its row, so that the limits hold among processes.
+-- Each write for a round locks its row, so limits and codes hold among processes.
 -- stamp is random, and new whenever a vote or a code was stored.
 CREATE TABLE guest_round (
     circle_id bytea PRIMARY KEY,
@@ -21,9 +21,10 @@ CREATE TABLE guest (
     guest_id bytea NOT NULL,
     code_hash bytea,
     proposals smallint NOT NULL DEFAULT 0,
-    PRIMARY KEY (circle_id, guest_id),
-    UNIQUE (circle_id, code_hash)
+    PRIMARY KEY (circle_id, guest_id)
 );
+
+CREATE INDEX guest_code ON guest (circle_id, code_hash) WHERE code_hash IS NOT NULL;
 
 -- The signed record follows from a row. A withdrawal stays as stance 0, so that the
 -- vote before it cannot be sent again.

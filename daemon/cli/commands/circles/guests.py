@@ -181,7 +181,7 @@ def records(session: Session, file: str, *, which: str | None, force: bool) -> N
     _save(session, which, "guests/records", Path(file), force=force)
 
 
-@click.command("export")
+@click.command("export", short_help="Export texts and votes as CSV files.")
 @click.argument("file")
 @_CIRCLE
 @_FORCE

@@ -241,7 +241,7 @@ async def test_malformed_ranges_are_refused(tmp_path: Path, dsn: str, asked) -> 
         async with open_sharing.visiting(address) as there:
             await there.open(circle.own.founding)
             with pytest.raises(RelayError):
-                await there._ask(backwards)  # noqa: SLF001  # no device asks that
+                await there.ask(backwards)  # no device asks that
         await publish(circle)
         await until(lambda: circle.sharing.has_everything)
 
