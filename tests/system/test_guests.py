@@ -267,7 +267,7 @@ def test_members_and_guests_are_counted_apart(town, voted):
 
 
 def test_verify_checks_the_signed_votes(town, voted, tmp_path):
-    """It computes the relay's report, and names the line of a forged vote."""
+    """It computes the relay's report, and refuses a false code and a forged vote."""
     park, ben = voted[0], town[3]
     report = park.report()
     wait_until(lambda: park.ask("GET", "report")["turnout"]["votes"])
@@ -276,6 +276,9 @@ def test_verify_checks_the_signed_votes(town, voted, tmp_path):
     verified = TODAY.run(ben.home, "verify", "--report", str(file))
     assert json.loads(verified.stdout)["guest_report"] == report
     *lines, last = file.read_text().splitlines()
+    file.write_text("\n".join([*lines, last.replace("false", "true")]))
+    claimed = TODAY.run(ben.home, "verify", "--report", str(file), check=False)
+    assert "more guests have used a code than the founders have made" in claimed.stderr
     item = bytearray.fromhex(json.loads(last)["guest_vote"])
     item[-1] ^= 1
     file.write_text("\n".join([*lines, json.dumps({"guest_vote": item.hex()})]))

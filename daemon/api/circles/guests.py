@@ -17,6 +17,7 @@ from crdt.roster.circle_roster import circle_name
 from daemon.api.circles.circles import circle_of
 from daemon.api.circles.opinions import records_document
 from daemon.api.circles.polis_zip import zipped_tables
+from daemon.api.graph.batch import NDJSON
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.circles.members.circle import Circle
@@ -24,7 +25,6 @@ from daemon.circles.publishing.guests import GuestRound
 from daemon.record_lines import record_lines
 from transport.relay.guest_messages import MAX_PROPOSALS
 
-_LINES: Final = "application/x-ndjson"
 _ZIP: Final = "application/zip"
 
 
@@ -161,13 +161,13 @@ async def get_guest_report(call: Call) -> web.Response:
 @route(
     "GET /v1/circles/{id}/guests/records",
     "Get the file from which 'fractality verify' computes that report",
-    {200: _LINES},
+    {200: NDJSON},
 )
 async def get_guest_records(call: Call) -> web.StreamResponse:
     """Return the circle's records and the guests' signed votes, as lines of JSON."""
     circle = circle_of(call)
     guests = GuestRound(circle)
-    response = web.StreamResponse(headers=_download(_LINES, "records.jsonl"))
+    response = web.StreamResponse(headers=_download(NDJSON, "records.jsonl"))
     async with aclosing(guests.votes()) as pages:
         async for page in pages:
             if not response.prepared:  # until here, an error has an answer of its own
@@ -189,7 +189,7 @@ async def get_guest_records(call: Call) -> web.StreamResponse:
 async def get_tables(call: Call) -> web.Response:
     """Return a zip file of four tables. If the circle has guests, only to a founder."""
     circle, guests = circle_of(call), GuestStances({}, set())
-    if circle.sharing is not None and circle.sharing.reader.has_guests:
+    if circle.has_guests:
         guests = await GuestRound(circle).stances()
     members = await call.service.bridge.reporting.opinions(circle)
     name = circle_name(circle.records.roster)

@@ -3,7 +3,7 @@
 import { useEffect } from "preact/hooks";
 import type { CircleDocument } from "../../api/schema.ts";
 import { useAnswer } from "../../api/use_answer.ts";
-import { usePolling } from "./polling.ts";
+import { usePolling } from "../../notes/polling.ts";
 import { words } from "./texts.ts";
 
 const POLL_MS = 2000;
@@ -11,7 +11,7 @@ const POLL_MS = 2000;
 export function Pending({ circle, onSent }: { circle: CircleDocument; onSent: () => void }) {
   const answer = useAnswer("GET /v1/circles/{id}", { path: { id: circle.id } });
   const isSent = answer.value?.reader?.has_everything ?? false;
-  usePolling(answer, POLL_MS);
+  usePolling(answer.refresh, POLL_MS);
   useEffect(() => {
     if (isSent) {
       onSent();

@@ -3,8 +3,8 @@
 import { ask } from "../../api/client.ts";
 import type { CircleDocument } from "../../api/schema.ts";
 import { useAnswer } from "../../api/use_answer.ts";
+import { usePolling } from "../../notes/polling.ts";
 import { Button, ErrorLine } from "../../shell/pieces.tsx";
-import { usePolling } from "./polling.ts";
 import { words } from "./texts.ts";
 
 const POLL_MS = 10_000;
@@ -12,9 +12,8 @@ const SHOWN = 50;
 
 export function Proposals({ circle: { id } }: { circle: CircleDocument }) {
   const path = { id };
-  const answer = useAnswer("GET /v1/circles/{id}/guests/proposals", { path });
-  const { value, problem, refresh } = answer;
-  usePolling(answer, POLL_MS);
+  const { value, problem, refresh } = useAnswer("GET /v1/circles/{id}/guests/proposals", { path });
+  usePolling(refresh, POLL_MS);
   const settle = (proposal: string, accept: boolean) => async () => {
     const body = { ids: [proposal], accept };
     await ask("POST /v1/circles/{id}/guests/proposals", { path, body }).finally(refresh);
