@@ -5,8 +5,9 @@ from itertools import accumulate
 from typing import Any, Final
 
 from crdt.read_model import stream_archive
-from crdt.read_model.past.node_past import TYPING_MS, thin
+from crdt.read_model.past.node_past import TYPING_MS
 from crdt.read_model.past.past_blocks import is_packing_due, pack_changes
+from crdt.read_model.past.thinning import thin
 from crdt.read_model.saved_index import save_index, unsaved_rows
 from crdt.read_model.words.text_index import (
     has_older_texts,

@@ -176,7 +176,7 @@ def merge_body(
     hashes = batch.bodies.save(number, document)
     if merged != text:
         is_typed = not any(map(is_derived, document.writers))
-        batch.past.note_text(number, text, is_typed=is_typed)
+        batch.past.note_edited_text(number, text, merged, is_typed=is_typed)
         if not merged and batch.is_visible(number):
             batch.deletions.append(Deletion(batch.now_ms, change.node))
         if is_by_letters and batch.joined_characters < MAX_CHARACTERS:

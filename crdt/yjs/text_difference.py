@@ -179,14 +179,15 @@ def _common_words(left: str, right: str) -> tuple[int, int]:
 
     No word or character continues over a space, so these parts need not be split.
     """
-    start = left.rfind(" ", 0, _common_start(left, right))
+    start = left.rfind(" ", 0, common_start(left, right))
     start = max(start, 0)
     left, right = left[start:][::-1], right[start:][::-1]
-    end = left.rfind(" ", 0, _common_start(left, right)) + 1
+    end = left.rfind(" ", 0, common_start(left, right)) + 1
     return start, end
 
 
-def _common_start(left: str, right: str) -> int:
+def common_start(left: str, right: str) -> int:
+    """Return the length of the common prefix of two texts."""
     low, high = 0, min(len(left), len(right))
     while low < high:
         middle = (low + high + 1) // 2

@@ -6,23 +6,20 @@ its present state.
 
 Rules of this file:
 1. Rows are written with the change, by whichever device it was made.
-2. All changes of a week are kept, and can be undone. Of older ones, those of a day are
-   joined, then those of a month. If they still take more than `MAX_BYTES`, the oldest
-   ones go, but none of the trash or of a pending erasure.
+2. `thinning` joins and forgets changes.
 3. `past_blocks` stores the changes, and keeps most of them compressed together.
 """
 
 import sys
-import zlib
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final
 
 import apsw
 import msgspec
 
-from crdt.graph.commands import text_tag
 from crdt.graph.origin import UNMARKED
 from crdt.graph.records import Metadata, Node, has_same
+from crdt.read_model.past.large_deletions import forget_small_deletions
 from crdt.read_model.past.past_blocks import (
     MANY_ROWS,
     ChangeRow,
@@ -31,12 +28,9 @@ from crdt.read_model.past.past_blocks import (
     rows_by_id,
     rows_of_node,
     rows_of_steps,
-    unpack_before,
-    unpack_older,
     write_blocks,
 )
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.erasures import IS_KEPT
 
 DAY_MS: Final = 24 * 3600 * 1000
 WEEK_MS: Final = 7 * DAY_MS
@@ -58,17 +52,12 @@ IN_TRASH_SINCE: Final = (
     f" AND time_ms >= ?)) AND {DELETED_BY_SOMEBODY}"
 )
 """The condition of SQL for what `last_heard_ms` says, and that a person can restore."""
-MAX_BYTES: Final = 64 * 1024 * 1024
 TYPING_MS: Final = 10 * 60 * 1000
-"""Letters that a device types within this time are one change."""
+"""What a device types within this time is one change; but see `large_deletions`."""
 UNDO_REQUEST: Final = b"undo"
 """The request of steps that undo others: they are not undone themselves."""
-_REDOABLE: Final = b"redoable"
+REDOABLE_REQUEST: Final = b"redoable"
 """The request of an undo by a person, until it is redone."""
-_THINNED_AT_ONCE: Final = 500
-_FORGET_STEPS: Final = "UPDATE step SET is_undone = 1 WHERE NOT is_undone AND id <="
-"""Nobody can undo a step any more when a later one is forgotten: steps are undone in
-order, also if the clock was wrong for a while."""
 _STEP_COLUMNS: Final = (
     "id, time_ms, request IS NOT NULL, first_node, end_node, first_edge, end_edge"
 )
@@ -169,6 +158,28 @@ def changes_in(connection: apsw.Connection, step: int) -> list[NodeChange]:
     return [_change(row) for row in rows]
 
 
+def changes_by_id(connection: apsw.Connection, ids: Iterable[int]) -> list[NodeChange]:
+    """Return changes that are not in blocks."""
+    return [_change(row) for row in rows_by_id(connection, ids)]
+
+
+def last_text(connection: apsw.Connection, node: int) -> str | None:
+    """Return the newest former text of a node."""
+    query = (
+        "SELECT id FROM node_past WHERE node = ? AND has_text ORDER BY id DESC LIMIT 1"
+    )
+    last = connection.execute(query, (node,)).get
+    return None if last is None else changes_by_id(connection, [last])[0].before.text
+
+
+def replace_before(connection: apsw.Connection, change: int, before: Before) -> None:
+    """Rewrite a change that is not in a block, in the caller's transaction."""
+    connection.execute(
+        "UPDATE node_past SET before = ? WHERE id = ?",
+        (packed(_encode(before)), change),
+    )
+
+
 def replaced_since(connection: apsw.Connection, node: int, change: int) -> Before:
     """Return what was replaced in a node from a change on: the version before it."""
     found = Before()
@@ -180,6 +191,7 @@ def replaced_since(connection: apsw.Connection, node: int, change: int) -> Befor
 
 def forget_changes_of(connection: apsw.Connection, node: int, last: int | None) -> None:
     """Delete the changes of a node up to an id, or all, in the caller's transaction."""
+    forget_small_deletions(connection, node)
     rewrite_changes(
         connection, node, lambda row: None if last is None or row[0] <= last else row[6]
     )
@@ -258,14 +270,14 @@ def redoable_step(connection: apsw.Connection, step: int) -> Step | None:
     """Return a step if it is an undo that can be redone."""
     rows = connection.execute(
         f"SELECT {_STEP_COLUMNS} FROM step WHERE id = ? AND request = ?",
-        (step if 0 < step <= sys.maxsize else 0, _REDOABLE),
+        (step if 0 < step <= sys.maxsize else 0, REDOABLE_REQUEST),
     )
     return next(map(_step, rows.fetchall()), None)
 
 
 def write_redoable(connection: apsw.Connection, step: int, *, can_redo: bool) -> None:
     """Store whether an undo can be redone, in the caller's transaction."""
-    request = _REDOABLE if can_redo else UNDO_REQUEST
+    request = REDOABLE_REQUEST if can_redo else UNDO_REQUEST
     connection.execute("UPDATE step SET request = ? WHERE id = ?", (request, step))
 
 
@@ -393,113 +405,6 @@ def is_typing_on(
         "SELECT 1 FROM step WHERE id > ? AND device = ? LIMIT 1", (row[3], device)
     ).fetchone()
     return later is None and 0 <= now_ms - row[2] < TYPING_MS
-
-
-def thin(
-    connection: apsw.Connection,
-    now_ms: int,
-    most_bytes: int = MAX_BYTES,
-    *,
-    keeps_authors: bool = False,
-) -> bool:
-    """Join some old changes, in the caller's transaction; return if more are left.
-
-    Joined changes count as those of the later device. With `keeps_authors`, only
-    changes of the same device are joined.
-    """
-    if unpack_older(connection, now_ms - WEEK_MS):
-        return True
-    # An undo of joined changes would undo more than the last step.
-    connection.execute(
-        f"{_FORGET_STEPS} (SELECT max(id) FROM step WHERE time_ms < ?)",
-        (now_ms - WEEK_MS,),
-    )
-    connection.execute(
-        "UPDATE step SET request = ? WHERE request = ? AND time_ms < ?",
-        (UNDO_REQUEST, _REDOABLE, now_ms - WEEK_MS),
-    )
-    due = _due(connection, now_ms, keeps_authors=keeps_authors)
-    for earlier, later in due:
-        rows = rows_by_id(connection, (earlier, later))
-        first, second = (_change(row) for row in rows)
-        joined = packed(_encode(first.before.joined(second.before)))
-        if first.before.text is not None:
-            _keep_given_text(connection, second)
-        connection.execute(
-            "UPDATE node_past SET before = ? WHERE id = ?", (joined, later)
-        )
-        connection.execute("DELETE FROM node_past WHERE id = ?", (earlier,))
-    if due:
-        return True
-    # The last one stays, so that the numbers of steps go on.
-    connection.execute(
-        "DELETE FROM step WHERE time_ms < ? AND id < (SELECT max(id) FROM step)",
-        (now_ms - MONTH_MS,),
-    )
-    return _drop_oldest(connection, most_bytes, now_ms)
-
-
-def _due(
-    connection: apsw.Connection, now_ms: int, *, keeps_authors: bool
-) -> list[tuple[int, int]]:
-    """Return pairs of changes that follow each other and are to be joined."""
-    times = now_ms - WEEK_MS, now_ms - MONTH_MS, DAY_MS, MONTH_MS
-    rows = connection.execute(
-        "SELECT earlier, id FROM (SELECT id, time_ms,"
-        " device = lag(device) OVER each AS is_same_device,"
-        " lag(id) OVER each AS earlier, lag(time_ms) OVER each AS earlier_ms"
-        f" FROM node_past WHERE time_ms < ?1 AND NOT {IS_KEPT}"
-        " WINDOW each AS (PARTITION BY node ORDER BY id)) WHERE earlier IS NOT NULL AND"
-        " (is_same_device OR NOT ?6) AND (time_ms / ?3 = earlier_ms / ?3 OR"
-        " (time_ms < ?2 AND time_ms / ?4 = earlier_ms / ?4)) LIMIT ?5",
-        (*times, _THINNED_AT_ONCE, keeps_authors),
-    )
-    taken: set[int] = set()
-    pairs: list[tuple[int, int]] = []
-    for earlier, later in rows:
-        if earlier not in taken:
-            pairs.append((earlier, later))
-            taken.add(later)
-    return pairs
-
-
-def _drop_oldest(connection: apsw.Connection, most_bytes: int, now_ms: int) -> bool:
-    sizes: list[tuple[int]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
-        "SELECT coalesce(sum(length(before)), 0) FROM node_past UNION ALL"
-        " SELECT coalesce(sum(length(changes)), 0) FROM past_block"
-    ).fetchall()
-    if sum(size for (size,) in sizes) <= most_bytes:
-        return False
-    oldest = [
-        int(row[0])
-        for row in connection.execute(
-            f"SELECT id FROM node_past WHERE NOT {IS_KEPT} AND (time_ms < ? OR"
-            " (SELECT deleted_ms FROM node WHERE node.id = node_past.node) IS NULL)"
-            " ORDER BY id LIMIT ?",
-            (now_ms - TRASH_MS, _THINNED_AT_ONCE),
-        )
-    ]
-    if not oldest or unpack_before(connection, oldest[-1]):
-        return bool(oldest)
-    changes = [_change(row) for row in rows_by_id(connection, oldest)]
-    for change in changes:
-        _keep_given_text(connection, change)
-    connection.execute(f"{_FORGET_STEPS} ?", (max(each.step for each in changes),))
-    connection.executemany(
-        "DELETE FROM node_past WHERE id = ?", [(each,) for each in oldest]
-    )
-    return True
-
-
-def _keep_given_text(connection: apsw.Connection, change: NodeChange) -> None:
-    """Store a text that the past forgets if it is the last that a file gave."""
-    text = change.before.text
-    if text is not None:
-        connection.execute(
-            "UPDATE given_text SET text = ? WHERE node = ? AND tag = ? AND text IS"
-            " NULL",
-            (zlib.compress(text.encode()), change.node, text_tag(text)),
-        )
 
 
 _encode = msgspec.json.Encoder().encode

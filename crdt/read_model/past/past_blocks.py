@@ -7,7 +7,7 @@ once go there directly. Rules of this file:
 1. A change is in `node_past` or in one block, under the same id.
 2. Changes of texts stay rows, and so do those of nodes in the trash, as SQL asks when
    these were deleted. The newest changes stay, too: new ids follow from theirs.
-3. A change is joined with others or forgotten only as a row, see `node_past`.
+3. A change is joined with others or forgotten only as a row, see `thinning`.
 """
 
 import zlib
@@ -80,6 +80,17 @@ def packed(encoded: bytes) -> bytes:
 def rows_of_node(connection: apsw.Connection, node: int) -> list[ChangeRow]:
     """Return the changes of a node, the latest first."""
     return sorted(_read(connection.execute(_OF_NODE, (node,)), node=node), reverse=True)
+
+
+def ids_of_node(connection: apsw.Connection, node: int) -> list[int]:
+    """Return the ids of the changes of a node in order, without reading its texts."""
+    rows = connection.execute("SELECT id FROM node_past WHERE node = ?", (node,))
+    blocks = connection.execute(
+        f"SELECT {_BLOCK_COLUMNS} FROM past_block"
+        " WHERE ? BETWEEN first_node AND last_node",
+        (node,),
+    )
+    return sorted(row[0] for row in (*rows, *_read(blocks, node=node)))
 
 
 def rows_of_steps(

@@ -69,7 +69,7 @@ def edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
     except PeerError as error:
         raise InvalidError("update", decoder_message(error)) from None
     batch.note_edit(number)
-    batch.past.note_text(number, before, is_typed=True)
+    batch.past.note_edited_text(number, before, text, is_typed=True)
     edits = [BodyChange(node.key, update) for update in updates]
     batch.changes += edits
     batch.set_body(number, text, hashes, edits)

@@ -13,6 +13,7 @@ import msgspec
 
 from crdt.graph.records import Edge, Node, is_same
 from crdt.index.graph_index import VISIBLE, GraphIndex
+from crdt.read_model.past.large_deletions import text_to_keep
 from crdt.read_model.past.node_past import (
     Before,
     EdgeBefore,
@@ -23,6 +24,7 @@ from crdt.read_model.past.node_past import (
     fields_of,
     first_new_node,
     is_typing_on,
+    last_text,
     write_change,
     write_plain,
     write_step,
@@ -41,6 +43,8 @@ class _Replaced(msgspec.Struct):
     is_lost: bool = False
     is_deletion: bool = False
     """Whether the node came into the trash, or from there."""
+    deleted_texts: list[str] = []
+    """Later texts that each get a version, as much of them was deleted."""
 
 
 class _Step(msgspec.Struct):
@@ -119,6 +123,19 @@ class StagedPast(msgspec.Struct, eq=False):
             if replaced.text is None:
                 replaced.text, replaced.is_typed = before, is_typed
 
+    def note_edited_text(
+        self, number: int, before: str, after: str, *, is_typed: bool
+    ) -> None:
+        """Do the same for an edit that may be recorded together with earlier ones."""
+        step = self._step()
+        is_first = number < step.new_from and step.replaced(number).text is None
+        self.note_text(number, before, is_typed=is_typed)
+        if is_first and not is_typed:
+            return  # it gets a version anyway
+        text = text_to_keep(self.connection, number, before, after)
+        if text is not None:
+            step.replaced(number).deleted_texts.append(text)
+
     def note_edge(self, source: int, before: Edge | None, after: Edge) -> None:
         """Note that an edge changes that begins at the node `source`."""
         step = self._step()
@@ -185,23 +202,23 @@ class StagedPast(msgspec.Struct, eq=False):
         self.begin()
         ends = [(step.first_node, step.first_edge) for step in self._steps[1:]]
         for step, end in zip(self._steps, ends, strict=False):
-            changes = {
-                number: replaced
+            changes = [
+                (number, each)
                 for number, replaced in step.nodes.items()
-                if self._is_kept(step.device, number, replaced)
-            }
+                for each in self._versions(step.device, number, replaced)
+            ]
             if changes or end != (step.first_node, step.first_edge):
                 new = step.first_node, end[0], step.first_edge, end[1]
                 self._write(step, changes, new)
         self._steps.clear()
 
     def _write(
-        self, step: _Step, changes: dict[int, _Replaced], new: tuple[int, ...]
+        self, step: _Step, changes: list[tuple[int, _Replaced]], new: tuple[int, ...]
     ) -> None:
         place = self.connection, self.now_ms, step.device, step.request, new
         number = write_step(*place)
         plain: list[NodeChange] = []
-        for node, replaced in changes.items():
+        for node, replaced in changes:
             before = Before(
                 replaced.fields,
                 replaced.text,
@@ -225,6 +242,22 @@ class StagedPast(msgspec.Struct, eq=False):
             and not replaced.is_deletion
             and self.index.states[change.node] == VISIBLE
         )
+
+    def _versions(
+        self, device: int, number: int, replaced: _Replaced
+    ) -> Iterator[_Replaced]:
+        """Yield what the past keeps of one step's changes to a node, in order."""
+        texts = replaced.deleted_texts
+        is_new_node = bool(texts) and replaced.text is None
+        if not is_new_node and self._is_kept(device, number, replaced):
+            yield replaced
+            last = replaced.text
+        else:
+            last = last_text(self.connection, number) if texts else None
+        for text in texts:
+            if text != last:
+                yield _Replaced(text=text, is_typed=replaced.is_typed)
+            last = text
 
     def _is_kept(self, device: int, number: int, replaced: _Replaced) -> bool:
         """Whether it is more than further letters of a text that somebody types."""

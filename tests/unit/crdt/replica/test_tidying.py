@@ -22,7 +22,8 @@ from crdt.graph.commands import (
     Undo,
 )
 from crdt.read_model.past.history import read_version
-from crdt.read_model.past.node_past import DAY_MS, WEEK_MS, NodeChange, changes_of, thin
+from crdt.read_model.past.node_past import DAY_MS, WEEK_MS, NodeChange, changes_of
+from crdt.read_model.past.thinning import thin
 from crdt.replica.backup import open_backup
 from crdt.replica.restore import create_store_from_backup
 from tests.support.replicas.exchanging import check_equal, check_rebuilt, settle
@@ -245,7 +246,7 @@ def test_the_oldest_changes_go_first(
 
     The past of what is in the trash stays.
     """
-    monkeypatch.setattr("crdt.read_model.past.node_past._THINNED_AT_ONCE", 20)
+    monkeypatch.setattr("crdt.read_model.past.thinning._THINNED_AT_ONCE", 20)
     device = Device(folder / "home", members=(identity(0),))
     with device.running():
         write(device)

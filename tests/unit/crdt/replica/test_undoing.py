@@ -32,8 +32,8 @@ from crdt.read_model.past.node_past import (
     WEEK_MS,
     changes_of,
     replaced_since,
-    thin,
 )
+from crdt.read_model.past.thinning import thin
 from crdt.read_model.past.undo_plan import MAX_PASSED
 from crdt.replica.rebuild import rebuild
 from crdt.store.bodies import body_updates_since

@@ -1,0 +1,266 @@
+"""Keeps the past of nodes within its size limit.
+
+Rules of this file:
+1. All changes of a week are kept, and can be undone. Of older ones, those of a day are
+   joined, then those of a month.
+2. If they still take more than `MAX_BYTES`, a node with many versions of its text on
+   one day loses some of those. So autosaves do not push out other nodes' versions.
+3. Only then the oldest changes go, but none of the trash.
+4. The past of a node with a pending erasure stays as it is.
+"""
+
+import zlib
+from bisect import bisect_left
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+import apsw
+import msgspec
+
+from crdt.graph.commands import text_tag
+from crdt.read_model.past.large_deletions import is_large_deletion
+from crdt.read_model.past.node_past import (
+    DAY_MS,
+    MONTH_MS,
+    REDOABLE_REQUEST,
+    TRASH_MS,
+    UNDO_REQUEST,
+    WEEK_MS,
+    Before,
+    NodeChange,
+    changes_by_id,
+    replace_before,
+)
+from crdt.read_model.past.past_blocks import ids_of_node, unpack_before, unpack_older
+from crdt.store.devices import OWN_DEVICE
+from crdt.store.erasures import IS_KEPT
+
+MAX_BYTES: Final = 64 * 1024 * 1024
+_FEW_VERSIONS: Final = 8
+"""A node with more versions of its text on one day is busy."""
+_BYTES_AT_ONCE: Final = 1024 * 1024
+"""Of compressed versions that one call compares, as writers wait meanwhile."""
+_BYTES_SEARCHED: Final = 4 * _BYTES_AT_ONCE
+"""The same while all of them were followed by large deletions."""
+_THINNED_AT_ONCE: Final = 500
+_FORGET_STEPS: Final = "UPDATE step SET is_undone = 1 WHERE NOT is_undone AND id <="
+"""Nobody can undo a step any more when a later one is forgotten: steps are undone in
+order, also if the clock was wrong for a while."""
+
+
+class _TextRow(NamedTuple):
+    """A change that replaced a text, without its content."""
+
+    id: int
+    time_ms: int
+    device: int
+    size: int
+
+
+def thin(
+    connection: apsw.Connection,
+    now_ms: int,
+    most_bytes: int = MAX_BYTES,
+    *,
+    keeps_authors: bool = False,
+) -> bool:
+    """Join some old changes, in the caller's transaction; return if more are left.
+
+    Joined changes count as those of the later device. With `keeps_authors`, only
+    changes of the same device are joined.
+    """
+    if unpack_older(connection, now_ms - WEEK_MS):
+        return True
+    # An undo of joined changes would undo more than the last step.
+    connection.execute(
+        f"{_FORGET_STEPS} (SELECT max(id) FROM step WHERE time_ms < ?)",
+        (now_ms - WEEK_MS,),
+    )
+    connection.execute(
+        "UPDATE step SET request = ? WHERE request = ? AND time_ms < ?",
+        (UNDO_REQUEST, REDOABLE_REQUEST, now_ms - WEEK_MS),
+    )
+    due = _due(connection, now_ms, keeps_authors=keeps_authors)
+    for earlier, later in due:
+        first, second = changes_by_id(connection, (earlier, later))
+        if first.before.text is not None:
+            _keep_given_text(connection, second)
+        replace_before(connection, later, first.before.joined(second.before))
+        connection.execute("DELETE FROM node_past WHERE id = ?", (earlier,))
+    if due:
+        return True
+    # The last one stays, so that the numbers of steps go on.
+    connection.execute(
+        "DELETE FROM step WHERE time_ms < ? AND id < (SELECT max(id) FROM step)",
+        (now_ms - MONTH_MS,),
+    )
+    return _size(connection) > most_bytes and (
+        _thin_busiest(connection, keeps_authors=keeps_authors)
+        or _drop_oldest(connection, now_ms)
+    )
+
+
+def _due(
+    connection: apsw.Connection, now_ms: int, *, keeps_authors: bool
+) -> list[tuple[int, int]]:
+    """Return pairs of changes that follow each other and are to be joined."""
+    times = now_ms - WEEK_MS, now_ms - MONTH_MS, DAY_MS, MONTH_MS
+    rows = connection.execute(
+        "SELECT earlier, id FROM (SELECT id, time_ms,"
+        " device = lag(device) OVER each AS is_same_device,"
+        " lag(id) OVER each AS earlier, lag(time_ms) OVER each AS earlier_ms"
+        f" FROM node_past WHERE time_ms < ?1 AND NOT {IS_KEPT}"
+        " WINDOW each AS (PARTITION BY node ORDER BY id)) WHERE earlier IS NOT NULL AND"
+        " (is_same_device OR NOT ?6) AND (time_ms / ?3 = earlier_ms / ?3 OR"
+        " (time_ms < ?2 AND time_ms / ?4 = earlier_ms / ?4)) LIMIT ?5",
+        (*times, _THINNED_AT_ONCE, keeps_authors),
+    )
+    taken: set[int] = set()
+    pairs: list[tuple[int, int]] = []
+    for earlier, later in rows:
+        if earlier not in taken:
+            pairs.append((earlier, later))
+            taken.add(later)
+    return pairs
+
+
+def _size(connection: apsw.Connection) -> int:
+    sizes: list[tuple[int]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
+        "SELECT coalesce(sum(length(before)), 0) FROM node_past UNION ALL"
+        " SELECT coalesce(sum(length(changes)), 0) FROM past_block"
+    ).fetchall()
+    return sum(size for (size,) in sizes)
+
+
+def _thin_busiest(connection: apsw.Connection, *, keeps_authors: bool) -> bool:
+    """Drop versions of the busy node and day with the most bytes, if there is one."""
+    busiest = connection.execute(
+        "SELECT node, time_ms / ? AS day FROM node_past WHERE has_text"
+        f" GROUP BY node, day HAVING count(*) > ? AND NOT {IS_KEPT}"
+        " ORDER BY sum(length(before)) DESC LIMIT 1",
+        (DAY_MS, _FEW_VERSIONS),
+    ).fetchone()
+    if busiest is None:
+        return False
+    node, day = busiest
+    found = connection.execute(
+        "SELECT id, time_ms, device, length(before) FROM node_past"
+        " WHERE node = ? AND has_text AND time_ms / ? = ? ORDER BY id",
+        (node, DAY_MS, day),
+    )
+    rows = [_TextRow(*each) for each in found]
+    # The first version stays. So does the newer half, which undo and merges need most.
+    older = [
+        at
+        for at in range(1, len(rows) // 2)
+        if not keeps_authors or rows[at].device == rows[at - 1].device
+    ]
+    ids = ids_of_node(connection, node)
+    if not older:  # members took turns, and no edit may count as another member's
+        last = bisect_left(ids, rows[len(rows) // 4].id)
+        return _drop(connection, ids[: min(last, _THINNED_AT_ONCE)])
+    own_steps = [0]
+    for at in _least_needed(connection, rows, older):
+        earlier, later = changes_by_id(connection, (rows[at - 1].id, rows[at].id))
+        is_next = ids[bisect_left(ids, later.id) - 1] == earlier.id
+        _drop_text(connection, earlier, later, is_next=is_next)
+        own_steps += (e.step for e in (earlier, later) if e.device == OWN_DEVICE)
+    _forget_steps(connection, max(own_steps))  # they would undo too much or too little
+    return True
+
+
+def _least_needed(
+    connection: apsw.Connection, rows: Sequence[_TextRow], indices: Sequence[int]
+) -> list[int]:
+    """Return at least one of some indices of versions; none are neighbours.
+
+    Short-lived versions come first, and those before a large deletion last.
+    """
+    by_life = sorted(indices, key=lambda at: rows[at].time_ms - rows[at - 1].time_ms)
+    chosen: set[int] = set()
+    spared: list[int] = []
+    size = 0
+    for count, at in enumerate(by_life[:_THINNED_AT_ONCE]):
+        if chosen and (size >= _BYTES_AT_ONCE or count > len(indices) // 2):
+            break
+        if size >= _BYTES_SEARCHED:
+            break
+        if chosen.isdisjoint((at - 1, at + 1)):
+            size += rows[at].size
+            changes = changes_by_id(connection, (rows[at].id, rows[at + 1].id))
+            if is_large_deletion(*(each.before.text or "" for each in changes)):
+                spared.append(at)
+            else:
+                chosen.add(at)
+    return sorted(chosen) or sorted(spared)[::2]
+
+
+def _drop_text(
+    connection: apsw.Connection,
+    earlier: NodeChange,
+    later: NodeChange,
+    *,
+    is_next: bool,
+) -> None:
+    """Forget the text between two changes; the earlier one then stands for both edits.
+
+    `is_next` says that the node has no other change between them.
+    """
+    _keep_given_text(connection, later)
+    rest = msgspec.structs.replace(later.before, text=None)
+    if is_next and earlier.device == later.device and not later.is_lost:
+        if rest != Before():
+            replace_before(connection, earlier.id, earlier.before.joined(rest))
+        connection.execute("DELETE FROM node_past WHERE id = ?", (later.id,))
+    else:
+        replace_before(connection, later.id, rest)
+        connection.execute(
+            "UPDATE node_past SET has_text = 0 WHERE id = ?", (later.id,)
+        )
+
+
+def _forget_steps(connection: apsw.Connection, last: int) -> None:
+    """Let nobody undo or redo the steps up to one."""
+    connection.execute(f"{_FORGET_STEPS} ?", (last,))
+    connection.execute(
+        "UPDATE step SET request = ? WHERE request = ? AND id <= ?",
+        (UNDO_REQUEST, REDOABLE_REQUEST, last),
+    )
+
+
+def _drop_oldest(connection: apsw.Connection, now_ms: int) -> bool:
+    oldest = [
+        int(row[0])
+        for row in connection.execute(
+            f"SELECT id FROM node_past WHERE NOT {IS_KEPT} AND (time_ms < ? OR"
+            " (SELECT deleted_ms FROM node WHERE node.id = node_past.node) IS NULL)"
+            " ORDER BY id LIMIT ?",
+            (now_ms - TRASH_MS, _THINNED_AT_ONCE),
+        )
+    ]
+    return _drop(connection, oldest)
+
+
+def _drop(connection: apsw.Connection, oldest: Sequence[int]) -> bool:
+    """Forget the first changes of nodes, by ids in order; return if there were any."""
+    if not oldest or unpack_before(connection, oldest[-1] + 1):
+        return bool(oldest)
+    changes = changes_by_id(connection, oldest)
+    for change in changes:
+        _keep_given_text(connection, change)
+    _forget_steps(connection, max(each.step for each in changes))
+    connection.executemany(
+        "DELETE FROM node_past WHERE id = ?", [(each,) for each in oldest]
+    )
+    return True
+
+
+def _keep_given_text(connection: apsw.Connection, change: NodeChange) -> None:
+    """Store a text that the past forgets if it is the last that a file gave."""
+    text = change.before.text
+    if text is not None:
+        connection.execute(
+            "UPDATE given_text SET text = ? WHERE node = ? AND tag = ? AND text IS"
+            " NULL",
+            (zlib.compress(text.encode()), change.node, text_tag(text)),
+        )
