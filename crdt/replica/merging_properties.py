@@ -10,9 +10,9 @@ import msgspec
 from crdt.errors import InvalidError
 from crdt.graph.limits import check_metadata
 from crdt.graph.origin import is_program_name, origin_of, shown_metadata
-from crdt.graph.property_merge import ABSENT, merge_fronts, merge_values
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.graph.schema import next_version
+from crdt.merging.property_merge import ABSENT, merge_fronts, merge_values
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.staging.write_batch import WriteBatch

@@ -13,6 +13,7 @@ from crdt.graph.handovers import REJOINED
 from crdt.graph.origin import is_mixture
 from crdt.graph.records import Node
 from crdt.ids import MAX_BODY_BYTES
+from crdt.merging.version_history import outcome_of
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.merging_properties import merge_properties
@@ -21,7 +22,7 @@ from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors
 from crdt.store.property_changes import take_replaced
 from crdt.yjs.merges import merge_update
-from crdt.yjs.versions import Version, VersionKind, outcome_of
+from crdt.yjs.versions import Version, VersionKind
 
 
 def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import Any, Final
 
-from daemon.interchange.days import read_day, read_time
+from crdt.properties.days import read_day, read_time
 
 _CREATED: Final = ("created", "created at", "date created", "creation date", "date")
 _UPDATED: Final = (

@@ -29,6 +29,7 @@ from crdt.graph.origin import became, shown_metadata
 from crdt.graph.records import Node
 from crdt.graph.schema import TOMBSTONE, Entries
 from crdt.ids import NodeKey
+from crdt.merging.text_merge import without_repeats
 from crdt.read_model.past.node_past import FieldsBefore, changes_of
 from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.commands.text_merging import (
@@ -51,7 +52,6 @@ from crdt.store.sources.given_items import (
     read_given,
     write_given,
 )
-from crdt.yjs.text_merge import without_repeats
 
 FieldsAndText: TypeAlias = tuple[ItemFields, str]
 """The fields of a node that people see, and its text."""

@@ -14,10 +14,10 @@ import apsw
 from crdt.errors import ConflictError
 from crdt.graph.commands import PutBody, text_tag
 from crdt.graph.limits import check_body
+from crdt.merging.text_merge import MergedText, merge_texts
 from crdt.read_model.past.node_past import changes_of
 from crdt.store.sources.given_items import source_hash
 from crdt.yjs.text_difference import difference
-from crdt.yjs.text_merge import MergedText, merge_texts
 from fractality_client.messages import Message
 
 

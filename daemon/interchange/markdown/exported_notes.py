@@ -20,9 +20,10 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import ImportEdge, ImportNode, PutBody, text_tag
 from crdt.graph.records import Metadata, has_same
 from crdt.ids import EdgeId, NodeKey, edge_id
+from crdt.properties import property_lines
 from daemon.interchange.held import HeldRecords
 from daemon.interchange.labels import label_of
-from daemon.interchange.markdown import legacy_export, notes, properties, property_lines
+from daemon.interchange.markdown import legacy_export, notes, properties
 from daemon.interchange.markdown.attachments import told_by
 from daemon.interchange.markdown.graph_file import (
     GRAPH_FILE,

@@ -13,7 +13,8 @@ from crdt.errors import InvalidError
 from crdt.graph.commands import ImportEdge, ImportNode, PutBody
 from crdt.graph.records import Metadata
 from crdt.ids import check_key
-from daemon.interchange.markdown import front_matter, links
+from crdt.properties import front_matter
+from daemon.interchange.markdown import links
 from daemon.interchange.markdown.notes import SUFFIX, Note, Pointers
 from daemon.interchange.tar import ArchivedFile
 from daemon.interchange.timestamps import parse_time

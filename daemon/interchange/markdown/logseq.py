@@ -13,7 +13,7 @@ from urllib.parse import unquote
 
 import msgspec
 
-from daemon.interchange.days import logseq_name, read_day
+from crdt.properties.days import logseq_name, read_day
 from daemon.interchange.markdown.links import FoundLinks, MarkdownLink
 
 _PROPERTY: Final = re.compile(r"(?:- )?([A-Za-z][\w./-]{0,99}):: *(.*)")

@@ -21,14 +21,9 @@ from crdt.graph.derived import is_derived
 from crdt.graph.limits import is_metadata_name
 from crdt.graph.records import Edge, Metadata
 from crdt.ids import EdgeId
+from crdt.properties import front_matter, property_lines
 from daemon.interchange.labels import label_of
-from daemon.interchange.markdown import (
-    front_matter,
-    links,
-    notes,
-    properties,
-    property_lines,
-)
+from daemon.interchange.markdown import links, notes, properties
 from daemon.interchange.markdown.attachments import ATTACHED
 from daemon.interchange.markdown.links import MarkdownLink
 from daemon.interchange.markdown.note_names import (

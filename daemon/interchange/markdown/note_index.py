@@ -14,8 +14,8 @@ from operator import itemgetter
 from typing import Final, TypeAlias, TypeVar
 
 from crdt.ids import NodeKey
+from crdt.properties.days import read_day
 from crdt.unicode_forms import normalized
-from daemon.interchange.days import read_day
 from daemon.interchange.markdown.links import MarkdownLink
 
 _NOTE: Final = ".md"

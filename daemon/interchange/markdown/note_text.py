@@ -12,8 +12,8 @@ import msgspec
 from crdt.errors import InvalidError
 from crdt.graph.origin import Origin
 from crdt.ids import MAX_BODY_BYTES
+from crdt.properties import front_matter
 from daemon.interchange.labels import clipped
-from daemon.interchange.markdown import front_matter
 from fractality_client.messages import Message, message_of
 
 MAX_FRONT_MATTER: Final = 2 * 1024 * 1024

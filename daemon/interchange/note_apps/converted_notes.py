@@ -9,8 +9,8 @@ from urllib.parse import quote
 
 import msgspec
 
+from crdt.properties import front_matter
 from daemon.interchange.labels import label_of
-from daemon.interchange.markdown import front_matter
 from daemon.interchange.markdown.attachments import media_type_of
 from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.markdown.note_paths import label_name

@@ -11,8 +11,8 @@ from typing import Final
 import msgspec
 
 from crdt.errors import InvalidError
+from crdt.properties.days import read_time
 from daemon.interchange.chunks import as_utf8
-from daemon.interchange.days import read_time
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.interchange.note_apps.conversion import Conversion, HeldText
 from daemon.interchange.records import RecordFailure

@@ -13,7 +13,7 @@ from typing import Final
 import msgspec
 
 from crdt.errors import InvalidError
-from daemon.interchange.days import read_time
+from crdt.properties.days import read_time
 from daemon.interchange.note_apps.conversion import (
     ATTACHMENTS,
     Conversion,

@@ -7,7 +7,7 @@ from typing import Final
 
 import msgspec
 
-from daemon.interchange.days import read_time
+from crdt.properties.days import read_time
 from daemon.interchange.note_apps.conversion import Conversion
 from daemon.interchange.note_apps.converted_notes import ConvertedNote, name_notes
 from daemon.interchange.tar import ArchivedFile

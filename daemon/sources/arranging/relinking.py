@@ -23,12 +23,12 @@ from crdt.graph.commands import Executable, PatchNode, SetOrigin
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node, is_same
 from crdt.ids import NodeKey
+from crdt.properties.property_lines import fields_of
 from crdt.read_model.graph_view import body_text
 from crdt.read_model.words.names import labels_with_links, mentioning
 from daemon.interchange.markdown import link_paths, logseq
 from daemon.interchange.markdown.links import MarkdownLink, PlacedLink, named_places
 from daemon.interchange.markdown.notes import SUFFIX, is_note
-from daemon.interchange.markdown.property_lines import fields_of
 from daemon.sources.linking.linker import Linker
 from daemon.sources.linking.names import GraphNames, scope_of
 from daemon.sources.linking.rewriting import dialect_in, rewritten

@@ -5,9 +5,9 @@ from functools import partial
 
 from crdt.graph.origin import origin_of
 from crdt.graph.records import TOPIC_TYPE, Node
+from crdt.properties.days import read_day
 from crdt.read_model.graph_view import GraphView
 from crdt.read_model.words.names import labelled_like
-from daemon.interchange.days import read_day
 from daemon.interchange.markdown.note_names import folded, last_name
 from daemon.interchange.markdown.note_paths import note_paths
 from daemon.interchange.records import ExportedNode

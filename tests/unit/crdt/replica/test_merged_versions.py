@@ -5,7 +5,7 @@ import random
 import pytest
 
 from crdt.graph.commands import PutBody, PutNode
-from crdt.yjs.text_merge import merge_texts
+from crdt.merging.text_merge import merge_texts
 from tests.support.replicas.edited_notes import edited, some_note
 from tests.support.replicas.exchanging import (
     check_equal,

@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from daemon.interchange.markdown.property_lines import fields_of
+from crdt.properties.property_lines import fields_of
 from tests.support.replicas.git_merge import git_merge
 from tests.support.replicas.mirrored import exchange
 

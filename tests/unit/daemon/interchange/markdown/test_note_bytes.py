@@ -9,10 +9,10 @@ from hypothesis import strategies as st
 from crdt.graph.origin import Origin
 from crdt.graph.records import Edge, Node
 from crdt.ids import NodeKey, edge_id
+from crdt.properties.property_lines import fields_of, with_fields
 from daemon.interchange.markdown.note_bytes import written_note
 from daemon.interchange.markdown.note_names import NoteNames
 from daemon.interchange.markdown.note_text import NoteForm, content_of, form_of, part
-from daemon.interchange.markdown.property_lines import fields_of, with_fields
 from daemon.interchange.records import ExportedNode
 from tests.support.replicas.exported_graphs import metadatas
 

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Sequence
 from typing import Final
 
-from crdt.yjs.regions import Region, regions, settled
+from crdt.merging.regions import Region, regions, settled
 from crdt.yjs.text_difference import words_of
 
 _MAX_CHARACTERS: Final = 64 * 1024

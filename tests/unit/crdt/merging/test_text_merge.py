@@ -4,8 +4,8 @@ import random
 
 import pytest
 
+from crdt.merging.text_merge import merge_texts
 from crdt.yjs.text_difference import words_of
-from crdt.yjs.text_merge import merge_texts
 from tests.support.replicas.edited_notes import edited, some_note
 from tests.support.replicas.git_merge import git_merge
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from crdt.yjs.line_difference import Hunk, hunks
+from crdt.merging.line_difference import Hunk, hunks
 
 
 class Region(NamedTuple):

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdt.errors import InvalidError
-from daemon.interchange.markdown import front_matter
+from crdt.properties import front_matter
 from tests.support.replicas.exported_graphs import metadatas
 
 

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from daemon.interchange.days import logseq_name, read_day, read_time
+from crdt.properties.days import logseq_name, read_day, read_time
 from daemon.interchange.timestamps import format_time
 
 _days = st.dates(date(1970, 1, 1), date(9999, 12, 31))

@@ -3,7 +3,7 @@
 Rules of this file:
 1. Where `git merge-file` merges cleanly, the result is its result.
 2. In a conflict, each line is one that somebody wrote, or two edits of one line that
-   `crdt.yjs.word_merge` has merged. What both added there is there once.
+   `crdt.merging.word_merge` has merged. What both added there is there once.
 3. An edit stays with a line that was moved, and wins against its removal.
 4. Data, such as a drawing, are not merged if they conflict. Both texts stay.
 """
@@ -13,10 +13,10 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Final, NamedTuple
 
-from crdt.yjs.line_difference import Hunk, hunks
-from crdt.yjs.regions import Region, regions, settled
+from crdt.merging.line_difference import Hunk, hunks
+from crdt.merging.regions import Region, regions, settled
+from crdt.merging.word_merge import merged_line
 from crdt.yjs.text_difference import lines_of, words_of
-from crdt.yjs.word_merge import merged_line
 
 _PAIRS: Final = 40_000
 """So many pairs of lines are compared in one merge, to find which became which."""

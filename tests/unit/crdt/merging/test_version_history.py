@@ -1,9 +1,10 @@
 """Devices agree on a merge, also if their histories of a text differ."""
 
 from crdt.ids import NodeKey
+from crdt.merging.version_history import outcome_of
 from crdt.yjs.document import BodyDocument
 from crdt.yjs.merges import merge_update
-from crdt.yjs.versions import Version, VersionKind, outcome_of
+from crdt.yjs.versions import Version, VersionKind
 
 KEY = NodeKey("mill")
 OWN, OTHER, SPLIT = 0, 1, 2

@@ -13,7 +13,7 @@ import yaml
 
 from crdt.errors import InvalidError
 from crdt.graph.records import has_same, is_same
-from daemon.interchange.markdown import front_matter
+from crdt.properties import front_matter
 
 _FENCE: Final = "---\n"
 _LINE: Final = re.compile(r"[^\n]*\n|[^\n]+")

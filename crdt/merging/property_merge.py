@@ -16,8 +16,8 @@ from typing import Any, Final, NamedTuple
 import msgspec
 
 from crdt.graph.records import is_same
+from crdt.merging.text_merge import merge_texts, merged_cleanly
 from crdt.yjs.text_difference import lines_of
-from crdt.yjs.text_merge import merge_texts, merged_cleanly
 
 ABSENT: Final = msgspec.UNSET
 """The value of a property that a note does not have."""
