@@ -10,7 +10,7 @@ from crdt.store.sources.notes_folders import FileMark, content_digest
 from daemon.interchange.markdown.note_text import check_whole
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.disk.errors import BlockedFileError, NoteChangedError
-from daemon.notes_folders.graph.file_intake import ReadNote
+from daemon.notes_folders.graph.read_note import ReadNote
 from daemon.notes_folders.note_paths import is_kept_note
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import FileNow

@@ -10,8 +10,8 @@ from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import AgreedNote, content_digest
 from daemon.notes_folders.agreements import Agreements
 from daemon.notes_folders.changed_files import ChangedFiles
-from daemon.notes_folders.graph.file_intake import ReadNote
 from daemon.notes_folders.graph.notes_graph import NotesGraph
+from daemon.notes_folders.graph.read_note import ReadNote
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.note_paths import item_at
 from daemon.notes_folders.notes_disk import NotesDisk
@@ -43,6 +43,7 @@ class FileReads:
 
     def take(self, actions: Sequence[TakeFile], nodes: dict[NodeKey, NodeNow]) -> None:
         """Take files into the graph; `nodes` learns of those that are made together."""
+        self._look_ahead(actions)
         new = [each for each in actions if each.node not in self._agreed.notes]
         if len(new) > _SINGLE:
             self._take_many(new, nodes)
@@ -50,6 +51,23 @@ class FileReads:
         for group in in_groups(actions):
             self._take(group, nodes)
         self._files.release()
+
+    def _look_ahead(self, actions: Sequence[TakeFile]) -> None:
+        """Find lines that were moved between files which are not taken together."""
+        stale_saves, notes = self._graph.intake.stale_saves, self._agreed.notes
+        groups = list(in_groups(actions))
+        known = [each.node for each in actions if each.node in notes]
+        if len(groups) <= 1 or not any(map(stale_saves.are_possible, in_groups(known))):
+            return
+        for group in groups:
+            read = [
+                msgspec.structs.replace(
+                    found, agreed=notes.get(each.node) if each.node else None
+                )
+                for each in group
+                if (found := self._files.read(each.path)) is not None
+            ]
+            stale_saves.look_ahead(read)
 
     def _take(self, actions: Sequence[TakeFile], nodes: dict[NodeKey, NodeNow]) -> None:
         read: list[ReadNote] = []

@@ -165,6 +165,8 @@ class Mirror:
                 if is_ended() or not self._round():
                     break
             self._graph.intake.remarks.update(self._agreed.notes)
+            if not self._files.seen:
+                self._graph.intake.stale_saves.expire()
             is_complete = True
         finally:
             self._is_begun = is_complete
@@ -353,7 +355,7 @@ class Mirror:
             files, self._agreed.notes, self._agreed.paths, self._nodes
         )
         if moved:
-            self._files_moved(moved)
+            self._files_moved(moved, files)
             self.save()
         return bool(moved)
 
@@ -468,7 +470,7 @@ class Mirror:
         self,
         actions: Sequence[NoteAction],
         touched: set[NodeKey],
-        files: Collection[str],
+        files: Mapping[str, FileNow | None],
     ) -> None:
         """Do what was planned for some nodes and files."""
         for key in touched | self._agreed.keys_at(files):
@@ -481,7 +483,9 @@ class Mirror:
             elif isinstance(each, Forget):
                 self._agreed.forget(each.node)
         self._writes.move([e for e in actions if isinstance(e, MoveFile)], self._nodes)
-        self._files_moved([each for each in actions if isinstance(each, NoteMoved)])
+        self._files_moved(
+            [each for each in actions if isinstance(each, NoteMoved)], files
+        )
         self._writes.remove([e.node for e in actions if isinstance(e, RemoveFile)])
         removed = [each.node for each in actions if isinstance(each, RemoveNode)]
         if removed:
@@ -500,8 +504,18 @@ class Mirror:
             self._writes.write(written)
         self._writes.follow_modes(touched | self._agreed.keys_at(files))
 
-    def _files_moved(self, actions: Sequence[NoteMoved]) -> None:
+    def _files_moved(
+        self, actions: Sequence[NoteMoved], files: Mapping[str, FileNow | None]
+    ) -> None:
         """Note new names of files; what their nodes follow is durable at once."""
+        # A file that only resembles a note may be a part of it, which lacks the rest.
+        guessed = [
+            each.node
+            for each in actions
+            if (file := files.get(each.path)) is not None
+            and file.digest != self._agreed.notes[each.node].digest
+        ]
+        self._graph.intake.stale_saves.rule_out(guessed)
         followed: list[AgreedNote] = []
         for each in actions:
             agreed = changed(

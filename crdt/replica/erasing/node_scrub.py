@@ -22,6 +22,8 @@ from crdt.replica.commands.text_merging import common_lines
 from crdt.store.bodies import load_body
 from crdt.store.erasures import ErasureKind, PendingErasure, write_erased_files
 from crdt.store.sources.given_items import pack_fields
+from crdt.store.sources.notes_folders import read_notes_folders
+from crdt.store.sources.replaced_contents import forget_replaced
 from crdt.store.text_versions import forget_versions
 
 
@@ -48,6 +50,8 @@ def scrub_node(
     last = None if is_erased(node) else pending.last_change
     forget_changes_of(connection, number, last)
     forget_versions(connection, number)
+    for folder in read_notes_folders(connection):
+        forget_replaced(connection, folder, [node.key])
     for table in ("property_change", "replaced_property"):
         connection.execute(f"DELETE FROM {table} WHERE node = ?", (number,))
     drop_vectors(connection, number)

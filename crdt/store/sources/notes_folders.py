@@ -14,7 +14,7 @@ import msgspec
 
 from crdt.ids import NodeKey
 
-_DIGEST_BYTES: Final = 16
+DIGEST_BYTES: Final = 16
 
 
 class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
@@ -110,7 +110,7 @@ class AgreedNote(msgspec.Struct, frozen=True, array_like=True):
 
 def content_digest(content: bytes) -> bytes:
     """Return the digest by which the bytes of a note are known."""
-    return hashlib.sha256(content).digest()[:_DIGEST_BYTES]
+    return hashlib.sha256(content).digest()[:DIGEST_BYTES]
 
 
 def read_notes_folders(connection: apsw.Connection) -> dict[int, NotesFolder]:
@@ -192,7 +192,8 @@ def write_agreed(
         planned = note.digest if note.planned is None else note.planned.digest
         connection.execute(
             "DELETE FROM agreed_content"
-            " WHERE folder = ? AND node = ? AND digest NOT IN (?, ?)",
+            " WHERE folder = ? AND node = ? AND digest NOT IN (?, ?)"
+            f" AND length(digest) = {DIGEST_BYTES}",  # see `replaced_contents`
             (folder, note.node, note.digest, planned),
         )
 

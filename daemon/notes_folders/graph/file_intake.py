@@ -28,7 +28,6 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import read_given
 from crdt.store.sources.notes_folders import (
     AgreedNote,
-    FileMark,
     NotesFolder,
     content_digest,
 )
@@ -37,13 +36,14 @@ from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph import first_meetings
 from daemon.notes_folders.graph.folder_source import FolderSource
-from daemon.notes_folders.graph.former_texts import text_before
 from daemon.notes_folders.graph.node_modes import NEW_FILE, NodeModes
+from daemon.notes_folders.graph.read_note import ReadNote
 from daemon.notes_folders.graph.remarks import Remarks
+from daemon.notes_folders.graph.stale_saves import StaleSaves
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import item_at, marked_path
 from daemon.notes_folders.planning import NodeNow
-from daemon.sources.changed_notes import TakenNote, is_as_read
+from daemon.sources.changed_notes import is_as_read
 from daemon.sources.linking.linker import linker_of
 from daemon.sources.reading import ReadingOptions, SourceReading
 from fractality_client.messages import message_of
@@ -55,19 +55,6 @@ _SITTING_MS: Final = 3_600_000
 _BY_HAND: Final = 3
 """If more files change at once, a program has done it."""
 _Result: TypeAlias = AgreedNote | NodeKey | RefusedError
-
-
-class ReadNote(msgspec.Struct, frozen=True):
-    """A file that is to be taken into the graph."""
-
-    path: str
-    mark: FileMark
-    content: bytes
-    agreed: AgreedNote | None = None
-    """What was agreed on before, None for a new file."""
-    item: str = ""
-    """The item of a new file, if it is not what its path says."""
-    mode: int | None = None
 
 
 class _Staged(msgspec.Struct, frozen=True):
@@ -126,6 +113,7 @@ class FileIntake:
         self._wall_ms = wall_ms
         self._pulsed_ms: dict[NodeKey, int] = {}
         self.remarks: Final = Remarks(in_owner, source)
+        self.stale_saves: Final = StaleSaves(in_owner, source, wall_ms)
         self.modes: Final = NodeModes(in_owner, settings, wall_ms)
 
     def take(self, read: Sequence[ReadNote]) -> list[_Result]:
@@ -140,6 +128,7 @@ class FileIntake:
             notes.follow(())
             if any(each.agreed is None for each in read):
                 notes.find_untold()
+            self.stale_saves.note_lines(replica, read)
             results: dict[str, _Result] = {}
             transaction = _Transaction()
             for each in read:
@@ -237,14 +226,19 @@ class FileIntake:
         own = partial(self._own, replica, read, item, is_new=agreed is None)
         file = ArchivedFile(item, read.content)
         taken = notes.take(file, own)
-        said, is_alone = self._said(replica, file, taken, agreed)
+        held = None if agreed is None else self._source.content(replica, agreed)
+        base = None if held is None else self.stale_saves.base_of(replica, read, held)
+        is_stale = base != held  # the save lacks the changes from `base` to `held`
+        said = SaidItem(source=self._source.name, item=item)
+        if base is not None:
+            said = notes.said(ArchivedFile(item, base), taken)
         commands = [said, *taken.commands]
         if mixed is not None:
             commands += first_meetings.parting(
                 replica, self._source.folder, mixed, taken
             )
         found = _agreement(read, taken.key, item, agreed)
-        is_alone = is_alone and agreed is not None
+        is_alone = not is_stale and self._is_as_agreed(replica, agreed)
         return _Staged(read, found, commands, taken.placeholders, is_alone)
 
     def _commit(self, replica: Replica, files: Sequence[_Staged]) -> dict[str, _Result]:
@@ -271,7 +265,6 @@ class FileIntake:
     def _after_commit(self, replica: Replica, staged: _Staged) -> AgreedNote:
         """Return an agreement, with the state of its node if the file shows that."""
         found, content = staged.agreed, staged.read.content
-        self._source.former.forget(found.node)
         if is_as_read(replica, self._source.name, found.item):
             linker_of(replica).note_derived([found.node])
         now = self._source.shown.now(replica, found.node)
@@ -328,28 +321,12 @@ class FileIntake:
         edited |= self.modes.marks(replica, key, read.mode, read.agreed.modes)
         return edited | (_dated(read) if is_late else {})
 
-    def _said(
-        self,
-        replica: Replica,
-        file: ArchivedFile,
-        taken: TakenNote,
-        agreed: AgreedNote | None,
-    ) -> tuple[SaidItem, bool]:
-        """Return what a file said before, and whether its node is still like that."""
-        said = SaidItem(source=self._source.name, item=file.path)
+    def _is_as_agreed(self, replica: Replica, agreed: AgreedNote | None) -> bool:
+        """Whether the node of a known file has not changed since they agreed."""
         if agreed is None:
-            return said, True
-        before, now = (
-            self._source.content(replica, agreed),
-            self._source.shown.now(replica, agreed.node),
-        )
-        is_alone = now is not None and now.state == agreed.state
-        if before is None:
-            return said, is_alone
-        former = self._source.former.known(agreed.node, self._wall_ms())
-        base = text_before(file.content, before, former)
-        said = self._source.notes(replica).said(ArchivedFile(file.path, base), taken)
-        return said, is_alone and base == before
+            return False
+        now = self._source.shown.now(replica, agreed.node)
+        return now is not None and now.state == agreed.state
 
     def _agreed(
         self, replica: Replica, read: ReadNote, key: NodeKey

@@ -22,7 +22,7 @@ from crdt.store.sources.notes_folders import (
     read_content,
     write_agreed,
 )
-from daemon.notes_folders.graph.former_texts import FormerTexts
+from crdt.store.sources.replaced_contents import keep_replaced
 from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.sources.changed_notes import SourceNotes
 from daemon.sources.linking.placeholders import unneeded
@@ -40,7 +40,6 @@ class FolderSource:
         self.shown: Final = ShownNotes(
             self.name, has_new_thoughts=settings.has_new_thoughts
         )
-        self.former: Final = FormerTexts()
         self._wall_ms = wall_ms
         self._notes: SourceNotes | None = None
 
@@ -80,6 +79,9 @@ class FolderSource:
                     raise outcome
             forget_agreed(store, self.folder, gone)
             write_agreed(store, self.folder, notes, contents)
+            for each in notes:
+                if each.planned is not None and each.planned.digest and each.digest:
+                    keep_replaced(store, self.folder, each, self._wall_ms())
 
         if not asked:
             replica.write_store(agree)

@@ -30,7 +30,6 @@ from daemon.notes_folders.graph.attached_files import adopted
 from daemon.notes_folders.graph.exported_thoughts import adopt_exported
 from daemon.notes_folders.graph.file_intake import FileIntake
 from daemon.notes_folders.graph.folder_source import FolderSource
-from daemon.notes_folders.graph.former_texts import FormerText
 from daemon.notes_folders.graph.note_names import NewNames
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import is_kept_note, item_at
@@ -218,21 +217,10 @@ class NotesGraph:
         gone: Sequence[NodeKey] = (),
     ) -> None:
         """Store agreements durably, and forget those on notes that are gone."""
-
-        def save(replica: Replica) -> None:
-            self._source.write(replica, notes, contents, gone=gone)
-            for each in notes:
-                if each.planned is not None and each.digest:
-                    self._remember(replica, each)
-
         if notes or gone:
-            self._in_owner(save)
-
-    def _remember(self, replica: Replica, agreed: AgreedNote) -> None:
-        """Keep for a while what a file has that is just being written over."""
-        content = self._source.content(replica, agreed)
-        if content is not None:
-            self._source.former.add(FormerText(agreed.node, content, self._wall_ms()))
+            self._in_owner(
+                lambda replica: self._source.write(replica, notes, contents, gone=gone)
+            )
 
     def remove(self, notes: Sequence[AgreedNote]) -> set[NodeKey]:
         """Move the nodes of notes to the trash, and forget what was agreed on them.

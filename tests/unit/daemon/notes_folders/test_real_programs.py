@@ -9,7 +9,7 @@ from itertools import count
 
 import pytest
 
-from daemon.notes_folders.graph.former_texts import OPEN_MS
+from daemon.notes_folders.graph.stale_saves import OPEN_MS
 from tests.support.replicas.exchanging import give, running
 from tests.support.replicas.git_merge import git_merge
 from tests.support.replicas.mirrored import Mirrored, exchange

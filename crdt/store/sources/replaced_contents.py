@@ -1,0 +1,91 @@
+"""Stores what files of notes held before the daemon wrote over them.
+
+An editor may still have such a text, so it can be the base of a save. The history of
+a node cannot stand in: it has neither the bytes of files nor each text that was typed.
+
+They are rows of `agreed_content` whose `digest` is followed by the time of replacement.
+So they are deleted with their agreement or folder, also by earlier releases.
+"""
+
+import zlib
+from collections.abc import Iterable
+from typing import Final
+
+import apsw
+
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import DIGEST_BYTES, AgreedNote
+
+_MOST_BYTES: Final = 8 * 1024 * 1024
+"""If the compressed contents of one note take more, every second one is dropped."""
+_IS_REPLACED: Final = f"length(digest) > {DIGEST_BYTES}"
+_TIME: Final = f"substr(digest, {DIGEST_BYTES + 1})"
+_OF_NOTE: Final = (
+    f"FROM agreed_content WHERE folder = ? AND node = ? AND {_IS_REPLACED}"
+)
+
+
+def keep_replaced(
+    connection: apsw.Connection, folder: int, note: AgreedNote, now_ms: int
+) -> None:
+    """Keep the agreed content of a note, in the caller's transaction."""
+    connection.execute(
+        "INSERT OR IGNORE INTO agreed_content (folder, node, digest, content)"
+        " SELECT folder, node, ?, content FROM agreed_content"
+        " WHERE folder = ? AND node = ? AND digest = ?",
+        (note.digest + _time(now_ms), folder, note.node, note.digest),
+    )
+    query = f"SELECT rowid, length(content) {_OF_NOTE} ORDER BY rowid"
+    sizes = dict[int, int](connection.execute(query, (folder, note.node)))
+    if sum(sizes.values()) > _MOST_BYTES:
+        delete_replaced(connection, [*sizes][1:-2:2])
+
+
+def read_replaced(
+    connection: apsw.Connection, folder: int, node: NodeKey, after_ms: int
+) -> list[bytes]:
+    """Return the contents of a note that were replaced after a time, oldest first."""
+    rows = connection.execute(
+        f"SELECT content {_OF_NOTE} AND {_TIME} > ? ORDER BY rowid",
+        (folder, node, _time(after_ms)),
+    )
+    return [zlib.decompress(content) for (content,) in rows]
+
+
+def last_replaced_ms(
+    connection: apsw.Connection, folder: int, node: NodeKey
+) -> int | None:
+    """Return when the last kept content of a note was replaced, None without any."""
+    last = connection.execute(f"SELECT max({_TIME}) {_OF_NOTE}", (folder, node)).get
+    return None if last is None else int.from_bytes(last)
+
+
+def forget_replaced(
+    connection: apsw.Connection, folder: int, nodes: Iterable[NodeKey]
+) -> None:
+    """Delete the replaced contents of some notes, in the caller's transaction."""
+    connection.executemany(f"DELETE {_OF_NOTE}", [(folder, each) for each in nodes])
+
+
+def expired_replaced(
+    connection: apsw.Connection, folder: int, until_ms: int
+) -> list[int]:
+    """Return the rows of the contents that were replaced until a time."""
+    rows = connection.execute(
+        "SELECT rowid FROM agreed_content"
+        f" WHERE folder = ? AND {_IS_REPLACED} AND {_TIME} <= ?",
+        (folder, _time(until_ms)),
+    )
+    return [row for (row,) in rows]
+
+
+def delete_replaced(connection: apsw.Connection, rows: Iterable[int]) -> None:
+    """Delete some rows, in the caller's transaction."""
+    connection.executemany(
+        "DELETE FROM agreed_content WHERE rowid = ?", [(each,) for each in rows]
+    )
+
+
+def _time(time_ms: int) -> bytes:
+    """Return a time as bytes that sort like it."""
+    return max(0, time_ms).to_bytes(8)
