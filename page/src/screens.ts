@@ -24,6 +24,7 @@ export const SCREENS: Record<string, Screen> = {
   alive: { where: "whole", load: async () => (await import("./lists/alive.tsx")).Alive },
   say: { where: "over", load: async () => (await import("./say/say.tsx")).Say },
   thought: { where: "over", load: async () => (await import("./thought/thought.tsx")).Thought },
+  tag: { where: "over", load: async () => (await import("./tree/tagged.tsx")).Tagged },
   [BY_HASH]: { where: "over", load: async () => (await import("./shell/by_hash.tsx")).ByHash },
   notes: { where: "whole", hasMessages: true, load: async () => (await import("./notes/notes.tsx")).Notes },
   devices: { where: "whole", hasMessages: true, load: async () => (await import("./devices/devices.tsx")).Devices },

@@ -107,7 +107,7 @@ function shortEnough(words: string): string {
   return [...words].slice(0, MOST_LETTERS).join("");
 }
 
-/** Returns the hits in another space that only their meaning finds. */
+/** Returns the hits in a space that only their meaning finds. */
 export async function findMeant(words: string, space: string | null, signal: AbortSignal): Promise<SearchHit[]> {
   const query = { q: shortEnough(words), limit: 2 * FIRST };
   const { items } = words.length < LEAST_MEANT ? { items: [] } : await ask("GET /v1/search", { query, space, signal });

@@ -17,11 +17,12 @@ import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { type Place, go } from "../shell/route.ts";
 import { canEdit, hasShared, space } from "../spaces/current.ts";
-import { Elsewhere, useElsewhere } from "../spaces/search.tsx";
+import { Elsewhere, linkTo, useElsewhere } from "../spaces/search.tsx";
 import { nameOfSpace } from "../spaces/texts.ts";
 import { texts } from "../texts/texts.ts";
 import { placeOfNew } from "../tree/arranging.ts";
 import { keepDraft, keptDraft } from "./draft.ts";
+import { fallbackHit, findFallbackHit } from "./fallback_hit.ts";
 import { FilterFields } from "./filters.tsx";
 import { HitList, idOfHit, isUnwritten, placeOfHit } from "./hit_list.tsx";
 import { type Filters, MOST_MEANT, type Worded, useMeant, useWorded } from "./hits.ts";
@@ -57,7 +58,11 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
 
   const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(mayKeep ? [NEW] : []), ...elsewhere.addresses.keys(), ...meant.map(idOfHit)];
   const first = abilities.hasQuickCapture && mayKeep && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
-  const chosen = isEmpty ? undefined : (choices.find((id) => id === picked) ?? first);
+  // Several lines are a note that somebody writes, and so is what is typed on a phone.
+  const isSearch = !mayKeep || !(abilities.hasQuickCapture || words.includes("\n"));
+  const fallback = isSearch && (first ?? NEW) === NEW ? fallbackHit(meant, elsewhere.groups) : undefined;
+  const best = fallback ? (fallback.space ? linkTo(fallback.space, fallback.hit).id : idOfHit(fallback.hit)) : first;
+  const chosen = isEmpty ? undefined : (choices.find((id) => id === picked) ?? best);
   const pick = (id: string | undefined) => {
     setPicked(id ?? null);
     document.getElementById(id ?? "")?.scrollIntoView({ block: "nearest" });
@@ -101,8 +106,9 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     }
     const found = picked === chosen ? shown : await latest();
     const id = picked === chosen ? chosen : firstChoice(found, isAll);
-    const hit = [...found.items, ...meant].find((each) => idOfHit(each) === id);
-    const address = elsewhere.addresses.get(id ?? "");
+    const other = isSearch && (id ?? NEW) === NEW ? (isAll ? fallback : await findFallbackHit(words)) : undefined;
+    const hit = other?.hit ?? [...found.items, ...meant].find((each) => idOfHit(each) === id);
+    const address = other?.space ? linkTo(other.space, other.hit).href : elsewhere.addresses.get(id ?? "");
     if (address) {
       location.assign(address);
     } else if (hit) {

@@ -88,7 +88,7 @@ function useMeantElsewhere(words: string, worded: readonly HitGroup[]): HitGroup
 }
 
 /** Two spaces can have the same key. The words stay out of the address, as always. */
-function linkTo(space: Space, hit: SearchHit): { id: string; href: string } {
+export function linkTo(space: Space, hit: SearchHit): { id: string; href: string } {
   const href = pageOf(idOf(space)) + addressTo("thought", hit.node.key);
   return { id: `${space.id}-${idOfHit(hit)}`, href };
 }

@@ -3,7 +3,6 @@
 import { signal } from "@preact/signals";
 import { ask } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
-import { ATTACHMENT } from "./file.ts";
 
 /** The type of a link that somebody makes by a click. */
 export const RELATED = "related";
@@ -28,15 +27,9 @@ export async function link(from: string, to: string, type = RELATED): Promise<vo
   await ask("PUT /v1/edges", { body: { from, to, type } });
 }
 
-/** Links a thought that a text names. */
-export async function linkNamed(from: string, { key, type }: Pick<NodeDocument, "key" | "type">): Promise<void> {
-  await link(from, key, type === "file" ? ATTACHMENT : NAMED);
-}
-
-/** Makes a thought that a text names, and links it. */
+/** Makes a thought that a text names. The daemon derives the link from the text. */
 export async function makeNamed(from: string, name: string): Promise<NodeDocument> {
   const { node } = await ask("POST /v1/thoughts", { body: { text: name, place: { beside: from } } });
-  await linkNamed(from, node);
   return node;
 }
 

@@ -8,7 +8,7 @@ import { ThoughtChoice } from "../shell/finder.tsx";
 import { findThoughts } from "../shell/finding.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
-import { linkNamed, makeNamed, unclear } from "./linking.ts";
+import { makeNamed, unclear } from "./linking.ts";
 
 const MOST = 6;
 
@@ -23,20 +23,17 @@ function close(): void {
 
 function Question({ name, from, onChosen }: NonNullable<typeof unclear.value>) {
   const { value: found, problem } = useReading(name, (signal) => findThoughts(name, MOST + 1, signal));
-  const nodes = found?.filter(({ key }) => key !== from).slice(0, MOST) ?? [];
+  const nodes = found?.filter(({ key, type, body }) => key !== from && type !== "tag" && (type !== "placeholder" || body)).slice(0, MOST) ?? [];
   useEffect(() => close, []); // also when somebody goes elsewhere
   const end = (node: NodeDocument) => {
     close();
     onChosen(node);
   };
-  const choose = async (node: NodeDocument) => {
-    await linkNamed(from, node);
-    end(node);
-  };
   return (
     <Dialog title={texts.thought.whichOne(name)} onClose={close}>
       <ErrorLine problem={problem} />
-      <ThoughtChoice nodes={nodes} onChoose={choose} />
+      {nodes.length > 0 && <p class="soft">{texts.thought.updatesLink}</p>}
+      <ThoughtChoice nodes={nodes} onChoose={end} />
       <div class="dialog-ways">
         <Button onClick={close}>{texts.common.cancel}</Button>
         <Button kind="main" onClick={async () => end(await makeNamed(from, name))}>

@@ -46,6 +46,11 @@ async function follow(view: EditorView, { target, isWeb }: Pick<TextLink, "targe
   }
   const { key: from, within } = view.state.facet(note);
   const [name, at] = partsOf(target);
+  const tag = /^tag:([^|]+)/.exec(name)?.[1];
+  if (tag !== undefined) {
+    go("tag", tag);
+    return;
+  }
   const key = name === "" ? from : await meantBy(name, from);
   const arrive = (to: string) => (at === "" ? go("thought", to) : go("thought", to, at));
   if (key === from && at !== "" && within.length === 0) {
@@ -61,7 +66,7 @@ async function follow(view: EditorView, { target, isWeb }: Pick<TextLink, "targe
       from,
       onChosen(node) {
         void attempt(async () => {
-          if (node.label !== sought) {
+          if ((await meantBy(name, from)) !== node.key) {
             const meant = await linkName(node, from);
             view.dispatch({ changes: withKey(view.state.sliceDoc(), name, meant) });
           }
