@@ -1,13 +1,13 @@
 // The person's devices: what each holds, how another one joins, and who else may look.
 
-import type { DaemonEvent } from "../api/event_stream.ts";
 import { spaceId } from "../api/space.ts";
-import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import { useAnswer } from "../api/use_answer.ts";
 import { Backup } from "../notes/backup.tsx";
 import type { ScreenProps } from "../screens.ts";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { words as spaceWords } from "../spaces/texts.ts";
+import { changesSafety } from "../shell/sync_status.ts";
 import { texts } from "../texts/texts.ts";
 import { Browsers } from "./browsers.tsx";
 import { Deletions } from "./deletions.tsx";
@@ -25,9 +25,9 @@ const ADDING = spaceId === null ? "pair" : "space invite …";
 const COMMANDS = `fractality status\nfractality why\nfractality ${ADDING}\nfractality revoke …\nfractality backup …`;
 
 export function Devices(_: ScreenProps) {
-  const { value, problem, refresh } = useAnswer("GET /v1/devices", {}, changesStanding);
-  const status = useAnswer("GET /v1/status", {}, changesStanding);
-  const deletions = useAnswer("GET /v1/deletions", {}, changesStanding);
+  const { value, problem, refresh } = useAnswer("GET /v1/devices", {}, changesSafety);
+  const status = useAnswer("GET /v1/status", {}, changesSafety);
+  const deletions = useAnswer("GET /v1/deletions", {}, changesSafety);
   const land = useLand();
   if (value === null || status.value === null) {
     return <ErrorLine problem={problem ?? status.problem} onRetry={refresh} />;
@@ -72,9 +72,4 @@ export function Devices(_: ScreenProps) {
       <FromScript>{COMMANDS}</FromScript>
     </div>
   );
-}
-
-/** Whether an event can change what a device holds or lacks. */
-function changesStanding(event: DaemonEvent): boolean {
-  return /^(?:sync|peer)\./.test(event.type) || changesNodes()(event);
 }

@@ -1,10 +1,10 @@
 // Stands in place of the devices: how the phone is linked, what only it has, and what it keeps.
 
 import { useEffect, useState } from "preact/hooks";
-import { useAnswer } from "../api/use_answer.ts";
 import { Part } from "../devices/parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { Button, Headline } from "../shell/pieces.tsx";
+import { useSyncStatus } from "../shell/sync_status.ts";
 import { safety } from "../shell/top_bar.tsx";
 import { hasShared } from "../spaces/current.ts";
 import { Roots } from "../spaces/roots.tsx";
@@ -18,7 +18,7 @@ import { Waiting } from "./waiting.tsx";
 const SIZES = [1, 10, 50, 200];
 
 export function ThisPhone() {
-  const status = useAnswer("GET /v1/status", {}, ({ type }) => /^(?:sync|peer)\./.test(type)).value;
+  const status = useSyncStatus().value;
   const [isLeaving, setLeaving] = useState(false);
   const [age, count] = [useAge(), waitingCount()];
   const [isDenied, setDenied] = useState(false);

@@ -2,7 +2,6 @@
 
 import { abilities } from "../api/abilities.ts";
 import { isReachable } from "../api/client.ts";
-import { useAnswer } from "../api/use_answer.ts";
 import type { Status } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
 import { canEdit } from "../spaces/current.ts";
@@ -10,10 +9,11 @@ import { texts } from "../texts/texts.ts";
 import { hasTree } from "./beside.ts";
 import { toggleTree } from "./keys.ts";
 import { addressTo } from "./route.ts";
+import { useSyncStatus } from "./sync_status.ts";
 import { hasUnsaved } from "./unsaved.ts";
 
 export function TopBar() {
-  const { value: status } = useAnswer("GET /v1/status", {}, ({ type }) => /^(?:sync|peer|circle|consensus)\./.test(type));
+  const { value: status } = useSyncStatus(({ type }) => /^(?:circle|consensus)\./.test(type));
   const circle = status?.circles.find(({ state }) => state === "active");
   const unsure = abilities.outbox?.isOnlyHere() ? abilities.outbox.onlyHereText : isReachable.value ? null : texts.shell.noAnswer;
   const doubt = hasUnsaved.value ? texts.shell.notSaved : unsure;

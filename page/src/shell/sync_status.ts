@@ -1,0 +1,29 @@
+// Keeps up to date on how many devices everything is safe.
+
+import { useEffect } from "preact/hooks";
+import type { DaemonEvent } from "../api/event_stream.ts";
+import type { Status } from "../api/schema.ts";
+import { type Live, useAnswer } from "../api/use_answer.ts";
+
+const AGAIN_MS = 1500;
+
+/** Whether an event tells of a write, or of another device. */
+export function changesSafety({ type }: DaemonEvent): boolean {
+  return /^(?:(?:sync|peer|node|edge|history)\.|pulse$)/.test(type);
+}
+
+/** Returns the status, which follows writes and their acknowledgements, and the events that `concerns` it. */
+export function useSyncStatus(concerns?: (event: DaemonEvent) => boolean): Live<Status> {
+  const status = useAnswer(
+    "GET /v1/status",
+    {},
+    (event) => changesSafety(event) || !!concerns?.(event),
+  );
+  // A quick acknowledgement has no event, as the daemon reports only states that last.
+  useEffect(() => {
+    const isAwaited = status.value?.spaces[0]?.devices.some(({ online, safe }) => online && !safe);
+    const timer = isAwaited ? setTimeout(status.refresh, AGAIN_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [status.value]);
+  return status;
+}
