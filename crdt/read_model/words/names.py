@@ -34,15 +34,17 @@ def labels_with_links(connection: apsw.Connection, name: str) -> list[Node]:
     return _labelled(connection, name, f"instr(node.label, '[[') AND {_HAS_NO_FILE}")
 
 
-def mentioning(connection: apsw.Connection, name: str) -> list[NodeKey]:
+def mentioning(
+    connection: apsw.Connection, name: str, limit: int = -1
+) -> list[NodeKey]:
     """Return the nodes with the words of a name in their text or their properties."""
     terms = " ".join(term for word in words(name) for term in word.terms)
     if not terms:
         return []
     rows = connection.execute(
         "SELECT node.key FROM node_text JOIN node ON node.id = node_text.rowid"
-        " WHERE node_text MATCH ?",
-        (f'{{body properties}} : "{terms}"',),
+        " WHERE node_text MATCH ? LIMIT ?",
+        (f'{{body properties}} : "{terms}"', limit),
     )
     return [NodeKey(str(key)) for (key,) in rows]
 

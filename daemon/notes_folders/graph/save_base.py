@@ -13,15 +13,18 @@ Rules of this file:
    been saved in another file.
 3. Text that was only removed since is not removed once more: a person may write it
    again.
+4. Two small changes are missing also from saves that are not stale, so they alone make
+   none stale: a typo, and a few words in a line that the save deletes.
 """
 
 import re
+from bisect import bisect_right
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence, Set
-from itertools import pairwise
+from itertools import accumulate, pairwise
 from typing import Final
 
-from crdt.yjs.text_difference import TextChange, common_start, difference
+from crdt.yjs.text_difference import TextChange, common_start, difference, lines_of
 
 _COMPARED: Final = 4
 """So many former texts, the nearest ones, are compared word by word."""
@@ -29,6 +32,8 @@ _LETTER_WEIGHT: Final = 8
 """Unrelated texts have spaces and markup in common, so letters count more."""
 _LEAST_CORRECTED: Final = 4
 """Shorter words that differ in one letter are mostly different words."""
+_FEW_WORDS: Final = 40
+"""In characters."""
 _WORD: Final = re.compile(r"\w+")
 _COMMON_LINE: Final = re.compile(r"#|```|~~~|\W*$|[\w -]{1,30}::?[\d\WTZ]*$")
 """Two writers may add the same heading, fence, rule, or property with a date."""
@@ -39,11 +44,12 @@ def text_before(
     held: bytes,
     former: Sequence[bytes],
     is_elsewhere: Callable[[str], bool] = lambda _: False,
+    is_usual: Callable[[str], bool] = lambda _: False,
 ) -> bytes:
     """Return from which text a saved one was made: what the file held, or a former one.
 
     `former` begins with the oldest. `is_elsewhere` says whether a line has just been
-    added to another file.
+    added to another file, and `is_usual` whether several notes have a word.
     """
     if not former or saved == held or saved in former:
         return held
@@ -64,7 +70,7 @@ def text_before(
         # also as far from both if it has a third word where one replaced another.
         replacing = (each for each in changes if each.text and each.start < each.end)
         if (
-            any(each.text for each in changes)
+            _is_any_missed(changes, text, new, is_usual)
             and way_back - way > _size(text, replacing) / 2
             and arrived.isdisjoint(new_lines)
             and not _are_moved(arrived, is_elsewhere)
@@ -80,6 +86,34 @@ def added_lines(saved: bytes, known: Iterable[bytes]) -> set[str]:
     for each in known:
         lines -= _lines(each)
     return lines
+
+
+def _is_any_missed(
+    changes: Iterable[TextChange],
+    former: str,
+    saved: str,
+    is_usual: Callable[[str], bool],
+) -> bool:
+    """Whether changes of a former text add anything that a save should keep."""
+    lines, saved_lines = lines_of(former), {*lines_of(saved)}
+    ends = [*accumulate(map(len, lines))]
+    rewritten = {*_WORD.findall(" ".join(saved_lines.difference(lines)))}
+    deleted = {
+        at
+        for at, line in enumerate(lines)
+        if line not in saved_lines
+        and 2 * len((words := {*_WORD.findall(line)}) & rewritten) < len(words)
+    }
+    in_deleted = 0
+    for change in (each for each in changes if each.text):
+        old, new = former[change.start : change.end].lower(), change.text.lower()
+        # There is no dictionary: a spelling is right if other notes have it.
+        if _is_corrected(new, old) and is_usual(old) and not is_usual(new):
+            continue
+        if "\n" in new or bisect_right(ends, change.start) not in deleted:
+            return True
+        in_deleted += len(new)
+    return in_deleted >= _FEW_WORDS
 
 
 def _are_moved(arrived: Set[str], is_elsewhere: Callable[[str], bool]) -> bool:

@@ -5,6 +5,7 @@ from functools import partial
 from typing import Final
 
 from crdt.ids import NodeKey
+from crdt.read_model.words.names import mentioning
 from crdt.replica.replica import Replica
 from crdt.store.sources.replaced_contents import (
     delete_replaced,
@@ -46,6 +47,7 @@ class StaleSaves:
             held,
             self._former(replica, read),
             lambda line: self._added_ms.get(hash(line), 0) > last_ms,
+            partial(_is_usual, replica),
         )
 
     def note_lines(self, replica: Replica, files: Iterable[ReadNote]) -> None:
@@ -103,3 +105,8 @@ class StaleSaves:
     def _last_ms(self, replica: Replica, node: NodeKey) -> int | None:
         read = partial(last_replaced_ms, folder=self._source.folder, node=node)
         return replica.read_store(read)
+
+
+def _is_usual(replica: Replica, word: str) -> bool:
+    """Whether several nodes have a word."""
+    return len(replica.read_store(partial(mentioning, name=word, limit=2))) > 1

@@ -291,3 +291,26 @@ def test_few_of_many_versions_are_compared_word_by_word(monkeypatch):
     )
     assert text_before(b"Mine\n" + former[123], held, former) == former[123]
     assert len(calls) < 10
+
+
+@pytest.mark.parametrize(
+    ("former", "held", "saved", "is_stale"),
+    [
+        ("Recipes here", "recipess here", "Recipes here\nMine", False),
+        ("recipess here", "Recipes here", "recipess here\nMine", True),
+        ("Recipes here", "recipess here\nTheirs", "Recipes here\nMine", True),
+        ("sort by name", "sort by first name", "Mine", False),
+        ("sort by name", "sort by first name", "sort by name, mine", True),
+        ("sort by name", "Theirs\nsort by name", "Mine", True),
+    ],
+    ids=["typo", "correction", "typo and line", "deleted", "edited", "beside deleted"],
+)
+def test_which_small_changes_make_a_save_stale(two, former, held, saved, is_stale):
+    """A typo that is taken back does not, nor a word in a line that is deleted."""
+    former, held, saved = (f"Start\n{each}\n" for each in (former, held, saved))
+    for name in ("soup", "cake"):
+        two[0].write(f"{name}.md", f"Recipes for {name}\n")
+    arrive(two, former, held)
+    two[0].write("tea.md", saved)
+    exchange(*two)
+    assert (two[0].read()["tea.md"] != saved) == is_stale
