@@ -1,4 +1,4 @@
-"""Compares Fractality with the last release and Yjs: `python -m bench.compare`.
+"""Compares Fractality with 0.5.0 and Yjs: `python -m bench.compare`.
 
 All do the same work in turns, a few times. Prints a table in Markdown.
 """

@@ -15,13 +15,17 @@ from tests.support.relay.running import Relay
 
 REPOSITORY = Path(__file__).parents[2]
 SECOND_RELEASE = "501b8976"
-LAST_RELEASE = "a8584339"
+RELEASE_0_5 = "a8584339"
+RELEASE_0_6 = "de7ff7c9"
+LAST_RELEASE = RELEASE_0_6
+"""For what has to hold with any release. A test of one release's ways names it."""
 RELEASES = {
     SECOND_RELEASE: None,
     "179f0aa1": "0.2.0",
     "2a6fb3dd": "0.3.0",
     "badd9df9": "0.4.0",
-    LAST_RELEASE: "0.5.0",
+    RELEASE_0_5: "0.5.0",
+    RELEASE_0_6: "0.6.0",
 }
 """Those that sync with today's program, and the version that each tells others."""
 MODEL = Path(sys.prefix, "share", "fractality", "models", "english")

@@ -9,7 +9,7 @@ import pytest
 
 from bench.mapped_circles import SAYING, MappedCircle
 from tests.compat.programs import (
-    LAST_RELEASE,
+    RELEASE_0_5,
     TODAY,
     WITH_MODEL,
     Program,
@@ -273,12 +273,10 @@ def test_a_stopped_worker_stops_only_its_circles(ending: ExitStack) -> None:
 
 
 @pytest.mark.parametrize("way", ["distribute", "run first", "restore"])
-def test_a_database_of_the_last_release_is_upgraded(
-    ending: ExitStack, way: str
-) -> None:
+def test_a_database_of_0_5_0_is_upgraded(ending: ExitStack, way: str) -> None:
     """Its map keeps its nodes, grows on, and still answers a device of that release."""
-    relay = CitusRelay(ending, released(LAST_RELEASE))
-    ada, database = relay.device("ada", released(LAST_RELEASE)), relay.database
+    relay = CitusRelay(ending, released(RELEASE_0_5))
+    ada, database = relay.device("ada", released(RELEASE_0_5)), relay.database
     ask(ada, "POST", "/v1/relays", {"address": relay.invitation})
     subjects = relay.subjects_from(ada, SPLITTING)
     *circles, later = relay.circles(4)

@@ -6,7 +6,7 @@ import subprocess
 import pytest
 
 from tests.compat.fixtures import FIXTURES
-from tests.compat.programs import LAST_RELEASE, REPOSITORY
+from tests.compat.programs import LAST_RELEASE, RELEASE_0_5, REPOSITORY
 
 MIGRATIONS = dict(
     line.split()[::-1]
@@ -43,5 +43,5 @@ def test_no_commit_has_changed_a_fixture():
     frozen = "--", FIXTURES, FIXTURES.with_name("store-0.1")
     changes = "--name-only", "--no-renames", "--diff-filter=MD"
 
-    assert git("log", "--format=", *changes, f"{LAST_RELEASE}..", *frozen) == b""
+    assert git("log", "--format=", *changes, f"{RELEASE_0_5}..", *frozen) == b""
     assert git("diff", *changes, "HEAD", *frozen) == b""

@@ -1,6 +1,6 @@
-"""A founder moderates a circle with members, or a relay, of the last release."""
+"""A founder moderates a circle with members, or a relay, of 0.5.0."""
 
-from tests.compat.programs import LAST_RELEASE, TODAY, WITH_MODEL, ask, released
+from tests.compat.programs import RELEASE_0_5, TODAY, WITH_MODEL, ask, released
 from tests.support.daemons.circle import Circle
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import start
@@ -10,8 +10,8 @@ BOXED = "SELECT count(*) FROM relay.box_item"
 
 
 def founded(ending, folder, relay):
-    """Return an open circle in which Ben has the last release."""
-    old = released(LAST_RELEASE)
+    """Return an open circle in which Ben has 0.5.0."""
+    old = released(RELEASE_0_5)
     members = []
     for name, program in (("ada", TODAY), ("ben", old), ("cleo", TODAY)):
         program.init(folder / name)
@@ -30,7 +30,7 @@ def founded(ending, folder, relay):
 
 def check_guests_are_refused(ada, ben, relay):
     """Ben's device refuses the ticket of a circle with guests, and stores nothing."""
-    old = released(LAST_RELEASE)
+    old = released(RELEASE_0_5)
     guests = {"name": "hall", "open_at": relay.invitation, "guests": True}
     ask(ada, "POST", "/v1/circles", guests)
     ticket = ask(ada, "POST", "/v1/circles/hall/invites", {})["ticket"]
@@ -39,7 +39,7 @@ def check_guests_are_refused(ada, ben, relay):
     assert len(ben.api.get("/v1/circles")["items"]) == 1
 
 
-def test_a_member_of_the_last_release_stays_in_sync(ending):
+def test_a_member_of_0_5_0_stays_in_sync(ending):
     """Directly and through a mailbox, without an alarm or a contradicting anchor.
 
     It still shows a hidden text, and cannot join a circle with guests.
@@ -101,10 +101,10 @@ def test_a_member_of_the_last_release_stays_in_sync(ending):
     assert "Traceback" not in relay.log + ada.log + ben.log + cleo.log
 
 
-def test_a_relay_of_the_last_release_is_named_as_too_old(ending):
+def test_a_relay_of_0_5_0_is_named_as_too_old(ending):
     """It still gets texts, and refuses a circle with guests."""
     folder = ending.enter_context(scratch_folder())
-    relay = released(LAST_RELEASE).relay(ending, folder / "relay", "--open-circles")
+    relay = released(RELEASE_0_5).relay(ending, folder / "relay", "--open-circles")
     TODAY.init(folder / "ada")
     ada = TODAY.serve(ending, folder / "ada", **WITH_MODEL)
     founding = "circle", "found", "mill", "--open-at", relay.invitation

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.compat.programs import LAST_RELEASE, TODAY, WITH_MODEL, ask, released
+from tests.compat.programs import RELEASE_0_5, TODAY, WITH_MODEL, ask, released
 from tests.support.daemons.daemons import wait_until
 from tests.support.relay.visitors import MapVisitors
 from tests.support.replicas.replicas import scratch_folder
@@ -12,11 +12,11 @@ from tests.support.replicas.replicas import scratch_folder
 
 @pytest.mark.parametrize("old", ["relay", "device"])
 def test_a_text_is_published_withdrawn_and_found_on_the_map(ending, old):
-    """The last release compares by lists of ids, and ignores the sums.
+    """0.5.0 compares by lists of ids, and ignores the sums.
 
     It knows no tree of centres either, so the map is asked by the list of its cells.
     """
-    programs = {"relay": TODAY, "device": TODAY, old: released(LAST_RELEASE)}
+    programs = {"relay": TODAY, "device": TODAY, old: released(RELEASE_0_5)}
     folder = ending.enter_context(scratch_folder())
     relay = programs["relay"].relay(ending, folder / "relay", "--open-circles")
     programs["device"].init(folder / "ada")

@@ -1,6 +1,6 @@
-"""Shared spaces beside devices of the last release, which knows none."""
+"""Shared spaces beside devices of 0.5.0, which knows none."""
 
-from tests.compat.programs import LAST_RELEASE, TODAY, released
+from tests.compat.programs import RELEASE_0_5, TODAY, released
 from tests.support.daemons.device_groups import peer_port, wait_in_step
 from tests.support.daemons.spaces import in_space, invite, listed, new_space
 from tests.support.replicas.replicas import scratch_folder
@@ -8,7 +8,7 @@ from tests.support.replicas.replicas import scratch_folder
 
 def test_it_syncs_the_personal_space_and_cannot_join_a_shared_one(ending):
     """It would make the shared space its personal one."""
-    old, folder = released(LAST_RELEASE), ending.enter_context(scratch_folder())
+    old, folder = released(RELEASE_0_5), ending.enter_context(scratch_folder())
     TODAY.init(folder / "desk")
     desk = TODAY.serve(ending, folder / "desk")
     space = new_space(desk)

@@ -1,6 +1,6 @@
-"""Vectors between real daemons with the real model, of today and the last release."""
+"""Vectors between real daemons with the real model, of today and 0.5.0."""
 
-from tests.compat.programs import LAST_RELEASE, TODAY, WITH_MODEL, ask, released, write
+from tests.compat.programs import RELEASE_0_5, TODAY, WITH_MODEL, ask, released, write
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import wait_in_step
 
@@ -21,9 +21,9 @@ def finds_the_passage(daemon):
     return bool(hits) and "zebra" in (hits[0].get("passage") or {}).get("text", "")
 
 
-def test_the_last_release_and_today_each_embed_and_keep_syncing(tmp_path, ending):
+def test_0_5_0_and_today_each_embed_and_keep_syncing(tmp_path, ending):
     """The release ignores the frames about vectors, and is not waited for."""
-    release = released(LAST_RELEASE)
+    release = released(RELEASE_0_5)
     release.init(tmp_path / "old")
     old = release.serve(ending, tmp_path / "old", **WITH_MODEL)
     TODAY.join(old, tmp_path / "new")
@@ -41,9 +41,9 @@ def test_the_last_release_and_today_each_embed_and_keep_syncing(tmp_path, ending
     assert "sync session ended" not in old.log + new.log
 
 
-def test_passages_of_the_last_release_are_found_after_the_upgrade(tmp_path, ending):
+def test_passages_of_0_5_0_are_found_after_the_upgrade(tmp_path, ending):
     """They were embedded with their markup, and are embedded again without it."""
-    release = released(LAST_RELEASE)
+    release = released(RELEASE_0_5)
     release.init(tmp_path / "home")
     old = release.serve(ending, tmp_path / "home", **WITH_MODEL)
     ask(old, "PUT", "/v1/nodes/mill", {"label": "mill"})

@@ -9,7 +9,7 @@ import pycrdt
 import pytest
 
 from crdt.ids import FIRST_DERIVED_CLIENT, FIRST_DEVICE_CLIENT, FIRST_FORMER_CLIENT
-from tests.compat.programs import LAST_RELEASE, TODAY, released
+from tests.compat.programs import RELEASE_0_5, TODAY, released
 from tests.support.daemons.daemons import node_path, serving, wait_until
 from tests.support.daemons.device_groups import devices, wait_in_step
 
@@ -92,13 +92,13 @@ def test_editors_of_two_devices_come_to_one_text(tmp_path, clients):
             clients.ask("cut", str(client))
 
 
-def test_a_device_of_the_last_release_syncs_what_they_write(tmp_path, clients):
+def test_a_device_of_0_5_0_syncs_what_they_write(tmp_path, clients):
     """It takes their letters, and its own change among them comes back."""
     with ExitStack() as ending:
         TODAY.init(tmp_path / "laptop")
         laptop = TODAY.serve(ending, tmp_path / "laptop")
         put_body(laptop.api, "mill", "")
-        release = released(LAST_RELEASE)
+        release = released(RELEASE_0_5)
         release.join(laptop, tmp_path / "phone")
         phone = release.serve(ending, tmp_path / "phone")
         wait_in_step(laptop, phone)
