@@ -22,7 +22,7 @@ from hypothesis.internal.constants_ast import Constants
 from daemon.event_loop import MeasuredLoop
 from tests.support.runs.selection import NEEDS_SETUP, NOT_QUICK, SLOW, Listed
 
-pytest_plugins = ["tests.support.runs.second_try"]
+pytest_plugins = ["tests.support.runs.second_try", "tests.support.runs.seeds"]
 
 TESTS: Final = Path(__file__).parent
 LONG: Final = ("networks", "page", "system", "interop", "compat")

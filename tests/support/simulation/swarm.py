@@ -12,6 +12,8 @@ from functools import wraps
 from itertools import combinations
 from typing import Any, Final, Generic, TypeAlias, TypeVar
 
+import pytest
+
 from tests.support.simulation.loop import simulate
 from tests.support.simulation.network import SimNet, Way, ends
 from tests.support.simulation.process import SimMachine, SimProcess
@@ -26,21 +28,24 @@ Schedule: TypeAlias = Callable[[int], Coroutine[Any, Any, None]]
 """What happens to a swarm; all that is random follows from the seed."""
 
 
-def scheduled(share: float) -> Callable[[Schedule], Callable[[], None]]:
-    """Run a test in simulated time with this share of the seeds, or with one."""
-    seeds = [int(SEED)] if SEED else range(max(1, int(SCHEDULES * share)))
+def seeded(share: float, failed: Sequence[int] = ()) -> pytest.MarkDecorator:
+    """Run a test with this share of the seeds, and with those that once failed."""
+    seeds = {*range(max(1, int(SCHEDULES * share))), *failed}
+    return pytest.mark.parametrize("seed", [int(SEED)] if SEED else sorted(seeds))
 
-    def decorate(schedule: Schedule) -> Callable[[], None]:
+
+def scheduled(
+    share: float, failed: Sequence[int] = ()
+) -> Callable[[Schedule], Callable[[int], None]]:
+    """Do the same as `seeded`, in simulated time."""
+
+    def decorate(schedule: Schedule) -> Callable[[int], None]:
+        @seeded(share, failed)
         @wraps(schedule)
-        def run() -> None:
-            for seed in seeds:
-                try:
-                    simulate(schedule(seed))
-                except BaseException as error:
-                    error.add_note(f"SWARM_SEED={seed} runs this schedule alone")
-                    raise
+        def run(seed: int) -> None:
+            simulate(schedule(seed))
 
-        del run.__wrapped__  # else pytest takes the seed for a fixture
+        del run.__wrapped__  # else pytest takes it for a coroutine
         return run
 
     return decorate
