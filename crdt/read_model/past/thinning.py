@@ -134,10 +134,13 @@ def _size(connection: apsw.Connection) -> int:
 
 def _thin_busiest(connection: apsw.Connection, *, keeps_authors: bool) -> bool:
     """Drop versions of the busy node and day with the most bytes, if there is one."""
+    # Without MATERIALIZED, SQLite reads all texts to group the rows.
     busiest = connection.execute(
-        "SELECT node, time_ms / ? AS day FROM node_past WHERE has_text"
+        "WITH version AS MATERIALIZED (SELECT node, time_ms / ? AS day,"
+        " length(before) AS size FROM node_past WHERE has_text)"
+        " SELECT node, day FROM version AS node_past"
         f" GROUP BY node, day HAVING count(*) > ? AND NOT {IS_KEPT}"
-        " ORDER BY sum(length(before)) DESC LIMIT 1",
+        " ORDER BY sum(size) DESC LIMIT 1",
         (DAY_MS, _FEW_VERSIONS),
     ).fetchone()
     if busiest is None:
