@@ -7,7 +7,7 @@ every command reaches it.
 
 import hashlib
 from collections.abc import Collection, Sequence
-from typing import Any, Final, TypeAlias
+from typing import Any, Final, Literal, TypeAlias
 
 import msgspec
 
@@ -252,6 +252,14 @@ class RestoreVersion(Command, frozen=True, tag="restore_version", kw_only=True):
     change: int
 
 
+class ResolveConflict(Command, frozen=True, tag="resolve_conflict", kw_only=True):
+    """Keep one side of a conflict, or both. This command never comes from JSON."""
+
+    key: str
+    id: str
+    keep: Literal["first", "second", "both"]
+
+
 class SetOrigin(Command, frozen=True, tag="set_origin", kw_only=True):
     """Say from which item of a source a node comes.
 
@@ -340,6 +348,10 @@ class TakeItem(ItemCommand, frozen=True, tag="take_item", kw_only=True):
     """The tag of the text that the node had then."""
     own: dict[str, Any] = {}
     """Metadata of the program that the node gets if the item makes or changes it."""
+    base_front: str | None = None
+    """The front matter that a note was edited from, if its node has changed since."""
+    is_stale: bool = False
+    """Whether the note was edited from an older text than its file had."""
 
 
 class TakeLinks(ItemCommand, frozen=True, tag="take_links", kw_only=True):
@@ -407,6 +419,7 @@ PlainCommand: TypeAlias = (
     | PutUnlisted
     | Undo
     | RestoreVersion
+    | ResolveConflict
     | SetOrigin
     | SetAside
     | Revive

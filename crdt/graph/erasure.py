@@ -12,6 +12,7 @@ import msgspec
 
 from crdt.graph.derived import without_mark
 from crdt.graph.origin import (
+    CONFLICT,
     ORIGIN,
     Origin,
     as_become,
@@ -78,6 +79,9 @@ def erased_entries(
 
 def present_entries(node: Node, held: Entries, client: int) -> Entries:
     """Return the entries of a visible node without any value that it does not show."""
+    # A conflict record can hold lines that the note has lost.
+    shown = {n: each for n, each in node.metadata.items() if not n.startswith(CONFLICT)}
+    node = msgspec.structs.replace(node, metadata=shown)
     kept = {
         suffix: value
         for suffix, value in held.items()

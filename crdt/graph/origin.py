@@ -17,6 +17,8 @@ from crdt.ids import NodeKey, check_key
 
 PROGRAM: Final = ".fractality/"
 ORIGIN: Final = ".fractality/origin"
+CONFLICT: Final = ".fractality/conflict/"
+"""Before the id of a conflict record, see `crdt.merging.conflict_records`."""
 _UNUSED: Final = ".fractality/unused"
 """Set while a node is in the trash only because nothing links to it."""
 _BECAME: Final = ".fractality/became"

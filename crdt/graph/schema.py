@@ -282,6 +282,15 @@ def fold_node(
     return msgspec.structs.replace(node, deleted_ms=deleted_ms)
 
 
+def written_metadata(entries: Mapping[str, str]) -> Metadata:
+    """Return the last value that each name was changed to, even if it was removed."""
+    return {
+        suffix.removeprefix(_METADATA): overlay.value
+        for suffix, value in entries.items()
+        if suffix.startswith(_METADATA) and (overlay := _overlay(value)) is not None
+    }
+
+
 def _bases_and_overlays(
     entries: Mapping[str, str],
 ) -> tuple[list[tuple[int, str, _NodeBase]], dict[str, _Stamped]]:

@@ -1,7 +1,7 @@
-"""Merges two values of a note's property, and two front matters, with their base.
+"""Merges two values of a note's property with their base.
 
 Rules of this file:
-1. Lists and texts of several lines merge as lines do. Mappings merge name by name.
+1. Lists merge by items, texts by lines, and mappings name by name.
 2. A value wins against an empty one, and against its removal.
 3. Of two times at which a program says that the note changed, the later one counts.
 4. Two links become a list of both.
@@ -9,23 +9,23 @@ Rules of this file:
 """
 
 import re
-from collections import Counter
 from collections.abc import Mapping
 from typing import Any, Final, NamedTuple
 
 import msgspec
 
 from crdt.graph.records import is_same
-from crdt.merging.text_merge import merge_texts, merged_cleanly
-from crdt.yjs.text_difference import lines_of
+from crdt.merging.regions import merged_cleanly, merged_items
+from crdt.properties.days import read_day, read_time
 
 ABSENT: Final = msgspec.UNSET
 """The value of a property that a note does not have."""
-_TIME: Final = re.compile(r"\d{4}-\d\d-\d\d(?:[T ][\d:.+Z -]*)?|\d{10,13}")
+_YEAR: Final = re.compile(r"(?<!\d)(?:19|20)\d\d(?!\d)")
+_CLOCK: Final = re.compile(r"\d\d?:\d\d[\d:.]{0,13}(?: ?\S{1,12}){0,2}$")
+_LONGEST_TIME: Final = 64
 _CHANGED: Final = re.compile(r"modif|updat|edited|changed|lastmod", re.IGNORECASE)
-_CREATED: Final = re.compile(r"created", re.IGNORECASE)
+_CREATED: Final = re.compile(r"creat(?:ed|ion)", re.IGNORECASE)
 _LINK: Final = re.compile(r"\[\[[^\]]+\]\]")
-_NAME: Final = re.compile(r"[^\s#-][^:\n]*(?=:)")
 
 
 class MergedValue(NamedTuple):
@@ -38,9 +38,9 @@ class MergedValue(NamedTuple):
 
 def merge_values(name: str, base: Any, one: Any, two: Any) -> MergedValue:
     """Return a property with the changes of both sides."""
-    if _equal(base, two) or _equal(one, two):
+    if is_equal(base, two) or is_equal(one, two):
         return MergedValue(one)
-    if _equal(base, one):
+    if is_equal(base, one):
         return MergedValue(two)
     if _is_empty(one) or _is_empty(two):
         return MergedValue(one if _is_empty(two) else two)
@@ -51,31 +51,42 @@ def merge_values(name: str, base: Any, one: Any, two: Any) -> MergedValue:
     return _merged_scalar(name, base, one, two)
 
 
-def merge_fronts(base: str, one: str, two: str) -> str:
-    """Return a front matter, with its fences, that has the lines of both sides.
+def winning_time(name: str, one: Any, two: Any) -> Any | None:
+    """Return which of two timestamps of a plugin counts, None if they are none."""
+    if not _CHANGED.search(name) and not _CREATED.search(name):
+        return None
+    if max(len(str(one)), len(str(two))) > _LONGEST_TIME:
+        return None
+    choose = max if _CHANGED.search(name) else min
+    for read in (_exact_time, _rough_time):
+        first, second = read(str(one)), read(str(two))
+        if first and second:
+            return one if choose(first, second) == first else two
+    return None
 
-    Where the lines of one property conflict, those of `one` stay. The value is in the
-    metadata, and who writes the note puts it in.
-    """
-    clean = merged_cleanly(base, one, two)
-    if clean is not None and _has_each_name_once(clean):
-        return clean
-    if not one or not two:
-        return one or two
-    before, first, second = map(_entries, (base, one, two))
-    names = merge_texts(
-        *("".join(f"{n}\n" for n in e) for e in (before, first, second))
+
+def _exact_time(text: str) -> tuple[int, ...]:
+    time_ms = read_time(text)
+    is_bare = read_day(text.strip("[]")) or text.isdecimal() or _CLOCK.search(text)
+    return (time_ms,) if time_ms is not None and is_bare else ()
+
+
+def _rough_time(text: str) -> tuple[int, ...]:
+    """Order times in other spellings and languages. It is right within one month."""
+    year, clock = _YEAR.search(text), _CLOCK.search(text)
+    if year is None or clock is None:
+        return ()
+    day, time = (
+        [*map(int, re.findall(r"\d+", each))]
+        for each in (text[: clock.start()], clock[0])
     )
-    order = dict.fromkeys(("", *names.text.split("\n"), *first, *second))
-    found = (
-        _merged_entry(*(each.get(name, "") for each in (before, first, second)))
-        for name in order
-    )
-    lines = lines_of(one)
-    return "".join((lines[0], *found, lines[-1]))
+    if half := re.search(r"([ap])\.?m\b", clock[0].lower()):
+        time[0] = time[0] % 12 + 12 * (half[1] == "p")
+    return int(year[0]), *day, *time
 
 
-def _equal(one: Any, two: Any) -> bool:
+def is_equal(one: Any, two: Any) -> bool:
+    """Whether two values are the same; either may be `ABSENT`."""
     return one is two if ABSENT in (one, two) else is_same(one, two)
 
 
@@ -104,57 +115,15 @@ def _merged_mapping(*versions: Mapping[str, Any]) -> MergedValue:
 
 def _merged_list(*versions: list[Any]) -> list[Any]:
     """Return the entries of both; one that both added is there once."""
-    written = [[msgspec.json.encode(entry) for entry in each] for each in versions]
-    entries = list(dict.fromkeys(entry for each in written for entry in each))
-    numbers = {entry: number for number, entry in enumerate(entries)}
-    texts = ("".join(f"{numbers[entry]}\n" for entry in each) for each in written)
-    left, found = Counter(written[1]) | Counter(written[2]), []
-    for line in merge_texts(*texts).text.split():
-        entry = entries[int(line)]
-        left[entry] -= 1
-        if left[entry] >= 0:
-            found.append(msgspec.json.decode(entry))
-    return found
+    written = ([msgspec.json.encode(e).decode() for e in each] for each in versions)
+    return [msgspec.json.decode(entry) for entry in merged_items(*written)]
 
 
 def _merged_scalar(name: str, base: Any, one: Any, two: Any) -> MergedValue:
-    are_times = all(_TIME.fullmatch(str(each)) for each in (one, two))
-    if are_times and _CHANGED.search(name):
-        return MergedValue(max(one, two, key=str))
-    if are_times and _CREATED.search(name):
-        return MergedValue(min(one, two, key=str))
+    if (time := winning_time(name, one, two)) is not None:
+        return MergedValue(time)
     if all(_LINK.fullmatch(str(each)) for each in (one, two)):
         return MergedValue([one, two])
     are_texts = all(isinstance(each, str) for each in (base, one, two))
     clean = merged_cleanly(base, one, two) if are_texts else None
     return MergedValue(one, has_conflict=True) if clean is None else MergedValue(clean)
-
-
-def _has_each_name_once(front: str) -> bool:
-    names = [name[0] for line in lines_of(front) if (name := _NAME.match(line))]
-    return len(names) == len(set(names))
-
-
-def _entries(front: str) -> dict[str, str]:
-    """Return the lines of each property; those before the first have no name."""
-    found: dict[str, list[str]] = {}
-    name = ""
-    for line in lines_of(front)[1:-1]:
-        name = named[0] if (named := _NAME.match(line)) else name
-        found.setdefault(name, []).append(line)
-    return {name: "".join(lines) for name, lines in found.items()}
-
-
-def _merged_entry(base: str, one: str, two: str) -> str:
-    clean = merged_cleanly(base, one, two)
-    if clean is not None and _has_each_name_once(clean):
-        return clean
-    if not one or not two:
-        return one or two
-    name = one.partition(":")[0]
-    if _CHANGED.search(name) or _CREATED.search(name):  # the time that counts
-        return max(one, two) if _CHANGED.search(name) else min(one, two)
-    first, second = lines_of(one), lines_of(two)
-    signs = {line[: line.find("- ") + 2] for line in (*first[1:], *second[1:])}
-    is_list = first[0] == second[0] and [each.strip() for each in signs] == ["-"]
-    return merge_texts(base or first[0], one, two).text if is_list else one

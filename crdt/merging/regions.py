@@ -1,9 +1,11 @@
 """Divides three versions of a list into regions, as a three-way merge sees them."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from crdt.merging.line_difference import Hunk, hunks
+from crdt.yjs.text_difference import lines_of
 
 
 class Region(NamedTuple):
@@ -51,3 +53,32 @@ def settled(region: Region, sides: Sequence[Sequence[str]]) -> Sequence[str] | N
     if not region.hunks[0]:
         return two
     return one if not region.hunks[1] or one == two else None
+
+
+def merged_cleanly(base: str, one: str, two: str) -> str | None:
+    """Return what `git merge-file` makes of three texts, None if it has a conflict."""
+    sides = lines_of(one), lines_of(two)
+    merged: list[str] = []
+    for region in regions(lines_of(base), sides):
+        lines = settled(region, sides)
+        if lines is None:
+            return None
+        merged += lines
+    return "".join(merged)
+
+
+def merged_items(base: Sequence[str], *sides: Sequence[str]) -> list[str]:
+    """Return a list with what either side added, and without what either removed."""
+    before, one, two = map(Counter, (base, *sides))
+    left = before + ((one - before) | (two - before))
+    left -= (before - one) | (before - two)
+    merged: list[str] = []
+    for region in regions(base, sides):
+        items = settled(region, sides)
+        if items is None:
+            items = [sides[side][at] for side in (0, 1) for at in region.sides[side]]
+        for item in items:
+            if left[item] > 0:
+                left[item] -= 1
+                merged.append(item)
+    return [*merged, *left.elements()]

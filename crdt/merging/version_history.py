@@ -7,20 +7,25 @@ follows a three-way merge. Reasons: docs/decisions/equal-changes.md. Rules of th
 1. A merge is no new version. It only says what the versions that it knew are together.
 2. If devices have merged the same versions differently, the smallest text counts. So
    they cannot correct each other for ever.
-3. If a version cannot be rebuilt, there is no result, and the merge of Yjs stays.
+3. A merge by older rules does not count against one by these. Its author would insist
+   on it, so it is corrected by a new version, which every release accepts.
+4. If a version cannot be rebuilt, there is no result, and the merge of Yjs stays.
 """
 
 from bisect import bisect_right
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
 import msgspec
 
 from crdt.errors import PeerError
-from crdt.merging.text_merge import MergedText, merge_texts, without_repeats
+from crdt.merging.conflict_records import ConflictRecord, base_for_choices
+from crdt.merging.results import MergedText
+from crdt.merging.text_merge import merge_texts, without_repeats
 from crdt.yjs.derived_clients import is_derived
 from crdt.yjs.document import BodyDocument, merge
+from crdt.yjs.merges import is_outdated_merge
 from crdt.yjs.profile import BODY
 from crdt.yjs.rewrite import new_deletes
 from crdt.yjs.update import ParsedUpdate, parse
@@ -40,17 +45,25 @@ class Meeting(msgspec.Struct, frozen=True):
     merged: MergedText
     rivals: Sequence[bytes]
     """The updates of merges on which no new version builds."""
+    is_correction: bool = False
+    """Whether it differs from a merge by older rules."""
+    base_size: int = 0
+    """With conflicts: how many characters were ever written before the sides parted."""
 
 
 def outcome_of(
-    versions: Sequence[Version], *, has_copies: bool = False
+    versions: Sequence[Version],
+    *,
+    has_copies: bool = False,
+    conflicts: Sequence[ConflictRecord] = (),
 ) -> Meeting | None:
     """Return the text of all versions together. Each comes after those that it knew.
 
     `has_copies` says that several versions may pass on the same edit of another node.
+    `conflicts` are those that the text has had.
     """
     try:
-        return _History(versions, has_copies=has_copies).outcome()
+        return _History(versions, conflicts, has_copies=has_copies).outcome()
     except (_GapError, PeerError):
         return None
 
@@ -62,7 +75,14 @@ class _GapError(Exception):
 class _History:
     """The versions of one text. A set of them is a number with a bit for each."""
 
-    def __init__(self, versions: Sequence[Version], *, has_copies: bool) -> None:
+    def __init__(
+        self,
+        versions: Sequence[Version],
+        conflicts: Sequence[ConflictRecord],
+        *,
+        has_copies: bool,
+    ) -> None:
+        self._conflicts = conflicts
         self._versions = versions
         self._has_copies = has_copies
         self._pasts = _pasts(versions)
@@ -78,12 +98,22 @@ class _History:
     def outcome(self) -> Meeting:
         """Return the text of all versions together."""
         everything = common = (1 << len(self._versions)) - 1
-        for head in self._heads(everything):
+        heads = self._heads(everything)
+        for head in heads:
             common &= self._pasts[head]
         rivals = [
             self._versions[at].update for at in self._merges(everything & ~common)
         ]
-        return Meeting(self._together(everything, 0), rivals)
+        done = self._whole_merges(everything)
+        outdated = [at for at in done if is_outdated_merge(self._versions[at].update)]
+        if len(heads) > 1 and outdated:
+            done = [at for at in done if at not in outdated]
+        merged = self._chosen(done) if done else self._merge(everything, 0)
+        is_correction = len(heads) > 1 and any(
+            self._text(at) != merged.text for at in self._last(iter(outdated))
+        )
+        clocks = self._document(common).clocks() if merged.conflicts and common else {}
+        return Meeting(merged, rivals, is_correction, sum(clocks.values()))
 
     def _is_seam(self, at: int) -> bool:
         """Whether a version only puts apart what its author has merged by letters."""
@@ -99,32 +129,62 @@ class _History:
         if versions not in self._merged:
             if depth > _DEEPEST:
                 raise _GapError
-            self._merged[versions] = self._merge(versions, depth)
+            done = self._whole_merges(versions)
+            self._merged[versions] = (
+                self._chosen(done) if done else self._merge(versions, depth)
+            )
         return self._merged[versions]
 
-    def _merge(self, versions: int, depth: int) -> MergedText:
+    def _whole_merges(self, versions: int) -> list[int]:
+        """Return the merges among some versions that knew all the written ones."""
         written = versions & self._written
-        whole = (at for at in self._merges(versions) if not written & ~self._pasts[at])
-        if done := self._last(whole):
-            return MergedText(min(map(self._text, done)))
+        return [at for at in self._merges(versions) if not written & ~self._pasts[at]]
+
+    def _chosen(self, merges: Sequence[int]) -> MergedText:
+        return MergedText(min(map(self._text, self._last(iter(merges)))))
+
+    def _merge(self, versions: int, depth: int) -> MergedText:
         heads = sorted(self._heads(versions), key=self._text)
         if not heads:
             return MergedText("")
         merged, known = MergedText(self._text(heads[0])), self._with_past(heads[0])
         for head in heads[1:]:
-            others = self._with_past(head)
+            others, sides = self._with_past(head), (merged.text, self._text(head))
             base = self._shared_text(known & ~others, others & ~known)
             if base is None:
-                base = self._together(known & others, depth + 1).text
-            text, other = merge_texts(base, merged.text, self._text(head))
-            if self._has_copies:
-                text = without_repeats(text, merged.text, self._text(head))
-            merged, known = MergedText(text, other or merged.other), known | others
+                base = self._base(known & others, depth + 1)
+            new = merge_texts(base_for_choices(base, sides, self._conflicts), *sides)
+            if len(heads) == 2 and self._has_typed(heads) and not new.conflicts:
+                # If Yjs only chose the other order, no cursor has to jump.
+                swapped = merge_texts(base, *sides[::-1])
+                if swapped.text == self._document(known | others).text():
+                    new = swapped
+            merged = MergedText(
+                without_repeats(new.text, *sides) if self._has_copies else new.text,
+                new.other or merged.other,
+                merged.conflicts + new.conflicts,
+                new.removed_front or merged.removed_front,
+            )
+            known |= others
         return merged
+
+    def _base(self, versions: int, depth: int) -> str:
+        """Return the text that a device had with these versions."""
+        heads, written = self._heads(versions), versions & self._written
+        if len(heads) > 1 and self._has_typed(heads):
+            merges = self._merges((1 << len(self._versions)) - 1)
+            if all(self._pasts[at] & self._written != written for at in merges):
+                return self._document(versions).text()  # they typed together
+        return self._together(versions, depth).text
+
+    def _has_typed(self, places: Iterable[int]) -> bool:
+        return any(self._versions[at].kind is VersionKind.TYPED for at in places)
 
     def _shared_text(self, one: int, two: int) -> str | None:
         """Return the last text that both sides had, as another program synced it."""
-        sides = ([*_members(each & self._written)][:_COMPARED] for each in (one, two))
+        sides = [[*_members(each & self._written)][:_COMPARED] for each in (one, two)]
+        if all(map(self._has_typed, sides)):
+            return None  # they only began with the same keys
         ages = [
             {self._text(at): age for age, at in reversed([*enumerate(side)])}
             for side in sides

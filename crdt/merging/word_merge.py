@@ -1,96 +1,161 @@
 """Merges two edits of one line by words.
 
-Rule: no word and no link comes out that nobody wrote, or more often than they did.
-If that cannot be avoided, the line is not merged.
+Rule: no word and no value comes out that nobody wrote. A number, date, time, version,
+address or link is one word, and a number belongs to the words next to it, such as its
+unit or month. If both sides changed the same word or value, the line is not merged.
 """
 
-import re
 from collections import Counter
-from collections.abc import Sequence
-from typing import Final
+from collections.abc import Iterator, Sequence
+from functools import cache
+from typing import Final, NamedTuple
 
-from crdt.merging.regions import Region, regions, settled
-from crdt.yjs.text_difference import words_of
+import regex
+
+from crdt.merging.line_difference import hunks
+from crdt.yjs.text_difference import UNSPACED
 
 _MAX_CHARACTERS: Final = 64 * 1024
-_PIECE: Final = re.compile(r"(?:!?\[[^\]\n]{0,999}\]+(?:\([^)\n]{0,999}\))?|\S)+|\s+")
-"""What stands between spaces. A link or a box to tick is one piece with its spaces."""
-_LINK: Final = re.compile(r"\[\[[^\]\n]{0,999}\]{0,2}|\]\([^)\n]{0,999}\)")
-_FEW: Final = 5
-"""Three words with their spaces. If both replaced more, both lines stay."""
-_BRACKET: Final = re.compile(r"[\[\]|]")
+_SENTENCE_ENDS: Final = tuple(".!?\u3002\uff01\uff1f")
+_CLAUSE_ENDS: Final = frozenset((*_SENTENCE_ENDS, *";:|()[]\uff0c\uff1b\uff1a"))
+_REACH: Final = 12
+"""A value extends at most so many words, signs and spaces beyond a number."""
+
+
+class _Edit(NamedTuple):
+    """The words from `start` to `end` of the base become others."""
+
+    start: int
+    end: int
+    words: tuple[str, ...]
 
 
 def merged_line(base: str, one: str, two: str) -> str | None:
-    """Return a line with both edits, None if both lines have to stay.
-
-    If both replaced the same few words, the new ones stand side by side.
-    """
-    if len(one) + len(two) > _MAX_CHARACTERS:
+    """Return a line with both edits, None if they conflict."""
+    if base == one or two in (base, one):
+        return two if base == one else one
+    if len(base) + len(one) + len(two) > _MAX_CHARACTERS:
         return None
-    before, *after = map(_units, (base, one, two))
-    most = before + (after[0] - before) + (after[1] - before)
-    for split in (words_of, _PIECE.findall):
-        merged = _merged(*map(split, (base, one, two)), is_spaced=split is not words_of)
-        if merged and _units(merged) <= most:
-            return merged
-    return None
-
-
-def _units(line: str) -> Counter[str]:
-    """Count the words and links of a line."""
-    words = (each for each in words_of(line) if each[0].isalnum())
-    return Counter((*words, *_LINK.findall(line)))
-
-
-def _merged(base: list[str], *sides: list[str], is_spaced: bool) -> str | None:
-    parts: list[str] = []
-    for region in regions(base, sides):
-        found = settled(region, sides)
-        if found is None:
-            one, two = (sides[n][e.start : e.stop] for n, e in enumerate(region.sides))
-            is_few = len(region.base) < min(len(base) - 1, _FEW + 1)
-            found = _longer(one, two) or _in_turn(base, sides, region)
-            if found is None and is_spaced and is_few:
-                found = _side_by_side(one, two)
-        if found is None:
+    before, *sides = (_word().findall(each) for each in (base, one, two))
+    first, second = (_edits(before, each) for each in sides)
+    if _share_a_value(before, {*first} - {*second}, {*second} - {*first}):
+        return None
+    edits: list[_Edit] = []
+    for edit in sorted(dict.fromkeys((*first, *second)), key=lambda each: each[:2]):
+        is_apart = not edits or edits[-1].end < edit.start
+        joined = edit if is_apart else _joined(before, edits.pop(), edit)
+        if joined is None:
             return None
-        parts += found
-    return "".join(parts)
+        edits.append(joined)
+    words = [*before]
+    for edit in reversed(edits):
+        words[edit.start : edit.end] = edit.words
+    merged = "".join(words)
+    old, *new = map(_count, (before, *sides))
+    most = old + (new[0] - old) + (new[1] - old)
+    return merged if _count(_word().findall(merged)) <= most else None
 
 
-def _longer(one: list[str], two: list[str]) -> list[str] | None:
-    """Return the words of who wrote the same as the other, and then went on."""
-    shorter, longer = sorted((one, two), key=len)
-    return longer if longer[: len(shorter)] == shorter else None
-
-
-def _in_turn(
-    base: list[str], sides: Sequence[list[str]], region: Region
-) -> list[str] | None:
-    """Return the words with both edits, if these only touch each other."""
-    edits = sorted(
-        (hunk.start, hunk.end, sides[side][hunk.new_start : hunk.new_end])
-        for side in (0, 1)
-        for hunk in region.hunks[side]
+@cache
+def _word() -> regex.Pattern[str]:
+    letters = rf"[\w--[{UNSPACED}]]++"
+    alternatives = (
+        r"\[\[[^\[\]\n]{0,999}+\]\]",
+        r"(?<=\])\([^()\n]{0,999}+\)",
+        r"`[^`\n]{1,999}+`",
+        r"\$[^\s$][^$\n]{0,999}+(?<!\s)\$(?!\d)",
+        r"\[.\]",
+        r"[a-z]{2,12}://[^\s<>]*[\w/]",
+        rf"[\-+\u2212#\p{{Sc}}]?{letters}(?:[\-\u2013.,:/\\@+'\u2019]++{letters})*+%?",
+        r"[ \t]++",
+        r"\X",
     )
-    found, at, before = list[str](), region.base.start, None
-    for start, end, words in edits:
-        if start < at or (start, end) == before:
-            return None
-        found += (*base[at:start], *words)
-        at, before = end, (start, end)
-    return [*found, *base[at : region.base.stop]]
+    return regex.compile("|".join(alternatives), regex.VERSION1)
 
 
-def _side_by_side(one: list[str], two: list[str]) -> Sequence[str] | None:
-    """Return the words of both; what they begin and end with is there once."""
-    shorter = min(len(one), len(two))
-    head = next((at for at in range(shorter) if one[at] != two[at]), shorter)
-    rest = shorter - head
-    tail = next((at for at in range(rest) if one[-1 - at] != two[-1 - at]), rest)
-    first, second = ("".join(each[head : len(each) - tail]) for each in (one, two))
-    if _BRACKET.search(first) and _BRACKET.search(second):
-        return None
-    is_joined = first[-1:].strip() and second[:1].strip()
-    return [*one[:head], first, " " * bool(is_joined), second, *one[len(one) - tail :]]
+def _count(words: Sequence[str]) -> Counter[str]:
+    return Counter(filter(_is_word, words))
+
+
+def _is_word(word: str) -> bool:
+    return any(map(str.isalnum, word))
+
+
+def _edits(base: Sequence[str], side: Sequence[str]) -> list[_Edit]:
+    """Return the changes of one side. A space between two does not make them two."""
+    found = hunks(base, side)[::-1]
+    edits: list[_Edit] = []
+    while found:
+        first = last = found.pop()
+        while found and "".join(base[last.end : found[-1].start]).isspace():
+            last = found.pop()
+        words = tuple(side[first.new_start : last.new_end])
+        edits.append(_Edit(first.start, last.end, words))
+    return edits
+
+
+def _share_a_value(base: Sequence[str], *sides: set[_Edit]) -> bool:
+    """Whether both changed one value of several words, such as `10 March` or `2 ml`."""
+    one, two = (
+        {at for edit in side for at in range(edit.start, edit.end)} for side in sides
+    )
+    return any(not (one.isdisjoint(e) or two.isdisjoint(e)) for e in _values(base))
+
+
+def _values(words: Sequence[str]) -> Iterator[range]:
+    """Yield where numbers stand, with the words that belong to them."""
+    value = range(0)
+    for at, word in enumerate(words):
+        if word[0] not in "[(`" and any(map(str.isnumeric, word)):
+            start, stop = _value_end(words, at, -1), _value_end(words, at, 1) + 1
+            if start >= value.stop:
+                yield value
+                value = range(start, stop)
+            else:
+                value = range(value.start, max(stop, value.stop))
+    yield value
+
+
+def _value_end(words: Sequence[str], number: int, step: int) -> int:
+    """Return the last place in one direction that belongs to a number.
+
+    That is the next word, not counting short ones (`de`) and names (`Main`).
+    """
+    end = number
+    for at in range(number + step, number + step * _REACH, step):
+        if not 0 <= at < len(words):
+            break
+        word = words[at]
+        is_abbreviation = word == "." and len(words[at - 1]) <= 3
+        if word[0] in _CLAUSE_ENDS and not is_abbreviation:
+            break
+        if not word.isspace():
+            end = at
+        is_short = len(word) <= 2 and word.islower()
+        if word.isalpha() and not (is_short or word[0].isupper()):
+            break
+    return end
+
+
+def _joined(base: Sequence[str], one: _Edit, two: _Edit) -> _Edit | None:
+    """Return two edits that touch as one, None if they conflict."""
+    if one[:2] == two[:2]:
+        shorter, longer = sorted((one.words, two.words), key=len)
+        if shorter and longer[: len(shorter)] == shorter:
+            return one._replace(words=longer)  # the same, and then one went on
+        is_free = one.start == one.end and _are_independent(base, one, two)
+    else:
+        # Without spaces, as in Chinese, two characters may be one word.
+        borders = (*one.words[-1:], *two.words[:1])
+        is_free = one.end == two.start and not all(map(_is_word, borders))
+    return _Edit(one.start, two.end, one.words + two.words) if is_free else None
+
+
+def _are_independent(base: Sequence[str], *insertions: _Edit) -> bool:
+    """Whether what both inserted in one place are sentences, or tags."""
+    at = insertions[0].start
+    one, two = ("".join(each.words).strip() for each in insertions)
+    if any(all(e.startswith("#") for e in each.split()) for each in (one, two)):
+        return at > 0 and not (one.startswith("^") or two.startswith("^"))
+    before = "".join(base[max(at - 2, 0) : at]).rstrip() or "."
+    return all(each.endswith(_SENTENCE_ENDS) for each in (before, one, two))

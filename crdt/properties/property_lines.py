@@ -9,11 +9,11 @@ import re
 from typing import Any, Final
 
 import msgspec
-import yaml
 
 from crdt.errors import InvalidError
-from crdt.graph.records import has_same, is_same
-from crdt.properties import front_matter
+from crdt.graph.limits import is_metadata_name
+from crdt.graph.records import Metadata, has_same, is_same
+from crdt.properties import front_matter, plain_values
 
 _FENCE: Final = "---\n"
 _LINE: Final = re.compile(r"[^\n]*\n|[^\n]+")
@@ -55,7 +55,28 @@ def with_fields(
         patched = _patched(front, before, fields)
         if patched is not None:
             return patched
-    return f"{_FENCE}{''.join(_lines_of(*each) for each in fields.items())}{_FENCE}"
+    return f"{_FENCE}{''.join(property_text(*each) for each in fields.items())}{_FENCE}"
+
+
+def shown_fields(before: Metadata, metadata: Metadata) -> dict[str, Any]:
+    """Return the properties for metadata; `before` are those that the note had."""
+    # The note may have properties that no node can have.
+    fields = {
+        name: value for name, value in before.items() if not is_metadata_name(name)
+    }
+    return fields | {
+        name: value
+        for name, value in metadata.items()
+        if name in before or _is_flat(value)
+    }
+
+
+def _is_flat(value: object) -> bool:
+    """Whether a value is a single one, or a list of such."""
+    values = value if isinstance(value, list) else [value]
+    return not any(isinstance(each, dict | list) for each in values) and (
+        plain_values.is_plain(value)
+    )
 
 
 def _patched(front: str, before: dict[str, Any], fields: dict[str, Any]) -> str | None:
@@ -68,7 +89,7 @@ def _patched(front: str, before: dict[str, Any], fields: dict[str, Any]) -> str 
         if not has_same(before, fields, name):
             written = _changed(lines[entry.start], entry, name, fields)
             lines[entry.start : entry.end] = [written]
-    lines += (_lines_of(*each) for each in fields.items() if each[0] not in before)
+    lines += (property_text(*each) for each in fields.items() if each[0] not in before)
     if not any(map(str.strip, lines)):
         return ""
     patched = "".join((first, *lines, last))
@@ -84,13 +105,13 @@ def _changed(line: str, entry: _Entry, name: str, fields: dict[str, Any]) -> str
         return ""
     value = fields[name]
     if entry.columns is None or isinstance(value, list | dict):
-        return _lines_of(name, value)
+        return property_text(name, value)
     # A comment behind the value stays.
     start, end = entry.columns
-    return line[:start] + _lines_of("x", value)[len("x: ") : -1] + line[end:]
+    return line[:start] + property_text("x", value)[len("x: ") : -1] + line[end:]
 
 
-def _lines_of(name: str, value: Any) -> str:
+def property_text(name: str, value: Any) -> str:
     """Return one property as Obsidian writes it: items on lines of their own."""
     text = front_matter.encode({name: value})
     is_flat = isinstance(value, list) and not any(
@@ -101,9 +122,13 @@ def _lines_of(name: str, value: Any) -> str:
 
 def _entries(lines: list[str]) -> dict[str, _Entry] | None:
     """Return the places of the properties, or None if not each begins a line."""
+    import yaml  # slow to load
+
+    from crdt.properties.yaml_fields import LOADER
+
     text = "".join(lines)
     # The front matter was decoded before, so its depth and size are within the limits.
-    root = yaml.compose(text, Loader=front_matter.LOADER)
+    root = yaml.compose(text, Loader=LOADER)
     if not isinstance(root, yaml.MappingNode) or _OTHER_LINE_END.search(text):
         return {} if root is None else None
     if any(name.start_mark.column for name, _ in root.value):

@@ -23,6 +23,7 @@ from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
 from crdt.index.nearness import NearbyNode, NearbyQuery, most_energetic
 from crdt.read_model import tree
+from crdt.read_model.conflicts import OpenConflict, read_conflicts
 from crdt.read_model.mind_map import MAX_TOPICS, MindMap, read_mind_map
 from crdt.read_model.networks import (
     Network,
@@ -241,6 +242,13 @@ class GraphReader(StoreReader):
         """Return the time before which no node counts as deleted."""
         with store_errors():
             return trash_start_ms(self._connection)
+
+    def conflicts(
+        self, *, limit: int, key: str | None = None, after: tuple[str, str] = ("", "")
+    ) -> list[OpenConflict]:
+        """Return open conflicts after a (key, id): all, or those of one node."""
+        with store_errors():
+            return [*islice(read_conflicts(self._connection, key, after), limit)]
 
     def pending_erasures(self) -> int:
         """Return how many erasures by other devices are in their grace period."""

@@ -47,6 +47,16 @@ def read_source_nodes(connection: apsw.Connection, source: str) -> Iterator[Node
     return map(to_node, rows)
 
 
+def read_item_node(connection: apsw.Connection, source: str, item: str) -> Node | None:
+    """Return the visible node of one item."""
+    row = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE {_HAS_ORIGIN} AND state = 1"
+        f" AND {_SOURCE} = ? AND {_ITEM} = ? ORDER BY key LIMIT 1",
+        (source, item),
+    ).fetchone()
+    return None if row is None else to_node(row)
+
+
 def derived_among(connection: apsw.Connection, numbers: Sequence[int]) -> set[int]:
     """Return those of some edges that are derived, without decoding their rows."""
     rows = connection.execute(

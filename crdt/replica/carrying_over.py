@@ -41,7 +41,9 @@ from crdt.ids import (
 )
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
+from crdt.merging.results import MergedText
 from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.replica.commands.conflict_recording import record_conflicts
 from crdt.replica.commands.nodes import made_node
 from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.commands.text_merging import checked_merge, common_lines, merged_texts
@@ -369,14 +371,15 @@ def _carry_body(
     _bring_node(batch, former, key)
     number = batch.ensure_number(key)
     try:
-        text, other = checked_merge(*versions)
+        merged = checked_merge(*versions)
     except InvalidError:  # they are too long together
-        text, other = held.text(), versions.written
-    batch.write_text(number, key, lambda _: text)
-    if other is not None:
+        merged = MergedText(held.text(), versions.written)
+    batch.write_text(number, key, lambda _: merged.text)
+    if merged.other is not None:
         there = batch.node(number) or made_node(PutNode(key, key), batch.now_ms)
-        write_other_version(batch, number, there, other)
+        write_other_version(batch, number, there, merged.other)
     batch.fold_again(number)
+    record_conflicts(batch, number, merged._replace(other=None))
 
 
 def _count_known(

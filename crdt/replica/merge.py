@@ -39,6 +39,7 @@ from crdt.graph.shard_content import (
     shard_content,
 )
 from crdt.ids import NodeKey, ShardNumber, is_edge_id
+from crdt.merging.stored_fronts import front_in
 from crdt.read_model.past.node_past import FieldsBefore, fields_of, made_in
 from crdt.replica.commands.handover import note_merged_node
 from crdt.replica.staging.arrived_erasures import note_erasure, note_lost_node
@@ -47,7 +48,7 @@ from crdt.replica.staging.mass_deletions import Deletion
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors, editors_of
-from crdt.store.property_changes import note_replaced
+from crdt.store.property_changes import note_invalid_front, note_replaced
 from crdt.store.shards import Shards
 from crdt.yjs.creations import Creations
 from crdt.yjs.derived_clients import is_derived, read_first_text
@@ -179,6 +180,9 @@ def merge_body(
         batch.past.note_edited_text(number, text, merged, is_typed=is_typed)
         if not merged and batch.is_visible(number):
             batch.deletions.append(Deletion(batch.now_ms, change.node))
+        has_new_front = front_in(merged) and not front_in(text)
+        if has_new_front and author is not None and (node := batch.node(number)):
+            note_invalid_front(batch.connection, (number, author), node.metadata)
         if is_by_letters and batch.joined_characters < MAX_CHARACTERS:
             _note_joined(batch, JoinedText(change.node, merged, document.text_apart()))
     batch.set_body(number, merged, hashes, (change,))
@@ -481,6 +485,8 @@ def _to_merge(batch: WriteBatch, number: int, node: Node, lost: set[str]) -> set
     """Note which properties of a note this device has to merge, and return them."""
     if not lost or origin_of(node) is None:
         return set()
+    if node.type == "file" and node.deleted_ms is not None:
+        return set()  # a file that was deleted here needs no conflict copy
     found = {
         each
         for each in lost

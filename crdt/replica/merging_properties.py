@@ -9,12 +9,13 @@ import msgspec
 
 from crdt.errors import InvalidError
 from crdt.graph.limits import check_metadata
-from crdt.graph.origin import is_program_name, origin_of, shown_metadata
-from crdt.graph.records import Metadata, Node, is_same
-from crdt.graph.schema import next_version
-from crdt.merging.property_merge import ABSENT, merge_fronts, merge_values
-from crdt.read_model.past.node_past import UNDO_REQUEST
-from crdt.replica.commands.other_versions import write_other_version
+from crdt.graph.origin import ORIGIN, is_program_name, origin_of, shown_metadata
+from crdt.graph.records import Metadata, Node
+from crdt.merging.front_merge import merge_fronts
+from crdt.merging.property_merge import ABSENT, merge_values
+from crdt.merging.stored_fronts import front_in, front_of
+from crdt.replica.commands.conflict_recording import set_metadata, write_front
+from crdt.replica.commands.other_versions import write_other_file, write_other_version
 from crdt.replica.staging.write_batch import WriteBatch
 
 
@@ -28,6 +29,9 @@ def merge_properties(
         if is_program_name(name):
             values[name] = _merged_origin(base, present, own)
             continue
+        if name == node.type == "file":  # its hash and its size belong together
+            write_other_file(batch, node, own)
+            continue
         values[name], has_conflict = merge_values(name, base, present, own)
         if has_conflict:
             conflicts[name] = own
@@ -36,16 +40,36 @@ def merge_properties(
         check_metadata(shown_metadata(merged))
     except InvalidError:  # they are too much together
         merged, conflicts = node.metadata, {n: own for n, (_, own) in replaced.items()}
-    batch.past.begin(UNDO_REQUEST)  # a person did not do it, and shall not undo it
     if conflicts:
         other = msgspec.structs.replace(node, metadata=_with(merged, conflicts))
         mark = msgspec.json.encode(_with({}, conflicts)).decode()
-        write_other_version(batch, number, other, batch.text(number), mark)
-    after = msgspec.structs.replace(
-        node, metadata=merged, version=next_version(node.version)
-    )
-    if origin_of(after) is not None and not is_same(merged, node.metadata):
-        batch.change_node(number, node, after)
+        text = batch.text(number)
+        write_other_version(batch, number, other, text, mark, disputed=[*conflicts])
+    if origin_of(msgspec.structs.replace(node, metadata=merged)) is not None:
+        set_metadata(batch, number, merged)
+        if ORIGIN in replaced:
+            _join_fronts(batch, number, *replaced[ORIGIN], node.metadata.get(ORIGIN))
+
+
+def _join_fronts(batch: WriteBatch, number: int, *origins: Any) -> None:
+    """Make one front matter, if that of one side is invalid and so stands in the text.
+
+    `origins` are those of the base and the two sides.
+    """
+    node, text = batch.node(number), batch.text(number)
+    base, *sides = map(_front, origins)
+    if node is None or all((base, *sides)) or not (invalid := front_in(text)):
+        return
+    if valid := _front(node.metadata.get(ORIGIN)):
+        front = merge_fronts(base, invalid, valid)
+    else:  # the properties were set without a file
+        front = merge_fronts("", front_of(node), invalid)
+    write_front(batch, number, front, text.removeprefix(invalid))
+
+
+def _front(origin: Any) -> str:
+    front = origin.get("front") if isinstance(origin, dict) else None
+    return front if isinstance(front, str) else ""
 
 
 def _with(metadata: Metadata, values: dict[str, Any]) -> Metadata:
@@ -61,7 +85,5 @@ def _merged_origin(base: Any, present: Any, own: Any) -> Any:
         name: (own if present.get(name) == base.get(name) else present).get(name)
         for name in {**present, **own}
     }
-    fronts = [each.get("front") or "" for each in (base, present, own)]
-    if all(isinstance(each, str) for each in fronts):
-        merged["front"] = merge_fronts(*fronts) or None
+    merged["front"] = merge_fronts(*map(_front, (base, present, own))).text or None
     return {name: each for name, each in merged.items() if each is not None}

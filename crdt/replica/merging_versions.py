@@ -12,10 +12,15 @@ from crdt.envelopes.payload import BodyChange
 from crdt.graph.handovers import REJOINED
 from crdt.graph.origin import is_mixture
 from crdt.graph.records import Node
+from crdt.graph.schema import written_metadata
 from crdt.ids import MAX_BODY_BYTES
-from crdt.merging.version_history import outcome_of
+from crdt.merging.conflict_records import records_in
+from crdt.merging.front_merge import merge_fronts, split_front
+from crdt.merging.results import MergedText
+from crdt.merging.stored_fronts import front_of
+from crdt.merging.version_history import Meeting, outcome_of
 from crdt.read_model.past.node_past import UNDO_REQUEST
-from crdt.replica.commands.other_versions import write_other_version
+from crdt.replica.commands.conflict_recording import record_conflicts, write_front
 from crdt.replica.merging_properties import merge_properties
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
@@ -33,6 +38,7 @@ def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:
         return
     if is_mixture(node):
         return  # they are two notes, and each device takes its own file anew
+    batch.past.begin(UNDO_REQUEST)  # a person did not do it, and shall not undo it
     if versions:
         _merge_text(batch, number, node, versions)
     if replaced:
@@ -42,18 +48,33 @@ def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:
 def _merge_text(
     batch: WriteBatch, number: int, node: Node, versions: list[Version]
 ) -> None:
+    entries = batch.node_entries(node.key)
     outcome = outcome_of(
-        versions, has_copies=REJOINED in batch.handovers.entries(node.key)
+        versions,
+        has_copies=REJOINED in entries,
+        conflicts=[*records_in(node.metadata | written_metadata(entries)).values()],
     )
     if outcome is None:
         return
-    text, other = outcome.merged
-    batch.past.begin(UNDO_REQUEST)  # a person did not do it, and shall not undo it
-    if other is not None:
-        write_other_version(batch, number, node, other)
+    merged = outcome.merged
+    if len(merged.text.encode()) > MAX_BODY_BYTES:
+        merged = MergedText(batch.text(number), merged.other)
+    elif outcome.is_correction:
+        batch.write_text(number, node.key, lambda _: outcome.merged.text)
+    else:
+        _write_merge(batch, number, node, outcome)
+    record_conflicts(batch, number, merged, salt=outcome.base_size)
+    if merged.removed_front and (valid := front_of(node)):
+        # One side has corrected the front matter, which thus left the text.
+        edited, body = split_front(merged.text)
+        front = merge_fronts(merged.removed_front, edited, valid)
+        write_front(batch, number, front, body)
+
+
+def _write_merge(batch: WriteBatch, number: int, node: Node, outcome: Meeting) -> None:
     document = batch.bodies.load(number)
-    before = document.text()
-    if before == text or len(text.encode()) > MAX_BODY_BYTES:
+    before, text = document.text(), outcome.merged.text
+    if before == text:
         return
     update = merge_update(document, text, node.key, outcome.rivals)
     document.add_own(update)

@@ -11,6 +11,7 @@ from typing import Any
 import apsw
 import msgspec
 
+from crdt.graph.origin import ORIGIN, is_program_name
 from crdt.graph.records import Metadata, has_same
 from crdt.store.devices import OWN_DEVICE
 
@@ -59,6 +60,29 @@ def note_replaced(
             (node, name, base if changes else None, value),
         )
     connection.execute("INSERT OR IGNORE INTO unmerged_node VALUES (?)", (node,))
+
+
+def note_invalid_front(
+    connection: apsw.Connection, place: tuple[int, int], own: Metadata
+) -> None:
+    """Note that a text got a front matter, if its author lacked properties set here.
+
+    `place` is the node and that device.
+    """
+    rows = connection.execute(
+        "SELECT DISTINCT name FROM property_change WHERE node = ? AND sequence >"
+        " ifnull((SELECT sequence FROM past WHERE author = ? AND device = ?), 0)",
+        (*place, OWN_DEVICE),
+    )
+    names = {str(name) for (name,) in rows}
+    if ORIGIN not in names:
+        if all(map(is_program_name, names)):
+            return
+        connection.execute(
+            "INSERT OR IGNORE INTO replaced_property VALUES (?1, ?2, ?3, ?3)",
+            (place[0], ORIGIN, _encoded(own, ORIGIN)),
+        )
+    note_replaced(connection, place, own, [ORIGIN])
 
 
 def take_replaced(connection: apsw.Connection, node: int) -> dict[str, tuple[Any, Any]]:

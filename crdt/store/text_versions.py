@@ -1,4 +1,4 @@
-"""Stores the recent versions of texts, for `crdt.yjs.versions`.
+"""Stores the recent versions of texts, for `crdt.merging.version_history`.
 
 Rules of this file:
 1. A version is noted before the body is saved: the first one also keeps the body as it
@@ -8,8 +8,10 @@ Rules of this file:
 """
 
 import json
+from bisect import bisect_left
+from collections import defaultdict
 from collections.abc import Mapping
-from typing import Final
+from typing import Any, Final
 
 import apsw
 
@@ -22,10 +24,16 @@ from crdt.store.property_changes import note_properties
 from crdt.store.shards import pack, unpack
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.document import merge
+from crdt.yjs.merges import is_outdated_merge
 from crdt.yjs.versions import Version, VersionKind
 
 MAX_VERSIONS: Final = 2000
-"""With more, the history of a text begins anew."""
+"""With more, typed versions are joined, or else the history of a text begins anew."""
+LIVE_MS: Final = 2000
+"""Two people who see each other's changes within this time are typing together."""
+_JOINED_MS: Final = 60_000
+_IS_COVERED: Final = """sequence <= ifnull(?2 ->> format('$."%d"', device), 0)"""
+"""The condition of SQL for a version within the version vector `?2`."""
 KEPT_MS: Final = 90 * 24 * 3600 * 1000
 """So long after its last version, a history is deleted in any case."""
 _AT_ONCE: Final = 100
@@ -59,28 +67,30 @@ class TextVersions:
     def add(self, node: int, version: Version) -> bool:
         """Note a change by another device; return whether letters merge with it.
 
-        That is so if it meets other changes, and somebody typed. If it meets only whole
-        texts, or a merge, the node is noted as unmerged.
+        That is so if somebody typed, and it meets only changes of the last moments. If
+        it meets others, or is a merge by older rules, the node is noted as unmerged.
         """
         self._begin(node)
-        unknown = {
-            VersionKind(kind)
-            for device, kind, sequence in self._connection.execute(
-                "SELECT device, kind, max(sequence) FROM text_version WHERE node = ?"
-                " GROUP BY device, kind",
-                (node,),
-            )
-            if device != version.device
-            and sequence > (version.knew or {}).get(device, 0)
-        }
-        self._write(node, version)
-        kinds = unknown | {version.kind}
-        is_typed = VersionKind.TYPED in kinds and VersionKind.MERGE not in kinds
-        if unknown and not is_typed:
+        unknown = dict[int, int](
             self._connection.execute(
-                "INSERT OR IGNORE INTO unmerged_node (node) VALUES (?)", (node,)
+                "SELECT kind, min(time_ms) FROM text_version"
+                f" WHERE node = ?1 AND device != ?3 AND NOT {_IS_COVERED}"
+                " GROUP BY kind",
+                (node, json.dumps(version.knew or {}), version.device),
             )
-        return bool(unknown) and is_typed
+        )
+        self._write(node, version)
+        kinds = {*unknown, version.kind}
+        is_live = (
+            VersionKind.TYPED in kinds
+            and VersionKind.MERGE not in kinds
+            and all(self._now_ms - each < LIVE_MS for each in unknown.values())
+        )
+        if (unknown and not is_live) or (
+            version.kind is VersionKind.MERGE and is_outdated_merge(version.update)
+        ):
+            note_unmerged(self._connection, node)
+        return bool(unknown) and is_live
 
     def was_typing(self, node: int, device: int) -> bool:
         """Whether the last change of a device in a text was typed."""
@@ -112,6 +122,8 @@ class TextVersions:
         count = self._connection.execute(query, (node,)).get
         if 0 < count < MAX_VERSIONS:
             return
+        if count and self._join_typed(node) < MAX_VERSIONS // 2:
+            return
         forget_versions(self._connection, node)
         updates = stored_updates(self._connection, node)
         if not updates:
@@ -127,6 +139,36 @@ class TextVersions:
             version = Version(author[0], author[1], VersionKind.WHOLE, None, updates[0])
         self._write(node, version)
 
+    def _join_typed(self, node: int) -> int:
+        """Make one version of each minute of typing; return how many are left.
+
+        A run ends where another version builds on it.
+        """
+        rows: list[Any] = self._connection.execute(
+            "SELECT id, device, sequence, kind, knew, time_ms / ?, content"
+            " FROM text_version WHERE node = ? ORDER BY id",
+            (_JOINED_MS, node),
+        ).fetchall()
+        ends = sorted({e for row in rows for e in (_vector(row[4]) or {}).items()})
+        runs = defaultdict[int, list[tuple[int, bytes]]](list)
+        last, first = None, 0
+        for number, device, sequence, kind, knew, minute, content in rows:
+            run = device, kind, knew, minute, bisect_left(ends, (device, sequence))
+            if run != last or kind != VersionKind.TYPED:
+                last, first = run, number
+            runs[first].append((number, unpack(content)[0]))
+        for *earlier, (number, update) in runs.values():
+            if earlier:
+                self._connection.execute(
+                    "DELETE FROM text_version WHERE node = ? AND id >= ? AND id < ?",
+                    (node, earlier[0][0], number),
+                )
+                self._connection.execute(
+                    "UPDATE text_version SET content = ? WHERE id = ?",
+                    (pack([merge([*(e for _, e in earlier), update])]), number),
+                )
+        return len(runs)
+
     def _write(self, node: int, version: Version) -> None:
         knew = None if version.knew is None else json.dumps(version.knew)
         place = node, version.device, version.sequence, int(version.kind)
@@ -141,6 +183,11 @@ def _vector(text: str | None) -> Mapping[int, int] | None:
     if text is None:
         return None
     return {int(device): sequence for device, sequence in json.loads(text).items()}
+
+
+def note_unmerged(connection: apsw.Connection, node: int) -> None:
+    """Note that a node is to be merged, in the caller's transaction."""
+    connection.execute("INSERT OR IGNORE INTO unmerged_node VALUES (?)", (node,))
 
 
 def unmerged_nodes(connection: apsw.Connection) -> list[int]:
@@ -164,7 +211,7 @@ def settled_nodes(
     rows = connection.execute(
         "SELECT node FROM text_version WHERE node NOT IN unmerged_node GROUP BY node"
         " HAVING max(time_ms) < ?1"
-        " OR min(sequence <= ifnull(?2 ->> format('$.\"%d\"', device), 0)) LIMIT ?3",
+        f" OR min({_IS_COVERED}) LIMIT ?3",
         (now_ms - KEPT_MS, json.dumps(everywhere), _AT_ONCE),
     )
     return [int(node) for (node,) in rows]

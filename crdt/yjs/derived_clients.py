@@ -107,6 +107,13 @@ def is_merge(update: ParsedUpdate) -> bool:
     return any(is_derived(each) and each in update.deletes for each in update.clients)
 
 
+def mark_of(merge: bytes) -> bytes:
+    """Return the letter that `with_mark` has added to an update."""
+    deleted = parse(merge, BODY).deletes
+    marks = (found for (client, _), found, _ in _sections(merge) if client in deleted)
+    return b"".join(next(marks, ()))[-1:]
+
+
 def first_text(text: str, key: NodeKey) -> bytes:
     """Return the update that writes `text` into a body in which nobody wrote before."""
     return first_update(text, key)[1]

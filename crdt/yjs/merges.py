@@ -5,13 +5,22 @@ an update like any other.
 """
 
 from collections.abc import Sequence
+from typing import Final
 
 from crdt.ids import NodeKey
-from crdt.yjs.derived_clients import DRAFT_CLIENT, derive, with_mark
+from crdt.yjs.derived_clients import DRAFT_CLIENT, derive, mark_of, with_mark
 from crdt.yjs.document import BodyDocument
 from crdt.yjs.profile import BODY
 from crdt.yjs.rewrite import Deletes, encode_deletes, new_deletes
 from crdt.yjs.update import parse
+
+_RULES: Final = "\1"
+"""The letter of a merge's mark: the version of the merge rules, 0 up to 0.6.0."""
+
+
+def is_outdated_merge(update: bytes) -> bool:
+    """Whether a merge was made by the rules of an earlier release."""
+    return mark_of(update) < _RULES.encode()
 
 
 def merge_update(
@@ -31,7 +40,7 @@ def merge_update(
         new = derive(draft().prepend(text), key)
         structs = new[: parse(new, BODY).deletes_at]
         change = structs + encode_deletes(_all_but(document, None))
-    return with_mark(change, derive(draft().prepend("\0"), key))
+    return with_mark(change, derive(draft().prepend(_RULES), key))
 
 
 def _written_whole(

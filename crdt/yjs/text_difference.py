@@ -20,10 +20,10 @@ import regex
 
 from crdt.yjs.patience import matches
 
-_UNSPACED: Final = (
+UNSPACED: Final = (
     r"\p{Han}\p{Hiragana}\p{Katakana}\p{Thai}\p{Lao}\p{Khmer}\p{Myanmar}\p{Tibetan}"
 )
-_WORD: Final = rf"[\w--[{_UNSPACED}]]+"
+_WORD: Final = rf"[\w--[{UNSPACED}]]+"
 _LINE: Final = re.compile(r"[^\n]*\n|[^\n]+")
 _MAX_REFINED: Final = 256 * 1024
 """Changed lines with more characters than this are replaced as a whole."""

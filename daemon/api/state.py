@@ -12,10 +12,12 @@ from aiohttp import web
 from consensus.embedding.published_models import ENGLISH
 from crdt.errors import InvalidError
 from crdt.graph.digest import format_digest
+from crdt.graph.origin import item_in
 from crdt.graph.records import OTHER_VERSION
 from crdt.ids import format_id
 from crdt.store.database import CIPHER
 from crdt.store.programs import Program
+from crdt.store.sources.note_rules import is_upgraded
 from daemon import metrics
 from daemon.api.circles.circles import circle_documents
 from daemon.api.circles.shapes import CircleDocument
@@ -113,6 +115,8 @@ class Status(msgspec.Struct, frozen=True):
     """What the person still has to do after an upgrade, in sentences."""
     other_versions: list[str]
     """The keys of up to 100 nodes that have what could not be merged."""
+    conflicts: list[str]
+    """The paths or keys of the nodes with the first 100 conflicts, copies included."""
     paused: Sequence[PausedPart] = ()
     """What waits since a restore or a recovery, and sync whenever it is paused."""
 
@@ -150,6 +154,8 @@ async def get_status(call: Call) -> web.Response:
     others = await service.read(
         lambda reader: reader.nodes(limit=100, node_type=OTHER_VERSION)
     )
+    conflicts = await service.read(lambda reader: reader.conflicts(limit=100))
+    names = {e.node.key: item_in(e.node.metadata) or e.node.key for e in conflicts}
     return json_response(
         Status(
             person=NamedId(format_id(identity.person), identity.person_name),
@@ -180,13 +186,30 @@ async def get_status(call: Call) -> web.Response:
             after_upgrade=[
                 *service.devices.steps_after_upgrade([c.name for c in circles]),
                 *service.wikilinks.upgrade.advice,
+                *_merge_advice(service.devices.others()),
                 *await trash_notice(service),
             ],
             pending_erasures=await service.read(lambda r: r.pending_erasures()),
             paused=[each.in_space(NAMED_SPACE.get()) for each in _paused(call)],
             other_versions=[node.key for node in others],
+            conflicts=[*names.values()],
         )
     )
+
+
+def _merge_advice(devices: Sequence[DeviceReport]) -> Iterator[str]:
+    """Name the devices that are known to merge by the rules of an earlier release."""
+    older = [
+        each.name
+        for each in devices
+        if each.version and not is_upgraded(each.version, since=(0, 7))
+    ]
+    if older:
+        yield (
+            "Versions before 0.7.0 can merge offline edits wrongly, and show no"
+            " conflicts. This device corrects such a merge, unless the note is edited"
+            f" there first. Update Fractality on {', '.join(sorted(older))}."
+        )
 
 
 def _paused(call: Call) -> Iterator[PausedPart]:

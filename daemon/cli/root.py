@@ -80,6 +80,7 @@ SECTIONS: Final = {
         "recover": "device.recover",
         "devices": "devices.devices.devices",
         "why": "devices.devices.why",
+        "conflicts": "thoughts.conflicts.conflicts",
         "deletions": "thoughts.past.deletions",
         "erasures": "thoughts.erasing.erasures",
         "sync": "devices.devices.sync",

@@ -48,6 +48,17 @@ class TakenNote(msgspec.Struct, frozen=True):
     """What could not be taken as it was meant, for the person."""
     pointers: notes.Pointers | None = None
 
+    def edited_from(self, base: bytes, *, is_stale: bool) -> "TakenNote":
+        """Return the same for a note whose node has changed since it was `base`."""
+        front = notes.text_of(base).front
+        commands = [
+            msgspec.structs.replace(each, base_front=front, is_stale=is_stale)
+            if isinstance(each, TakeItem)
+            else each
+            for each in self.commands
+        ]
+        return msgspec.structs.replace(self, commands=commands)
+
     @property
     def placeholders(self) -> list[str]:
         """The keys of the placeholders that its links need."""

@@ -1,5 +1,6 @@
 """Finds the nodes that hold copies or parts of a node that is to be erased."""
 
+import posixpath
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Literal, TypeAlias
@@ -8,10 +9,12 @@ import apsw
 import msgspec
 
 from crdt.errors import NotFoundError
+from crdt.graph.conflict_copies import is_conflict_copy, original_name
 from crdt.graph.origin import NOT_ERASED, became
-from crdt.graph.records import OTHER_VERSION, UNLISTED, Node
+from crdt.graph.records import UNLISTED, Node
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
+from crdt.read_model.conflicts import MAY_CONFLICT
 from crdt.read_model.past.trash import trashed_nodes
 from crdt.read_model.rows import NODE_COLUMNS, read_node, to_node
 from fractality_client.messages import Message
@@ -78,11 +81,17 @@ def _known(connection: apsw.Connection, index: GraphIndex, key: str) -> Node:
 def _versions(connection: apsw.Connection, node: Node) -> list[Node]:
     """Return the versions that could not be merged into a node."""
     rows = connection.execute(
-        f"SELECT {NODE_COLUMNS} FROM node WHERE key > ?1 || ' (other version '"
-        f" AND key < ?1 || ' (other version!' AND type = ?2 AND {NOT_ERASED}",
-        (node.key, OTHER_VERSION),
+        f"SELECT {NODE_COLUMNS} FROM node WHERE {MAY_CONFLICT} AND {NOT_ERASED}"
+        " AND key > ?1 AND key < ?1 || char(0x10ffff)",
+        (posixpath.splitext(node.key)[0],),
     )
-    return [to_node(row) for row in rows]
+    copies = filter(is_conflict_copy, map(to_node, rows))
+    return [
+        each
+        for each in copies
+        if original_name(each.key) == node.key
+        or each.key.startswith(f"{node.key} (other version ")
+    ]
 
 
 def _attachments(

@@ -14,8 +14,9 @@ from crdt.graph.commands import (
     MergeBody,
     PutBody,
 )
+from crdt.merging.conflict_records import as_stale
+from crdt.replica.commands.conflict_recording import drop_settled, record_conflicts
 from crdt.replica.commands.nodes import visible_node
-from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.text_merging import checked_merge, merged_text
 from crdt.replica.staging.write_batch import WriteBatch
@@ -25,7 +26,9 @@ from crdt.yjs.document import merge
 from crdt.yjs.versions import VersionKind
 
 
-def put_body(batch: WriteBatch, command: PutBody | MergeBody) -> Outcome:
+def put_body(
+    batch: WriteBatch, command: PutBody | MergeBody, *, is_stale: bool = False
+) -> Outcome:
     """Stage a whole text, merged with what changed since its base."""
     limits.check_body(command.text)
     number, node = visible_node(batch, command.key)
@@ -38,8 +41,11 @@ def put_body(batch: WriteBatch, command: PutBody | MergeBody) -> Outcome:
         keeps_time = command.keeps_time and not batch.has_body(number)
         merged = merged_text(batch.connection, number, command, batch.text(number))
     is_changed = batch.write_text(number, node.key, lambda _: merged.text)
-    if merged.other is not None:
-        write_other_version(batch, number, node, merged.other)
+    drop_settled(batch, number)
+    if is_stale:
+        record_conflicts(batch, number, as_stale(merged, command.text), "stale_save")
+    else:
+        record_conflicts(batch, number, merged)
     if is_changed and not keeps_time:
         batch.note_edit(number)
     return Outcome(node.key, is_changed=is_changed)
@@ -73,4 +79,5 @@ def edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
     edits = [BodyChange(node.key, update) for update in updates]
     batch.changes += edits
     batch.set_body(number, text, hashes, edits)
+    drop_settled(batch, number)
     return Outcome(node.key)

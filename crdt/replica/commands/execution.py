@@ -33,6 +33,7 @@ from crdt.graph.commands import (
     PutNode,
     PutUnlisted,
     RenameNode,
+    ResolveConflict,
     RestoreNode,
     RestoreVersion,
     Revive,
@@ -50,6 +51,7 @@ from crdt.read_model.past.undo_plan import plan_redo, plan_undo
 from crdt.replica.commands.bodies import edit_body, put_body
 from crdt.replica.commands.bringing_back import restore
 from crdt.replica.commands.child_edges import is_visible
+from crdt.replica.commands.conflict_resolution import resolve_conflict
 from crdt.replica.commands.derived_edges import derive_edges
 from crdt.replica.commands.edges import delete_edge, import_edge, keep_edges, put_edge
 from crdt.replica.commands.nodes import (
@@ -116,6 +118,8 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return _undo(batch, command)
         case RestoreVersion():
             return _restore_version(batch, command)
+        case ResolveConflict():
+            return resolve_conflict(batch, command)
         case ImportNode():
             return import_node(batch, command)
         case ImportEdge():

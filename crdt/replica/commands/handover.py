@@ -29,9 +29,9 @@ from crdt.graph.origin import became, shown_metadata
 from crdt.graph.records import Node
 from crdt.graph.schema import TOMBSTONE, Entries
 from crdt.ids import NodeKey
+from crdt.merging.results import MergedText
 from crdt.merging.text_merge import without_repeats
 from crdt.read_model.past.node_past import FieldsBefore, changes_of
-from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.commands.text_merging import (
     checked_merge,
     common_lines,
@@ -82,7 +82,7 @@ class Joined(msgspec.Struct, frozen=True):
     """What a node is after it got all of another one."""
 
     fields: ItemFields
-    text: str
+    body: MergedText
     is_again: bool = False
     """Whether it had got all before, and now gets what was edited since."""
 
@@ -102,16 +102,14 @@ def joined(batch: WriteBatch, giver: int, taker: int) -> Joined:
         check_metadata(fields.metadata)
         text = joined_text(batch, giver, taker)
         check_body(text)
-        return Joined(fields, text)
+        return Joined(fields, MergedText(text))
     fields = merged_fields(given.fields, _fields(node), own)
     check_metadata(fields.metadata)
     # In the order of merged versions: the same lines may meet in other nodes, too.
     one, two = sorted(map(batch.text, (giver, taker)))
-    text, other = checked_merge(_base_text(batch, giver, given), two, one)
-    text = without_repeats(text, one, two)
-    if other is not None:
-        write_other_version(batch, taker, kept, other)
-    return Joined(fields, text, is_again=True)
+    merged = checked_merge(_base_text(batch, giver, given), two, one)
+    text = without_repeats(merged.text, one, two)
+    return Joined(fields, merged._replace(text=text), is_again=True)
 
 
 def _base_text(batch: WriteBatch, giver: int, given: GivenItem) -> str:

@@ -4,36 +4,68 @@ Rule: its key follows from its content. So it is there once, whoever makes it.
 """
 
 import re
-from collections.abc import Iterator
-from typing import Final
+from collections.abc import Iterator, Sequence
+from typing import Any, Final
 
 import msgspec
 
 from crdt.graph.commands import text_tag
-from crdt.graph.origin import origin_of, shown_metadata, with_origin
+from crdt.graph.conflict_copies import DISPUTED, copy_mark, copy_path
+from crdt.graph.origin import Origin, origin_of, shown_metadata, with_origin
 from crdt.graph.records import DEFAULT_EDGE_TYPE, OTHER_VERSION, Edge, Node
 from crdt.ids import MAX_BODY_BYTES, MAX_KEY_BYTES, MAX_LABEL_BYTES, NodeKey, edge_id
 from crdt.replica.staging.write_batch import WriteBatch
 
-_MARK_DIGITS: Final = 6
 _SUFFIXES: Final = re.compile(r"(\.[A-Za-z]{1,16}){0,2}\Z")
 
 
 def write_other_version(
-    batch: WriteBatch, number: int, node: Node, text: str, mark: str = ""
+    batch: WriteBatch,
+    number: int,
+    node: Node,
+    text: str,
+    mark: str = "",
+    *,
+    disputed: Sequence[str] = (),
 ) -> None:
     """Stage a node with the fields of `node` and a text, linked from node `number`.
 
     If that comes from a note, so does the new one: it gets a file beside the other.
-    Its name follows from `mark`, or else from the text.
+    Its name follows from `mark`, or else from the text. `disputed` are the properties
+    for which it is made, if it is not for its text.
     """
     for part in _parts(text):
-        _write(batch, number, node, part, mark or part)
+        _write(batch, number, node, part, mark or part, disputed=disputed)
 
 
-def _write(batch: WriteBatch, number: int, node: Node, text: str, mark: str) -> None:
+def write_other_file(batch: WriteBatch, node: Node, file: Any) -> None:
+    """Stage a copy of an attachment with the description `file`, if that is another."""
+    origin, now = origin_of(node), batch.now_ms
+    match file, node.metadata.get("file"):
+        case {"hash": str(own)}, {"hash": present} if origin and own != present:
+            item = copy_path(origin.item, own)
+        case _:
+            return
+    key = NodeKey(copy_path(node.key, own))
+    if len(key.encode()) > MAX_KEY_BYTES:
+        key = NodeKey(_with_ending(node.key, copy_mark(own), MAX_KEY_BYTES))
+    if batch.node(batch.index.keys.number(key)) is None:
+        metadata = with_origin({"file": file}, Origin(origin.source, item))
+        label = _with_ending(item.rpartition("/")[2], "", MAX_LABEL_BYTES)
+        batch.create_node(Node(key, label, "file", metadata, node.network, now, now, 1))
+
+
+def _write(
+    batch: WriteBatch,
+    number: int,
+    node: Node,
+    text: str,
+    mark: str,
+    *,
+    disputed: Sequence[str],
+) -> None:
     origin = origin_of(node)
-    ending = f" (other version {text_tag(mark)[:_MARK_DIGITS]})"
+    ending = copy_mark(text_tag(mark))
     key = NodeKey(_with_ending(node.key, ending, MAX_KEY_BYTES))
     if batch.node(batch.index.keys.number(key)) is not None:
         return
@@ -45,6 +77,8 @@ def _write(batch: WriteBatch, number: int, node: Node, text: str, mark: str) -> 
         metadata = with_origin(metadata, msgspec.structs.replace(origin, item=item))
         if f"/{origin.item}".endswith(f"/{label}.md"):  # or its file gets a title
             label = _with_ending(item.rpartition("/")[2][:-3], "", MAX_LABEL_BYTES)
+    if disputed:
+        metadata[DISPUTED] = [*disputed]
     now = batch.now_ms
     other = batch.create_node(
         Node(key, label, OTHER_VERSION, metadata, node.network, now, now, 1)

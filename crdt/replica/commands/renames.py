@@ -18,6 +18,7 @@ from crdt.graph.origin import (
     shown_metadata,
 )
 from crdt.ids import NodeKey
+from crdt.replica.commands.conflict_recording import record_conflicts
 from crdt.replica.commands.edges import put_edge
 from crdt.replica.commands.handover import (
     given_edges,
@@ -86,12 +87,17 @@ def merge_node(batch: WriteBatch, command: MergeNode) -> Outcome:
         metadata=both.fields.metadata | own,
     )
     _hand_over(
-        batch, number, batch.handovers.use(kept.key), both.text, is_again=both.is_again
+        batch,
+        number,
+        batch.handovers.use(kept.key),
+        both.body.text,
+        is_again=both.is_again,
     )
     if both.is_again:
         batch.write_entries(kept.key, rejoined_entry(kept))
     else:
         real_deletions(batch, batch.deletions[-1:])  # the trash lists what it finds
+    record_conflicts(batch, into, both.body)
     return Outcome(kept.key)
 
 

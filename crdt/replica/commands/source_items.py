@@ -7,7 +7,7 @@ Rules of this file:
 """
 
 from collections.abc import Mapping
-from typing import Final
+from typing import Final, NamedTuple
 
 import msgspec
 
@@ -43,6 +43,12 @@ from crdt.graph.origin import Origin, is_erased, origin_of, shown_metadata, with
 from crdt.graph.records import Edge, Metadata, Node, is_same
 from crdt.graph.schema import next_version
 from crdt.ids import NodeKey, edge_id
+from crdt.merging.conflict_records import ConflictKind, as_stale
+from crdt.merging.front_merge import merge_fronts, split_front
+from crdt.merging.results import MergedText
+from crdt.merging.stored_fronts import front_in, front_of
+from crdt.replica.commands.bodies import put_body
+from crdt.replica.commands.conflict_recording import write_front
 from crdt.replica.commands.derived_edges import add_target, derive_edges
 from crdt.replica.commands.execution import execute
 from crdt.replica.commands.imported_order import (
@@ -185,7 +191,7 @@ def _change(
     merged = merged_fields(before, _fields(command.node), present)
     wanted = _with_fields(command.node, merged)
     checked_node(wanted)
-    has_new_text = given is None or given.tag != tag
+    has_new_text = given is None or given.tag != tag or command.is_stale
     is_changed = not is_same(merged, present) or node.deleted_ms is not None
     is_merged = given is not None and _is_changed_here(batch, given, node)
     if command.is_trial:
@@ -194,10 +200,16 @@ def _change(
     else:
         if node.deleted_ms is not None:
             execute(batch, RestoreNode(node.key))
+        front = _merged_front(batch, command, node)
         _put(batch, wanted, command.origin)
         if given is None:
             _note_first_text(batch, command, node)
         is_changed = (has_new_text and _put_text(batch, command)) or is_changed
+        if front is not None:
+            text = batch.text(number)
+            body = split_front(text)[1] if front.is_in_text else text
+            kind: ConflictKind = "stale_save" if command.is_stale else "edits"
+            write_front(batch, number, front.merged, body, kind)
         if is_changed and command.own:
             _put_own(batch, command, number)
     return Outcome(
@@ -206,6 +218,31 @@ def _change(
         is_changed=is_changed,
         is_merged=is_changed and is_merged,
     )
+
+
+class _MergedFront(NamedTuple):
+    merged: MergedText
+    is_in_text: bool
+
+
+def _merged_front(
+    batch: WriteBatch, command: TakeItem, node: Node
+) -> _MergedFront | None:
+    """Return the front matter for a saved note, if that of its node has changed too."""
+    if command.base_front is None or command.origin is None:
+        return None
+    valid = command.origin.front or "", front_of(node)
+    saved = valid[0] or front_in(command.text)
+    present = valid[1] or front_in(batch.text(batch.index.keys.number(node.key)))
+    if present == command.base_front or not any(valid):
+        return None
+    merged = merge_fronts(command.base_front, saved, present)
+    # The saved value stays, but as in a text it is the second side.
+    swapped = (each._replace(sides=each.sides[::-1]) for each in merged.conflicts)
+    merged = merged._replace(conflicts=tuple(swapped))
+    if command.is_stale:
+        merged = as_stale(merged, saved)
+    return _MergedFront(merged, is_in_text=(saved, present) != valid)
 
 
 def _note_first_text(batch: WriteBatch, command: TakeItem, node: Node) -> None:
@@ -247,7 +284,7 @@ def _put_text(batch: WriteBatch, command: TakeItem) -> bool:
         source=command.source,
         keeps_time=isinstance(command.node, ImportNode),
     )
-    return execute(batch, put).is_changed
+    return put_body(batch, put, is_stale=command.is_stale).is_changed
 
 
 def _fields(node: Node | PutNode | ImportNode) -> ItemFields:

@@ -14,7 +14,8 @@ import apsw
 from crdt.errors import ConflictError
 from crdt.graph.commands import PutBody, text_tag
 from crdt.graph.limits import check_body
-from crdt.merging.text_merge import MergedText, merge_texts
+from crdt.merging.results import MergedText
+from crdt.merging.text_merge import merge_texts
 from crdt.read_model.past.node_past import changes_of
 from crdt.store.sources.given_items import source_hash
 from crdt.yjs.text_difference import difference

@@ -26,10 +26,10 @@ class NoteRules(msgspec.Struct, frozen=True):
     """Whether the graph says that this device has the present rules."""
 
 
-def is_upgraded(version: str) -> bool:
-    """Whether a version of the program has the present rules."""
+def is_upgraded(version: str, since: tuple[int, int] = _FIRST) -> bool:
+    """Whether a version of the program has the rules that came with release `since`."""
     numbers = [int(each) for each in version.split(".")[:2] if each.isdecimal()]
-    return tuple(numbers) >= _FIRST
+    return tuple(numbers) >= since
 
 
 def read_note_rules(connection: apsw.Connection) -> NoteRules | None:

@@ -76,13 +76,11 @@ def _print_parts(answer: Document) -> None:
     if count := answer.get("pending_erasures"):
         click.echo(f"\nOther devices erased content of {many(count, 'node')}.")
         click.echo(pasteable("'fractality erasures' lists it, and can restore it."))
-    if answer.get("other_versions"):
-        click.echo(
-            "\nTwo devices made conflicting changes, and both versions were"
-            " kept.\nCopy what you need from these conflict copies, then delete them:"
-        )
-        for key in answer["other_versions"]:
-            click.echo(f"  {safe_line(key)}")
+    if names := answer.get("conflicts", answer.get("other_versions")):
+        click.echo("\nThere are conflicts. Both versions were kept in:")
+        for name in names:
+            click.echo(f"  {safe_line(name)}")
+        click.echo(pasteable("'fractality conflicts' lists all, and settles them."))
     for space in answer["spaces"]:
         _print_space(space)
     if answer.get("folders"):

@@ -18,10 +18,9 @@ from msgspec.structs import replace
 
 from crdt.errors import InvalidError
 from crdt.graph.derived import is_derived
-from crdt.graph.limits import is_metadata_name
 from crdt.graph.records import Edge, Metadata
 from crdt.ids import EdgeId
-from crdt.properties import front_matter, property_lines
+from crdt.properties import property_lines
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown import links, notes, properties
 from daemon.interchange.markdown.attachments import ATTACHED
@@ -86,7 +85,7 @@ def written_note(
     """
     node, is_own = exported.node, note_origin(exported) is not None
     (form, before), text = _form_and_fields(exported), shown_text(exported, path)
-    fields = _flat_fields(before, node.metadata)
+    fields = property_lines.shown_fields(before, node.metadata)
     parts = _parts(replace(form, front=_front(form, before, fields)), text)
     label = label_of(node.label)
     if is_own:
@@ -128,7 +127,9 @@ def told_label(exported: ExportedNode, path: str, *, is_legacy: bool) -> str:
 
 def _told_parts(exported: ExportedNode, path: str) -> NoteText:
     form, before = _form_and_fields(exported)
-    front = _front(form, before, _flat_fields(before, exported.node.metadata))
+    front = _front(
+        form, before, property_lines.shown_fields(before, exported.node.metadata)
+    )
     return _parts(replace(form, front=front), shown_text(exported, path))
 
 
@@ -157,19 +158,6 @@ def _form_and_fields(exported: ExportedNode) -> tuple[NoteForm, Metadata]:
 
 def _front(form: NoteForm, before: Metadata, fields: Metadata) -> str:
     return property_lines.with_fields(form.front, fields, before)
-
-
-def _flat_fields(before: Metadata, metadata: Metadata) -> dict[str, Any]:
-    """Return the properties for metadata; `before` are those that the note had."""
-    # The note may have properties that no node can have.
-    fields = {
-        name: value for name, value in before.items() if not is_metadata_name(name)
-    }
-    return fields | {
-        name: value
-        for name, value in metadata.items()
-        if name in before or _is_flat(value)
-    }
 
 
 def _parts(form: NoteForm, text: str) -> NoteText:
@@ -215,14 +203,6 @@ def _set_on_purpose(
 def _may_be_derived(edge: Edge, link: MarkdownLink) -> bool:
     is_plain = edge.type in (LINK, ATTACHED) and not edge.metadata
     return is_plain and last_name(edge.target) == last_name(link.target)
-
-
-def _is_flat(value: object) -> bool:
-    """Whether a value is a single one, or a list of such."""
-    values = value if isinstance(value, list) else [value]
-    return not any(isinstance(each, dict | list) for each in values) and (
-        front_matter.is_plain(value)
-    )
 
 
 def _parted(edges: Iterable[Edge]) -> tuple[dict[str, Edge], list[Edge]]:

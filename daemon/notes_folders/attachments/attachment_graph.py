@@ -32,6 +32,7 @@ from crdt.graph.origin import (
     shown_metadata,
 )
 from crdt.graph.records import Metadata, Node
+from crdt.graph.replaced_files import with_replaced
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.origins import read_origins
@@ -45,9 +46,6 @@ from crdt.store.sources.notes_folders import AgreedModes, FileMark, NotesFolder
 from daemon.attachments.described import FILE_FIELD, described_file
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.attachments import FILE_TYPE
-from daemon.notes_folders.attachments.attachment_planning import (
-    with_replaced,
-)
 from daemon.notes_folders.graph import first_meetings, old_copies
 from daemon.notes_folders.graph.node_modes import NodeModes
 from daemon.notes_folders.in_owner import InOwner

@@ -17,6 +17,8 @@ from typing import Final
 from msgspec.structs import replace
 
 from crdt.errors import InvalidError, NotFoundError, RefusedError
+from crdt.graph.conflict_copies import copy_path
+from crdt.graph.replaced_files import is_known
 from crdt.ids import NodeKey
 from crdt.store.sources.agreed_files import AgreedFile
 from crdt.store.sources.notes_folders import IGNORED, UNMARKED, FileMark
@@ -27,11 +29,7 @@ from daemon.notes_folders.attachments.agreed_attachments import (
     next_step,
 )
 from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph, NodeFile
-from daemon.notes_folders.attachments.attachment_planning import (
-    Todo,
-    is_known,
-    other_path,
-)
+from daemon.notes_folders.attachments.attachment_planning import Todo
 from daemon.notes_folders.attachments.file_bytes import FileBytes
 from daemon.notes_folders.disk import ignore_file
 from daemon.notes_folders.disk.errors import (
@@ -477,7 +475,7 @@ class AttachmentMirror:
 
         Another device may have done the same before.
         """
-        other = other_path(path, file)
+        other = copy_path(path, file)
         there = self._disk.mark(other)
         if there is None:
             self._disk.move(path, other, mark)

@@ -5,14 +5,10 @@ last, what the file is now, and what the node says now. Files have no merge. So 
 sides have a file of their own, both are kept, one of them under another name.
 """
 
-import posixpath
 from collections.abc import Collection
 from enum import Enum, auto
-from typing import Final
 
-_MAX_BEFORE: Final = 16
-_DIGITS: Final = 16
-_MARK_DIGITS: Final = 6
+from crdt.graph.replaced_files import is_known
 
 
 class Todo(Enum):
@@ -50,20 +46,3 @@ def todo(
         return Todo.TAKE
     is_followed = is_known(file, before) and agreed in (None, file)
     return Todo.WRITE if is_followed else Todo.KEEP_BOTH
-
-
-def is_known(file: str, before: Collection[str]) -> bool:
-    """Whether a file is among those that a node had before."""
-    return file[:_DIGITS] in before
-
-
-def with_replaced(replaced: str, before: Collection[str]) -> tuple[str, ...]:
-    """Return what a node had before when its file is replaced."""
-    others = (each for each in before if each != replaced[:_DIGITS])
-    return (replaced[:_DIGITS], *others)[:_MAX_BEFORE]
-
-
-def other_path(path: str, hash_: str) -> str:
-    """Return the path for the other one of two files; it is the same on all devices."""
-    start, ending = posixpath.splitext(path)
-    return f"{start} (other version {hash_[:_MARK_DIGITS]}){ending}"

@@ -232,13 +232,15 @@ class FileIntake:
         said = SaidItem(source=self._source.name, item=item)
         if base is not None:
             said = notes.said(ArchivedFile(item, base), taken)
+        is_alone = not is_stale and self._is_as_agreed(replica, agreed)
+        if base is not None and not is_alone:
+            taken = taken.edited_from(base, is_stale=is_stale)
         commands = [said, *taken.commands]
         if mixed is not None:
             commands += first_meetings.parting(
                 replica, self._source.folder, mixed, taken
             )
         found = _agreement(read, taken.key, item, agreed)
-        is_alone = not is_stale and self._is_as_agreed(replica, agreed)
         return _Staged(read, found, commands, taken.placeholders, is_alone)
 
     def _commit(self, replica: Replica, files: Sequence[_Staged]) -> dict[str, _Result]:

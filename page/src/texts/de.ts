@@ -1771,6 +1771,7 @@ export const messages: MessageTable = {
   "erasure.no_node": "Nenne mindestens einen Gedanken.",
   "erasure.node_in_trash": "Der Gedanke „{key}“ ist im Papierkorb. Nichts wurde gelöscht. Lösche ihn ganz, oder hol ihn zuerst zurück.",
   "erasure.node_not_found": "Es gibt keinen Gedanken „{key}“. Nichts wurde gelöscht.",
+  "conflict.settled": "Diesen Konflikt gibt es nicht, oder er wurde inzwischen gelöst. Nichts wurde geändert.",
   "erasure.not_pending": "Hier wartet kein Löschen von „{key}“.",
   "erasure.read_only": "Dieses Gerät darf nicht schreiben. Nichts wurde gelöscht.",
   "file.chunk_not_found": "Diesen Teil der Datei gibt es nicht.",

@@ -285,6 +285,10 @@ EXAMPLES: Final = {
     "GET /v1/nodes/{key}/history": Example("a"),
     "GET /v1/nodes/{key}/history/{change}": Example("a", refusal=404),
     "POST /v1/nodes/{key}/history/{change}/restore": Example("a", refusal=404),
+    "GET /v1/conflicts": Example(),
+    "POST /v1/nodes/{key}/conflicts/{id}": Example(
+        "a", document={"keep": "both"}, broken={"keep": (1, None, "all")}, refusal=404
+    ),
     "POST /v1/erasures": Example(
         document={"keys": ["a"], "dry_run": True},
         broken={

@@ -4,6 +4,7 @@ import random
 
 import pytest
 
+from crdt.merging.conflict_records import with_side
 from crdt.merging.text_merge import merge_texts
 from crdt.yjs.text_difference import words_of
 from tests.support.replicas.edited_notes import edited, some_note
@@ -29,7 +30,7 @@ def test_a_clean_merge_is_that_of_git():
             texts = ["".join(f"{e[:1]}\n" for e in t.splitlines()) for t in texts]
         if (wanted := git_merge(*texts)) is not None:
             clean += 1
-            assert merge_texts(*texts) == (wanted, None), seed
+            assert merge_texts(*texts)[:2] == (wanted, None), seed
     assert clean > 40
 
 
@@ -87,4 +88,88 @@ def test_lines_stay_two_if_their_words_would_fuse():
 def test_data_in_conflict_stay_in_both_versions():
     """A mixture of them could not be opened."""
     one, two = (DRAWING.replace('"mill"', f'"mill",\n"{e}"') for e in ("barn", "weir"))
-    assert merge_texts(DRAWING, one, two) == (one, two)
+    assert merge_texts(DRAWING, one, two)[:2] == (one, two)
+
+
+BOARD = '%% kanban:settings\n```\n{{"width":{},"dates":{}}}\n```\n%%'.format
+DAY = "# Day\n\nMood:{}\n- [{}] run\n- [{}] read\n\n## Log\n- {}\n".format
+
+
+@pytest.mark.parametrize(
+    ("base", "one", "two", "merged"),
+    [
+        ("", "A.\n\nB.\n", "C.\n\nD.\n", "A.\n\nB.\n\nC.\n\nD.\n"),
+        ("", "A\n\nOK\n\nB\n", "C\n\nOK\n\nD\n", "A\n\nOK\n\nB\n\nC\n\nOK\n\nD\n"),
+        ("# A\n", "# A\n\n## B\nb\n", "# A\n\na\n", "# A\n\na\n\n## B\nb\n"),
+        ("- a\n", "- a\n- b\n", "- a\n  - c\n", "- a\n  - c\n- b\n"),
+        ("- a\n", "- a\n\nEnd.\n", "- a\n- b\n", "- a\n- b\n\nEnd.\n"),
+        ("- \n", "- call Ann\n", "- call Ben\n", "- call Ann\n- call Ben\n"),
+        ("A\n\nB\n\nC\n", "A\n\nC\n", "A\n\nB\n\nD\n\nC\n", "A\n\nD\n\nC\n"),
+        ("Go.\n", "Go. Now.\n", "Go. Run.\n", "Go. Now. Run.\n"),
+        ("Tea\n", "Tea #hot\n", "Tea #green\n", "Tea #hot #green\n"),
+        ("- [ ] pay 20\n", "- [x] pay 20\n", "- [ ] pay 25\n", "- [x] pay 25\n"),
+        (
+            "",
+            "> [!note]\n> a\n",
+            "> [!note]\n> b\n",
+            "> [!note]\n> a\n\n> [!note]\n> b\n",
+        ),
+        (
+            "",
+            DAY(" calm", "x", " ", ""),
+            DAY("", " ", "x", "rain"),
+            DAY(" calm", "x", "x", "rain"),
+        ),
+        (BOARD(1, 1), BOARD(2, 1), BOARD(1, 3), BOARD(2, 3)),
+        (
+            "|a|b|\n|-|-|\n|1|2|\n",
+            "|a  |b|\n|---|-|\n|1  |2|\n|tea|3|\n",
+            "|a|b |\n|-|--|\n|1|20|\n|o|4 |\n",
+            "|a  |b|\n|---|-|\n|1|20|\n|tea|3|\n|o|4 |\n",
+        ),
+        (
+            "|a|\n|-|\n|1|\n",
+            "|a|b|\n|-|-|\n|1|2|\n",
+            "|a|\n|-|\n|1|\n|3|\n",
+            "|a|b|\n|-|-|\n|1|2|\n| 3 |  |\n",
+        ),
+        ("tags:: a\n", "tags:: a, b\n", "tags:: a, c\n", "tags:: a, b, c\n"),
+        ("A\n", "A\nate:: figs\n", "A\nate:: oats\n", "A\nate:: figs\nate:: oats\n"),
+        (
+            "A\n",
+            "---\nday: {{date}}\n---\nA\n",
+            "---\nby: Ann # me\n---\nA\n",
+            "---\nday: {{date}}\nby: Ann # me\n---\nA\n",
+        ),
+    ],
+)
+def test_independent_changes_are_both_kept(base, one, two, merged):
+    """Each stays whole and in its place, and there is no conflict."""
+    assert merge_texts(base, one, two)[:3] == (merged, None, ())
+
+
+@pytest.mark.parametrize(
+    ("base", "one", "two", "merged"),
+    [
+        ("- TODO oil\n", "- DOING oil\n", "- DONE oil\n", "- DOING oil\n- DONE oil\n"),
+        ("Take 2 ml\n", "Take 5 ml\n", "Take 2 g\n", "Take 5 ml\nTake 2 g\n"),
+        ("Price:\n", "Price: 4\n", "Price: 6\n", "Price: 4\nPrice: 6\n"),
+        ("A\n\nB b\n\nC\n", "A\n\nC\n", "A\n\nB c\n\nC\n", "A\n\nB c\n\nC\n"),
+        ("a 1\nb 1\n", "a 2\nb 2\n", "a 3\nb 3\n", "a 2\nb 2\na 3\nb 3\n"),
+        ("- a\n", "- a\n  id:: 1\n", "- a\n  id:: 2\n", "- a\n  id:: 1\n"),
+        ("q\n<!--SR:1-->", "q\n<!--SR:2-->", "q\n<!--SR:3-->", "q\n<!--SR:2-->"),
+        (BOARD(1, 1), BOARD(2, 1), BOARD(3, 1), BOARD(2, 1)),
+        ("```\nx=1\n```", "```\nx=2\n```", "```\nx=3\n```", "```\nx=2\nx=3\n```"),
+        (
+            "# A\n- x\n- a\n# B\n- b\n# C\n",
+            "# A\n- a\n# B\n- b\n- x\n# C\n",
+            "# A\n- a\n# B\n- b\n# C\n- x\n",
+            "# A\n- a\n# B\n- b\n- x\n# C\n- x\n",
+        ),
+    ],
+)
+def test_a_contradiction_is_a_conflict(base, one, two, merged):
+    """Keeping a side gives the text that its author wrote."""
+    text, other, (conflict,), _ = merge_texts(base, one, two)
+    assert (text, other) == (merged, None)
+    assert [with_side(text, [conflict], side) for side in (0, 1)] == [one, two]

@@ -7,7 +7,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from crdt.errors import InvalidError
-from crdt.properties import front_matter
+from crdt.properties import front_matter, plain_values
 from tests.support.replicas.exported_graphs import metadatas
 
 
@@ -140,6 +140,6 @@ def test_what_yaml_cannot_hold_exactly_is_not_plain() -> None:
     for _ in range(20):
         deep = [deep]
 
-    assert not front_matter.is_plain({"a": deep})
-    assert not front_matter.is_plain({"a": [2**64]})
-    assert front_matter.is_plain({"a": [2**64 - 1, None, 1.5]})
+    assert not plain_values.is_plain({"a": deep})
+    assert not plain_values.is_plain({"a": [2**64]})
+    assert plain_values.is_plain({"a": [2**64 - 1, None, 1.5]})

@@ -34,6 +34,7 @@ NOT_SCOPED: Final = {
     "missing_nodes",
     "network_days",
     "networks",
+    "conflicts",
     "erasure_plan",
     "pending_erasures",
     "pins",

@@ -31,7 +31,7 @@ def test_merging_makes_no_new_word(read: str, written: str, present: str) -> Non
     ("read", "written", "present", "merged"),
     [
         ("at 10:00\n", "at 11:00\n", "at 12:00\n", "at 12:00\nat 11:00\n"),
-        ("at ten\n", "at one\n", "at two\n", "at two one\n"),
+        ("at ten\n", "at one\n", "at two\n", "at two\nat one\n"),
         ("milk\noil\n", "oat\noil\n", "tea\noil\n", "tea\noat\noil\n"),
         ("", "- call mum", "- buy milk", "- buy milk\n- call mum"),
         ("# Day\r\n", "# Day\r\n- a", "# Day\r\n- b", "# Day\r\n- b\r\n- a"),
@@ -44,5 +44,5 @@ def test_merging_makes_no_new_word(read: str, written: str, present: str) -> Non
 def test_lines_stay_lines_and_words_stay_words(
     read: str, written: str, present: str, merged: str
 ) -> None:
-    """A line that both wrote becomes two, a word gets a space, and links stay whole."""
+    """A line that both wrote becomes two, so words and links stay whole."""
     assert merged_texts(read, written, present) == merged

@@ -5,6 +5,7 @@ import random
 import pytest
 
 from crdt.properties.property_lines import fields_of
+from daemon.notes_folders.graph.stale_saves import OPEN_MS
 from tests.support.replicas.git_merge import git_merge
 from tests.support.replicas.mirrored import exchange
 
@@ -22,6 +23,7 @@ def met(two, base, *texts):
         two[0].write("boat.md", base)
         exchange(*two)
     for device, text in zip(two, texts, strict=True):
+        device.device.now_ms += OPEN_MS  # or the save may be taken for stale
         device.write("boat.md", text)
         device.settle()
     exchange(*two)
@@ -91,6 +93,7 @@ def test_an_entry_that_was_removed_stays_away(two):
     lists = ("[a]", "[a, b]", "[a, b, c]", "[a, d]")
     first, *texts = (f"---\nlast: {each}\n---\n" for each in lists)
     for order in (1, -1):
+        two[::order][0].device.now_ms += OPEN_MS
         two[::order][0].write("boat.md", first)
         exchange(*two)
         (text,) = met(two[::order], *texts).values()
@@ -122,5 +125,5 @@ def test_two_new_headings_both_stay(two, order):
     """Whichever label wins, no heading is written anew to match it."""
     texts = [f"# {heading}\n\nIt leaks.\n" for heading in ("Skiff", "Dinghy")[::order]]
     assert met(two, "# Our boat\n\nIt leaks.\n", *texts) == {
-        "boat.md": "# Dinghy\n# Skiff\n\nIt leaks.\n"
+        "boat.md": "# Dinghy\n\n# Skiff\n\nIt leaks.\n"
     }

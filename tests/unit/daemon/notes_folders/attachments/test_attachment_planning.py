@@ -6,13 +6,9 @@ from typing import TypeAlias
 from hypothesis import example, given
 from hypothesis import strategies as st
 
-from daemon.notes_folders.attachments.attachment_planning import (
-    Todo,
-    is_known,
-    other_path,
-    todo,
-    with_replaced,
-)
+from crdt.graph.conflict_copies import copy_path
+from crdt.graph.replaced_files import is_known, with_replaced
+from daemon.notes_folders.attachments.attachment_planning import Todo, todo
 from daemon.notes_folders.note_paths import is_kept_attachment
 
 FILES = st.one_of(st.none(), st.sampled_from("abc"))
@@ -82,7 +78,7 @@ class Side:
             node = file
         elif what is Todo.KEEP_BOTH:
             assert file
-            self.files[other_path(path, file)] = file
+            self.files[copy_path(path, file)] = file
             node = None
         for state in (self.files, self.agreed):
             state.pop(path, None)

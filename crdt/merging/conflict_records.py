@@ -1,0 +1,215 @@
+"""Records conflicts in the metadata of their node. Format: docs/protocol/shard.md.
+
+Rules of this file:
+1. A record names its passage by a hash, and is open while the note has that passage. So
+   an edit of the place settles it, in any editor and with any release.
+2. A record follows from the merge alone, so devices that both merge write it once.
+3. What another device wrote may be anything. An invalid record counts as none.
+"""
+
+import hashlib
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
+from typing import Annotated, Final, Literal, TypeAlias
+
+import msgspec
+
+from crdt.graph.origin import CONFLICT
+from crdt.graph.records import Metadata
+from crdt.merging.line_difference import hunks
+from crdt.merging.results import MergedText, TextConflict, with_line_end
+from crdt.yjs.text_difference import lines_of
+
+MAX_RECORDS: Final = 200
+MAX_RECORD_BYTES: Final = 48 * 1024
+"""Of all records of a node together."""
+_MAX_CANDIDATES: Final = 16
+_NAME: Final = re.compile(re.escape(CONFLICT) + "[0-9a-f]{12}")
+_PLACEHOLDER: Final = "|\0 conflict0000|\n"
+"""A line that nobody has written, and that can stand in a table."""
+ConflictKind: TypeAlias = Literal["edits", "stale_save"]
+NotePart: TypeAlias = Literal["text", "front"]
+_Count = Annotated[int, msgspec.Meta(ge=0)]
+_Edits: TypeAlias = tuple[tuple[_Count, _Count, str], ...]
+
+
+class ConflictRecord(msgspec.Struct, frozen=True):
+    """A conflict as it is stored and synced."""
+
+    kind: ConflictKind
+    part: NotePart
+    hash: str
+    """Of the passage."""
+    lines: _Count
+    anchor: tuple[_Count, str]
+    """The index and the hash of the line by which the passage is found."""
+    sides: tuple[_Edits, _Edits]
+    """How to keep one side: from which line to which the passage gets which text."""
+
+    def name(self, salt: int) -> str:
+        """Return its name in the metadata; `salt` tells repeated conflicts apart."""
+        return CONFLICT + _hash(f"{self.part} {self.hash} {salt}")
+
+
+class ConflictText:
+    """A text in which conflicts are recorded and found."""
+
+    def __init__(self, text: str) -> None:
+        self._text = with_line_end(text)
+        self._lines = lines_of(self._text)
+        self._places: dict[str, list[int]] = {}
+        for at, line in enumerate(self._lines):
+            self._places.setdefault(_hash(line), []).append(at)
+
+    def record(
+        self, conflict: TextConflict, kind: ConflictKind, part: NotePart
+    ) -> ConflictRecord | None:
+        """Return the record of a conflict, None if the text does not have it."""
+        start, lines = conflict.start, self._lines
+        if not self._text.startswith(conflict.passage, start):
+            start = f"\n{self._text}".find(f"\n{conflict.passage}")
+        if start < 0 or not lines:
+            return None
+        first = self._text.count("\n", 0, start)
+        last = first + conflict.passage.count("\n")
+        top, bottom = self._unique_span(first, last)
+        passage = lines[first:last]
+        one, two = (
+            _edits(passage, lines_of(side), first - top) for side in conflict.sides
+        )
+        rarest = min(range(top, bottom), key=self._count)
+        anchor = rarest - top, _hash(lines[rarest])
+        whole = _hash("".join(lines[top:bottom]))
+        return ConflictRecord(kind, part, whole, bottom - top, anchor, (one, two))
+
+    def find(self, record: ConflictRecord) -> TextConflict | None:
+        """Return the conflict of a record, None if it is settled."""
+        offset, anchor = record.anchor
+        for at in self._places.get(anchor, ())[:_MAX_CANDIDATES]:
+            first = max(at - offset, 0)
+            lines = self._lines[first : first + record.lines]
+            if _hash(passage := "".join(lines)) == record.hash:
+                one, two = (_edited(lines, each) for each in record.sides)
+                start = sum(map(len, self._lines[:first]))
+                return TextConflict(start, passage, (one, two))
+        return None
+
+    def _count(self, at: int) -> int:
+        return len(self._places[_hash(self._lines[at])])
+
+    def _unique_span(self, top: int, bottom: int) -> tuple[int, int]:
+        """Widen some lines until one of them has words and occurs only once."""
+        below, above = range(top, len(self._lines)), range(top - 1, -1, -1)
+        nearest = (
+            next(
+                (at for at in way if self._count(at) == 1 and self._lines[at].strip()),
+                None,
+            )
+            for way in (below, above)
+        )
+        spans = [
+            (min(top, at), max(bottom, at + 1)) for at in nearest if at is not None
+        ]
+        return min(spans, key=lambda e: e[1] - e[0], default=(0, len(self._lines)))
+
+
+def records_in(metadata: Metadata) -> dict[str, ConflictRecord]:
+    """Return the valid records of a node, by their names."""
+    found = {}
+    for name in islice((e for e in metadata if _NAME.fullmatch(e)), 8 * MAX_RECORDS):
+        try:
+            found[name] = msgspec.convert(metadata[name], ConflictRecord)
+        except msgspec.ValidationError:
+            continue
+    return found
+
+
+def open_conflicts(
+    records: Mapping[str, ConflictRecord], *, text: str, front: str
+) -> dict[str, TextConflict]:
+    """Return the conflicts that a note still has, by the names of their records."""
+    parts = {"text": ConflictText(text), "front": ConflictText(front)}
+    found = ((name, parts[each.part].find(each)) for name, each in records.items())
+    return {name: conflict for name, conflict in found if conflict is not None}
+
+
+def with_side(text: str, conflicts: Sequence[TextConflict], side: int) -> str:
+    """Return a text in which one side of each conflict is kept."""
+    whole, parts, at = with_line_end(text), list[str](), 0
+    for start, passage, sides in sorted(conflicts):
+        if start >= at and whole.startswith(passage, start):
+            parts += whole[at:start], sides[side]
+            at = start + len(passage)
+    return "".join((*parts, whole[at:])).removesuffix(whole[len(text) :])
+
+
+def as_stale(merged: MergedText, saved: str) -> MergedText:
+    """Return a merge in which all that differs from a stale save is a conflict."""
+    if merged.other is not None:
+        return merged
+    found = [*_differences(with_line_end(merged.text), with_line_end(saved))]
+    if len(found) <= MAX_RECORDS:
+        others = [e for e in found if not any(_meet(e, c) for c in merged.conflicts)]
+        found = [*merged.conflicts, *others]
+    return merged._replace(conflicts=tuple(sorted(found)))
+
+
+def base_for_choices(
+    base: str, sides: Sequence[str], records: Sequence[ConflictRecord]
+) -> str:
+    """Return the base without the conflicts that two sides settled in opposite ways.
+
+    Each has removed the version that the other one kept, so both would be lost. With
+    this base they have replaced the same line, and the conflict returns.
+    """
+    if not records:
+        return base
+    one, two = (f"\n{with_line_end(each)}" for each in sides)
+    opposed = [
+        conflict._replace(sides=(_PLACEHOLDER, _PLACEHOLDER))
+        for conflict in filter(None, map(ConflictText(base).find, records))
+        if conflict.passage not in one
+        and conflict.passage not in two
+        and any(
+            f"\n{first}" in one and f"\n{second}" in two
+            for first, second in (conflict.sides, conflict.sides[::-1])
+            if first and second
+        )
+    ]
+    return with_side(base, opposed, 0)
+
+
+def _differences(text: str, other: str) -> Iterator[TextConflict]:
+    lines, others = lines_of(text), lines_of(other)
+    at = start = 0
+    for hunk in hunks(lines, others):
+        start, at = start + sum(map(len, lines[at : hunk.start])), hunk.start
+        passage = "".join(lines[hunk.start : hunk.end])
+        replacement = "".join(others[hunk.new_start : hunk.new_end])
+        if passage.split() != replacement.split():
+            yield TextConflict(start, passage, (passage, replacement))
+
+
+def _meet(one: TextConflict, two: TextConflict) -> bool:
+    ends = (each.start + len(each.passage) for each in (one, two))
+    return max(one.start, two.start) < min(ends)
+
+
+def _edits(lines: Sequence[str], side: Sequence[str], shift: int) -> _Edits:
+    return tuple(
+        (start + shift, end + shift, "".join(side[new_start:new_end]))
+        for start, end, new_start, new_end in hunks(lines, side)
+    )
+
+
+def _edited(lines: Sequence[str], edits: _Edits) -> str:
+    parts, at = list[str](), 0
+    for start, end, text in edits:
+        parts += (*lines[at:start], text)
+        at = max(at, start, end)
+    return "".join((*parts, *lines[at:]))
+
+
+def _hash(text: str) -> str:
+    return hashlib.sha256(text.encode(errors="replace")).hexdigest()[:12]

@@ -1,0 +1,46 @@
+"""The result of a merge of texts, with its conflicts."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+
+
+class TextConflict(NamedTuple):
+    """Whole lines of a merged text in which the two sides contradict each other."""
+
+    start: int
+    """The offset of the passage, in characters."""
+    passage: str
+    sides: tuple[str, str]
+    """What stands in place of the passage if only one side is kept."""
+
+
+class MergedText(NamedTuple):
+    """The result of a merge."""
+
+    text: str
+    other: str | None = None
+    """A second version, if the two cannot be merged."""
+    conflicts: tuple[TextConflict, ...] = ()
+    removed_front: str = ""
+    """The front matter of the base, if one side removed it and the other edited it."""
+
+
+def concatenated(parts: Iterable[MergedText | str]) -> MergedText:
+    """Return the parts as one text, with all their conflicts."""
+    texts, conflicts, length = list[str](), list[TextConflict](), 0
+    for each in parts:
+        part = MergedText(each) if isinstance(each, str) else each
+        conflicts += (e._replace(start=e.start + length) for e in part.conflicts)
+        texts.append(part.text)
+        length += len(part.text)
+    return MergedText("".join(texts), conflicts=tuple(conflicts))
+
+
+def first_of(one: str, two: str) -> MergedText:
+    """Return a conflict in a place that has room for only one value."""
+    return MergedText(one, conflicts=(TextConflict(0, one, (one, two)),))
+
+
+def with_line_end(text: str, line_end: str = "\n") -> str:
+    """Return a text whose last line is terminated, so that no other one can join it."""
+    return text if not text or text.endswith("\n") else text + line_end

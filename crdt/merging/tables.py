@@ -1,0 +1,73 @@
+"""Reads and merges the rows of a table by their cells, however they are padded."""
+
+import re
+from collections.abc import Sequence
+from typing import Final
+
+from crdt.merging.word_merge import merged_line
+
+_CELL_BORDER: Final = re.compile(r"(?<!\\)\|")
+_PREFIX: Final = re.compile(r"[\s>]*+(?:[-*+] (?=\|))?")
+
+
+def cells_of(row: str) -> list[str]:
+    """Return the cells of a row, without their padding."""
+    cells = _CELL_BORDER.split(_PREFIX.sub("", row, count=1).rstrip().removeprefix("|"))
+    return [each.strip() for each in (cells if cells[-1] else cells[:-1])]
+
+
+def row_key(row: str) -> str:
+    """Return what is equal for rows that say the same."""
+    return "|".join(cells_of(row))
+
+
+def merged_row(base: str, one: str, two: str) -> str | None:
+    """Return a row with the edits of both, None if they conflict."""
+    rows = [cells_of(each) for each in (base, one, two)]
+    if len({*map(len, rows)}) > 1:
+        return None
+    merged = [merged_line(*each) for each in zip(*rows, strict=True)]
+    if merged in rows[1:]:
+        return one if merged == rows[1] else two
+    cells = [each for each in merged if each is not None]
+    return _row(cells, one) if cells == merged else None
+
+
+def with_same_columns(*tables: Sequence[str]) -> list[Sequence[str]] | None:
+    """Return the lines of the base and both sides, with the columns that one has added.
+
+    Returns None if a column was removed, or if both changed the columns.
+    """
+    headers = [cells_of(each[0]) for each in tables]
+    widths = {*map(len, headers)}
+    is_reordered = any(
+        name in headers[0] and name != old
+        for header in headers[1:]
+        for old, name in zip(headers[0], header, strict=False)
+    )
+    if len(widths) == 1 and not is_reordered:
+        return [*tables]
+    changed = 2 if headers[1] == headers[0] else 1
+    columns = headers[changed]
+    if any(len({*each}) < len(each) or {*each} - {*columns} for each in headers):
+        return None
+    arranged: list[Sequence[str]] = []
+    for header, lines in zip(headers, tables, strict=True):
+        if header == columns:
+            arranged.append(lines)
+            continue
+        rows = [*tables[changed][:2]]
+        for line in lines[2:]:
+            if len(cells := cells_of(line)) > len(header):
+                return None
+            named = dict(zip(header, cells, strict=False))
+            rows.append(_row([named.get(name, "") for name in columns], line))
+        arranged.append(rows)
+    return arranged
+
+
+def _row(cells: Sequence[str], model: str) -> str:
+    """Return a row with the indentation and the line end of another one."""
+    prefix = model.removesuffix(_PREFIX.sub("", model, count=1))
+    line_end = model.removeprefix(model.rstrip("\r\n"))
+    return f"{prefix}| {' | '.join(cells)} |{line_end}"

@@ -1,0 +1,131 @@
+"""Lists the open conflicts of a graph: records in notes, and conflict copies."""
+
+from collections.abc import Iterator
+from itertools import groupby
+from typing import Any, Final, Literal
+
+import apsw
+import msgspec
+
+from crdt.graph.conflict_copies import DISPUTED, is_conflict_copy, original_name
+from crdt.graph.origin import CONFLICT, origin_of
+from crdt.graph.records import OTHER_VERSION, Node
+from crdt.index.graph_index import VISIBLE
+from crdt.merging.conflict_records import ConflictKind, open_conflicts, records_in
+from crdt.merging.stored_fronts import front_of
+from crdt.properties.property_lines import property_text
+from crdt.read_model.origins import read_item_node
+from crdt.read_model.rows import NODE_COLUMNS, to_node
+from crdt.store.bodies import load_body
+
+COPY_ID: Final = "copy"
+MAY_CONFLICT: Final = (
+    f"""(instr(metadata, '"{CONFLICT}') > 0 OR instr(key, ' (other version ') > 0)"""
+)
+"""The condition of the index `node_with_conflict`."""
+
+
+class OpenConflict(msgspec.Struct, frozen=True):
+    """A conflict about which nobody has decided."""
+
+    node: Node
+    """The note with the record, or the copy."""
+    id: str
+    kind: ConflictKind | Literal["copy"]
+    sides: tuple[str, str] | None
+    """None for the copy of a whole text or file."""
+    shown: str = ""
+    """What the note has in that place."""
+    line: int | None = None
+    """In the text, from 1."""
+    original: Node | None = None
+
+
+def read_conflicts(
+    connection: apsw.Connection, key: str | None, after: tuple[str, str]
+) -> Iterator[OpenConflict]:
+    """Yield the conflicts after a (key, id): all, or those that concern one node."""
+    found = _conflicts(connection, key, after[0])
+    for name, group in groupby(found, lambda each: each.node.key):
+        own = [*group]
+        places = [(name, each.id) for each in own]
+        yield from own[places.index(after) + 1 :] if after in places else own
+
+
+def _conflicts(
+    connection: apsw.Connection, key: str | None, start: str
+) -> Iterator[OpenConflict]:
+    rows: list[Any] = connection.execute(
+        f"SELECT key, id FROM node WHERE {MAY_CONFLICT} AND key >= ? ORDER BY key",
+        (start,),
+    ).fetchall()
+    for name, number in rows:
+        is_asked = key in (None, name)
+        if not is_asked and original_name(name) is None:
+            continue
+        node = _visible(connection, name)
+        if node is None:
+            continue
+        if is_conflict_copy(node):
+            original = original_of(connection, node)
+            if is_asked or (original and original.key == key):
+                sides = _disputed_values(original, node)
+                yield OpenConflict(node, COPY_ID, "copy", sides, original=original)
+        if is_asked:
+            yield from _recorded(connection, number, node)
+
+
+def original_of(connection: apsw.Connection, copy: Node) -> Node | None:
+    """Return the visible node of which one is a conflict copy."""
+    origin = origin_of(copy)
+    by_key = _visible(connection, original_name(copy.key) or "")
+    if origin is None or (by_key and copy.type == OTHER_VERSION):
+        return by_key
+    return read_item_node(connection, origin.source, original_name(origin.item) or "")
+
+
+def disputed_names(copy: Node) -> list[str]:
+    """Return the properties for which a copy was made; none if it is about all."""
+    names = copy.metadata.get(DISPUTED)
+    return [e for e in names if isinstance(e, str)] if isinstance(names, list) else []
+
+
+def _disputed_values(original: Node | None, copy: Node) -> tuple[str, str] | None:
+    if original is None or not (names := disputed_names(copy)):
+        return None
+    one, two = (
+        "".join(property_text(name, node.metadata.get(name)) for name in names)
+        for node in (original, copy)
+    )
+    return one, two
+
+
+def _visible(connection: apsw.Connection, key: str) -> Node | None:
+    row = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE key = ? AND state = {VISIBLE}", (key,)
+    ).fetchone()
+    return None if row is None else to_node(row)
+
+
+def _recorded(
+    connection: apsw.Connection, number: int, node: Node
+) -> Iterator[OpenConflict]:
+    records = records_in(node.metadata)
+    if not records:
+        return
+    text = load_body(connection, number, 1).text()
+    found = open_conflicts(records, text=text, front=front_of(node))
+    order = {
+        n: (records[n].part, e.start, -len(e.passage), n) for n, e in found.items()
+    }
+    ends = {"front": -1, "text": -1}
+    for name in sorted(found, key=order.__getitem__):
+        (start, passage, sides), record = found[name], records[name]
+        # With three versions, one conflict is a side of another, which comes first.
+        if start + len(passage) <= ends[record.part]:
+            continue
+        ends[record.part] = start + len(passage)
+        start += len(passage) - len(passage.lstrip("\r\n"))
+        line = text.count("\n", 0, start) + 1 if record.part == "text" else None
+        identity = name.removeprefix(CONFLICT)
+        yield OpenConflict(node, identity, record.kind, sides, passage, line)

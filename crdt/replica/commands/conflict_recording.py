@@ -1,0 +1,106 @@
+"""Stages what a merge leaves beside its text: conflict records, or a conflict copy."""
+
+import msgspec
+
+from crdt.graph.records import Metadata, is_same
+from crdt.graph.schema import next_version, written_metadata
+from crdt.merging.conflict_records import (
+    MAX_RECORD_BYTES,
+    MAX_RECORDS,
+    ConflictKind,
+    ConflictText,
+    NotePart,
+    open_conflicts,
+    records_in,
+    with_side,
+)
+from crdt.merging.results import MergedText
+from crdt.merging.stored_fronts import front_of, with_front
+from crdt.replica.commands.other_versions import write_other_version
+from crdt.replica.staging.write_batch import WriteBatch
+
+
+def record_conflicts(
+    batch: WriteBatch,
+    number: int,
+    merged: MergedText,
+    kind: ConflictKind = "edits",
+    *,
+    part: NotePart = "text",
+    salt: int | None = None,
+) -> None:
+    """Stage the conflicts of a merge whose text is written.
+
+    A merge that can be repeated has a `salt`: what was settled is not recorded again.
+    """
+    node = batch.node(number)
+    if node is None:
+        return
+    if merged.other is not None:
+        write_other_version(batch, number, node, merged.other)
+    if not merged.conflicts or node.deleted_ms is not None:
+        return
+    text = ConflictText(batch.text(number) if part == "text" else front_of(node))
+    found = (text.record(each, kind, part) for each in merged.conflicts[:MAX_RECORDS])
+    known = written_metadata(batch.node_entries(node.key))
+    new = {
+        name: msgspec.json.decode(msgspec.json.encode(record))
+        for record in filter(None, found)
+        if (name := record.name(node.version if salt is None else salt)) not in known
+    }
+    metadata = _without_settled(batch, number, node.metadata) | new
+    size = len(msgspec.json.encode(records_in(metadata)))
+    if len(merged.conflicts) <= MAX_RECORDS and size <= MAX_RECORD_BYTES:
+        set_metadata(batch, number, metadata)
+        return
+    other = with_side(merged.text, merged.conflicts, 1)
+    if part == "text":
+        write_other_version(batch, number, node, other)
+    else:
+        metadata, start = with_front(node, other)
+        node = msgspec.structs.replace(node, metadata=metadata)
+        write_other_version(batch, number, node, start + batch.text(number), other)
+
+
+def drop_settled(batch: WriteBatch, number: int) -> None:
+    """Stage the removal of the records whose places were edited."""
+    node = batch.node(number)
+    if node is not None and records_in(node.metadata):
+        set_metadata(batch, number, _without_settled(batch, number, node.metadata))
+
+
+def write_front(
+    batch: WriteBatch,
+    number: int,
+    front: MergedText,
+    body: str,
+    kind: ConflictKind = "edits",
+) -> None:
+    """Stage a note as a merged front matter, valid or not, and what follows it."""
+    node = batch.node(number)
+    if node is None:
+        return
+    metadata, start = with_front(node, front.text)
+    set_metadata(batch, number, metadata)
+    batch.write_text(number, node.key, lambda _: start + body)
+    if start:
+        record_conflicts(batch, number, front._replace(text=start + body), kind)
+    else:
+        record_conflicts(batch, number, front, kind, part="front")
+
+
+def set_metadata(batch: WriteBatch, number: int, metadata: Metadata) -> None:
+    """Stage other metadata for a node, which keeps its time of change."""
+    node = batch.node(number)
+    if node is not None and not is_same(metadata, node.metadata):
+        version = next_version(node.version)
+        after = msgspec.structs.replace(node, metadata=metadata, version=version)
+        batch.change_node(number, node, after)
+
+
+def _without_settled(batch: WriteBatch, number: int, metadata: Metadata) -> Metadata:
+    node, records = batch.node(number), records_in(metadata)
+    if node is None or not records:
+        return metadata
+    found = open_conflicts(records, text=batch.text(number), front=front_of(node))
+    return {n: each for n, each in metadata.items() if n in found or n not in records}

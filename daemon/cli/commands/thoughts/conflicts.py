@@ -1,0 +1,98 @@
+"""The command that lists conflicts and settles them."""
+
+from typing import Final
+
+import click
+
+from daemon.cli.commands.completion import NODE_KEY
+from daemon.cli.output import hint, print_json
+from daemon.cli.session import Session, pass_session
+from daemon.cli.text import many, safe_line, shell_word
+from daemon.client import Client, Document, ProblemError, node_path
+
+_KINDS: Final = {
+    "edits": "changed in two ways",
+    "stale_save": "saved by an editor that had not loaded the first version",
+    "copy": "a conflict copy; the first side is the original, the second this copy",
+}
+_SHOWN_LINES: Final = 12
+
+
+@click.command(short_help="List conflicting edits, and keep one side or both.")
+@click.argument("note", required=False, type=NODE_KEY)
+@click.argument("identity", metavar="[ID]", required=False)
+@click.option(
+    "--keep",
+    type=click.Choice(["first", "second", "both"]),
+    help="Settle the conflicts of NOTE, or only the one with this ID.",
+)
+@pass_session
+def conflicts(
+    session: Session, *, note: str | None, identity: str | None, keep: str | None
+) -> None:
+    """List the places in which edits contradict each other, and conflict copies.
+
+    NOTE is a key or the path of a file in its folder. --keep applies to all devices.
+    Editing the place, or deleting the copy, also settles a conflict.
+    """
+    if keep and note is None:
+        raise click.UsageError("--keep needs a NOTE.")
+    client = session.client()
+    found = [e for e in _listed(client, note) if identity in (None, e["id"])]
+    if keep and not found:
+        raise click.ClickException("There is no such conflict. Nothing was changed.")
+    if keep:
+        found = [each for each in found if _settle(client, each, keep)]
+    if session.as_json:
+        print_json({"items": found})
+    elif keep:
+        click.echo(f"Settled {many(len(found), 'conflict')}.")
+    elif not found:
+        click.echo("No conflicts.")
+    else:
+        for each in found:
+            _print_conflict(each)
+        place = f"{shell_word(found[0]['key'])} {shell_word(found[0]['id'])}"
+        hint(f"To settle one: fractality conflicts {place} --keep first (second, both)")
+
+
+def _listed(client: Client, note: str | None) -> list[Document]:
+    page = client.get("/v1/conflicts")
+    found: list[Document] = page["items"]
+    while page["next"]:
+        page = client.get("/v1/conflicts", {"cursor": page["next"]})
+        found += page["items"]
+    if note is None:
+        return found
+    by_key = [each for each in found if note in (each["key"], each["original"])]
+    by_path = [each for each in found if each["path"] == note]
+    if not by_key and len(keys := {each["key"] for each in by_path}) > 1:
+        names = ", ".join(sorted(map(shell_word, keys)))
+        raise click.UsageError(f"Several notes have this path. Give a key: {names}")
+    return by_key or by_path
+
+
+def _settle(client: Client, conflict: Document, keep: str) -> bool:
+    """Settle a conflict; return False if the choice for another one has done that."""
+    path = node_path(conflict["key"], f"conflicts/{conflict['id']}")
+    try:
+        client.call("POST", path, {"keep": keep})
+    except ProblemError as error:
+        if error.status != 404:
+            raise
+        return False
+    return True
+
+
+def _print_conflict(conflict: Document) -> None:
+    name = safe_line(conflict["path"] or conflict["key"])
+    line = f", line {conflict['line']}" if conflict["line"] else ""
+    kind = _KINDS.get(conflict["kind"], "a conflict")
+    click.echo(f"{name}{line} (ID {safe_line(conflict['id'])}): {kind}")
+    for side in ("first", "second") if conflict["first"] is not None else ():
+        lines = conflict[side].strip("\r\n").splitlines() or ["(nothing)"]
+        if (more := len(lines) - _SHOWN_LINES) > 0:
+            lines[_SHOWN_LINES:] = [f"… and {many(more, 'more line')}"]
+        for at, text in enumerate(lines):
+            click.echo(f"  {'' if at else side:8}{safe_line(text.expandtabs(4))}")
+    click.echo()
