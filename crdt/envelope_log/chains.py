@@ -146,7 +146,10 @@ class ChainStore:
         )
 
     def write_brought(self, heads: Mapping[DeviceId, ChainHead]) -> None:
-        """Store on what a checkpoint builds of which parts may come."""
+        """Store on what a checkpoint builds of which parts may come.
+
+        Of each hash only the mark is needed.
+        """
         self._connection.executemany(
             "INSERT INTO brought (device, sequence, hash) VALUES (?1, ?2, ?3)"
             " ON CONFLICT (device) DO UPDATE SET sequence = ?2, hash = ?3"

@@ -281,7 +281,7 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
         """Return an envelope of this past that is not here, or None."""
         for known in past:
             head = self.heads.get(known.device, EMPTY_CHAIN)
-            if known.sequence > head.sequence:
+            if known.sequence > head.sequence and not self._is_cut_off(known):
                 return known.device, known.sequence
             if known.sequence == head.sequence:
                 mark: bytes | None = head.mark
@@ -292,6 +292,18 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
             if mark is not None and mark != known.mark:
                 return known.device, MAX_SEQUENCE  # of another history
         return None
+
+    def _is_cut_off(self, known: KnownHead) -> bool:
+        """Whether a checkpoint named an envelope that its device's removal keeps out.
+
+        Nobody sends more of it, so waiting is of no use.
+        """
+        member = self.roster.member(known.device)
+        cut = None if member is None else member.accepted_through
+        if cut is None or known.sequence <= cut:
+            return False
+        has_rest = self.heads.get(known.device, EMPTY_CHAIN).sequence >= cut
+        return has_rest and self.mark(known.device, known.sequence) == known.mark
 
     def _open(self, envelope: Envelope, member: Member) -> EnvelopeVerdict:
         """Verify and decrypt an envelope, and parse all its changes."""

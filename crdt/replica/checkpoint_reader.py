@@ -6,9 +6,11 @@ Rules of this file:
    begin again. Only a power cut can take back parts; their giver sends them again.
 2. Only the last part moves the heads of the chains: until then no other device believes
    that this one has everything.
+3. A checkpoint builds on its heads, and on each later envelope that its records of
+   authorship name. The next envelope of this device names all of these as its past.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from typing import Self
 
@@ -62,7 +64,7 @@ from crdt.store.bodies import holds_body
 from crdt.store.devices import OWN_DEVICE, UNKNOWN_DEVICE
 from crdt.store.editors import claim_editors
 from crdt.store.shards import without_deleted
-from crdt.vectors import EMPTY_CHAIN, merged
+from crdt.vectors import EMPTY_CHAIN, ChainHead, merged
 from crdt.yjs.profile import BODY
 from crdt.yjs.update import parse
 from crdt.yjs.versions import Version, VersionKind
@@ -164,7 +166,7 @@ class CheckpointInstaller:
                     self._chains.suspect(DeviceId(content.device))
                     self.abandon()
                     return InstalledPart(EnvelopeFault.FORK)
-                self._note_authorship(self.present, content, now_ms)
+                self._note_authorship(self.present, content, roster, now_ms)
             else:
                 self._merge(self.present, (content,), roster, now_ms)
         except ForgedError:
@@ -266,11 +268,20 @@ class CheckpointInstaller:
         )
 
     def _note_authorship(
-        self, present: IncomingCheckpoint, content: CheckpointAuthorship, now_ms: int
+        self,
+        present: IncomingCheckpoint,
+        content: CheckpointAuthorship,
+        roster: Roster,
+        now_ms: int,
     ) -> None:
         following = replace(present, next_number=present.next_number + 1)
         device = self._chains.number(DeviceId(content.device))
+        uncovered = self._uncovered(present, content, roster)
+        if uncovered:
+            self._writer.seal()  # so that no envelope claims to have known it
         with self._writer.checkpoint_batch(device, now_ms) as batch:
+            self._chains.write_brought(uncovered)
+            self._chains.raise_pasts(self._newer_heads(present), uncovered)
             names = [e.document for e in content.written if isinstance(e.document, str)]
             numbers = batch.ensure_numbers(map(NodeKey, names))
             written = [
@@ -289,6 +300,34 @@ class CheckpointInstaller:
             _write(self._connection, following)
         self.present = following
 
+    def _uncovered(
+        self, present: IncomingCheckpoint, content: CheckpointAuthorship, roster: Roster
+    ) -> Mapping[DeviceId, ChainHead]:
+        """Return the last envelope that a part names, if it lies beyond the heads.
+
+        Then the giver passes on content of a checkpoint that it has only in part.
+        """
+        device = DeviceId(content.device)
+        last = max(content.written, key=lambda each: each.sequence)
+        is_covered = last.sequence <= present.heads.get(device, EMPTY_CHAIN).sequence
+        is_invented = (
+            device == self._identity.device
+            and last.sequence > self._writer.totals.chain_sequence
+        )
+        if is_covered or is_invented or not roster.has_chain(device):
+            return {}
+        return {device: ChainHead(last.sequence, last.mark)}
+
+    def _newer_heads(self, present: IncomingCheckpoint) -> Mapping[DeviceId, ChainHead]:
+        """Return the heads of the chains in which this device is behind."""
+        held = self._chains.heads
+        return {
+            device: head
+            for device, head in present.heads.items()
+            if head.sequence > held.get(device, EMPTY_CHAIN).sequence
+            and device != self._identity.device
+        }
+
     def abandon(self) -> None:
         """Forget the checkpoint in progress. What it brought so far stays."""
         if self.present is not None:
@@ -303,13 +342,7 @@ class CheckpointInstaller:
             with self._writer.checkpoint_batch(UNKNOWN_DEVICE, now_ms) as batch:
                 real_deletions(batch, self._deleted)
             self._deleted = []
-        held = self._chains.heads
-        heads = {
-            device: head
-            for device, head in present.heads.items()
-            if head.sequence > held.get(device, EMPTY_CHAIN).sequence
-            and device != self._identity.device
-        }
+        heads = self._newer_heads(present)
         with self._writer.transaction():
             self._chains.skip_to(heads)
             self._chains.raise_pasts(heads, present.heads)

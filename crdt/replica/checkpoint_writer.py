@@ -2,7 +2,8 @@
 
 It reads one database snapshot through a connection of its own. So it does not need the
 owner's thread, and later writes are not in it. Rule: the chain heads in the header and
-all content after them are of the same commit.
+all content after them are of the same commit. Content of an interrupted checkpoint lies
+beyond these heads; the records of authorship name the envelopes that it comes from.
 """
 
 from array import array
@@ -10,11 +11,12 @@ from collections import defaultdict
 from collections.abc import Callable, Generator, Iterable, Iterator, Mapping
 from contextlib import closing
 from dataclasses import dataclass, field
-from itertools import groupby, islice
+from itertools import chain, groupby, islice
 from typing import Final
 
 import apsw
 
+from crdt.envelope_log.authorship import NO_DOCUMENT, mark_of
 from crdt.envelopes.batching import split_into_batches
 from crdt.envelopes.checkpoint_part import (
     CHECKPOINT_ID_BYTES,
@@ -79,7 +81,7 @@ def write_checkpoint(
         header = _header(connection, identity, roster, totals, shards)
         yield sealing.part(header)
         names = {**device_ids(connection), OWN_DEVICE: identity.device}
-        for device, written in _authorship(connection):
+        for device, written in chain(_authorship(connection), _uncovered(connection)):
             yield sealing.part(CheckpointAuthorship(names[device], written))
         for changes in split_into_batches(
             _changes(connection, identity, shards, keys.shard_secret),
@@ -222,6 +224,23 @@ def _authorship(
             WrittenDocument(*row[1:]) for row in islice(found, MAX_WRITTEN)
         ):
             yield device, written
+
+
+def _uncovered(
+    connection: apsw.Connection,
+) -> Iterator[tuple[int, tuple[WrittenDocument, ...]]]:
+    """Yield a record for each head of an interrupted checkpoint that has none.
+
+    Nothing records what a device wrote before it had peers.
+    """
+    for device, sequence, digest in connection.execute(
+        "SELECT device, brought.sequence, brought.hash"
+        " FROM brought LEFT JOIN chain USING (device)"
+        " WHERE brought.sequence > coalesce(chain.sequence, 0) ORDER BY device"
+    ):
+        if mark_of(connection, device, sequence) is None:
+            mark = ChainHead(sequence, digest).mark
+            yield device, (WrittenDocument(sequence, mark, NO_DOCUMENT, 0, 0),)
 
 
 def _small(updates: Iterable[bytes], profile: Profile) -> Iterator[bytes]:

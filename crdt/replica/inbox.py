@@ -7,7 +7,7 @@ Rules of this file:
    is tried again without it.
 3. An unfounded envelope stays refused, even if later changes make it applicable: its
    author guessed them. It is judged again only if another device builds on it, for then
-   that one had what it refers to.
+   that one had what it refers to. A checkpoint can take its place.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -39,7 +39,7 @@ from crdt.replica.staging.write_batch import WriteBatch
 from crdt.roster.membership import Membership
 from crdt.roster.roster import Roster
 from crdt.store.editors import TakenClientError
-from crdt.vectors import MAX_SEQUENCE, ChainHead
+from crdt.vectors import EMPTY_CHAIN, MAX_SEQUENCE, ChainHead
 
 Place: TypeAlias = tuple[DeviceId, int]
 """(device, sequence) of an envelope."""
@@ -130,6 +130,15 @@ class Inbox:
                 continue
             return verdicts
 
+    def awaited(self, own_head: ChainHead) -> Mapping[DeviceId, Place]:
+        """Return, per author, the missing envelope for which its next one waits."""
+        heads = self._heads(own_head)
+        return {
+            author: (device, sequence)
+            for author, device, sequence in self._early.lacking
+            if heads.get(device, EMPTY_CHAIN).sequence < sequence < MAX_SEQUENCE
+        }
+
     def has_ready(self, own_head: ChainHead) -> bool:
         """Whether some envelopes wait for nothing any more."""
         return self._early.has_ready(self._heads(own_head))
@@ -152,6 +161,7 @@ class Inbox:
 
         verdicts = self._store(take_ready, membership, own_head, now_ms)
         self._early = rest
+        self._writer.report()  # `awaited` has changed
         self._note_suspects(verdicts)
         return True
 
@@ -182,6 +192,8 @@ class Inbox:
     def _put_aside(self, verdicts: Sequence[EnvelopeVerdict]) -> list[RejectedEnvelope]:
         """Keep early envelopes in memory; return the rejected ones."""
         self._note_suspects(verdicts)
+        if any(isinstance(each, EarlyEnvelope) and each.lacking for each in verdicts):
+            self._writer.report()  # `awaited` changes
         refused: list[RejectedEnvelope] = []
         for each in verdicts:
             if isinstance(each, RejectedEnvelope):

@@ -194,6 +194,8 @@ class Replica:
             self._membership.lacks_key,
             self._inbox.mass_deletions.held,
             self.totals.nodes + self.totals.edges,
+            self._inbox.awaited(self._own_head),
+            0 if self.installation is None else self.installation.next_number,
         )
 
     @property

@@ -34,6 +34,10 @@ class ReplicaState(msgspec.Struct, frozen=True):
     """Per device, deletions that wait for the person's answer."""
     size: int = 0
     """How many nodes and edges are visible."""
+    awaited: Mapping[DeviceId, tuple[DeviceId, int]] = {}
+    """Per author, the envelope (device, sequence) for which its next one waits."""
+    installed_parts: int = 0
+    """How many parts of an unfinished checkpoint are stored."""
 
     def copies(
         self,

@@ -157,6 +157,9 @@ class SpaceView(msgspec.Struct, eq=False):
             self.holding.digest or None,
             has_checkpoint,
             checkpoint_worth=self.holding.size // _ITEMS_PER_ENVELOPE,
+            unfounded=self.holding.misbehaved,
+            awaited=self.holding.awaited,
+            installed_parts=self.holding.installed_parts,
         )
 
     def member(self, device: DeviceId, /) -> Member | None:

@@ -378,11 +378,14 @@ def _of_strange_changes(
             return (
                 Message(
                     "sync.invalid_changes",
-                    "it sent changes that no honest device makes; they are refused",
+                    "it sent changes that build on more than they declare; they are"
+                    " refused",
                 ),
                 Message(
                     "sync.invalid_changes.fix",
-                    "Somebody else may control it: 'fractality revoke' removes it.",
+                    "An interrupted first sync can cause this. It ends when both"
+                    " devices are connected to each other. If not, somebody else may"
+                    " control it: 'fractality revoke' removes it.",
                 ),
             )
         case MassDeletion(nodes=nodes, all_nodes=all_nodes):

@@ -224,6 +224,11 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
                 count = _FEW_PARTS if self.owner.is_shared() else len(waiting)
                 some, waiting = waiting[:count], waiting[count:]
                 installed = await self.owner.run(partial(install, some))
+            # Envelopes may have waited for it, and their senders do not repeat them.
+            while installed.is_finished and await self.owner.run(
+                partial(Replica.receive_early, now_ms=self.wall_ms())
+            ):
+                pass
         except DiskFullError:
             self.deps.disk_is_full()
             raise

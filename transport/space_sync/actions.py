@@ -62,6 +62,12 @@ class Holdings(msgspec.Struct, frozen=True):
     checkpoint_worth: int | None = None
     """How many envelopes cost a peer that was away as much as a checkpoint. None if it
     should get these, however many there are."""
+    unfounded: frozenset[DeviceId] = frozenset()
+    """Authors whose next envelope is refused: it refers to more than its past."""
+    awaited: Mapping[DeviceId, tuple[DeviceId, int]] = {}
+    """Per author, the envelope (device, sequence) for which its next one waits."""
+    installed_parts: int = 0
+    """How many parts of an unfinished checkpoint are stored."""
 
 
 class Checkpoint(msgspec.Struct, frozen=True):

@@ -291,7 +291,7 @@ class AnnouncedCircles(_Frame, frozen=True, tag=67):
 
 
 class CheckpointWanted(_Frame, frozen=True, tag=68):
-    """The sender, a relay, wants a new checkpoint in place of what it stores."""
+    """Asks for a checkpoint in place of envelopes: too many, or none that merge."""
 
 
 class FileNews(_Frame, frozen=True, tag=69):

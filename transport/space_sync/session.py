@@ -34,6 +34,7 @@ from transport.space_sync.actions import (
     Send,
     SessionName,
 )
+from transport.space_sync.checkpoint_requests import CheckpointRequests
 from transport.space_sync.frames import (
     Acknowledge,
     Addresses,
@@ -134,6 +135,7 @@ class SyncSession:
         self._progress = ProgressReporter()
         self._rollback = RollbackWatch(name.me)
         self._is_checkpoint_wanted = False
+        self._requests = CheckpointRequests(name.peer)
         self._stall = StallWatch(now_ms)
         self._rate_limit = SyncRateLimit(now_ms)
         self._started_ms = self._expired_ms = now_ms
@@ -448,7 +450,8 @@ class SyncSession:
         news = self._stall.observe(pending, now_ms)
         actions = self._follow_up([] if news is None else [Report(news)], now_ms)
         is_syncing = self.state is State.SYNCING
-        self._is_at_rest = is_syncing and pending is None and self._digests.is_told
+        is_idle = pending is None and not self._requests.is_pending
+        self._is_at_rest = is_syncing and is_idle and self._digests.is_told
         return actions
 
     def _wake(self, now_ms: int) -> None:
@@ -500,6 +503,8 @@ class SyncSession:
                 self._is_checkpoint_wanted = False
                 actions += self._sender.checkpoint_wanted(now_ms)
             there = self._sender.held_by_peer
+            if self._sender.may_send:
+                actions += self._requests.pump(self._holdings, there, now_ms)
             actions += self._digests.pump(self._holdings, there, now_ms)
             actions += self._progress.report(self._holdings.vector, there, now_ms)
         else:

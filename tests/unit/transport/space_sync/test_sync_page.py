@@ -8,6 +8,7 @@ from typing import Final
 from crdt.ids import DeviceId, SpaceId
 from tests.support.links.sessions import DIGEST, ROSTER, of_kind
 from transport.space_sync import (
+    checkpoint_requests,
     frames,
     progress,
     rate_limits,
@@ -57,7 +58,7 @@ def test_the_limits_are_those_of_the_code() -> None:
     modules = (frames, rate_limits, rollback, progress, session, receiving, sending)
     own = {
         name: value
-        for module in modules
+        for module in (*modules, checkpoint_requests)
         for name, value in vars(module).items()
         if LIMITS.fullmatch(name) and isinstance(value, int)
     }
