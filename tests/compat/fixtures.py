@@ -10,6 +10,7 @@ from crdt.store.database import DATABASE_NAME, connect
 from daemon.home.setup import open_key
 
 FIXTURES = Path(__file__).parents[1] / "vectors" / "releases"
+NOT_COPIED = shutil.ignore_patterns(".gitignore", "lock", "run.json", "*-shm")
 _ALWAYS = {"since": "2020-01-01T00:00:00Z", "until": "2028-01-01T00:00:00Z"}
 
 

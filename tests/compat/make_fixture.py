@@ -14,7 +14,8 @@ import sys
 from contextlib import ExitStack
 from pathlib import Path
 
-from tests.compat.fixtures import FIXTURES, answers
+from tests.compat.fixtures import FIXTURES, NOT_COPIED, answers
+from tests.compat.make_features import make_features
 from tests.compat.programs import (
     SECOND_RELEASE,
     WITH_MODEL,
@@ -33,7 +34,6 @@ FIRST = "52c76a9"
 """It had no relays, folders, attachments and programs."""
 MILL = "# The mill 🌾\n\nIt grinds rye.\nThe wheel is of oak.\nNobody lives there.\n"
 ODD_KEYS = ("Buy paint", "notes/Übung: 一?", "Tea", "tea", "a" * 255)
-_NOT_KEPT = shutil.ignore_patterns(".gitignore", "lock", "run.json", "*-shm")
 
 
 def begin_long_ago(program, home):
@@ -197,7 +197,7 @@ def make(commit, work, out, ending):
     keep(phone, out)
     phone.kill()
     for each in (laptop, phone):
-        shutil.copytree(each.home, out / each.home.name, ignore=_NOT_KEPT)
+        shutil.copytree(each.home, out / each.home.name, ignore=NOT_COPIED)
     start(laptop), start(phone)
     wait_until(lambda: laptop.api.space()["digest"] == phone.api.space()["digest"])
     (out / "merged.jsonl").write_bytes(laptop.api.export())
@@ -205,16 +205,18 @@ def make(commit, work, out, ending):
         shutil.copytree(out / "laptop", work / "halfway")
         tried = released(SECOND_RELEASE).run(work / "halfway", "run", check=False)
         assert "cannot be read" in tried.stderr
-        shutil.copytree(work / "halfway", out / "halfway", ignore=_NOT_KEPT)
+        shutil.copytree(work / "halfway", out / "halfway", ignore=NOT_COPIED)
 
 
 def main(commit):
-    if (FIXTURES / commit).exists():
+    if (FIXTURES / commit / "words").exists():
         sys.exit(f"{commit} has its fixture. A fixture is never made anew.")
     with scratch_folder() as work, ExitStack() as ending:
         (work / "out").mkdir()
         make(commit, work, work / "out", ending)
-        shutil.copytree(work / "out", Path(FIXTURES, commit))
+        features = work / "features", work / "out" / "features"
+        make_features(released(commit), *features, ending)
+        shutil.copytree(work / "out", Path(FIXTURES, commit), dirs_exist_ok=True)
 
 
 if __name__ == "__main__":

@@ -6,7 +6,7 @@ from contextlib import ExitStack
 import pytest
 
 from tests.compat.fixtures import FIXTURES, answered, answers, copied, graph, trash
-from tests.compat.programs import RELEASES, TODAY, WITH_MODEL, ask
+from tests.compat.programs import RELEASES, REPOSITORY, TODAY, WITH_MODEL, ask
 from tests.support.daemons.daemons import Api, wait_until
 from tests.support.daemons.device_groups import peer_port
 from tests.support.relay.backups import (
@@ -167,7 +167,7 @@ def test_an_export_comes_back_with_all_that_its_format_keeps(
 
 
 def test_the_store_of_a_shared_space_is_upgraded_too(commit, tmp_path, ending):
-    """No release had shared spaces, so a personal store stands in for one."""
+    """A personal store stands in for one, so that older schemas are covered."""
     home, space = copied(commit, "laptop", tmp_path / "laptop"), "s" * 26
     folder = copied(commit, "laptop", home / "spaces" / space)
 
@@ -175,4 +175,6 @@ def test_the_store_of_a_shared_space_is_upgraded_too(commit, tmp_path, ending):
 
     assert [each["closed"] for each in listed] == [None, None]
     assert listed[1]["nodes"] > 0
-    assert (folder / "before-upgrade").is_dir()
+    released = (FIXTURES / commit / "migrations.sha256").read_text()
+    newest = max((REPOSITORY / "crdt/store/migrations").glob("*.sql"))
+    assert (folder / "before-upgrade").is_dir() == (newest.name not in released)
