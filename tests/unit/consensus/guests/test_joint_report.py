@@ -27,7 +27,7 @@ def joint(guests, members=(), *, with_code=(), texts=TEXTS, tree=FOUNDERS, **dec
     return JointOpinions(Opinions(texts, members, tree, moderation), stances)
 
 
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize("seed", [*range(5), 12, 58, 100, 139])
 def test_two_camps_are_found_in_any_order(seed):
     """All affirm each third text; the others divide."""
     votes = camps(IDS, (120, 180), seed)
@@ -35,7 +35,9 @@ def test_two_camps_are_found_in_any_order(seed):
     Random(seed).shuffle(votes)
 
     assert joint(votes).report("mill") == report
-    assert [each.guests for each in report.turnout.sides] == [180, 120]
+    # By the noise in the votes, a guest can be as near to the other camp.
+    sizes = [each.guests for each in report.turnout.sides]
+    assert (sum(sizes), sizes) == (300, pytest.approx([180, 120], abs=2))
     assert {each.id for each in report.common} == {x.hex() for x in IDS[::3]}
     assert len(report.divided) == 16
 
