@@ -12,7 +12,7 @@ import { words } from "./texts.ts";
 import { broken } from "./wires.ts";
 
 const OF_NODE = /^\/v1\/nodes\/([^/?]+)([^?]*)/;
-const NOT_KEPT = /^\/v1\/(?:search|undo|nodes\?.*order=|nodes\/[^/]+\/(?:completions|markdown)|circles\/[^/]+\/preview)/;
+const NOT_KEPT = /^\/v1\/(?:search|undo|conflicts|nodes\?.*order=|nodes\/[^/]+\/(?:completions|markdown)|circles\/[^/]+\/preview)/;
 
 /** Without its database, the phone has no cache either: the request fails as it does offline. */
 export function carry(address: string, request: RequestInit): Promise<Response> {

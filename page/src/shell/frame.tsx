@@ -9,6 +9,7 @@ import { phone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
 import { spaceId } from "../api/space.ts";
 import { Resting, useAnswer } from "../api/use_answer.ts";
+import { ConflictsCard } from "../conflicts/card.tsx";
 import { ErasureCard } from "../erasing/card.tsx";
 import { erasing } from "../erasing/erasing.ts";
 import { isReady, setup } from "../first_run/setup.ts";
@@ -26,7 +27,6 @@ import { followKeys } from "./keys.ts";
 import { Later } from "./later.tsx";
 import { loadPart } from "./loading.ts";
 import { NoticeLine, tellNotLoaded } from "./notice.tsx";
-import { OtherVersions } from "./other_versions.tsx";
 import { ErrorLine } from "./pieces.tsx";
 import { addressTo, place } from "./route.ts";
 import { SignIn } from "./sign_in.tsx";
@@ -97,7 +97,7 @@ function SignedIn() {
         </div>
         {screen && <Opened key={name} screen={screen} names={names} />}
         <div class="cards" hidden={screen !== undefined}>
-          <OtherVersions />
+          {screen === undefined && <ConflictsCard />}
           {screen === undefined && abilities.canAdminister && <ErasureCard />}
           {screen === undefined && abilities.canAdminister && <FolderCards />}
           {screen === undefined && abilities.canAdminister && <ModelCard />}

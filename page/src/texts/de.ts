@@ -426,9 +426,10 @@ export const de: Texts = {
       done: "Fertig",
     },
   },
-  otherVersions: {
-    name: "Andere Fassungen",
-    what: "Zwei Geräte haben dasselbe geändert, und beide Fassungen sind erhalten. Nimm aus der anderen Fassung, was du brauchst, und lösche sie dann.",
+  conflicts: {
+    name: "Konflikte",
+    what: "Diese Notizen wurden widersprüchlich geändert. Beide Versionen sind erhalten.",
+    more: "… und weitere",
   },
   model: {
     name: "Suche nach Sinn",
@@ -875,6 +876,27 @@ export const later: LaterTexts = {
       "replaced $ matches": "$ Treffer ersetzt",
       Completions: "Vorschläge",
     },
+  },
+  conflict: {
+    title: (count) => (count === 1 ? "Konflikt" : `${count} Konflikte`),
+    line: (line) => `Siehe Zeile ${line}.`,
+    edits: {
+      what: "Dieselbe Stelle wurde auf zwei Arten geändert.",
+      first: "Erste behalten",
+      second: "Zweite behalten",
+    },
+    stale_save: {
+      what: "Ein Editor hat diese Notiz ohne eine Änderung gespeichert, die gerade angekommen war.",
+      first: "Änderung behalten",
+      second: "Wie gespeichert",
+    },
+    copy: {
+      what: "Zwei Versionen ließen sich nicht zusammenführen. Eine wurde zur Konfliktkopie.",
+      first: "Original behalten",
+      second: "Kopie behalten",
+    },
+    both: "Beide behalten",
+    nothing: "Gelöscht",
   },
   erasing: {
     buttons: {

@@ -418,9 +418,10 @@ export const en = {
       done: "Done",
     },
   },
-  otherVersions: {
-    name: "Other versions",
-    what: "Two devices changed the same thing, and both versions were kept. Take what you need from the other version, then delete it.",
+  conflicts: {
+    name: "Conflicts",
+    what: "These notes have conflicting changes. Both versions were kept.",
+    more: "… and more",
   },
   model: {
     name: "Search by meaning",
@@ -861,6 +862,27 @@ export const later = {
       "replace all": "Replace all",
       close: "Close the search",
     } as Record<string, string>,
+  },
+  conflict: {
+    title: (count: number): string => (count === 1 ? "Conflict" : `${count} conflicts`),
+    line: (line: number) => `See line ${line}.`,
+    edits: {
+      what: "The same place was changed in two ways.",
+      first: "Keep the first",
+      second: "Keep the second",
+    },
+    stale_save: {
+      what: "An editor saved this note without a change that had just arrived.",
+      first: "Keep the change",
+      second: "Keep as saved",
+    },
+    copy: {
+      what: "Two versions could not be merged, so one became a conflict copy.",
+      first: "Keep the original",
+      second: "Keep the copy",
+    },
+    both: "Keep both",
+    nothing: "Deleted",
   },
   erasing: {
     buttons: { thoughts: "Erase…", versions: "Erase earlier versions…", trash: "Empty the trash…" },

@@ -7,6 +7,7 @@ import type { DaemonEvent } from "../api/event_stream.ts";
 import type { DeviceDocument, NodeDocument } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import { ConflictBanner } from "../conflicts/banner.tsx";
 import type { OpenEditor } from "../editor/editor.ts";
 import { Backlinks } from "../links/backlinks.tsx";
 import { useRenaming } from "../links/renaming.tsx";
@@ -59,6 +60,7 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
       }
       foot={abilities.outbox?.isOnlyHere(key) ? abilities.outbox.onlyHereText : safetyOf(node, devices)}
     >
+      <ConflictBanner of={key} />
       <Text key={key} node={node} onEditor={setEditor} />
       <Life node={node} />
       <Backlinks key={`backlinks of ${key}`} of={key} />

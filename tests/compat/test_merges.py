@@ -1,0 +1,61 @@
+"""Devices of 0.6.0 merge by other rules, and come to rest on today's result."""
+
+import pytest
+
+from tests.compat.programs import RELEASE_0_6, TODAY, ask, released
+from tests.compat.test_note_rules import advice, keep, rest
+from tests.support.daemons.daemons import wait_until
+from tests.support.replicas.moved_vaults import read_files, save_files
+
+DAY = "# Monday\n\nGive {} ml.\n\nRain all day.\n".format
+SECTIONS = [f"\n## {name}\n\n{name} asks.\n\n{name} comes.\n" for name in "ABC"]
+
+
+@pytest.mark.parametrize("count", [2, 3])
+def test_old_and_new_devices_agree_on_the_new_merge(tmp_path, ending, count):
+    """The conflict is listed, and an edit on the old device settles it."""
+    old = released(RELEASE_0_6)
+    old.init(tmp_path / "desk")
+    daemons = [old.serve(ending, tmp_path / "desk")]
+    for name in ("laptop", "tablet")[: count - 1]:
+        TODAY.join(daemons[0], tmp_path / name)
+        daemons.append(TODAY.serve(ending, tmp_path / name))
+    roots = [tmp_path / f"notes{at}" for at in range(count)]
+    save_files(roots[0], {"day.md": DAY("2.0")})
+    for daemon, root in zip(daemons, roots, strict=True):
+        keep(daemon, root)
+
+    def wait_for(text):
+        wait_until(lambda: all(read_files(e) == {"day.md": text} for e in roots))
+        rest(*daemons)
+        assert all(read_files(each) == {"day.md": text} for each in roots)
+
+    wait_for(DAY("2.0"))
+    for daemon in daemons:
+        ask(daemon, "POST", "/v1/sync", {"paused": True})
+    for at, daemon in enumerate(daemons):
+        save_files(
+            roots[at], {"day.md": DAY(("2.5", "3.0", "2.0")[at]) + SECTIONS[at - 2]}
+        )
+        wait_until(
+            lambda d=daemon: b"##" in d.api.request("GET", "/v1/nodes/day/body").content
+        )
+    for daemon in daemons:
+        ask(daemon, "POST", "/v1/sync", {"paused": False})
+
+    def merged():
+        rest(*daemons)
+        text = (roots[0] / "day.md").read_text()
+        top, *sections = text.split("\n## ")
+        is_whole = sorted(f"\n## {e}" for e in sections) == SECTIONS[-count:]
+        return is_whole and top == DAY("2.5 ml.\n\nGive 3.0") and text
+
+    wait_until(merged)
+    wait_for(text := merged())
+    for daemon in daemons[1:]:
+        assert daemon.api.get("/v1/status")["conflicts"] == ["day.md"]
+    assert "Update Fractality on desk" in advice(daemons[1])[0]
+
+    save_files(roots[0], {"day.md": (text := text.replace("Give 3.0 ml.\n\n", ""))})
+    wait_for(text)
+    assert daemons[1].api.get("/v1/conflicts")["items"] == []

@@ -1,0 +1,49 @@
+"""A note shows its conflicts until the person has settled them."""
+
+from playwright.sync_api import expect
+
+from tests.compat.programs import TODAY
+from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
+from tests.support.daemons.daemons import serving
+from tests.system.test_conflicts import contradict
+
+
+def test_a_banner_offers_either_side(browser, tmp_path):
+    """One conflict after the other. Typing in its place settles one, too."""
+    note = "It costs {0}0 <b>euros</b>.\n\nBring a hat.\n\nWe meet in room {0}".format
+    with serving(tmp_path / "home") as daemon, signed_in(browser, daemon.api) as page:
+        contradict(daemon.api, "party", *map(note, (50, 45, 60)))
+        page.get_by_role("region", name="Conflicts").get_by_role("link").click()
+        banner = page.locator(".conflict")
+        expect(banner).to_contain_text("2 conflicts")
+        expect(banner).to_contain_text("It costs 600 <b>euros</b>.")
+        assert barriers(page) == []
+        keep_picture(page, "conflict")
+
+        banner.get_by_role("button", name="Keep the second").click()
+        expect(banner).to_contain_text("room 45")
+        text = page.locator(".cm-content")
+        expect(text).to_contain_text("600")
+        expect(text).not_to_contain_text("450")
+        text.focus()
+        page.keyboard.press("Control+End")
+        page.keyboard.type("?")
+        expect(banner).to_have_count(0)
+
+
+def test_a_conflict_copy_can_replace_its_original(browser, tmp_path):
+    """The status and the first screen name it until then."""
+    drawing = '```json\n{{"shapes": [{}]}}\n```\n'.format
+    with serving(tmp_path / "home") as daemon, signed_in(browser, daemon.api) as page:
+        contradict(daemon.api, "plan", *map(drawing, ("1", "1, 2", "1, 3")))
+        (other,) = daemon.api.get("/v1/status")["other_versions"]
+        assert other in TODAY.run(daemon.home, "status").stdout
+        page.set_viewport_size({"width": NARROW[0], "height": NARROW[1]})
+        page.get_by_role("region", name="Conflicts").get_by_role("link").click()
+        expect(page.get_by_text("[1, 3]")).to_be_visible()
+        keep_picture(page, "conflict-copy-narrow")
+
+        page.get_by_role("button", name="Keep the copy").click()
+        expect(page.locator(".conflict, .conflicts-card")).to_have_count(0)
+        expect(page.get_by_text("[1, 3]")).to_be_visible()
+        assert daemon.api.get("/v1/status")["other_versions"] == []
