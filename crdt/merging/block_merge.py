@@ -139,7 +139,8 @@ class _BlockMerge:
         spans = [self._contested(group, side, written[side]) for side in (0, 1)]
         is_edit = any(self._is_rescued(n, e) for n in (0, 1) for e in written[n])
         if not is_edit and not (all(spans) and self._is_removed_twice(group)):
-            yield from self._placed(united(*written, first=first))
+            for part in self._split_at_gap(group, written):
+                yield from self._placed(united(*part, first=first))
             return
         for side in (n for n in (0, 1) if not spans[n]):
             # What it added must not get a contested heading or item above it.
@@ -154,6 +155,22 @@ class _BlockMerge:
             *(own[at.start : at.stop] for own, at in parts), may_be_moved=True
         )
         yield from self._placed(united(*(own[at.stop :] for own, at in parts)))
+
+    def _split_at_gap(
+        self, group: _Group, written: list[list[TextBlock]]
+    ) -> list[list[list[TextBlock]]]:
+        """Part what both added above an empty line of the base from what is below."""
+        if not group.start == group.end < len(self._base) or not all(written):
+            return [written]
+        gaps = ([*(each.before for each in own), own[-1].after] for own in written)
+        cuts = [[at for at, gap in enumerate(each) if gap] for each in gaps]
+        if not self._base[group.start].before or any(len(e) != 1 for e in cuts):
+            return [written]
+        parts = [*zip(written, cuts, strict=True)]
+        above = [own[:at] for own, (at,) in parts]
+        if not all(_is_content(each) for own in above for each in own):
+            return [written]
+        return [above, [own[at:] for own, (at,) in parts]]
 
     def _written(self, group: _Group, side: int) -> list[TextBlock]:
         """Return what a side added or edited, with the removed blocks above it."""

@@ -158,8 +158,8 @@ def _merged_block(
 ) -> MergedText | None:
     """Return a block with the edits of both, None if both versions have to stay."""
     texts = old.text if old else "", one.text, two.text
-    if one.key == two.key:
-        return MergedText(_changed(*texts))
+    if one.key == two.key:  # spaces at the end of a line can be a line break
+        return MergedText(_changed(*texts) if old else max(texts, key=len))
     if old and old.key in (one.key, two.key):
         return MergedText(two.text if old.key == one.key else one.text)
     if one.kind is BlockKind.FENCE:

@@ -35,6 +35,8 @@ _READER: Final = 1
 _ROOM: Final = 64 * 1024 * 1024
 """So many bytes of updates may be put together for one result."""
 _DEEPEST: Final = 24
+_MOST_OUTDATED: Final = 32
+"""With more merges by older rules, rule 2 applies to them: corrections must end."""
 _COMPARED: Final = 12
 """Among so many last versions of two sides, equal texts are looked for."""
 
@@ -105,15 +107,23 @@ class _History:
             self._versions[at].update for at in self._merges(everything & ~common)
         ]
         done = self._whole_merges(everything)
-        outdated = [at for at in done if is_outdated_merge(self._versions[at].update)]
-        if len(heads) > 1 and outdated:
-            done = [at for at in done if at not in outdated]
+        outdated = self._outdated(done) if len(heads) > 1 else []
+        done = [at for at in done if at not in outdated]
         merged = self._chosen(done) if done else self._merge(everything, 0)
-        is_correction = len(heads) > 1 and any(
+        is_correction = any(
             self._text(at) != merged.text for at in self._last(iter(outdated))
         )
         clocks = self._document(common).clocks() if merged.conflicts and common else {}
         return Meeting(merged, rivals, is_correction, sum(clocks.values()))
+
+    def _outdated(self, merges: Sequence[int]) -> list[int]:
+        """Return those of some merges that are to be replaced by a newer result."""
+        found = [
+            at
+            for at in self._merges((1 << len(self._versions)) - 1)
+            if is_outdated_merge(self._versions[at].update)
+        ]
+        return [at for at in found if at in merges and len(found) <= _MOST_OUTDATED]
 
     def _is_seam(self, at: int) -> bool:
         """Whether a version only puts apart what its author has merged by letters."""

@@ -5,6 +5,7 @@ address or link is one word, and a number belongs to the words next to it, such 
 unit or month. If both sides changed the same word or value, the line is not merged.
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import cache
@@ -18,6 +19,7 @@ from crdt.yjs.text_difference import UNSPACED
 _MAX_CHARACTERS: Final = 64 * 1024
 _SENTENCE_ENDS: Final = tuple(".!?\u3002\uff01\uff1f")
 _CLAUSE_ENDS: Final = frozenset((*_SENTENCE_ENDS, *";:|()[]\uff0c\uff1b\uff1a"))
+_LIST_NUMBER: Final = re.compile(r"\s*\d+[.)] (?!\w+ \d)")
 _REACH: Final = 12
 """A value extends at most so many words, signs and spaces beyond a number."""
 
@@ -106,7 +108,8 @@ def _values(words: Sequence[str]) -> Iterator[range]:
     """Yield where numbers stand, with the words that belong to them."""
     value = range(0)
     for at, word in enumerate(words):
-        if word[0] not in "[(`" and any(map(str.isnumeric, word)):
+        is_number = word[0] not in "[(`" and any(map(str.isnumeric, word))
+        if is_number and not _is_list_number(words, at):
             start, stop = _value_end(words, at, -1), _value_end(words, at, 1) + 1
             if start >= value.stop:
                 yield value
@@ -114,6 +117,12 @@ def _values(words: Sequence[str]) -> Iterator[range]:
             else:
                 value = range(value.start, max(stop, value.stop))
     yield value
+
+
+def _is_list_number(words: Sequence[str], at: int) -> bool:
+    """Whether a number is that of a list item, and not a day as in `3. Mai 2026`."""
+    start = "".join(words[: at + 6]) if at < 2 else ""
+    return _LIST_NUMBER.match(start) is not None
 
 
 def _value_end(words: Sequence[str], number: int, step: int) -> int:

@@ -1,30 +1,38 @@
 """Lets two devices make the merges of Markdown files that git repositories have made.
 
 python -m tests.reference.real_merges REPOSITORY...
+
+It also splits the newest files between the devices, see `split_notes`.
 """
 
+import random
 import subprocess
 import sys
 from collections import Counter
+from functools import partial
 from itertools import islice
 
+from crdt.read_model.conflicts import read_conflicts
 from crdt.yjs.text_difference import words_of
+from tests.reference.split_notes import LAWS, VALUE
 from tests.support.replicas.exchanging import running
 from tests.support.replicas.git_merge import git_merge
 from tests.support.replicas.mirrored import Mirrored, exchange
 
 OF_EACH = 200
+OF_EACH_LAW = 40
+
+
+def run_git(repository, *arguments):
+    done = subprocess.run(
+        ["git", "-C", repository, *arguments], capture_output=True, check=False
+    )
+    return done.stdout.decode(errors="replace")
 
 
 def merges(repository):
     """Yield the base and the two sides of files that both parents changed."""
-
-    def git(*arguments):
-        done = subprocess.run(
-            ["git", "-C", repository, *arguments], capture_output=True, check=False
-        )
-        return done.stdout.decode(errors="replace")
-
+    git = partial(run_git, repository)
     seen = set()
     for line in git("rev-list", "--all", "--merges", "--parents").splitlines():
         parents = line.split()[1:]
@@ -41,41 +49,67 @@ def merges(repository):
 
 
 def merged(base, *sides):
-    """Return the files that two devices have after they saved the sides apart."""
+    """Return the files of two devices that saved the sides apart, and the conflicts."""
     with running(2) as devices:
         two = [Mirrored(e, e.home.parent / f"notes {e.number}") for e in devices]
-        two[0].write("note.md", base)
-        exchange(*two)
+        if base:
+            two[0].write("note.md", base)
+            exchange(*two)
         for device, text in zip(two, sides, strict=True):
             device.write("note.md", text)
             device.settle()
         exchange(*two)
-        return [each.read() for each in two]
+        found = two[0].replica.read_store(
+            lambda e: [*read_conflicts(e, None, ("", ""))]
+        )
+        return two[0].read(), two[1].read(), found
 
 
 def verdict(base, *sides):
-    files, others = merged(base, *sides)
+    files, others, conflicts = merged(base, *sides)
     if files != others:
         return "WRONG: the devices differ"
     wanted = git_merge(base, *sides)
     if wanted is not None:
         return "as git" if files == {"note.md": wanted} else "WRONG: not as git"
     text = "".join(files.values())
-    if {*words_of("\n".join(sides))} - {*words_of(base), *words_of(text), "\n\n"}:
+    if words("\n".join(sides)) - words(base) - words(text):
         return "WRONG: a new word is lost"
+    if {*VALUE.findall(text)} - {*VALUE.findall("\n".join(sides))}:
+        return "WRONG: a value that nobody wrote"
     if len(files) > 1:
         return "conflict: two versions"
     ones, twos = ([*map(words_of, each.splitlines())] for each in sides)
     joined = [e for e in map(words_of, text.splitlines()) if e not in ones + twos]
     if not all(any({*e} <= {*a, *b} for a in ones for b in twos) for e in joined):
         return "WRONG: a line that nobody wrote"
-    return "conflict: by words" if joined else "conflict: by lines"
+    return "conflict: recorded" if conflicts else "conflict: resolved"
+
+
+def words(text):
+    return {each for each in words_of(text) if each.strip()}
+
+
+def split_verdicts(repository):
+    """Yield whether each law holds for some of the newest notes."""
+    dice = random.Random(1)
+    paths = run_git(repository, "ls-tree", "-rz", "--name-only", "HEAD").split("\0")
+    paths = [each for each in paths if each.endswith(".md")]
+    for law in LAWS:
+        dice.shuffle(paths)
+        texts = (run_git(repository, "show", f"HEAD:{each}") for each in paths)
+        trials = filter(None, (law(each.rstrip() + "\n", dice) for each in texts))
+        for *versions, holds in islice(trials, OF_EACH_LAW):
+            files, others, conflicts = merged(*versions)
+            is_right = files == others and holds("".join(files.values()), conflicts)
+            yield law.__name__ if is_right else f"WRONG: {law.__name__}"
 
 
 if __name__ == "__main__":
     counts = Counter()
     for name in sys.argv[1:]:
         found = Counter(verdict(*each) for each in islice(merges(name), OF_EACH))
+        found += Counter(split_verdicts(name))
         print(name, dict(found), flush=True)  # noqa: T201
         counts += found
     print("all", counts.total(), dict(counts))  # noqa: T201

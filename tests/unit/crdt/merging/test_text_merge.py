@@ -105,6 +105,8 @@ DAY = "# Day\n\nMood:{}\n- [{}] run\n- [{}] read\n\n## Log\n- {}\n".format
         ("- a\n", "- a\n\nEnd.\n", "- a\n- b\n", "- a\n- b\n\nEnd.\n"),
         ("- \n", "- call Ann\n", "- call Ben\n", "- call Ann\n- call Ben\n"),
         ("A\n\nB\n\nC\n", "A\n\nC\n", "A\n\nB\n\nD\n\nC\n", "A\n\nD\n\nC\n"),
+        ("1. Open A\n", "1. Shut A\n", "1. Open B\n", "1. Shut B\n"),
+        ("", "A\nB\n", "A  \nB\n", "A  \nB\n"),
         ("Go.\n", "Go. Now.\n", "Go. Run.\n", "Go. Now. Run.\n"),
         ("Tea\n", "Tea #hot\n", "Tea #green\n", "Tea #hot #green\n"),
         ("- [ ] pay 20\n", "- [x] pay 20\n", "- [ ] pay 25\n", "- [x] pay 25\n"),

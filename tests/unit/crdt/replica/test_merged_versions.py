@@ -1,11 +1,16 @@
 """Devices that wrote whole texts apart come to the merge of git."""
 
 import random
+from itertools import permutations
 
 import pytest
 
 from crdt.graph.commands import PutBody, PutNode
+from crdt.merging import version_history
+from crdt.merging.regions import merged_cleanly
+from crdt.merging.results import MergedText
 from crdt.merging.text_merge import merge_texts
+from crdt.yjs import merges
 from tests.support.replicas.edited_notes import edited, some_note
 from tests.support.replicas.exchanging import (
     check_equal,
@@ -68,7 +73,7 @@ def test_two_devices_have_the_merge_of_git(seed):
                 assert text_of(devices[0], key) == wanted, (base, sides)
 
 
-@pytest.mark.parametrize("seed", range(6))
+@pytest.mark.parametrize("seed", [*range(6), 20])
 def test_three_devices_lose_no_line_and_double_none(seed):
     """They write and meet in any order, and come to rest."""
     dice, written = random.Random(seed), []
@@ -150,3 +155,41 @@ def test_versions_are_kept_until_every_device_has_them():
         settle(devices)
         assert text_of(laptop, "board") == ticked(MOVED)
         assert [kept(each) for each in devices] == [0] * len(devices)
+
+
+@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("is_stubborn", [False, True])
+def test_devices_with_other_rules_come_to_rest(seed, is_stubborn, monkeypatch):
+    """Also if their merges always cross. The result is that of the newer rules.
+
+    Against a stubborn device, which even changes equal texts, the others give in.
+    """
+    dice = random.Random(seed)
+
+    def merge_badly(*texts):
+        is_right = merged_cleanly(*texts) is not None and not is_stubborn
+        return MergedText("!\n" * (not is_right) + merge_texts(*texts).text)
+
+    def receive(device, envelopes):
+        with monkeypatch.context() as patch:
+            if device is devices[0]:
+                patch.setattr(merges, "_RULES", "\0")
+                patch.setattr(version_history, "merge_texts", merge_badly)
+            device.replica.receive_envelopes(envelopes, device.now_ms)
+
+    with running(3) as devices:
+        put(devices[0], "note", BOARD)
+        settle(devices)
+        added = [f"- line{each.number}\n" for each in devices]
+        for device, line in zip(devices, added, strict=True):
+            put(device, "note", BOARD + line)
+        for _ in range(100):
+            late = [(b, e) for a, b in permutations(devices, 2) if (e := missing(a, b))]
+            for each in dice.sample(late, len(late))[: dice.choice((2, 6))]:
+                receive(*each)
+        assert not late
+        check_equal(devices)
+        lines = (
+            text_of(devices[0], "note").removeprefix(BOARD).splitlines(keepends=True)
+        )
+        assert {*added} <= {*lines} if is_stubborn else sorted(lines) == sorted(added)
