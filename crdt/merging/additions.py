@@ -5,12 +5,15 @@ Rules of this file:
    below a wrong heading or item.
 2. Equal blocks become one only if they have the same parent, and the additions look
    like copies of one template. A line that is equal by chance stays in both.
+3. A template that both inserted into a note, and filled in at the same places, stays
+   twice. In a new note, such as that of a day, it appears once.
 """
 
 import heapq
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from itertools import groupby
 from typing import Final, NamedTuple, TypeAlias
 
 from crdt.merging.blocks import BlockKind, TextBlock, unticked
@@ -43,17 +46,37 @@ def united(
     two: Sequence[TextBlock],
     *,
     first: int = 0,
-    in_template: bool = False,
+    is_new_note: bool = False,
+) -> list[BlockPair]:
+    """Return the blocks of both. The side `first` leads where the order is free."""
+    pairs = [*_aligned(one, two, first, in_template=False)]
+    if not _are_interleaved(pairs) or (is_new_note and _begin_alike(pairs)):
+        return pairs
+    return [*_in_order(_branches(one, 0), _branches(two, 1), first)]
+
+
+def _are_interleaved(pairs: Sequence[BlockPair]) -> bool:
+    """Whether both filled in the same form, so that their answers would be confused."""
+    own = ([*run] for is_shared, run in groupby(pairs, all) if not is_shared)
+    mixed = sum(all(map(any, zip(*run, strict=True))) for run in own)
+    return mixed > 1 and sum(map(all, pairs)) < len(pairs) * _MOST
+
+
+def _begin_alike(pairs: Sequence[BlockPair]) -> bool:
+    """Whether the first block or the first heading is that of both."""
+    headings = (e for e in pairs if next(filter(None, e)).kind is BlockKind.HEADING)
+    return all(pairs[0]) or all(next(headings, pairs[0]))
+
+
+def _aligned(
+    one: Sequence[TextBlock], two: Sequence[TextBlock], first: int, *, in_template: bool
 ) -> Iterator[BlockPair]:
-    """Yield the blocks of both. The side `first` leads where the order is free."""
     ones, twos = _branches(one, 0), _branches(two, 1)
     start = other_start = 0
     for at, other in _matches(ones, twos, in_template=in_template):
         yield from _in_order(ones[start:at], twos[other_start:other], first)
         yield ones[at].head, twos[other].head
-        yield from united(
-            ones[at].below, twos[other].below, first=first, in_template=True
-        )
+        yield from _aligned(ones[at].below, twos[other].below, first, in_template=True)
         start, other_start = at + 1, other + 1
     yield from _in_order(ones[start:], twos[other_start:], first)
 
@@ -99,23 +122,27 @@ def _matches(
         return equal
     if heads[0][0].kind is BlockKind.CODE:
         return []
-    opening = next((e.index for e in heads[0] if e.has_words), None)
+    opening = next((e.index for e in heads[0] if _is_prose(e)), None)
     begin_alike = any(a == b and heads[0][a].index == opening for a, b in equal)
     headings = [[e.key for e in side if e.kind is BlockKind.HEADING] for side in heads]
     share_outline = all(headings) and (
         headings[0][0] in headings[1] or headings[1][0] in headings[0]
     )
 
+    have_settings = any(_is_settings(heads[0][a]) for a, _ in equal)
+
     def is_anchor(one: _Branch, two: _Branch) -> bool:
         head = one.head
         if head.kind is BlockKind.HEADING:
             return share_outline
-        if head.is_in_comment or head.property_name:
+        if head.key.startswith("%%"):
+            return in_template or begin_alike or have_settings
+        if _is_settings(head) or head.property_name:
             return True
         if one.below and [e.key for e in one.below] == [e.key for e in two.below]:
             return True
         is_prompt = bool(one.below or two.below or _PROMPT.fullmatch(head.key))
-        return (begin_alike and head.has_words) or (in_template and is_prompt)
+        return (begin_alike and _is_prose(head)) or (in_template and is_prompt)
 
     anchors = {(a, b) for a, b in equal if is_anchor(ones[a], twos[b])}
     edges = {(-1, -1), (len(ones), len(twos))} if in_template or begin_alike else set()
@@ -127,6 +154,14 @@ def _matches(
             if (a - step, b - step) in found and not heads[0][a].key.startswith("<"):
                 found.add((a, b))
     return sorted(found - edges)
+
+
+def _is_prose(block: TextBlock) -> bool:
+    return block.has_words and not block.key.startswith("<")
+
+
+def _is_settings(block: TextBlock) -> bool:
+    return block.kind is BlockKind.FENCE and block.is_in_comment and is_data(block.text)
 
 
 def _is_retitled(ones: Sequence[_Branch], twos: Sequence[_Branch]) -> bool:
@@ -155,7 +190,7 @@ def _unfilled(block: TextBlock, labels: set[str]) -> str:
     first_line = block.key.partition("\n")[0]
     if block.kind is BlockKind.TABLE:
         return f"{row_key(first_line)}\n"
-    if block.kind is BlockKind.FENCE and block.is_in_comment and is_data(block.text):
+    if _is_settings(block):
         return f"{first_line}\n"
     if block.kind in (BlockKind.FENCE, BlockKind.CODE, BlockKind.ROW):
         return block.key

@@ -50,6 +50,7 @@ class _BlockMerge:
         self._base, one, two = versions
         self._sides = Alignment(self._base, one), Alignment(self._base, two)
         self._merge_edits = merge_edits
+        self._is_new_note = [each.depth for each in self._base] in ([], [1])
         self._moves = BlockMoves(self._base, self._sides)
         self._variants = {old: self._find_variants(old) for old in self._base}
         self._elsewhere = self._moves.skipped | {
@@ -140,7 +141,9 @@ class _BlockMerge:
         is_edit = any(self._is_rescued(n, e) for n in (0, 1) for e in written[n])
         if not is_edit and not (all(spans) and self._is_removed_twice(group)):
             for part in self._split_at_gap(group, written):
-                yield from self._placed(united(*part, first=first))
+                yield from self._placed(
+                    united(*part, first=first, is_new_note=self._is_new_note)
+                )
             return
         for side in (n for n in (0, 1) if not spans[n]):
             # What it added must not get a contested heading or item above it.

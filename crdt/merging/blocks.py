@@ -20,14 +20,15 @@ _BULLET: Final = r"(?:[-*+]|\d{1,9}[.)])"
 _ITEM: Final = re.compile(rf"\s*+{_BULLET}\s")
 _BOX: Final = re.compile(r"^(\s*+[-*+] )\[.\]")
 _OPENING: Final = re.compile(
-    rf"[\s>]*+(?:{_BULLET} ++)?(`{{3,}}+(?!.*`)|~{{3,}}+|\$\$(?=\s*$))"
+    rf"[\s>]*+(?:{_BULLET} ++)?"
+    r"(`{3,}+(?!.*`)|~{3,}+|\$\$(?!.*\$\$)|<!--(?!.*-->))"
 )
 _DELIMITER: Final = re.compile(r"[\s>]*+\|?(?:\s*+:?-++:?\s*+(?:\||$))++\s*")
 _PROPERTY: Final = re.compile(
     r"\s*+([\w.-]++(?=::\s)|(?:SCHEDULED|DEADLINE)(?=: <)|<!--SR(?=:))"
 )
-_MARKUP: Final = re.compile(r"^\s*\d+[.)]\s|</?\w+(?:\s[^<>]*)?>|\[!\w+\]")
-_WORD: Final = re.compile(r"[^\W_]")
+_MARKUP: Final = re.compile(r"^\s*\d+[.)]\s|</?\w+>|\[!\w+\]")
+_WORD: Final = re.compile(r"[^\W_]|[^\s\x00-\x7f]")
 _TEXT_DEPTH: Final = 7
 _MAX_INDENT: Final = 64
 _PROPERTY_DEPTH: Final = _TEXT_DEPTH + _MAX_INDENT + 2
@@ -41,6 +42,7 @@ class BlockKind(Enum):
     ITEM = auto()
     QUOTE = auto()
     FENCE = auto()
+    """Code, a formula or an HTML comment of several lines."""
     TABLE = auto()
     CODE = auto()
     """A line inside a fenced block."""
@@ -143,7 +145,7 @@ def _split(lines: Sequence[str]) -> Iterator[tuple[str, BlockKind]]:
             if len(fence) < unclosed.get(fence[0], len(fence) + 1):
                 if closed := _fence_end(lines, end, fence):
                     end, kind = closed, BlockKind.FENCE
-                else:
+                elif fence != "$$":  # that search ends with the paragraph
                     unclosed[fence[0]] = len(fence)
         elif "|" in lines[at] and end < len(lines) and _is_delimiter_row(lines[end]):
             end, kind = end + 1, BlockKind.TABLE
@@ -156,6 +158,8 @@ def _split(lines: Sequence[str]) -> Iterator[tuple[str, BlockKind]]:
 def _fence_end(lines: Sequence[str], start: int, fence: str) -> int | None:
     for at in range(start, len(lines)):
         signs = lines[at].lstrip(" \t>").rstrip()
+        if fence == "<!--" and "-->" in signs:
+            return at + 1
         if signs.startswith(fence) and not signs.strip(fence[0]):
             return at + 1
         if fence == "$$" and (not signs or fence in signs):

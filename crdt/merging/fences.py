@@ -11,7 +11,7 @@ from crdt.merging.results import MergedText, concatenated, first_of
 from crdt.yjs.text_difference import lines_of
 
 _DATA_LANGUAGE: Final = re.compile(
-    r"json|xml|svg|compressed|draw|base64", re.IGNORECASE
+    r"(?:```|~~~) *[\w-]*(?:json|xml|svg|compressed|draw|base64)", re.IGNORECASE
 )
 _PACKED: Final = re.compile(r"^[ \t]*+[A-Za-z0-9+/=]{64,}+\s*$", re.MULTILINE)
 _decode_settings: Final = msgspec.json.Decoder(dict[str, msgspec.Raw]).decode

@@ -88,7 +88,10 @@ def _gap(above: MergedBlock, below: MergedBlock, empty_line: str) -> str:
         return _list_gap(upper, lower)
     if upper.kind in _ALWAYS_TIGHT or _continues_paragraph(upper, lower):
         return min(known, key=len, default="")
-    gap = max(known or (upper.before or "", lower.after or ""), key=len)
+    # At the end of its text, a paragraph shows only by its other gap that it is one.
+    outer = (upper.after, upper.before), (lower.before, lower.after)
+    known += (other or "" for inner, other in outer if inner is None)
+    gap = max(known, key=len)
     return gap or empty_line * _would_join(upper, lower)
 
 

@@ -33,6 +33,20 @@ def merged_row(base: str, one: str, two: str) -> str | None:
     return _row(cells, one) if cells == merged else None
 
 
+def template_of(one: Sequence[str], two: Sequence[str]) -> list[str]:
+    """Return the table in which both sides have only filled in empty cells."""
+    others = {tuple(cells[:1]): cells for cells in map(cells_of, two[2:])}
+    rows = [*one[:2]]
+    for line in one[2:]:
+        cells = cells_of(line)
+        other = others.pop(tuple(cells[:1]), [])
+        pairs = [*zip(cells, other, strict=False)]
+        is_filled_in = all(a == b or not (a and b) for a, b in pairs)
+        if len(cells) == len(other) > 0 and cells[0] and is_filled_in:
+            rows.append(_row([a if a == b else "" for a, b in pairs], line))
+    return rows
+
+
 def with_same_columns(*tables: Sequence[str]) -> list[Sequence[str]] | None:
     """Return the lines of the base and both sides, with the columns that one has added.
 

@@ -35,7 +35,13 @@ from crdt.merging.inline_properties import merged_property, with_single_properti
 from crdt.merging.layout import laid_out
 from crdt.merging.regions import merged_cleanly
 from crdt.merging.results import MergedText, concatenated, with_line_end
-from crdt.merging.tables import cells_of, merged_row, row_key, with_same_columns
+from crdt.merging.tables import (
+    cells_of,
+    merged_row,
+    row_key,
+    template_of,
+    with_same_columns,
+)
 from crdt.merging.word_merge import merged_line
 from crdt.yjs.text_difference import lines_of
 
@@ -192,7 +198,8 @@ def _merged_fence(*texts: str) -> MergedText | None:
 
 def _merged_table(base: str, one: str, two: str) -> MergedText | None:
     first, second = lines_of(one), lines_of(two)
-    tables = with_same_columns(lines_of(base) or first[:2], first, second)
+    before = lines_of(base) or template_of(first, second)
+    tables = with_same_columns(before, first, second)
     if tables is None or (header := merged_row(*(e[0] for e in tables))) is None:
         return None
     delimiter = _changed(*(each[1] for each in tables))

@@ -7,7 +7,7 @@ unit or month. If both sides changed the same word or value, the line is not mer
 
 import re
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 from typing import Final, NamedTuple
 
@@ -20,6 +20,11 @@ _MAX_CHARACTERS: Final = 64 * 1024
 _SENTENCE_ENDS: Final = tuple(".!?\u3002\uff01\uff1f")
 _CLAUSE_ENDS: Final = frozenset((*_SENTENCE_ENDS, *";:|()[]\uff0c\uff1b\uff1a"))
 _LIST_NUMBER: Final = re.compile(r"\s*\d+[.)] (?!\w+ \d)")
+_NUMERAL: Final = re.compile(
+    "two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|dozen|hundred|thousand"
+    "|(?:twen|thir|four|for|fif|six|seven|eigh|nine)(?:ty|teen)|[mb]illion(?:en)?",
+    re.IGNORECASE,
+)
 _REACH: Final = 12
 """A value extends at most so many words, signs and spaces beyond a number."""
 
@@ -98,18 +103,28 @@ def _edits(base: Sequence[str], side: Sequence[str]) -> list[_Edit]:
 
 def _share_a_value(base: Sequence[str], *sides: set[_Edit]) -> bool:
     """Whether both changed one value of several words, such as `10 March` or `2 ml`."""
-    one, two = (
-        {at for edit in side for at in range(edit.start, edit.end)} for side in sides
-    )
+    one, two = ({at for edit in side for at in _touched(base, edit)} for side in sides)
     return any(not (one.isdisjoint(e) or two.isdisjoint(e)) for e in _values(base))
+
+
+def _touched(base: Sequence[str], edit: _Edit) -> Iterable[int]:
+    """Return where an edit replaces words, or extends a number."""
+    if edit.start < edit.end or not any(map(_is_number, edit.words[:2])):
+        return range(edit.start, edit.end)
+    near = range(max(edit.start - 2, 0), min(edit.start + 2, len(base)))
+    return (at for at in near if _is_number(base[at]))
+
+
+def _is_number(word: str) -> bool:
+    has_digits = word[0] not in "[(`" and any(map(str.isnumeric, word))
+    return has_digits or _NUMERAL.fullmatch(word) is not None
 
 
 def _values(words: Sequence[str]) -> Iterator[range]:
     """Yield where numbers stand, with the words that belong to them."""
     value = range(0)
     for at, word in enumerate(words):
-        is_number = word[0] not in "[(`" and any(map(str.isnumeric, word))
-        if is_number and not _is_list_number(words, at):
+        if _is_number(word) and not _is_list_number(words, at):
             start, stop = _value_end(words, at, -1), _value_end(words, at, 1) + 1
             if start >= value.stop:
                 yield value
@@ -155,7 +170,9 @@ def _joined(base: Sequence[str], one: _Edit, two: _Edit) -> _Edit | None:
         is_free = one.start == one.end and _are_independent(base, one, two)
     else:
         # Without spaces, as in Chinese, two characters may be one word.
-        borders = (*one.words[-1:], *two.words[:1])
+        # A word inserted before another one, such as `not`, is about that one.
+        last = "".join(one.words[-2:]).rstrip() if one.start == one.end else ""
+        borders = (*(last[-1:] or one.words[-1:]), *two.words[:1])
         is_free = one.end == two.start and not all(map(_is_word, borders))
     return _Edit(one.start, two.end, one.words + two.words) if is_free else None
 

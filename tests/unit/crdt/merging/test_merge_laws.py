@@ -102,6 +102,7 @@ def test_a_record_gives_its_conflict_back():
         "2026年{}月{}日",
         "+49 {} 555 {}",
         "{} {}0",
+        "<img width={}.{}>",
         "ann{}@host{}.org",
         "https://example.org/{}?page={}",
         "[[Room {} of {}]]",

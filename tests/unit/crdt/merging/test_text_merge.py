@@ -92,6 +92,8 @@ def test_data_in_conflict_stay_in_both_versions():
 
 
 BOARD = '%% kanban:settings\n```\n{{"width":{},"dates":{}}}\n```\n%%'.format
+HABITS = "|do|done|\n|-|-|\n|run|{}|\n|read|{}|\n".format
+CALL = "\n## Call\n{}\n\n### Price\n{}\n".format
 DAY = "# Day\n\nMood:{}\n- [{}] run\n- [{}] read\n\n## Log\n- {}\n".format
 
 
@@ -107,6 +109,18 @@ DAY = "# Day\n\nMood:{}\n- [{}] run\n- [{}] read\n\n## Log\n- {}\n".format
         ("A\n\nB\n\nC\n", "A\n\nC\n", "A\n\nB\n\nD\n\nC\n", "A\n\nD\n\nC\n"),
         ("1. Open A\n", "1. Shut A\n", "1. Open B\n", "1. Shut B\n"),
         ("", "A\nB\n", "A  \nB\n", "A  \nB\n"),
+        ("#\n", "#\nA\n\na\n", "#\nB\n\nb\n", "#\nA\n\na\n\nB\n\nb\n"),
+        ("", "%%\nA\n%%\n", "%%\nB\n%%\n", "%%\nA\n%%\n%%\nB\n%%\n"),
+        ("", HABITS(1, ""), HABITS("", 2), HABITS(1, 2)),
+        (
+            "x\n",
+            f"x\n{CALL('A', 9)}",
+            f"x\n{CALL('B', 2)}",
+            f"x\n{CALL('A', 9)}{CALL('B', 2)}",
+        ),
+        ("", CALL("A", 9), CALL("B", 2), CALL("A\nB", "9\n2")),
+        ("", "<!--\n# a\n-->\n", "b\n", "<!--\n# a\n-->\nb\n"),
+        ("$$\nz\n$$", "$$a\n$$\n$$\nz\n$$", "b\n$$\nz\n$$", "$$a\n$$\nb\n$$\nz\n$$"),
         ("Go.\n", "Go. Now.\n", "Go. Run.\n", "Go. Now. Run.\n"),
         ("Tea\n", "Tea #hot\n", "Tea #green\n", "Tea #hot #green\n"),
         ("- [ ] pay 20\n", "- [x] pay 20\n", "- [ ] pay 25\n", "- [x] pay 25\n"),
@@ -155,6 +169,9 @@ def test_independent_changes_are_both_kept(base, one, two, merged):
     [
         ("- TODO oil\n", "- DOING oil\n", "- DONE oil\n", "- DOING oil\n- DONE oil\n"),
         ("Take 2 ml\n", "Take 5 ml\n", "Take 2 g\n", "Take 5 ml\nTake 2 g\n"),
+        ("5 €\n", "6 €\n", "5 million €\n", "6 €\n5 million €\n"),
+        ("forty two\n", "fifty two\n", "forty six\n", "fifty two\nforty six\n"),
+        ("is on\n", "is not on\n", "is off\n", "is not on\nis off\n"),
         ("Price:\n", "Price: 4\n", "Price: 6\n", "Price: 4\nPrice: 6\n"),
         ("A\n\nB b\n\nC\n", "A\n\nC\n", "A\n\nB c\n\nC\n", "A\n\nB c\n\nC\n"),
         ("a 1\nb 1\n", "a 2\nb 2\n", "a 3\nb 3\n", "a 2\nb 2\na 3\nb 3\n"),
