@@ -117,10 +117,25 @@ class CheckpointInstaller:
         self._identity = identity
         self._writer = writer
         self._chains = chains
-        self.present = _read(connection)
-        """The checkpoint that is being installed."""
+        self._begun = _read(connection)
+        """The checkpoint of which further parts are accepted."""
         self._deleted = list[Deletion]()
         """What it has moved to the trash. A later part may show that it was renamed."""
+
+    @property
+    def present(self) -> IncomingCheckpoint | None:
+        """The unfinished checkpoint, unless all that it covers has come otherwise.
+
+        Then nobody may ever send its rest, and nothing must wait for that.
+        """
+        begun = self._begun
+        return begun if begun is not None and self._newer_heads(begun) else None
+
+    def drop_removed(self, roster: Roster) -> None:
+        """Forget the checkpoint of a removed device: its rest would be refused."""
+        giver = None if self._begun is None else roster.member(self._begun.giver)
+        if giver is not None and giver.is_removed:
+            self.abandon()
 
     def install_all(
         self, parts: Iterable[bytes], roster: Roster, now_ms: int
@@ -135,9 +150,9 @@ class CheckpointInstaller:
         waiting = list(parts)
         while waiting and result.cause in (None, EnvelopeFault.DUPLICATE):
             pieces = self._first_pieces(waiting, roster) if len(waiting) > 1 else ()
-            if self.present is not None and len(pieces) > 1:
+            if self._begun is not None and len(pieces) > 1:
                 with suppress(PeerError):  # then one after the other shows which it is
-                    self._merge(self.present, pieces, roster, now_ms)
+                    self._merge(self._begun, pieces, roster, now_ms)
                     del waiting[: len(pieces)]
                     result = InstalledPart(None)
                     continue
@@ -153,22 +168,22 @@ class CheckpointInstaller:
         if isinstance(content, CheckpointHeader):
             self._begin(part, content)
             return InstalledPart(None)
-        if self.present is None:
+        if self._begun is None:
             return InstalledPart(EnvelopeFault.GAP)
         if isinstance(content, CheckpointEnd):
-            self._finish(self.present, now_ms)
+            self._finish(self._begun, now_ms)
             return InstalledPart(None, is_finished=True)
         try:
             if isinstance(content, CheckpointEditors):
-                self._claim(self.present, content)
+                self._claim(self._begun, content)
             elif isinstance(content, CheckpointAuthorship):
                 if self._is_of_another_history(content):
                     self._chains.suspect(DeviceId(content.device))
                     self.abandon()
                     return InstalledPart(EnvelopeFault.FORK)
-                self._note_authorship(self.present, content, roster, now_ms)
+                self._note_authorship(self._begun, content, roster, now_ms)
             else:
-                self._merge(self.present, (content,), roster, now_ms)
+                self._merge(self._begun, (content,), roster, now_ms)
         except ForgedError:
             return InstalledPart(EnvelopeFault.FORGED)
         except PeerError:
@@ -191,7 +206,7 @@ class CheckpointInstaller:
 
     def _validator(self, roster: Roster, skipped: int = 0) -> CheckpointValidator:
         """Return the validator of the next part, or of one after `skipped` others."""
-        present = self.present
+        present = self._begun
         if present is not None:
             present = replace(present, next_number=present.next_number + skipped)
         return CheckpointValidator(
@@ -211,7 +226,7 @@ class CheckpointInstaller:
         with self._writer.transaction():
             _write(self._connection, present)
             changes.write_floor(floor)
-        self.present = present
+        self._begun = present
         changes.floor = floor
         self._writer.report()
 
@@ -244,7 +259,7 @@ class CheckpointInstaller:
             _write(self._connection, following)
         self._deleted += deleted
         batch.rows.forget()
-        self.present = following
+        self._begun = following
 
     def _claim(self, present: IncomingCheckpoint, content: CheckpointEditors) -> None:
         following = replace(present, next_number=present.next_number + 1)
@@ -254,7 +269,7 @@ class CheckpointInstaller:
             if device != OWN_DEVICE:
                 claim_editors(self._connection, content.clients, device)
             _write(self._connection, following)
-        self.present = following
+        self._begun = following
         self._writer.report()
 
     def _is_of_another_history(self, content: CheckpointAuthorship) -> bool:
@@ -298,7 +313,7 @@ class CheckpointInstaller:
             ]
             write_authorships(self._connection, device, written)
             _write(self._connection, following)
-        self.present = following
+        self._begun = following
 
     def _uncovered(
         self, present: IncomingCheckpoint, content: CheckpointAuthorship, roster: Roster
@@ -330,10 +345,10 @@ class CheckpointInstaller:
 
     def abandon(self) -> None:
         """Forget the checkpoint in progress. What it brought so far stays."""
-        if self.present is not None:
+        if self._begun is not None:
             with self._writer.transaction():
                 self._connection.execute("DELETE FROM checkpoint")
-            self.present = None
+            self._begun = None
             self._writer.end_checkpoint()
             self._writer.report()
 
@@ -348,7 +363,7 @@ class CheckpointInstaller:
             self._chains.raise_pasts(heads, present.heads)
             self._connection.execute("DELETE FROM checkpoint")
         self._chains.committed(heads)
-        self.present = None
+        self._begun = None
         self._writer.end_checkpoint()
         self._writer.report()
 

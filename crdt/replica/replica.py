@@ -533,11 +533,13 @@ class Replica:
         """Give other ids to what devices wrote that signed several histories.
 
         If that failed before, as the disk was full, nothing else is merged until then.
+        A checkpoint that cannot be finished any more is dropped.
         """
         with store_errors():
             if self._histories.rename(self.roster, now_ms):
                 self._inbox.drop_waiting()
                 self._installer.abandon()
+            self._installer.drop_removed(self.roster)
 
     def _enter(self, membership: Membership, now_ms: int | None) -> None:
         """Store a new membership and use it from now on."""

@@ -421,7 +421,9 @@ def _of_strange_changes(
                 ),
                 Message(
                     "sync.digests_differ.fix",
-                    "Nothing is lost. If one of them joined through a device that you"
+                    "Nothing is lost. If one of them is still receiving the graph from"
+                    " a third device, let it finish."
+                    " If one of them joined through a device that you"
                     " have since removed, let it join again: fractality join CODE"
                     " --again. Otherwise this is a bug: report it.",
                 ),

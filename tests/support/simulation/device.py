@@ -58,6 +58,9 @@ class Judge(Protocol):
     liars: set[DeviceId]
     """The devices that do not as they should."""
 
+    def has_partial_graph(self) -> bool:
+        """Whether some device shows more than its vector says."""
+
     def is_honest(self, device: DeviceId) -> bool:
         """Whether a device does as it should."""
 
@@ -258,7 +261,7 @@ class SpaceSession(Generic[Replica]):
         match news:
             case Compared(is_equal):
                 self.verdict = is_equal
-                is_fine = is_equal or bool(judge.liars)
+                is_fine = is_equal or bool(judge.liars) or judge.has_partial_graph()
                 assert is_fine, "devices in step show different graphs"
             case NotAccepted(device, _, refusal, is_here=True):
                 # What was on its way behind a refused envelope may come to a gap.

@@ -42,6 +42,10 @@ class SpaceSwarm(Swarm[SimDevice[Replica]], Generic[Replica]):
             device = dice.choice(writers)
             self.net.after(dice.uniform(0, until_ms), partial(device.write, size))
 
+    def has_partial_graph(self) -> bool:
+        """Whether some device shows parts of a checkpoint that its vector lacks."""
+        return any(each.replica.holdings().installed_parts for each in self.devices)
+
     def is_honest(self, device: DeviceId) -> bool:
         """Whether a device does as it should."""
         return device not in self.liars

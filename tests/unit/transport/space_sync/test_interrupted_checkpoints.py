@@ -110,7 +110,26 @@ def test_a_checkpoint_cannot_claim_to_know_the_future_of_its_receiver():
         assert list(taker.database.writer.execute("SELECT * FROM past")) == []
 
 
-@scheduled(0.08)
+@pytest.mark.parametrize("end", ["envelopes", "removal"])
+def test_nothing_waits_for_a_checkpoint_that_nobody_will_finish(end):
+    """Merges of texts, links and erasures pause while one is installed."""
+    with running(2) as (laptop, desktop):
+        write(desktop, "tea", TEXT)
+        *parts, last = checkpoint_of(desktop)
+        laptop.replica.install_checkpoint_parts(parts, START_MS)
+        assert laptop.replica.installation is not None
+
+        if end == "envelopes":
+            give(desktop, laptop)
+        else:
+            remove_device(laptop.replica, desktop.identity.device, dice("x"), START_MS)
+
+        assert laptop.replica.installation is None
+        late = laptop.replica.install_checkpoint_parts([last], START_MS)
+        assert late.is_finished == (end == "envelopes")
+
+
+@scheduled(0.08, failed=(297,))
 async def test_all_edits_arrive(seed):
     """Whoever edits, whether the desktop returns, and also after a stored refusal."""
     editor, is_lost, is_unnamed = 1 + seed % 2, seed & 2, seed & 4
@@ -136,6 +155,7 @@ async def test_all_edits_arrive(seed):
 
         for each in devices:
             assert (tea(each), each.replica.state.misbehaved) == (EDITED, set())
+            assert is_lost or each.replica.installation is None
 
 
 @pytest.mark.parametrize(
