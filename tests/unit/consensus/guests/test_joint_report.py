@@ -10,6 +10,7 @@ from consensus.guests.polis_export import ExportFacts, PolisTables
 from consensus.guests.report import GuestStances, JointOpinions
 from consensus.guests.sparse_sides import SparseVoteTable
 from consensus.opinions.report import Opinions, ToldText
+from consensus.opinions.sides import STEPS
 from consensus.opinions.stances import Stance, stances_of
 from consensus.records.moderation import GuestAccess, Moderation, SetGuestRound
 from tests.support.circles.contributions import author, tree_of
@@ -55,7 +56,7 @@ def test_chance_has_no_sides(seed):
     assert joint(camps(IDS, (150, 150), seed, noise=0.5)).sides is None
 
 
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize("seed", [*range(5), 41])
 def test_the_split_is_that_of_the_first_principal_component(seed):
     """The oracle is a singular value decomposition in floats."""
     stances = stances_of(camps(IDS, (60, 90), seed, noise=0.3), IDS)
@@ -63,13 +64,16 @@ def test_the_split_is_that_of_the_first_principal_component(seed):
     values = {Stance.AFFIRM: 1, Stance.DISSENT: -1, Stance.PASS: 0, None: np.nan}
     table = np.array([[values[stances[x].get(who)] for x in IDS] for who in voters])
     centred = np.nan_to_num(table - np.nanmean(table, axis=0))
-    along = centred @ np.linalg.svd(centred)[2][0] / np.sqrt((table == table).sum(1))
+    _, strengths, axes = np.linalg.svd(centred)
+    along = centred @ axes[0] / np.sqrt((table == table).sum(1))
 
     sides = SparseVoteTable(stances, voters).split()
 
     is_first = np.array([each in sides[0] for each in voters])
     low, high = sorted((along[is_first], along[~is_first]), key=np.mean)
-    assert low.max() < high.min() + 0.01
+    # The steps are fixed, and leave some of a second axis that is nearly as strong.
+    rest = (strengths[1] / strengths[0]) ** STEPS
+    assert low.max() < high.min() + 0.01 + rest
 
 
 @pytest.mark.parametrize("sizes", [(0, 0), (1, 0), (30, 0)])

@@ -31,13 +31,15 @@ def test_two_camps_are_found_in_any_order(seed):
     assert found(votes) == ({*map(author, range(12, 30))}, {*map(author, range(12))})
 
 
-@pytest.mark.parametrize("seed", range(20))
-def test_chance_has_no_sides(seed):
-    """Though any votes can be split in two."""
-    votes = camps(IDS, (20, 20), seed, noise=0.5)
+def test_chance_has_no_sides():
+    """Though any votes can be split in two. 19 shuffles let at most 1 in 20 through."""
+    with_sides = 0
+    for seed in range(300):
+        votes = camps(IDS, (20, 20), seed, noise=0.5)
+        assert VoteTable(opinions_of(votes).stances, FOUNDERS).split() is not None
+        with_sides += found(votes) is not None
 
-    assert VoteTable(opinions_of(votes).stances, FOUNDERS).split() is not None
-    assert found(votes) is None
+    assert with_sides <= 300 // 20
 
 
 @pytest.mark.parametrize("sizes", [(10, 9), (30, 4), (30, 0), (0, 0)])
