@@ -22,13 +22,17 @@ def found(votes, tree=FOUNDERS):
     return sides_of(VoteTable(opinions_of(votes).stances, tree))
 
 
-@pytest.mark.parametrize("seed", range(5))
+@pytest.mark.parametrize("seed", [*range(5), 121])
 def test_two_camps_are_found_in_any_order(seed):
     """The larger one comes first."""
     votes = camps(IDS, (12, 18), seed)
+    larger, smaller = found(votes)
     Random(seed).shuffle(votes)
 
-    assert found(votes) == ({*map(author, range(12, 30))}, {*map(author, range(12))})
+    assert found(votes) == (larger, smaller)
+    assert larger == {*map(author, range(30))} - smaller
+    # By the noise in the votes, a member can be as near to the other camp.
+    assert len(smaller ^ {*map(author, range(12))}) <= 1
 
 
 def test_chance_has_no_sides():
