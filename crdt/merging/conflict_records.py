@@ -9,6 +9,7 @@ Rules of this file:
 
 import hashlib
 import re
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import islice
 from typing import Annotated, Final, Literal, TypeAlias
@@ -172,12 +173,20 @@ def base_for_choices(
         if conflict.passage not in one
         and conflict.passage not in two
         and any(
-            f"\n{first}" in one and f"\n{second}" in two
+            _has_chosen(base, one, first, second)
+            and _has_chosen(base, two, second, first)
             for first, second in (conflict.sides, conflict.sides[::-1])
             if first and second
         )
     ]
     return with_side(base, opposed, 0)
+
+
+def _has_chosen(base: str, text: str, kept: str, other: str) -> bool:
+    """Whether a text has one side of a conflict, and lacks the lines of the other."""
+    removed = Counter(lines_of(with_line_end(base))) - Counter(lines_of(text))
+    own = {*lines_of(other)} - {*lines_of(kept)}
+    return f"\n{kept}" in text and all(e in removed or e.isspace() for e in own)
 
 
 def _differences(text: str, other: str) -> Iterator[TextConflict]:

@@ -6,18 +6,23 @@ from typing import Final
 from crdt.merging.layout import MergedBlock
 from crdt.merging.property_merge import winning_time
 from crdt.merging.regions import merged_items
-from crdt.merging.results import MergedText, first_of
+from crdt.merging.results import MergedText, TextConflict, first_of
 
 _LISTS: Final = "tags", "alias"
+_DATES: Final = "SCHEDULED", "DEADLINE"
+"""A person wrote these, and must see both in the note."""
 
 
 def merged_property(name: str, base: str, one: str, two: str) -> MergedText:
-    """Return one line for a property that both sides set."""
+    """Return what a property is that both sides set."""
     before, first, second = (e.partition("::")[2].strip() for e in (base, one, two))
     if one.strip() == two.strip() or (first and not second):
         return MergedText(one)
     if second and not first:
         return MergedText(two)
+    if name in _DATES:
+        conflict = TextConflict(0, one + two, (one, two))
+        return MergedText(one + two, conflicts=(conflict,))
     if name in _LISTS:
         lists = ([*map(str.strip, e.split(","))] for e in (before, first, second))
         start, _, end = one.rpartition(first)

@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from itertools import accumulate, pairwise
+from itertools import accumulate, pairwise, product, starmap
 from typing import Final, NamedTuple
 
 from crdt.merging.additions import BlockPair
@@ -86,7 +86,8 @@ def _gap(above: MergedBlock, below: MergedBlock, empty_line: str) -> str:
     upper, lower = above.source, below.source
     if _are_in_one_list(upper, lower):
         return _list_gap(upper, lower)
-    if upper.kind in _ALWAYS_TIGHT or _continues_paragraph(upper, lower):
+    pairs = product(filter(None, above.sources), filter(None, below.sources))
+    if upper.kind in _ALWAYS_TIGHT or all(starmap(_continues_paragraph, pairs)):
         return min(known, key=len, default="")
     # At the end of its text, a paragraph shows only by its other gap that it is one.
     outer = (upper.after, upper.before), (lower.before, lower.after)

@@ -336,7 +336,7 @@ def test_a_note_is_found_offline_and_edited_on_both_sides(home: PhoneHome) -> No
     phone.go_to(home.lab.home)
     phone.open()
     phone.wait_until_it_says("Your computer has all")
-    both = "The oven is hot at 11:00.\nThe oven is hot at 12:00.\n"
+    both = "The oven is hot at 11:00.\n\nThe oven is hot at 12:00.\n"
     assert home.text("bread") == f"Yeast, fresh\nFlour\nSalt\n\n{both}"
     assert desk.api.get(node_path("bread"))["label"] == "Rye bread"
 

@@ -48,7 +48,7 @@ def rewritten(
     """Return what changes some links of a node, but not what only looks like one.
 
     If two devices gave a note two names, a merge has kept its links with each. With
-    `may_be_merged`, two lines or two entries of a list that become equal are one.
+    `may_be_merged`, two passages or two entries of a list that become equal are one.
     """
 
     def changed(value: Any, dialect: Dialect = Dialect.OBSIDIAN) -> Any:
@@ -81,12 +81,21 @@ def rewritten(
 
 
 def _without_doubles(text: str, new: str) -> str:
-    """Return the lines, but not one that has become equal to the one above it."""
+    """Return the lines, but not a passage that has become equal to the one above it."""
     before, after = text.split("\n"), new.split("\n")
     if len(before) != len(after):
         return new
-    return "\n".join(
-        line
-        for at, line in enumerate(after)
-        if not at or line != after[at - 1] or before[at] == before[at - 1]
-    )
+    places: dict[str, int] = {}
+    doubles: set[int] = set()
+    for at, line in enumerate(after):
+        start, places[line] = places.get(line, at), at
+        if at in doubles or before[start] == before[at]:
+            continue
+        end, shift = start, at - start
+        while end < min(at, len(after) - shift) and after[end] == after[end + shift]:
+            if before[end] == before[end + shift]:
+                break
+            end += 1
+        if not any(after[each].strip() for each in range(end, at)):
+            doubles.update(range(end, end + shift))
+    return "\n".join(line for at, line in enumerate(after) if at not in doubles)

@@ -126,6 +126,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "limit": ("", "0", "-1", "1001", "1.5", "many", "9" * 40),
     "number": ("", "0", "-1", "301", "1.5", "many"),
     "terminal": ("", "t" * 65),
+    "key": (),
     "depth": ("0", "7", "deep"),
     "trash": ("", "maybe", "2"),
     "edges": ("", "maybe", "2"),
@@ -627,7 +628,7 @@ def _broken_name(route: Route, request: Request) -> Iterator[Malformed]:
         path = _path(route, "NAME").replace("NAME", raw)
         yield Malformed(f"name {raw}", replace(request, path=path), 400)
     # A circle can be named by its name, and any text may be one.
-    is_free = re.search("circles|sessions|programs|spaces", route.path)
+    is_free = re.search("circles|conflicts|sessions|programs|spaces", route.path)
     if route.path.endswith(("{id}", "{id}/missing")) and not is_free:
         for name in ("short", "!" * 24, "k" * 5000):
             spoilt = replace(request, path=_path(route, name))

@@ -189,10 +189,10 @@ def test_both_copies_of_a_home_keep_what_was_written_on_them(
         space.write(
             device,
             PutNode(f"of {place}", "Written on a copy"),
-            typed(device, "shared", 70 + place, 0, f"begun{place} "),
+            typed(device, "shared", 70 + place, 0, f"begun{place}\n"),
         )
         space.give(device, friend)
-        ending = typed(device, "shared", 80 + place, 0, f"ended{place} ")
+        ending = typed(device, "shared", 80 + place, 0, f"ended{place}\n")
         space.write(device, ending, PatchNode("shared", metadata={f"m{place}": 1}))
     space.honest.append(other)
     space.expel(first, one.identity.device)

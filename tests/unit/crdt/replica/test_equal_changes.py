@@ -146,7 +146,12 @@ def test_devices_agree_whatever_they_put(seed: int) -> None:
 @pytest.mark.parametrize(
     ("base", "one", "other", "merged"),
     [
-        ("Meet at 10 then", "Meet at 11 then", "Meet at 12 then", "Meet at {} {} then"),
+        (
+            "Meet at 10 then",
+            "Meet at 11 then",
+            "Meet at 12 then",
+            "Meet at {} then\nMeet at {} then",
+        ),
         ("rope\nnails\n", "eggs\nnails\n", "milk\nnails\n", "{}\n{}\nnails\n"),
         ("", "🥚 eggs", "🥛 milk", "{}\n{}"),
         ("# 🥚 Day\n", "# 🥚 Day\n- eggs", "# 🥚 Day\n- milk", "# 🥚 Day\n{}\n{}"),
@@ -171,19 +176,19 @@ def test_what_two_devices_write_in_one_place_stays_apart(
 
 
 def test_an_undo_takes_back_what_the_person_did_and_no_separator() -> None:
-    """The words stay apart, and the own one is as before."""
+    """The lines stay apart, and the own one is as before."""
     with running(2) as devices:
         together(devices, "at 10\n")
         put(devices[0], "at 11\n")
         put(devices[1], "at 12\n")
         settle(devices)
-        assert text_of(devices[0]) == "at 11 12\n"
+        assert text_of(devices[0]) == "at 11\nat 12\n"
         for device in devices:
             plan = next_undo(device)
             assert plan is not None
             device.replica.apply([Undo(step=plan.step)], device.now_ms)
-        assert text_of(devices[0]) == "at 10 12\n"
-        assert text_of(devices[1]) == "at 11 10\n"
+        assert text_of(devices[0]) == "at 10\nat 12\n"
+        assert text_of(devices[1]) == "at 11\nat 10\n"
 
 
 def test_a_word_that_was_replaced_since_gets_no_separator() -> None:
@@ -223,14 +228,14 @@ def test_many_changes_of_a_long_text_do_not_fill_the_memory() -> None:
 def test_a_corrected_word_keeps_its_place(number: int) -> None:
     """It stays between what others write before it and behind it."""
     with running(3) as devices:
-        together(devices, f"{number} buy milk")
+        together(devices, f"{number}: buy fresh milk")
         for device, words in zip(
-            devices, ("Milk", "oat milk", "milk now"), strict=True
+            devices, ("fresh Milk", "some fresh milk", "fresh milk now"), strict=True
         ):
-            put(device, f"{number} buy {words}")
+            put(device, f"{number}: buy {words}")
         settle(devices)
         check_equal(devices)
-        assert text_of(devices[0]) == f"{number} buy oat Milk now"
+        assert text_of(devices[0]) == f"{number}: buy some fresh Milk now"
 
 
 def test_many_places_share_one_id() -> None:

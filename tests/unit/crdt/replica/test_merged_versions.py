@@ -40,15 +40,20 @@ def ticked(text):
     return text.replace("[ ] sweep", "[x] sweep")
 
 
-def saved(device, key, text, dice):
-    """Edit a text in some saves, and return it."""
+def saved(device, key, text, dice, seen):
+    """Edit a text in some saves, and return it.
+
+    None returns to a text that was `seen`: that would count as the merge base.
+    """
+    seen.add(text)
     for _ in range(dice.randint(1, 3)):
-        text = edited(text, dice)
+        if (new := edited(text, dice)) not in seen:
+            seen.add(text := new)
         put(device, key, text)
     return text
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", [*range(3), 15, 24])
 def test_two_devices_have_the_merge_of_git(seed):
     """In however many saves the texts came, and again after each meeting."""
     dice, keys = random.Random(seed), [f"note{number}" for number in range(8)]
@@ -59,7 +64,8 @@ def test_two_devices_have_the_merge_of_git(seed):
             settle(devices)
             texts = {key: [text_of(devices[0], key)] for key in keys}
             for key, found in texts.items():
-                found += [saved(each, key, found[0], dice) for each in devices]
+                seen = set()
+                found += [saved(each, key, found[0], dice, seen) for each in devices]
             if dice.random() < 0.5:  # both get the other's text before any merge
                 late = [missing(*pair) for pair in (devices, devices[::-1])]
                 for device, envelopes in zip(devices[::-1], late, strict=True):
@@ -73,7 +79,7 @@ def test_two_devices_have_the_merge_of_git(seed):
                 assert text_of(devices[0], key) == wanted, (base, sides)
 
 
-@pytest.mark.parametrize("seed", [*range(6), 20])
+@pytest.mark.parametrize("seed", [*range(6), 20, 61])
 def test_three_devices_lose_no_line_and_double_none(seed):
     """They write and meet in any order, and come to rest."""
     dice, written = random.Random(seed), []
@@ -95,17 +101,17 @@ def test_three_devices_lose_no_line_and_double_none(seed):
         assert sorted(lines) == sorted([*BOARD.splitlines(keepends=True), *written])
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", [*range(3), 6, 72])
 def test_equal_files_stay_in_however_many_saves_they_came(seed):
     """Another program brings a file in one piece that was typed in several."""
-    dice = random.Random(seed)
+    dice, seen = random.Random(seed), set()
     with running(2) as (laptop, phone):
         put(laptop, "note", text := some_note(dice))
         settle((laptop, phone))
         for _ in range(4):
-            put(phone, "note", text := saved(laptop, "note", text, dice))
+            put(phone, "note", text := saved(laptop, "note", text, dice, seen))
             if dice.random() < 0.5:
-                text = saved(phone, "note", text, dice)
+                text = saved(phone, "note", text, dice, seen)
                 settle((laptop, phone))
                 assert text_of(laptop, "note") == text == text_of(phone, "note")
 

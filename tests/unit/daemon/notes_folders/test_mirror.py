@@ -28,6 +28,8 @@ up: "[[{0}]]"
 ---
 A [[{0}]] with [[{0}#hot|x]], but [x]({1}.md) or `[[tea]]` is no [[oil]].
 [[{0}]][[{0}]] [[{0}]], [[{0}]]
+
+A paragraph on [[{0}]].
 """
 OWN = "---\nsize:   3.10  # why\ntags: [ b, a ]\n---\n# Tea\n\nGreen [[milk]].\n"
 
