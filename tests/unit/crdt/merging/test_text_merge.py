@@ -176,6 +176,10 @@ def test_independent_changes_are_both_kept(base, one, two, merged):
         ("A\n\nB b\n\nC\n", "A\n\nC\n", "A\n\nB c\n\nC\n", "A\n\nB c\n\nC\n"),
         ("a 1\nb 1\n", "a 2\nb 2\n", "a 3\nb 3\n", "a 2\nb 2\na 3\nb 3\n"),
         ("- a\n", "- a\n  id:: 1\n", "- a\n  id:: 2\n", "- a\n  id:: 1\n"),
+        tuple(
+            "- a\n" + "".join(f"  DEADLINE: <2026-05-0{day}>\n" for day in days)
+            for days in ("1", "2", "3", "23")
+        ),
         ("q\n<!--SR:1-->", "q\n<!--SR:2-->", "q\n<!--SR:3-->", "q\n<!--SR:2-->"),
         (BOARD(1, 1), BOARD(2, 1), BOARD(3, 1), BOARD(2, 1)),
         ("```\nx=1\n```", "```\nx=2\n```", "```\nx=3\n```", "```\nx=2\nx=3\n```"),
