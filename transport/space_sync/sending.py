@@ -235,7 +235,8 @@ class Sender:
                 rest = deque(envelopes[through - after :])
                 self._batch = _Batch(device, through + 1, rest) if rest else None
             return []
-        if through > after or not self.may_send:
+        # A checkpoint may have begun during the load. A second one would mix with it.
+        if through > after or not self.may_send or self._outgoing is not None:
             return []
         if self._checkpoints == MAX_CHECKPOINTS or not self.has_checkpoint:
             self._rewinds[device] = MAX_REWINDS + 1

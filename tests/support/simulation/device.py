@@ -235,11 +235,13 @@ class SpaceSession(Generic[Replica]):
         return LoadedPart(part, min(index + 2, len(self._checkpoint)))
 
     async def keep_checkpoint_parts(self, parts: KeepCheckpointParts) -> Holdings:
+        # The store works in order, and may do so after the session has ended.
+        is_expected = self._process.giver == self.peer
+        # One that was refused may still have parts on their way.
+        is_expected |= bool(self._device.judge.liars)
+        assert is_expected, "two checkpoints come in at once"
+
         def store() -> Holdings:
-            is_expected = self._process.giver == self.peer
-            # One that was refused may still have parts on their way.
-            is_expected |= bool(self._device.judge.liars)
-            assert is_expected, "two checkpoints come in at once"
             self._replica.install(parts.first, parts.total, parts.parts)
             if parts.end == parts.total:
                 self._process.advance(())
