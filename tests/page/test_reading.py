@@ -59,7 +59,7 @@ def test_a_tag_lists_its_notes(browser, vault, size, colours, language):
     api, _ = vault
     before = graph_of(api)
     with signed_in(browser, api, size, color_scheme=colours, locale=language) as page:
-        open_note(page, api, "Trip").get_by_text("#Travel").click()
+        open_note(page, api, "Trip").get_by_role("link", name="#Travel").click()
         tagged = page.get_by_role("region", name="#travel")
         tagged.get_by_role("button", name="train").click()
         expect(tagged.get_by_role("link", name="Sleeper")).to_be_visible()
@@ -92,10 +92,10 @@ def test_a_link_to_no_note_changes_only_what_was_asked(browser, vault):
     """A new note leaves the text alone; choosing another one updates just the link."""
     api, notes = vault
     with signed_in(browser, api) as page:
-        open_note(page, api, "Trip").get_by_text("Packing list").click()
+        open_note(page, api, "Trip").get_by_role("link", name="Packing list").click()
         page.get_by_role("button", name="A new one").click()
         expect(page.get_by_role("heading", level=1)).to_have_text("Packing list")
-        open_note(page, api, "Trip").get_by_text("Ferry").click()
+        open_note(page, api, "Trip").get_by_role("link", name="Ferry").click()
         question = page.get_by_role("dialog")
         expect(question).to_contain_text("updates the link")
         keep_picture(page, "link-unresolved")
