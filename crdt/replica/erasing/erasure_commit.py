@@ -38,6 +38,10 @@ def stage_erasure(batch: WriteBatch, nodes: Iterable[Node], kind: ErasureKind) -
         held = _flat(content)
         for node in by_shard.get(shard, ()):
             _erase(batch, content, node, kind)
+            # Even an unchanged base is written anew: a concurrent erasure deletes the
+            # old one, and would leave the node without any.
+            for suffix in (e for e in content.nodes[node.key] if e.startswith("@")):
+                held.pop((NODES, node_prefix(node.key) + suffix), None)
         for edge in [each for each in content.edges if each in targets[shard]]:
             del content.edges[edge]
             content.nodes[edge[0]].setdefault(f"{MARKER}0", PLAIN_MARKER)

@@ -235,7 +235,7 @@ def test_a_concurrent_edit_outlives_the_erasure():
         assert "node_past" in in_device(desk, TEXT)
 
 
-@pytest.mark.parametrize("seed", range(12))
+@pytest.mark.parametrize("seed", [*range(12), 97, 222])
 def test_erasures_converge_with_whatever_crosses_them(seed):
     """Devices end equal, and the last edit of a device that was apart is shown."""
     roll = random.Random(seed)
