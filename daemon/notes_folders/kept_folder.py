@@ -26,6 +26,7 @@ from daemon.notes_folders.mirror_thread import MirrorThread, Scan
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.watching import Watcher
 from daemon.sources.foreign_files import CONFLICT_COPY, is_conflict_copy
+from daemon.sources.linking.linker import GetLinker
 from daemon.sources.vanishing import GoneNotes
 from daemon.store_and_forward.disk import FolderFault
 
@@ -153,6 +154,7 @@ def kept_folder(
     clocks: Clocks,
     files: FileBytes,
     *,
+    get_linker: GetLinker,
     space: str | None,
     is_read_only: Callable[[], bool],
 ) -> KeptFolder:
@@ -166,7 +168,7 @@ def kept_folder(
         progress.advance()
         return in_owner(task)
 
-    graph = NotesGraph(counted, number, folder, clocks.wall_ms)
+    graph = NotesGraph(counted, get_linker, number, folder, clocks.wall_ms)
     own_mark = msgspec.structs.replace(folder, mark=f"{folder.mark}a")
     attachments = AttachmentMirror(
         NotesDisk(own_mark, progress.advance, space),

@@ -37,6 +37,7 @@ from transport.lifetime import RunningPart
 if TYPE_CHECKING:
     from daemon.notes_folders.kept_folder import KeptFolder
     from daemon.notes_folders.mirror_thread import Scan
+    from daemon.sources.linking.linker import GetLinker
 
 Answer = TypeVar("Answer")
 _MARK_BYTES: Final = 4
@@ -60,7 +61,12 @@ class NotesFolders(RunningPart):
     """Keeps folders in step while its context is open."""
 
     def __init__(
-        self, home: Path, owner: Owner, clocks: Clocks, files: AttachmentsInThreads
+        self,
+        home: Path,
+        owner: Owner,
+        clocks: Clocks,
+        files: AttachmentsInThreads,
+        get_linker: "GetLinker",
     ) -> None:
         """Use no folder yet. `home` may be the folder of a shared space."""
         self._home = home_of(home)
@@ -68,6 +74,7 @@ class NotesFolders(RunningPart):
         self._owner = owner
         self._clocks = clocks
         self._files = files
+        self._get_linker = get_linker
         self._used: dict[str, _Used] = {}
         self._adding = asyncio.Lock()
 
@@ -321,6 +328,7 @@ class NotesFolders(RunningPart):
             self._in_owner,
             self._clocks,
             self._files,
+            get_linker=self._get_linker,
             space=self._space,
             is_read_only=self._is_read_only,
         )

@@ -29,7 +29,7 @@ from daemon.interchange.markdown.relabelling import is_mixed
 from daemon.interchange.records import RecordFailure
 from daemon.interchange.tar import ArchivedFile
 from daemon.sources.items import link_taking, taking
-from daemon.sources.linking.linker import linker_of
+from daemon.sources.linking.linker import Linker
 from daemon.sources.linking.names import LinkScope, scope_of
 from daemon.sources.linking.rewriting import renaming, rewritten
 from daemon.sources.linking.upgrade import uses_legacy_rules
@@ -74,12 +74,12 @@ class TakenNote(msgspec.Struct, frozen=True):
 class SourceNotes:
     """The notes of one source, which change one by one."""
 
-    def __init__(self, replica: Replica, source: str) -> None:
+    def __init__(self, linker: Linker, source: str) -> None:
         """Read nothing yet."""
         self.source = source
-        self._replica = replica
+        self._replica = linker.replica
         self._events = -1
-        self._linker = linker_of(replica)
+        self._linker = linker
         self._known: dict[NodeKey, str] = {}
         """The item of each visible node."""
         self._shared: set[str] = set()

@@ -38,7 +38,7 @@ from daemon.sources.importing import (
     PassedOverError,
     fitting_node,
 )
-from daemon.sources.linking.linker import Linker, linker_of
+from daemon.sources.linking.linker import GetLinker, Linker
 from daemon.sources.parts import ReadItem, parts
 
 _ABOUT_NEXT_NODE: Final = (NodeExtras, NotePlace, WithoutId, WrittenNode)
@@ -54,9 +54,12 @@ class PlainImport:
 
     _linker: Linker | None = None
 
-    def __init__(self, wall_ms: Callable[[], int], request: bytes | None) -> None:
+    def __init__(
+        self, get_linker: GetLinker, wall_ms: Callable[[], int], request: bytes | None
+    ) -> None:
         """Read nothing yet."""
         self._wall_ms, self._request = wall_ms, request
+        self._get_linker = get_linker
         self.export = ExportedNodes()
 
     def steps(self, imported: Iterable[Imported]) -> Iterator[ImportStep]:
@@ -96,7 +99,7 @@ class PlainImport:
         commands = [each for each in found if not isinstance(each, ItemRefusal)]
         refusals = [each for each in found if isinstance(each, ItemRefusal)]
         if self.export.notes and self._linker is None:
-            self._linker = linker_of(replica)
+            self._linker = self._get_linker(replica)
             self._linker.readings.add(self)
         outcomes = replica.apply(commands, self._wall_ms(), self._request)
         refused = [

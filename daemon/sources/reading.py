@@ -59,7 +59,7 @@ from daemon.sources.importing import (
 )
 from daemon.sources.items import effect_of, taking
 from daemon.sources.likeness import Sample, identify
-from daemon.sources.linking.linker import Linker, linker_of
+from daemon.sources.linking.linker import GetLinker, Linker
 from daemon.sources.linking.placeholders import needed_again, unneeded
 from daemon.sources.linking.upgrade import uses_legacy_rules
 from daemon.sources.naming import source_name
@@ -122,11 +122,13 @@ class SourceReading:
     def __init__(
         self,
         options: ReadingOptions,
+        get_linker: GetLinker,
         wall_ms: Callable[[], int],
         request: bytes | None = None,
     ) -> None:
         """Read nothing yet; `request` names the import, which is undone as a whole."""
         self._options, self._wall_ms, self._request = options, wall_ms, request
+        self._get_linker = get_linker
         self.source = options.source
         self.vanished: Vanished | None = None
         self.effects: Counter[str] = Counter()
@@ -276,7 +278,7 @@ class SourceReading:
         """Find out which notes need not be read again, and which files are known."""
         options = self._options
         self._group = self._full_group if replica.totals.nodes else _FIRST_GROUP
-        self._linker = linker_of(replica)
+        self._linker = self._get_linker(replica)
         self._linker.readings.add(self)
         self.known.is_legacy = uses_legacy_rules(replica)
         if options.has_only_notes:
@@ -305,7 +307,7 @@ class SourceReading:
 
     def _know_notes(self, replica: Replica) -> None:
         """Let links lead to notes that are not read now."""
-        known = linker_of(replica).names.source(self.source).notes()
+        known = self._get_linker(replica).names.source(self.source).notes()
         notes = {key_of(each.path): each for each in known}
         self.known.notes = [replace(e, key=k) for k, e in notes.items()]
         if self._options.has_only_notes:
@@ -478,7 +480,7 @@ class SourceReading:
         self, replica: Replica, links: dict[str, list[EdgeCommand]]
     ) -> ImportProgress:
         takes, others, refusals = self._links.commands(
-            linker_of(replica), self._keys, links, self._exported
+            self._get_linker(replica), self._keys, links, self._exported
         )
         is_trial = self._options.is_trial
         commands = [replace(each, is_trial=is_trial) for each in takes]
@@ -506,13 +508,13 @@ class SourceReading:
             return ImportProgress(0, 0)
         refusals = self.export.finish(replica, self._wall_ms(), self._request)
         notes = (self._links.notes | self.export.notes) - self._links.merged
-        linker_of(replica).note_derived([*notes, *self._files], together=True)
+        self._get_linker(replica).note_derived([*notes, *self._files], together=True)
         self._has_more_to_link = bool(notes or self._links.notes or self._files)
         return ImportProgress(0, 0, refusals)
 
     def _link_others(self, replica: Replica) -> ImportProgress:
         """Let texts that were not read now link to what is new."""
-        linker, request = linker_of(replica), self._request or UNDO_REQUEST
+        linker, request = self._get_linker(replica), self._request or UNDO_REQUEST
         self._has_more_to_link = linker.settle(self._wall_ms(), request)
         return ImportProgress(0, 0)
 

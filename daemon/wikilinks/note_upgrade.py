@@ -9,7 +9,7 @@ import logging
 from collections.abc import Sequence
 from contextlib import AsyncExitStack, suppress
 from functools import partial
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from crdt.errors import FractalityError
 from crdt.ids import DeviceId, NodeKey
@@ -27,6 +27,9 @@ from daemon.sources.linking import upgrade
 from transport.lifetime import RunningPart, run_apart
 from transport.space_sync.frames import ProgramVersion, SideFrame
 
+if TYPE_CHECKING:
+    from daemon.sources.linking.linker import GetLinker
+
 logger = logging.getLogger(__name__)
 
 _GROUP: Final = 25
@@ -41,10 +44,11 @@ _ADVICE: Final = (
 class NoteUpgrade(RunningPart, MeshListener):
     """Follows the versions of the other devices while its context is open."""
 
-    def __init__(self, owner: Owner, clocks: Clocks) -> None:
+    def __init__(self, owner: Owner, clocks: Clocks, get_linker: "GetLinker") -> None:
         """Know of no device yet."""
         self._owner = owner
         self._clocks = clocks
+        self._get_linker = get_linker
         self._rules = NoteRules()
         self._seen: dict[DeviceId, bool] = {}
         self._roster: object = None
@@ -103,7 +107,7 @@ class NoteUpgrade(RunningPart, MeshListener):
 
     async def _read_again(self, begun: NoteRules) -> None:
         """Read all notes again; if that is interrupted, it begins anew later."""
-        keys = await self._owner.run(_notes_at_rest)
+        keys = await self._owner.run(self._notes_at_rest)
         if keys is None:
             self._changed.set()
             return
@@ -118,17 +122,13 @@ class NoteUpgrade(RunningPart, MeshListener):
         await self._owner.run(partial(upgrade.note_applied, begun=begun))
 
     def _read_some(self, replica: Replica, keys: Sequence[NodeKey]) -> None:
-        from daemon.sources.linking.linker import linker_of  # slow to load
-
         # 0.5.0 has not indexed the names of files.
         numbers = [*map(replica.index.keys.number, keys)]
         replica.write_store(partial(index_again, numbers=numbers))
         if replica.may_write:
-            linker_of(replica).read_again(keys, self._clocks.wall_ms())
+            self._get_linker(replica).read_again(keys, self._clocks.wall_ms())
 
-
-def _notes_at_rest(replica: Replica) -> list[NodeKey] | None:
-    """Return all notes, None while more are coming, perhaps by the former rules."""
-    from daemon.sources.linking.linker import linker_of  # slow to load
-
-    return None if linker_of(replica).is_paused else replica.read_store(note_keys)
+    def _notes_at_rest(self, replica: Replica) -> list[NodeKey] | None:
+        """Return all notes, None while more are coming, perhaps by the former rules."""
+        is_paused = self._get_linker(replica).is_paused
+        return None if is_paused else replica.read_store(note_keys)

@@ -28,6 +28,7 @@ from transport.lifetime import RunningPart, run_apart
 
 if TYPE_CHECKING:
     from crdt.graph.events import Event
+    from daemon.sources.linking.linker import Linker
     from daemon.wikilinks.edited_text import EditedText
     from daemon.wikilinks.requests import LinkRequest
 
@@ -82,9 +83,8 @@ class Wikilinks(RunningPart):
         """Read nothing yet."""
         self._owner = owner
         self._clocks = clocks
-        self.upgrade: Final = NoteUpgrade(owner, clocks)
-        self._is_loaded = False
-        """Whether the linker is, which then follows all changes by itself."""
+        self.upgrade: Final = NoteUpgrade(owner, clocks, self.linker)
+        self._linker: Linker | None = None
         self._events: list[Event] = []
         """Changes that were not looked at yet, up to one more than `_MANY`."""
         self._has_events = asyncio.Event()
@@ -116,6 +116,19 @@ class Wikilinks(RunningPart):
                     break
                 self._events.append(event)
 
+    def linker(self, replica: Replica) -> "Linker":
+        """Return the linker, in the owner's thread. It then follows all changes."""
+        if self._linker is None:
+            from daemon.sources.linking.linker import Linker
+
+            linker, missed = Linker(replica), [*self._events]
+            if len(missed) > _MANY:
+                linker.names.forget()
+            linker.names.note_events(missed)
+            linker.note_events(missed)
+            linker.typing, self._linker = self._typing, linker
+        return self._linker
+
     async def run(
         self, work: Callable[["LinkRequest"], Result], request: bytes | None = None
     ) -> Result:
@@ -123,12 +136,9 @@ class Wikilinks(RunningPart):
         request = request or self._clocks.randomness(_REQUEST_BYTES)
 
         def begin(replica: Replica) -> Result:
-            from daemon.sources.linking.linker import linker_of
             from daemon.wikilinks.requests import LinkRequest
 
-            events = [] if self._is_loaded else [*self._events]
-            linker = linker_of(replica, events, has_more=len(events) > _MANY)
-            linker.typing, self._is_loaded = self._typing, True
+            linker = self.linker(replica)
             return work(LinkRequest(linker, self._clocks.wall_ms(), request))
 
         return await self._owner.run(begin)
@@ -199,7 +209,7 @@ class Wikilinks(RunningPart):
             self._has_events.clear()
             keys = [NodeKey(each.key) for each in self._events]
             with suppress(FractalityError):  # the store takes no work now
-                if self._is_loaded or await self._owner.run(
+                if self._linker is not None or await self._owner.run(
                     partial(_is_needed, keys=keys)
                 ):
                     await self._settle()

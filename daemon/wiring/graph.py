@@ -169,10 +169,12 @@ async def open_erasing(store: OpenStore, files: Attachments) -> Erasing:
     return await store.parts.enter_async_context(erasing)
 
 
-async def open_notes_folders(store: OpenStore, files: Attachments) -> NotesFolders:
+async def open_notes_folders(
+    store: OpenStore, files: Attachments, links: Wikilinks
+) -> NotesFolders:
     """Start to sync the notes folders."""
     folders = NotesFolders(
-        store.home, store.owner, store.clocks, AttachmentsInThreads(files)
+        store.home, store.owner, store.clocks, AttachmentsInThreads(files), links.linker
     )
     await store.parts.enter_async_context(folders)
     store.listeners.append(folders.committed)

@@ -129,7 +129,7 @@ async def _open_service(
     land = await open_land(store, meaning)
     circles = await connect_circles(store, mesh, meaning)
     attachments = await open_attachments(store, mesh)
-    notes = await open_notes_folders(store, attachments)
+    notes = await open_notes_folders(store, attachments, wikilinks)
     peering = await serve_peers(
         store, mesh, notices, circles.circles, attachments, notes=notes
     )

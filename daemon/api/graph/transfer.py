@@ -198,7 +198,11 @@ def _plain_steps(
     """
     from daemon.sources.plain_import import PlainImport
 
-    plain = PlainImport(call.service.wall_ms, secrets.token_bytes(REQUEST_BYTES))
+    plain = PlainImport(
+        call.service.wikilinks.linker,
+        call.service.wall_ms,
+        secrets.token_bytes(REQUEST_BYTES),
+    )
     known = KnownNotes(is_source=False)
 
     def steps(chunks: Iterable[bytes]) -> Iterator[ImportStep]:
@@ -310,7 +314,9 @@ def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
         has_short_items=query.format not in (*FORMATS, *NOTE_FORMATS),
     )
     request = secrets.token_bytes(REQUEST_BYTES)
-    return SourceReading(options, call.service.wall_ms, request)
+    return SourceReading(
+        options, call.service.wikilinks.linker, call.service.wall_ms, request
+    )
 
 
 @route("GET /v1/export", "Export the whole graph as a file", {200: "application/*"})

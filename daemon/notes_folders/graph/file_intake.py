@@ -44,7 +44,6 @@ from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import item_at, marked_path
 from daemon.notes_folders.planning import NodeNow
 from daemon.sources.changed_notes import is_as_read
-from daemon.sources.linking.linker import linker_of
 from daemon.sources.reading import ReadingOptions, SourceReading
 from fractality_client.messages import message_of
 
@@ -165,7 +164,7 @@ class FileIntake:
             file_name=name, source=self._source.name, has_only_notes=True
         )
         request = b"folder %d %d" % (self._source.folder, self._wall_ms())
-        reading = SourceReading(options, self._wall_ms, request)
+        reading = SourceReading(options, self._source.linker, self._wall_ms, request)
 
         def files() -> Iterator[ArchivedFile]:
             for each in read:
@@ -268,7 +267,7 @@ class FileIntake:
         """Return an agreement, with the state of its node if the file shows that."""
         found, content = staged.agreed, staged.read.content
         if is_as_read(replica, self._source.name, found.item):
-            linker_of(replica).note_derived([found.node])
+            self._source.linker(replica).note_derived([found.node])
         now = self._source.shown.now(replica, found.node)
         if now and (
             staged.is_alone or self._source.shown.content(replica, now.key) == content

@@ -25,6 +25,7 @@ from crdt.store.sources.notes_folders import (
 from crdt.store.sources.replaced_contents import keep_replaced
 from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.sources.changed_notes import SourceNotes
+from daemon.sources.linking.linker import GetLinker
 from daemon.sources.linking.placeholders import unneeded
 
 
@@ -32,9 +33,14 @@ class FolderSource:
     """Used in the thread that owns the replica."""
 
     def __init__(
-        self, folder: int, settings: NotesFolder, wall_ms: Callable[[], int]
+        self,
+        get_linker: GetLinker,
+        folder: int,
+        settings: NotesFolder,
+        wall_ms: Callable[[], int],
     ) -> None:
         """Read nothing yet; `folder` is the number of the folder in the store."""
+        self.linker: Final = get_linker
         self.folder: Final = folder
         self.name: Final = settings.source
         self.shown: Final = ShownNotes(
@@ -46,7 +52,7 @@ class FolderSource:
     def notes(self, replica: Replica) -> SourceNotes:
         """Return the notes of the source."""
         if self._notes is None:
-            self._notes = SourceNotes(replica, self.name)
+            self._notes = SourceNotes(self.linker(replica), self.name)
         return self._notes
 
     def forget_notes(self) -> None:

@@ -37,7 +37,7 @@ from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.planning import GiveItem, NodeNow
 from daemon.sources.arranging.obsidian import VaultSettings
 from daemon.sources.arranging.places import share_settings
-from daemon.sources.linking.linker import linker_of
+from daemon.sources.linking.linker import GetLinker
 from daemon.sources.linking.placeholders import needed_again
 
 
@@ -56,6 +56,7 @@ class NotesGraph:
     def __init__(
         self,
         in_owner: InOwner,
+        get_linker: GetLinker,
         folder: int,
         settings: NotesFolder,
         wall_ms: Callable[[], int],
@@ -64,7 +65,7 @@ class NotesGraph:
         self._in_owner = in_owner
         self._settings = settings
         self._wall_ms = wall_ms
-        self._source = FolderSource(folder, settings, wall_ms)
+        self._source = FolderSource(get_linker, folder, settings, wall_ms)
         self.intake: Final = FileIntake(in_owner, self._source, settings, wall_ms)
 
     def _is_read_only(self) -> bool:
@@ -256,7 +257,7 @@ class NotesGraph:
 
         def rename(replica: Replica) -> None:
             commands = [*self._names(replica).renaming(items)]
-            with linker_of(replica).moving(items):
+            with self._source.linker(replica).moving(items):
                 self._source.write(replica, notes, commands=commands)
 
         self._in_owner(rename)
@@ -304,12 +305,16 @@ class NotesGraph:
     def expect(self, new: Iterable[str], gone: Iterable[str]) -> None:
         """Say which files are about to be read, and which are not any more."""
         items = self._source.name, [*map(item_at, new)], [*map(item_at, gone)]
-        self._in_owner(lambda replica: linker_of(replica).expected.change(*items))
+        self._in_owner(
+            lambda replica: self._source.linker(replica).expected.change(*items)
+        )
         self.follow_names()
 
     def follow_names(self) -> None:
         """Let links lead to what they mean by the names that exist now."""
-        while self._in_owner(lambda each: linker_of(each).settle(self._wall_ms())):
+        while self._in_owner(
+            lambda each: self._source.linker(each).settle(self._wall_ms())
+        ):
             pass
 
     def _names(self, replica: Replica) -> NewNames:

@@ -10,11 +10,19 @@ Rules of this file:
 Only the thread that owns the replica uses this.
 """
 
-from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import (
+    Callable,
+    Collection,
+    Container,
+    Iterable,
+    Iterator,
+    Mapping,
+    Sequence,
+)
 from contextlib import contextmanager
 from itertools import islice
-from typing import Final
-from weakref import WeakKeyDictionary, WeakSet, ref
+from typing import Final, TypeAlias
+from weakref import WeakSet
 
 from crdt.graph.commands import DeriveEdges, Executable
 from crdt.graph.events import LOCAL, Event
@@ -39,11 +47,10 @@ from daemon.sources.linking.placeholders import (
 
 _GROUP: Final = 50
 """So many texts get their edges in one transaction."""
-_LINKERS: Final = WeakKeyDictionary[Replica, "ref[Linker]"]()
 
 
 class Linker:
-    """Derives the edges of the texts in one graph; get it from `linker_of`."""
+    """Derives the edges of the texts in one graph, which must have only one."""
 
     def __init__(self, replica: Replica) -> None:
         """Read nothing yet, but begin to follow all changes."""
@@ -213,20 +220,5 @@ def _adds_placeholder(command: Executable) -> bool:
     )
 
 
-def linker_of(
-    replica: Replica, missed: Sequence[Event] = (), *, has_more: bool = False
-) -> Linker:
-    """Return the one linker of a replica, which keeps it alive as an observer.
-
-    If it is made now, it learns of `missed` changes, and whether there were more.
-    """
-    known = _LINKERS.get(replica)
-    linker = None if known is None else known()
-    if linker is None:
-        linker = Linker(replica)
-        _LINKERS[replica] = ref(linker)
-        if has_more:
-            linker.names.forget()
-        linker.names.note_events(missed)
-        linker.note_events(missed)
-    return linker
+GetLinker: TypeAlias = Callable[[Replica], Linker]
+"""Returns the one linker of a graph, in its owner's thread."""

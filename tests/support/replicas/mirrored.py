@@ -27,6 +27,7 @@ from daemon.notes_folders.mirror import Mirror
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.settled_files import EMPTIED_MS
 from tests.support.replicas.exchanging import give, running
+from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.replicas import Device
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
@@ -124,7 +125,9 @@ class Mirrored:
             has_new_thoughts=self.has_new_thoughts,
             is_joining=self.is_joining,
         )
-        graph = NotesGraph(self._in_owner, 1, settings, lambda: self.device.now_ms)
+        graph = NotesGraph(
+            self._in_owner, linker_of, 1, settings, lambda: self.device.now_ms
+        )
         disk = MortalDisk(settings, self._tick, self.refused)
         self.mirror = Mirror(
             disk,

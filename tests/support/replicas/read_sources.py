@@ -20,6 +20,7 @@ from daemon.interchange.foreign.whole_file import ReadOptions
 from daemon.interchange.formats import reader_of
 from daemon.interchange.tar import ArchivedFile
 from daemon.sources.reading import ReadingOptions, SourceReading
+from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 
 if TYPE_CHECKING:
@@ -54,7 +55,7 @@ class Readings:
             ReadingOptions,
         )
         request = b"import %d" % next(self._requests)
-        reading = SourceReading(wanted, lambda: START_MS, request)
+        reading = SourceReading(wanted, linker_of, lambda: START_MS, request)
         reader = reader_of(name, ReadOptions("", self.remarks), conversion)
         imported = reader.read_again([content], reading.known, describe_unkept)
         for step in reading.steps(imported):

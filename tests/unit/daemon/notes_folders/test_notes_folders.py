@@ -17,7 +17,7 @@ def mirror(step, waiting=dict):
 def folders_with(root: Path, kept: KeptFolder) -> NotesFolders:
     """Return folders whose clock goes on by 100 ms whenever it is read."""
     clocks = Mock(awake_ms=itertools.count(step=100).__next__)
-    folders = NotesFolders(root, Mock(), clocks, Mock())
+    folders = NotesFolders(root, Mock(), clocks, Mock(), Mock())
     used = _Used(1, NotesFolder(str(root), "notes", "0"), kept)
     folders._used[str(root)] = used  # noqa: SLF001  # no real disk hangs on demand
     return folders

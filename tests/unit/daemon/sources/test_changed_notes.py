@@ -11,7 +11,7 @@ from crdt.graph.origin import is_unused
 from crdt.read_model.rows import read_node
 from daemon.interchange.tar import ArchivedFile
 from daemon.sources.changed_notes import SourceNotes
-from daemon.sources.linking.linker import linker_of
+from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.read_sources import Readings, readings
 from tests.support.replicas.replicas import START_MS
 
@@ -34,7 +34,7 @@ def save(it: Readings, folder: SourceNotes, path: str, text: str) -> str:
 
 def test_a_saved_note_changes_what_changed_in_it(it: Readings) -> None:
     """Its links are understood without reading the other notes."""
-    folder = SourceNotes(it.replica, "notes")
+    folder = SourceNotes(linker_of(it.replica), "notes")
     it.do(PutBody("b", "The mill.\n\nMine."))
 
     assert save(it, folder, "b", "[[A]] #wood/oak The mill.") == "b"
@@ -49,7 +49,7 @@ def test_a_new_note_is_what_others_linked_to(it: Readings) -> None:
 
     A full reading finds nothing else to do.
     """
-    folder = SourceNotes(it.replica, "notes")
+    folder = SourceNotes(linker_of(it.replica), "notes")
 
     assert save(it, folder, "deep/new", "It is new.") == "deep/new"
 
@@ -69,7 +69,10 @@ def test_what_a_person_wrote_before_there_was_a_note_stays(it: Readings) -> None
     """Links lead to the new note, and the text is where it was."""
     it.do(PutBody("new", "Mine."))
 
-    assert save(it, SourceNotes(it.replica, "notes"), "deep/new", "New.") == "deep/new"
+    assert (
+        save(it, SourceNotes(linker_of(it.replica), "notes"), "deep/new", "New.")
+        == "deep/new"
+    )
 
     assert it.targets("a") == {"b", "deep/new", "tag:wood/oak"}
     assert it.node("new") is not None
@@ -78,7 +81,7 @@ def test_what_a_person_wrote_before_there_was_a_note_stays(it: Readings) -> None
 
 def test_a_note_is_renamed_and_removed(it: Readings) -> None:
     """Links to it lead to the same node under its new name."""
-    folder = SourceNotes(it.replica, "notes")
+    folder = SourceNotes(linker_of(it.replica), "notes")
     it.do(MoveItem(source=folder.source, item="b.md", to="old/mill.md"))
 
     assert save(it, folder, "a", "[[old/mill]]") == "a"
@@ -91,7 +94,7 @@ def test_a_note_is_renamed_and_removed(it: Readings) -> None:
 
 def test_what_the_daemon_wrote_itself_changes_nothing(it: Readings) -> None:
     """Afterwards only later changes of the file count."""
-    folder = SourceNotes(it.replica, "notes")
+    folder = SourceNotes(linker_of(it.replica), "notes")
     it.do(PutBody("b", "Mine."))
     before = it.replica.digest
 
@@ -106,12 +109,12 @@ def test_what_the_daemon_wrote_itself_changes_nothing(it: Readings) -> None:
 def test_what_is_no_text_is_refused(it: Readings) -> None:
     """The note that was there stays."""
     with pytest.raises(InvalidError, match="UTF-8"):
-        SourceNotes(it.replica, "notes").take(ArchivedFile("b.md", b"\xff"))
+        SourceNotes(linker_of(it.replica), "notes").take(ArchivedFile("b.md", b"\xff"))
 
 
 def test_an_edge_in_a_field_of_its_name_is_no_new_link(it: Readings) -> None:
     """The daemon writes an edge of the graph so, and reads it as the same edge."""
-    folder = SourceNotes(it.replica, "notes")
+    folder = SourceNotes(linker_of(it.replica), "notes")
     it.do(PutEdge("b", "a", type="needs"))
 
     save(it, folder, "b", '---\nneeds: "[[a]]"\nsee: "[[new]]"\n---\nThe mill.')

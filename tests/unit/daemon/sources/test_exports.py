@@ -11,6 +11,7 @@ from daemon.interchange.tar import ArchivedFile
 from daemon.sources import read_lines
 from daemon.sources.reading import ReadingOptions, SourceReading
 from tests.support.replicas.exported_graphs import MemoryGraph
+from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.read_sources import Readings, readings
 from tests.support.replicas.replicas import START_MS
 
@@ -130,7 +131,9 @@ def test_an_edited_export_keeps_its_edges_if_another_program_reads_it() -> None:
     read = reader.read_again(tar.write(archived), KnownNotes(), describe_unkept)
     lines = read_lines.write(read)
     with readings() as it:
-        reading = SourceReading(ReadingOptions("out", "/out"), lambda: START_MS)
+        reading = SourceReading(
+            ReadingOptions("out", "/out"), linker_of, lambda: START_MS
+        )
         for step in reading.steps_of(read_lines.read(lines)):
             assert not step(it.replica).refusals
 

@@ -23,6 +23,7 @@ from daemon.interchange.tar import ArchivedFile
 from daemon.owner.owner import Owner
 from daemon.sources.importing import ImportProgress, take_in_steps
 from daemon.sources.plain_import import PlainImport
+from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 
 LINES: Final = 5_000
@@ -45,7 +46,7 @@ async def chunked(content: bytes, size: int = 1000) -> AsyncIterator[bytes]:
 
 async def import_stream(owner, file_format, chunks, wall_ms, report, *, request=None):
     """Import a stream that has no name."""
-    plain = PlainImport(wall_ms, request)
+    plain = PlainImport(linker_of, wall_ms, request)
     await take_in_steps(
         owner, lambda e: plain.steps(file_format.read(e)), chunks, report
     )

@@ -19,13 +19,13 @@ from crdt.graph.commands import (
 )
 from crdt.read_model.graph_view import CommittedView
 from daemon.interchange.markdown.links import MarkdownLink
-from daemon.sources.linking.linker import linker_of
 from daemon.sources.linking.names import GraphNames, LinkScope, scope_of
 from daemon.wikilinks import link_reader
 from daemon.wikilinks.link_reader import LinkReader
 from daemon.wikilinks.mentions import first_mention
 from daemon.wikilinks.relabelling import NewLabel
 from daemon.wikilinks.requests import LinkRequest
+from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.read_sources import Readings
 from tests.support.replicas.replicas import START_MS, Device, scratch_folder
 

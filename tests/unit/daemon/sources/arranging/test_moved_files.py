@@ -11,7 +11,7 @@ from crdt.read_model.past.undo_plan import StoredGraph, plan_undo
 from crdt.read_model.tree import TreePlace, read_branches
 from daemon.sources.arranging.folder_tree import FolderTree
 from daemon.sources.arranging.moving import WantedMove, move
-from daemon.sources.linking.linker import linker_of
+from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.mirrored import exchange, with_pictures
 from tests.support.replicas.moved_vaults import check_links, some_move, tangled_vault
 

@@ -1,0 +1,10 @@
+"""Gives each replica one linker, as a daemon does."""
+
+from daemon.sources.linking.linker import Linker
+
+
+def linker_of(replica):
+    """Return the linker that lives as long as a replica."""
+    if not hasattr(replica, "test_linker"):
+        replica.test_linker = Linker(replica)
+    return replica.test_linker
