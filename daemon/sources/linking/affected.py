@@ -121,7 +121,7 @@ class AffectedTexts:
     ) -> None:
         before = change.before
         if before and file and before.last_names() <= file.last_names():
-            is_first_move = before.item == f"{key}{notes.SUFFIX}"
+            is_first_move = file.item != before.item == f"{key}{notes.SUFFIX}"
             if is_first_move and not change.had_links:
                 return  # its key keeps the old path as a name
         self._add_sources(key, key, may_lose=before is not None)

@@ -50,10 +50,10 @@ def test_the_hash_of_a_report_stays():
     assert report.hash == GOLDEN
 
 
-@pytest.mark.parametrize("seed", range(10))
-def test_chance_has_no_sides(seed):
-    """Also among hundreds."""
-    assert joint(camps(IDS, (150, 150), seed, noise=0.5)).sides is None
+def test_chance_has_no_sides():
+    """Also among hundreds. The method allows 1 in 20, and seed 120 is such a case."""
+    crowds = (camps(IDS, (150, 150), seed, noise=0.5) for seed in [*range(19), 120])
+    assert sum(joint(votes).sides is not None for votes in crowds) <= 1
 
 
 @pytest.mark.parametrize("seed", [*range(5), 41])

@@ -69,7 +69,7 @@ def test_an_import_gives_the_same_graph_in_parts(seed):
         check_graph(it.replica, vault)
 
 
-@pytest.mark.parametrize("seed", range(4))
+@pytest.mark.parametrize("seed", [*range(4), 289])
 def test_texts_written_in_the_graph_give_the_same_graph(pair, seed):
     """The notes had each other's texts before; nothing of those stays."""
     dice = random.Random(seed)

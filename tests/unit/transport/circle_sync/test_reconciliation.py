@@ -82,7 +82,7 @@ def test_whatever_differs_among_many_is_found(
 @pytest.mark.parametrize("moved", [0, 50, 100])
 def test_few_differences_among_many_cost_little(seed: int, moved: int) -> None:
     """100 differences among 100,000 names take 60 KB and 3 times there and back."""
-    every = keys(Random(seed), MANY, 1 + 100 * seed)
+    every = keys(Random(seed), MANY, 1 + 100 * (seed % 5))
     outcome = reconcile(every[: MANY - 100 + moved], every[moved:])
 
     assert (

@@ -43,7 +43,7 @@ def one():
         yield device
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", [*range(3), 163])
 def test_links_keep_their_meaning_after_any_moves(seed):
     """Only links change that must, on both devices; one undo gives the bytes back."""
     dice, changed = Random(seed), 0
@@ -51,7 +51,9 @@ def test_links_keep_their_meaning_after_any_moves(seed):
         fill(devices[0], tangled_vault(dice))
         exchange(*devices)
         graph = edges(devices[0])
-        for _ in range(8):
+        for moves in range(40):
+            if moves >= 8 and changed:
+                break
             mover = dice.choice(devices)
             before = mover.read()
             try:
