@@ -67,16 +67,6 @@ def derived_among(connection: apsw.Connection, numbers: Sequence[int]) -> set[in
     return {number for (number,) in rows}
 
 
-def written_here(connection: apsw.Connection, source: str) -> set[NodeKey]:
-    """Return the visible nodes of a source that this device has changed last."""
-    rows = connection.execute(
-        f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND state = 1 AND {_SOURCE} = ?"
-        " AND changed_by = ?",
-        (source, OWN_DEVICE),
-    )
-    return {NodeKey(str(key)) for (key,) in rows}
-
-
 def is_changed_here(connection: apsw.Connection, number: int) -> bool:
     """Whether this device has made the last stored change of a node."""
     query = "SELECT 1 FROM node WHERE id = ? AND changed_by = ?"
@@ -106,6 +96,16 @@ def item_keys(connection: apsw.Connection, source: str) -> dict[str, NodeKey]:
         (source,),
     )
     return {str(item): NodeKey(str(key)) for item, key in rows}
+
+
+def item_key(connection: apsw.Connection, source: str, item: str) -> NodeKey | None:
+    """Return what `item_keys` has for one item."""
+    key = connection.execute(
+        f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ? AND {_ITEM} = ?"
+        " AND +state > 0 ORDER BY +state, +key LIMIT 1",
+        (source, item),
+    ).get
+    return None if key is None else NodeKey(key)
 
 
 def read_items(

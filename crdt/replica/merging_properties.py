@@ -17,6 +17,7 @@ from crdt.merging.stored_fronts import front_in, front_of
 from crdt.replica.commands.conflict_recording import set_metadata, write_front
 from crdt.replica.commands.other_versions import write_other_file, write_other_version
 from crdt.replica.staging.write_batch import WriteBatch
+from crdt.store.sources.notes_folders import is_in_baseline
 
 
 def merge_properties(
@@ -30,7 +31,9 @@ def merge_properties(
             values[name] = _merged_origin(base, present, own)
             continue
         if name == node.type == "file":  # its hash and its size belong together
-            write_other_file(batch, node, own)
+            # A notes folder that has the file resolves the conflict, and may merge.
+            if not is_in_baseline(batch.connection, node.key, own):
+                write_other_file(batch, node, own)
             continue
         values[name], has_conflict = merge_values(name, base, present, own)
         if has_conflict:

@@ -40,6 +40,10 @@ class NotesFolderDocument(WithMessages, frozen=True):
     stalled_with: Sequence[str] = ()
     """Devices and relays with which synchronising is stalled. `in_step` compares the
     folder with this device only, so its changes may not get any further."""
+    gone_files: Sequence[str] = ()
+    """The paths of the files that `gone` counts."""
+    erased_files: Sequence[str] = ()
+    """Files that wait for an answer, as they may be old copies of erased ones."""
 
 
 class NotesFolderList(msgspec.Struct, frozen=True):
@@ -74,7 +78,8 @@ class NotesFolderResumption(shapes.Request, frozen=True):
 
     path: str
     deleted: bool | None = None
-    """Whether files that are gone were deleted on purpose; null if none are."""
+    """Whether files that are gone were deleted on purpose. If none are gone, whether
+    to delete the `erased_files` or to sync them. Null answers nothing."""
 
 
 class DirectoryQuery(shapes.Request, frozen=True):
@@ -93,7 +98,9 @@ def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderD
         in_step=report.is_in_step,
         paused=report.is_paused,
         new_thoughts=report.has_new_thoughts,
-        gone=report.gone,
+        gone=len(report.gone),
+        gone_files=report.gone,
+        erased_files=report.erased,
         left_out=report.left_out,
         remarks=report.remarks,
         cause=report.cause,

@@ -24,6 +24,8 @@ from transport.file_sync.piece_tree import PIECE_BYTES, PieceTree
 FILE_FIELD: Final = "file"
 UNKNOWN_TYPE: Final = "application/octet-stream"
 _MEDIA_TYPE: Final = re.compile(r"[a-z0-9!#$&^_.+-]{1,64}/[a-z0-9!#$&^_.+-]{1,64}")
+MAX_COUNTER: Final = 2**53 - 1
+_Counter = Annotated[int, msgspec.Meta(ge=0, le=MAX_COUNTER)]
 _Hex32 = Annotated[str, msgspec.Meta(pattern="^[0-9a-f]{64}$(?!\n)")]
 
 
@@ -36,6 +38,8 @@ class DescribedFile(msgspec.Struct, frozen=True, omit_defaults=True):
     tree: _Hex32 | None = None
     before: tuple[str, ...] = ()
     """The first digits of the hashes of files that this one replaced, newest first."""
+    version: dict[str, _Counter] = {}
+    """A version vector, if a notes folder has replaced the file."""
 
     @property
     def wanted(self) -> WantedFile | None:

@@ -1,8 +1,8 @@
-"""Keeps folders with notes in step with the graph, both ways.
+"""Syncs folders of notes and other files with the graph, both ways.
 
-`planning` compares what a file and its node were when they agreed with what both are
-now, and `mirror` does what follows. Only `notes_disk` touches the files, and only the
-package `graph` the nodes of notes. Pictures and other files are in the package
-`attachments`. `kept_folder` runs both. Shared folders with sealed files are in
-`daemon.shared_folders`. Read first: `planning`, then `mirror`.
+`cycle` runs five stages for all files: `scan`, `reconcile`, its guard, `apply`, and
+recording the `baseline`. The package `kinds` says how a file is read, written and
+merged. Only `notes_disk` and `disk` touch files, and only `graph` the replica. Shared
+folders with sealed files are in `daemon.shared_folders`.
+Read first: `reconcile.plan`, then `cycle`.
 """

@@ -7,10 +7,11 @@ the folder, or to a hidden file.
 import hashlib
 import re
 import unicodedata
-from collections.abc import Callable, Collection, Container, Iterable
+from collections.abc import Container, Iterable
+from enum import Enum, auto
 from pathlib import PurePosixPath
 from posixpath import splitext
-from typing import Final, TypeVar
+from typing import Final
 
 from crdt.ids import NodeKey
 from daemon.interchange.markdown.notes import SUFFIX, is_note
@@ -24,11 +25,27 @@ _MISREAD: Final = re.compile(
     re.IGNORECASE,
 )
 """What Windows takes for a device, drops, or takes for the short name of a folder."""
-_File = TypeVar("_File")
 _ENDING: Final = re.compile(r"\.\w{1,20}")
 _PORTABLE_CHARACTERS: Final = 40
 _MAX_PART_BYTES: Final = 255
 _MAX_PATH_BYTES: Final = 3_000
+
+
+class FileKind(Enum):
+    """In this order files are read, so that links find their targets."""
+
+    ATTACHMENT = auto()
+    NOTE = auto()
+
+
+def kind_at(path: str) -> FileKind:
+    """Return the kind of a synced file."""
+    return FileKind.NOTE if is_note(path) else FileKind.ATTACHMENT
+
+
+def is_synced(path: str) -> bool:
+    """Whether a file is synced, unless it is ignored."""
+    return is_kept_note(path) or is_kept_attachment(path)
 
 
 def is_kept_note(path: str) -> bool:
@@ -47,8 +64,9 @@ def is_kept_attachment(path: str) -> bool:
 
 
 def second_version(path: str, digest: bytes) -> str:
-    """Return the path for a version of a note that lost its name to a newer one."""
-    return f"{path[: -len(SUFFIX)]} (conflicted copy {digest.hex()[:6]}){SUFFIX}"
+    """Return the path for a version of a file that lost its name to a newer one."""
+    stem, ending = _split_ending(path)
+    return f"{stem} (conflicted copy {digest.hex()[:6]}){ending}"
 
 
 def item_at(path: str) -> str:
@@ -57,8 +75,8 @@ def item_at(path: str) -> str:
 
 
 def is_safe_item(item: str) -> bool:
-    """Whether an item can be the path of a note inside a folder."""
-    return is_kept_note(item) and is_safe_path(item)
+    """Whether an item can be the path of a synced file inside a folder."""
+    return is_synced(item) and is_safe_path(item)
 
 
 def is_safe_path(path: str) -> bool:
@@ -77,30 +95,9 @@ def folded(path: str) -> str:
     return unicodedata.normalize("NFC", path).casefold()
 
 
-def follow_case(
-    files: dict[str, _File | None],
-    known: Collection[str],
-    is_listed: Callable[[str], bool],
-) -> None:
-    """Of two names that differ in case, take the one for gone that no file has.
-
-    A disk that takes them for one finds the file by both.
-    """
-    new = [path for path, file in files.items() if file and path not in known]
-    former = {folded(path): path for path in known} if new else {}
-    for path in new:
-        if (other := former.get(folded(path))) is not None:
-            if is_listed(path):
-                files[other] = None
-            else:
-                del files[path]
-
-
 def portable_path(path: str) -> str:
     """Return a path like this one that every disk allows."""
-    stem, ending = (path[: -len(SUFFIX)], SUFFIX) if is_note(path) else splitext(path)
-    if not _ENDING.fullmatch(ending):
-        stem, ending = path, ""
+    stem, ending = _split_ending(path)
     parts = [
         part[:_PORTABLE_CHARACTERS] for part in _FORBIDDEN.sub("_", stem).split("/")
     ]
@@ -128,6 +125,12 @@ def local_path(item: str) -> str:
 
 
 def marked_path(path: str, key: NodeKey) -> str:
-    """Return another path for the note of a node, the same on all devices."""
+    """Return another path for the file of a node, the same on all devices."""
     mark = hashlib.sha256(key.encode()).hexdigest()[:6]
-    return f"{path[: -len(SUFFIX)]}~{mark}{SUFFIX}"
+    stem, ending = _split_ending(path)
+    return f"{stem}~{mark}{ending}"
+
+
+def _split_ending(path: str) -> tuple[str, str]:
+    stem, ending = (path[: -len(SUFFIX)], SUFFIX) if is_note(path) else splitext(path)
+    return (stem, ending) if _ENDING.fullmatch(ending) else (path, "")

@@ -13,6 +13,7 @@ Rules of this file:
 5. A temporary file is at no moment open to more people than the note will be.
 """
 
+import hashlib
 import os
 import secrets
 import stat
@@ -62,7 +63,7 @@ from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 from fractality_client import platform
 from fractality_client.messages import message_of
 
-MAX_NOTES: Final = 200_000
+MAX_FILES: Final = 400_000
 _CHUNK_BYTES: Final = 1024 * 1024
 _NEW_FILE: Final = os.O_WRONLY | os.O_CREAT | os.O_EXCL
 _TICK_NS: Final = 2_100_000_000
@@ -115,10 +116,14 @@ class NotesDisk:
             raise FolderFaultError(FolderFault.UNMARKED)
         return found.st_ino
 
+    def is_ignored(self, path: str) -> bool:
+        """Whether this device leaves a file alone."""
+        return self.ignore.rules.ignores(path)
+
     def is_folding(self) -> bool:
         """Whether the disk takes names for one that differ only in case."""
         try:
-            temporary = self.prepare(f"{self._prefix}probe", b"")
+            temporary = self.prepare(f"{self._prefix}probe", [])
         except BlockedFileError as error:
             raise FolderFaultError(FolderFault.FAILING) from error
         try:
@@ -183,7 +188,7 @@ class NotesDisk:
                 elif entry.name.startswith("."):
                     continue
                 elif is_wanted(path):
-                    if len(found) == MAX_NOTES:
+                    if len(found) == MAX_FILES:
                         raise FolderFaultError(FolderFault.CROWDED)
                     if not platform.allows_path(path):
                         passed[path] = UNOPENABLE
@@ -328,10 +333,17 @@ class NotesDisk:
                         yield chunk
         self._check_same(path, mark)
 
+    def sha256(self, path: str, mark: FileMark) -> bytes:
+        """Return the hash of a file that has this mark, or raise `NoteChangedError`."""
+        hashed = hashlib.sha256()
+        for chunk in self.chunks(path, mark):
+            hashed.update(chunk)
+        return hashed.digest()
+
     def prepare(
         self,
         path: str,
-        content: bytes,
+        chunks: Iterable[bytes],
         shared: int = READABLE,
         group: FlushGroup | None = None,
     ) -> str:
@@ -340,16 +352,6 @@ class NotesDisk:
         It is flushed at once, or with its `group`. It has the mode of the file there,
         as far as the `shared` mode allows.
         """
-        return self.prepare_large(path, [content], shared, group)
-
-    def prepare_large(
-        self,
-        path: str,
-        chunks: Iterable[bytes],
-        shared: int = READABLE,
-        group: FlushGroup | None = None,
-    ) -> str:
-        """Write a temporary file like `prepare`, never whole in memory."""
         temporary, folder = self.aside(path), PurePosixPath(path).parent
         self._check_way(path)
         if platform.is_held(self._root / path):  # before all is written in vain
@@ -422,14 +424,16 @@ class NotesDisk:
         the one with the digest `replaced`, another program had just saved it: it gets
         its name back, or another one if there is a newer file by now.
         """
-        aside = self._digest(planned.temporary)
+        size = len(planned.digest or replaced)
+        aside = self._digest(planned.temporary)[:size]
         if aside in (b"", planned.digest, replaced):
             is_removal = not aside and not planned.digest
             return not self.has(path) if is_removal else aside != planned.digest
         here, there = self._at(planned.temporary), self._at(path)
         with self._faults():
             if planned.digest:
-                if self._digest(path) == planned.digest and exchange(here, there):
+                is_placed = self._digest(path)[:size] == planned.digest
+                if is_placed and exchange(here, there):
                     return False
             else:
                 with suppress(FileExistsError):
@@ -482,8 +486,6 @@ class NotesDisk:
         It first gets the name `leaving`. If that is stored before, `is_done` says after
         a kill what became of it.
         """
-        if not self.has(path):
-            return
         before, leaving = self._check_same(path, expected), leaving or self.aside(path)
         with self._faults(), changes():
             os.rename(self._root / path, self._root / leaving)
@@ -498,7 +500,8 @@ class NotesDisk:
         """Remove temporary files that a kill left."""
         with folder_faults():
             for path, entry in files_below(self._root, {}, self.ignore.rules):
-                if entry.name.startswith(self._prefix):
+                # Until 0.6.0, those of attachments had one more letter.
+                if entry.name.startswith(self._prefix.removesuffix("-")):
                     self.discard(path)
 
     def _at(self, path: str) -> str:
@@ -544,9 +547,9 @@ class NotesDisk:
             raise BlockedFileError(read_failure(error, self._at(path))) from error
 
     def _digest(self, path: str) -> bytes:
-        """Return the digest of a file, an empty one if there is none."""
-        found = self.read(path, 1 << 30)
-        return b"" if found is None else content_digest(found[1])
+        """Return the hash of a file, an empty one if there is none."""
+        mark = self.mark(path)
+        return b"" if mark is None else self.sha256(path, mark)
 
     def _create(self, path: str, replaced: int | None, shared: int) -> BinaryIO:
         mode = first_mode(replaced, shared)

@@ -36,7 +36,7 @@ from transport.lifetime import RunningPart
 
 if TYPE_CHECKING:
     from daemon.notes_folders.kept_folder import KeptFolder
-    from daemon.notes_folders.mirror_thread import Scan
+    from daemon.notes_folders.runner import Scan
     from daemon.sources.linking.linker import GetLinker
 
 Answer = TypeVar("Answer")
@@ -51,10 +51,10 @@ class _Used(msgspec.Struct, eq=False):
     number: int
     folder: NotesFolder
     kept: "KeptFolder | None" = None
-    scans: "list[Scan]" = []
-    """The last ones that somebody asked for."""
+    scan: "Scan | None" = None
+    """The last one that somebody asked for."""
     progress: tuple[int, int] = (0, 0)
-    """How far it was when somebody last waited for them, and since when."""
+    """How far it was when somebody last waited for it, and since when."""
 
 
 class NotesFolders(RunningPart):
@@ -101,7 +101,7 @@ class NotesFolders(RunningPart):
         }
         for each in self._used.values():
             if keys and each.kept is not None:
-                each.kept.nodes_changed(keys)
+                each.kept.runner.nodes_changed(keys)
 
     def reports(self) -> list[NotesFolderReport]:
         """Return how each folder is."""
@@ -110,7 +110,7 @@ class NotesFolders(RunningPart):
     def scan(self) -> None:
         """Begin to read all that was saved in the folders until now."""
         for each in self._used.values():
-            each.scans = []
+            each.scan = None
             self._scan(each)
 
     async def scanned(self, most_ms: int, silent_ms: int) -> list[ScanReport]:
@@ -127,8 +127,8 @@ class NotesFolders(RunningPart):
             await asyncio.sleep(_LOOK_SECONDS)
 
     def _scan(self, used: _Used) -> None:
-        if used.kept is not None and not used.scans:
-            used.scans = used.kept.scan()
+        if used.kept is not None and used.scan is None:
+            used.scan = used.kept.runner.scan()
             used.progress = used.kept.progress.count, self._clocks.awake_ms()
 
     def _scanned(self, used: _Used, silent_ms: int) -> ScanReport:
@@ -137,7 +137,7 @@ class NotesFolders(RunningPart):
         if used.kept is not None and used.kept.progress.count != used.progress[0]:
             used.progress = used.kept.progress.count, now_ms
         is_silent = now_ms - used.progress[1] >= silent_ms
-        return scan_report(used.folder, used.kept, used.scans, is_silent=is_silent)
+        return scan_report(used.folder, used.kept, used.scan, is_silent=is_silent)
 
     async def add(
         self,
@@ -193,6 +193,7 @@ class NotesFolders(RunningPart):
             mount=found.mount,
             has_new_thoughts=has_new_thoughts,
             is_joining=True,
+            added_ms=self._clocks.wall_ms(),
         )
         return await self._store_new(folder)
 
@@ -302,7 +303,7 @@ class NotesFolders(RunningPart):
             self._owner.check_writable()
         used = await self._find(path)
         if used.kept is not None:
-            used.kept.answer(are_deleted=are_deleted)
+            used.kept.runner.answer(are_deleted=are_deleted)
         return report_of(used.folder, used.kept)
 
     async def _find(self, path: str) -> _Used:
@@ -337,7 +338,7 @@ class NotesFolders(RunningPart):
         return self._owner.replica.is_read_only
 
     async def _end(self, used: _Used) -> None:
-        kept, used.kept, used.scans = used.kept, None, []
+        kept, used.kept, used.scan = used.kept, None, None
         if kept is not None:
             await asyncio.to_thread(kept.end)
 

@@ -9,13 +9,15 @@ from crdt.store.sources.notes_folders import NotesFolder
 from daemon.home.paused_parts import paused_part
 from daemon.interchange.folder_marker import MARKER_FILE
 from daemon.interchange.ignore_rules import IgnoreFileError
+from daemon.notes_folders.disk.errors import ERASED
 from daemon.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
 from daemon.store_and_forward.scan_report import ScanReport
 from fractality_client.messages import Message, message_of
 
 if TYPE_CHECKING:
     from daemon.notes_folders.kept_folder import KeptFolder
-    from daemon.notes_folders.mirror_thread import Scan
+    from daemon.notes_folders.reconcile.guard import GoneFiles
+    from daemon.notes_folders.runner import Scan
 
 _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
     FolderFault.ABSENT: (
@@ -60,7 +62,7 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
         ),
     ),
     FolderFault.CROWDED: (
-        Message("notes_folder.crowded", "there are too many notes in the folder"),
+        Message("notes_folder.crowded", "there are too many files in the folder"),
         Message("notes_folder.crowded.fix", "Sync a smaller folder."),
     ),
 }
@@ -85,6 +87,17 @@ _SILENT: Final = (
     ),
     Message("notes_folder.silent.fix", "Try again when that is over."),
 )
+_HAS_ERASED: Final = (
+    Message(
+        "notes_folder.erased",
+        "it may have old copies of erased files; these do not sync",
+    ),
+    Message(
+        "notes_folder.erased.fix",
+        "To delete them for good: 'fractality folder resume --deleted'. To sync them"
+        " again: 'fractality folder resume --restore'.",
+    ),
+)
 _UNWATCHED: Final = (
     Message(
         "notes_folder.unwatched",
@@ -108,8 +121,10 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     is_in_step: bool
     is_paused: bool
     has_new_thoughts: bool
-    gone: int
-    """How many files are gone, if the person must say what that means."""
+    gone: Sequence[str]
+    """The files that are gone, if the person must say what that means."""
+    erased: Sequence[str]
+    """Files that are held back, as they may be old copies of erased ones."""
     left_out: Mapping[str, str]
     """Files that are not in the graph, with the reasons."""
     remarks: Mapping[str, str]
@@ -123,22 +138,22 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
 def scan_report(
     folder: NotesFolder,
     kept: "KeptFolder | None",
-    scans: "Sequence[Scan]",
+    scan: "Scan | None",
     *,
     is_silent: bool,
 ) -> ScanReport:
-    """Return how far the scans of a folder are; `is_silent` if nothing goes on."""
+    """Return how far the scan of a folder is; `is_silent` if nothing goes on."""
     path = folder.path
-    if kept is None or any(each.has_failed for each in scans):
+    if kept is None or scan is None or scan.has_failed:
         return ScanReport(path, is_read=False, trouble=_trouble(folder, kept))
-    if not all(each.is_over for each in scans):
+    if not scan.is_over:
         trouble = (
             _SILENT
             if is_silent
             else (Message("notes_folder.reading", "it is still being read"), None)
         )
         return ScanReport(path, is_read=False, is_busy=not is_silent, trouble=trouble)
-    if count := sum(len(each.unread) for each in scans):
+    if count := len(scan.unread):
         cause = Message(
             "notes_folder.unread_files",
             "{count} of its files could not be read",
@@ -155,16 +170,18 @@ def scan_report(
 def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderReport:
     """Return how a folder is; `kept` is None if it is paused."""
     cause, fix = _trouble(folder, kept)
+    gone = None if kept is None else kept.runner.gone
     return NotesFolderReport(
         path=folder.path,
         source=folder.source,
-        notes=0 if kept is None else kept.notes,
+        notes=0 if kept is None else kept.cycle.notes,
         is_in_step=kept is not None and cause is None and kept.is_in_step,
         is_paused=folder.is_paused,
         has_new_thoughts=folder.has_new_thoughts,
-        gone=0 if kept is None or kept.gone is None else kept.gone.gone,
-        left_out={} if kept is None else kept.left_out,
-        remarks={} if kept is None else kept.remarks,
+        gone=() if gone is None else gone.paths,
+        erased=() if kept is None else _erased(kept),
+        left_out={} if kept is None else kept.runner.left_out,
+        remarks={} if kept is None else kept.cycle.remarks,
         cause=cause,
         fix=fix,
         is_restored=folder.is_restored,
@@ -189,7 +206,7 @@ def _trouble(
 ) -> tuple[str | None, str | None]:
     if kept is None:
         return _pause(folder)
-    fault = kept.fault
+    fault = kept.runner.fault
     if isinstance(fault, IgnoreFileError):
         return message_of(fault), Message(
             "ignore_file.unreadable.fix",
@@ -197,9 +214,9 @@ def _trouble(
         )
     if fault is not None:
         return _FAULTS.get(fault, _FAILING)
-    if kept.is_store_full:
+    if kept.runner.is_store_full:
         return _STORE_FULL
-    if kept.is_failing:
+    if kept.runner.is_failing:
         return (
             Message(
                 "notes_folder.store_failing",
@@ -210,29 +227,41 @@ def _trouble(
                 "It is tried again. See 'fractality status' and the log of the daemon.",
             ),
         )
-    if kept.gone is not None and kept.gone.is_in_graph:
+    if question := _question(kept.runner.gone, _erased(kept)):
+        return question
+    return _UNWATCHED if kept.watcher.is_refused else (None, None)
+
+
+def _erased(kept: "KeptFolder") -> list[str]:
+    return sorted(path for path, why in kept.runner.left_out.items() if why == ERASED)
+
+
+def _question(
+    gone: "GoneFiles | None", erased: Sequence[str]
+) -> tuple[str, str] | None:
+    if gone is not None and gone.is_in_graph:
         return (
             Message(
                 "notes_folder.thoughts_deleted",
-                "{count} of {total} thoughts of notes were deleted; their files are"
-                " still there",
-                count=kept.gone.gone,
-                total=kept.gone.known,
+                "{count} of {total} files were deleted elsewhere; they are still in"
+                " this folder",
+                count=len(gone.paths),
+                total=gone.known,
             ),
             Message(
                 "notes_folder.thoughts_deleted.fix",
-                "To remove the files as well: 'fractality folder resume --deleted'. To"
-                " bring the thoughts back: 'fractality folder resume --restore'.",
+                "To remove them here as well: 'fractality folder resume --deleted'. To"
+                " restore them everywhere: 'fractality folder resume --restore'.",
             ),
         )
-    if kept.gone is not None:
+    if gone is not None:
         return (
             Message(
                 "notes_folder.files_gone",
-                "{count} of {total} notes are gone from the folder, or empty; all are"
+                "{count} of {total} files are gone from the folder, or empty; all are"
                 " safe in the graph",
-                count=kept.gone.gone,
-                total=kept.gone.known,
+                count=len(gone.paths),
+                total=gone.known,
             ),
             Message(
                 "notes_folder.files_gone.fix",
@@ -240,4 +269,4 @@ def _trouble(
                 " them back: 'fractality folder resume --restore'.",
             ),
         )
-    return _UNWATCHED if kept.is_unwatched else (None, None)
+    return _HAS_ERASED if erased else None

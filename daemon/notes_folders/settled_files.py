@@ -6,8 +6,13 @@ from typing import Final
 import msgspec
 
 from crdt.store.sources.notes_folders import FileMark
+from daemon.interchange.markdown.notes import is_note
 from daemon.notes_folders.notes_disk import NotesDisk
 
+SETTLED_MS: Final = 60
+"""A note that is the same for so long is not being written any more,"""
+_SETTLED_OTHER_MS: Final = 300
+"""and this is the time for other files."""
 EMPTIED_MS: Final = 1_000
 """Some editors empty a file before they write it, or remove it and write a new one."""
 
@@ -27,22 +32,13 @@ class SettlingFiles:
         disk: NotesDisk,
         agreed_mark: Callable[[str], FileMark | None],
         awake_ms: Callable[[], int],
-        settled_ms: int,
     ) -> None:
-        """Know of none. A file that is the same for `settled_ms` is whole.
-
-        `agreed_mark` returns the mark that a known file had last.
-        """
+        """Know of none; `agreed_mark` returns the mark that a known file had last."""
         self._disk = disk
         self._agreed_mark = agreed_mark
         self._awake_ms = awake_ms
-        self._settled_ms = settled_ms
         self.seen: dict[str, SeenFile | None] = {}
         """The files that wait; None if nobody has looked yet."""
-
-    def __contains__(self, path: object) -> bool:
-        """Whether a file may have changed."""
-        return path in self.seen
 
     def add(self, paths: Iterable[str]) -> None:
         """Look at some files when they have settled."""
@@ -68,14 +64,16 @@ class SettlingFiles:
         """Return in how many milliseconds the first file has settled, None if none."""
         now_ms = self._awake_ms()
         waits = [
-            self._settled_ms if seen is None else self._due_ms(path, seen) - now_ms
+            SETTLED_MS if seen is None else self._due_ms(path, seen) - now_ms
             for path, seen in self.seen.items()
         ]
-        return max(1, min(waits)) if waits else None
+        # One that is overdue waits for another file.
+        return min((ms if ms > 0 else SETTLED_MS for ms in waits), default=None)
 
     def _due_ms(self, path: str, seen: SeenFile) -> int:
         mark, agreed = seen.mark, self._agreed_mark(path)
         if mark == agreed:
             return seen.since_ms
         is_emptied = agreed is not None and (mark is None or mark.size == 0)
-        return seen.since_ms + (EMPTIED_MS if is_emptied else self._settled_ms)
+        settled_ms = SETTLED_MS if is_note(path) else _SETTLED_OTHER_MS
+        return seen.since_ms + (EMPTIED_MS if is_emptied else settled_ms)

@@ -16,8 +16,8 @@ from crdt.graph.items import ItemFields
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Metadata, is_same
 from crdt.ids import NodeKey
-from crdt.read_model.graph_view import visible_node
-from crdt.read_model.origins import item_keys, read_items
+from crdt.read_model.graph_view import any_node, visible_node
+from crdt.read_model.origins import item_key, read_items
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hash
 from crdt.store.sources.given_items import read_given
@@ -165,16 +165,22 @@ class SourceNotes:
             self._keys.by_item[known], self._known[key] = key, known
         self._events = self._replica.totals.events
 
-    def find_untold(self) -> None:
-        """Read all names anew if there are notes of which `follow` was not told yet.
+    def find_untold(self, item: str) -> None:
+        """Read all names anew if an item has a node of which `follow` was not told.
 
-        Another device may have given them; a new file must not become a second one.
+        Another device may have given it; a new file must not become a second one.
         """
-        read = partial(item_keys, source=self.source)
-        if self._events >= 0 and not (
-            self._replica.read_store(read).items() <= self._keys.by_item.items()
-        ):
+        key = self._replica.read_store(partial(item_key, source=self.source, item=item))
+        known = self.keys().get(item)
+        if key != known and (key is not None or known in self._known):
             self._events = -1
+        elif key is None and known is not None and any_node(self._replica, known):
+            self._keys.forget(item)  # its node has expired in the trash
+
+    def key_of(self, item: ReadItem) -> NodeKey:
+        """Return the key of an item's node; a new one gets a free key."""
+        self._refresh()
+        return self._keys.of_item(item)
 
     def keys(self) -> Mapping[str, NodeKey]:
         """Return the node of each item."""

@@ -139,7 +139,7 @@ class SourceReading:
         """What need not be read again. It is filled by the first step."""
         self.unlinked = 0
         """How many pictures and other files of the source no thought links to."""
-        self.own: dict[str, dict[str, object]] = {}
+        self.own: dict[str, Callable[[Replica, NodeKey], dict[str, object]]] = {}
         """Metadata of the program for the nodes of some items, see `TakeItem.own`."""
         self.export = ExportedNodes()
         self._files: list[NodeKey] = []
@@ -420,7 +420,8 @@ class SourceReading:
                 self._files.append(key)
             elif item.is_note:
                 self._links.notes.add(key)
-            own, is_trial = self.own.pop(item.name, {}), self._options.is_trial
+            own = self.own.pop(item.name)(replica, key) if item.name in self.own else {}
+            is_trial = self._options.is_trial
             take, odd = taking(self.source, item, key, own, is_trial=is_trial)
             commands.append(take)
             refused += odd

@@ -7,7 +7,7 @@ from functools import cached_property, partial
 
 import msgspec
 
-from crdt.graph.origin import is_mixture, origin_of
+from crdt.graph.origin import is_erased, is_mixture, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import TRASHED, UNLISTED_STATE, VISIBLE
@@ -61,6 +61,10 @@ class SourceKeys:
             self._made.add(key)
         return key
 
+    def forget(self, item: str) -> None:
+        """Let an item get its key anew."""
+        self._made.discard(self.by_item.pop(item))
+
     def of_other(self, key: str) -> NodeKey | None:
         """Return the node that is meant by a key that is no item, or None.
 
@@ -91,13 +95,25 @@ class SourceKeys:
         index = self._replica.index
         state = index.states[index.keys.number(key)]
         if state not in (VISIBLE, UNLISTED_STATE):
-            return not self._is_mixture(key)
+            return not self._is_mixture(key) and not self._was_other_file(item, key)
         node = self._node(key)
         if node is None or origin_of(node) is not None:
             return False
         if self.has_older_nodes or node.type == PLACEHOLDER_TYPE:
             return True
         return self._was_exported(item, node)
+
+    def _was_other_file(self, item: ReadItem, key: NodeKey) -> bool:
+        """Whether a deleted node may have had another path in this source.
+
+        It stays in the trash, and an absent device may still edit it.
+        """
+        node = any_node(self._replica, key)
+        if node is None or not (item.is_note or item.node.type == FILE_TYPE):
+            return False
+        if (origin := origin_of(node)) is None:
+            return is_erased(node) and node.type == item.node.type
+        return origin.source == self.source and origin.item != item.name
 
     def _was_exported(self, item: ReadItem, node: Node) -> bool:
         """Whether a node is a note or file that came by an export without origins.

@@ -23,7 +23,6 @@ from crdt.graph.commands import (
     MoveItem,
     PutBody,
     PutNode,
-    RestoreNode,
     SaidItem,
     SetOrigin,
     TakeItem,
@@ -58,6 +57,7 @@ from crdt.replica.commands.imported_order import (
 )
 from crdt.replica.commands.nodes import (
     checked_node,
+    from_trash,
     import_node,
     put_node,
     visible_node,
@@ -199,7 +199,7 @@ def _change(
         is_changed = is_changed or has_other_text
     else:
         if node.deleted_ms is not None:
-            execute(batch, RestoreNode(node.key))
+            from_trash(batch, number, node)  # however long ago it was deleted
         front = _merged_front(batch, command, node)
         _put(batch, wanted, command.origin)
         if given is None:

@@ -1,12 +1,17 @@
-"""Stores what was last agreed on the attachments in notes folders."""
-
-from collections.abc import Iterable
+"""Reads the separate baseline that attachments had until 0.6.0."""
 
 import apsw
 import msgspec
+from msgspec.structs import replace
 
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import AgreedModes, FileMark
+from crdt.store.sources.notes_folders import (
+    AgreedModes,
+    BaselineEntry,
+    FileMark,
+    write_agreed,
+)
+from crdt.unicode_forms import normalized
 
 
 class AgreedFile(msgspec.Struct, frozen=True, array_like=True):
@@ -22,26 +27,13 @@ class AgreedFile(msgspec.Struct, frozen=True, array_like=True):
     """None if they were never compared."""
 
 
-def read_agreed_files(connection: apsw.Connection, folder: int) -> list[AgreedFile]:
-    """Return what was last agreed on each attachment of a folder."""
-    rows = connection.execute(
-        "SELECT state FROM agreed_file WHERE folder = ?", (folder,)
-    )
-    return [msgspec.msgpack.decode(state, type=AgreedFile) for (state,) in rows]
-
-
-def write_agreed_files(
-    connection: apsw.Connection,
-    folder: int,
-    files: Iterable[AgreedFile],
-    gone: Iterable[NodeKey] = (),
-) -> None:
-    """Forget what was agreed on the nodes `gone`, then store other agreements."""
-    connection.executemany(
-        "DELETE FROM agreed_file WHERE folder = ? AND node = ?",
-        [(folder, node) for node in gone],
-    )
-    connection.executemany(
-        "INSERT OR REPLACE INTO agreed_file (folder, node, state) VALUES (?, ?, ?)",
-        [(folder, each.node, msgspec.msgpack.encode(each)) for each in files],
-    )
+def convert_agreed_files(connection: apsw.Connection, folder: int) -> None:
+    """Move these rows of a folder into its baseline, in the caller's transaction."""
+    query = "DELETE FROM agreed_file WHERE folder = ? RETURNING state"
+    entries: list[BaselineEntry] = []
+    for (state,) in connection.execute(query, (folder,)):
+        old = msgspec.msgpack.decode(state, type=AgreedFile)
+        item, digest = normalized("NFC", old.path), bytes.fromhex(old.hash)
+        entry = BaselineEntry(old.node, item, old.path, old.mark, digest, b"")
+        entries.append(replace(entry, modes=old.modes))
+    write_agreed(connection, folder, entries)

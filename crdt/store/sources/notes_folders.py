@@ -36,6 +36,7 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     """Whether its files were never looked at, so that they may be an old copy."""
     is_restored: bool = False
     """Whether it came from a backup; it is paused then, and nothing is agreed there."""
+    added_ms: int = 0
 
 
 YOUNG: Final = -1
@@ -90,19 +91,20 @@ class AgreedModes(msgspec.Struct, frozen=True, array_like=True):
     node: int
 
 
-class AgreedNote(msgspec.Struct, frozen=True, array_like=True):
+class BaselineEntry(msgspec.Struct, frozen=True, array_like=True):
     """What a file and its node were when they agreed last."""
 
     node: NodeKey
     item: str
-    """Path of the note in its source, as all devices know it."""
+    """Path of the file in its source, as all devices know it."""
     path: str
     """Path in the folder of this device; another one if the disk refuses the name."""
     file: FileMark
     digest: bytes
-    """The digest of the file's bytes."""
+    """The `content_digest` of a note, the SHA-256 of any other file."""
     state: bytes
-    """The digest of all of the node that the file shows; empty if it is not known."""
+    """Of a note, the digest of all of the node that it shows. Of another file, its hash
+    and its version. Empty if it is not known."""
     planned: PlannedWrite | None = None
     modes: AgreedModes | None = None
     """None if they were never compared."""
@@ -149,16 +151,28 @@ def delete_notes_folder(connection: apsw.Connection, number: int) -> None:
     connection.execute("DELETE FROM agreed_file WHERE folder = ?", (number,))
 
 
-def read_agreed(connection: apsw.Connection, folder: int) -> list[AgreedNote]:
-    """Return what was last agreed on each note of a folder."""
+def read_agreed(connection: apsw.Connection, folder: int) -> list[BaselineEntry]:
+    """Return what was last agreed on each file of a folder."""
     rows = connection.execute(
         "SELECT state FROM agreed_note WHERE folder = ?", (folder,)
     )
-    return [msgspec.msgpack.decode(state, type=AgreedNote) for (state,) in rows]
+    return [msgspec.msgpack.decode(state, type=BaselineEntry) for (state,) in rows]
+
+
+def is_in_baseline(connection: apsw.Connection, node: NodeKey, file: object) -> bool:
+    """Whether a folder had the file with this description when it agreed last."""
+    rows = connection.execute(
+        "SELECT state FROM agreed_note"
+        " WHERE folder IN (SELECT id FROM notes_folder) AND node = ?",
+        (node,),
+    )
+    entries = [msgspec.msgpack.decode(state, type=BaselineEntry) for (state,) in rows]
+    hashes = [each.digest.hex() for each in entries]
+    return isinstance(file, dict) and file.get("hash") in hashes
 
 
 def read_content(
-    connection: apsw.Connection, folder: int, note: AgreedNote
+    connection: apsw.Connection, folder: int, note: BaselineEntry
 ) -> bytes | None:
     """Return the bytes that the file of a note had when it was agreed on."""
     row = connection.execute(
@@ -172,7 +186,7 @@ def read_content(
 def write_agreed(
     connection: apsw.Connection,
     folder: int,
-    notes: Iterable[AgreedNote],
+    notes: Iterable[BaselineEntry],
     contents: Sequence[tuple[NodeKey, bytes]] = (),
 ) -> None:
     """Store agreements, and new `contents` of files that they name by their digests."""

@@ -14,7 +14,7 @@ from typing import Final
 import apsw
 
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import DIGEST_BYTES, AgreedNote
+from crdt.store.sources.notes_folders import DIGEST_BYTES, BaselineEntry
 
 _MOST_BYTES: Final = 8 * 1024 * 1024
 """If the compressed contents of one note take more, every second one is dropped."""
@@ -26,7 +26,7 @@ _OF_NOTE: Final = (
 
 
 def keep_replaced(
-    connection: apsw.Connection, folder: int, note: AgreedNote, now_ms: int
+    connection: apsw.Connection, folder: int, note: BaselineEntry, now_ms: int
 ) -> None:
     """Keep the agreed content of a note, in the caller's transaction."""
     connection.execute(

@@ -1,7 +1,7 @@
 """Tells what is wrong with one file from what is wrong with the whole folder."""
 
 import errno
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Final
@@ -18,8 +18,25 @@ READ_ONLY: Final = Message(
     "you cannot write in this space, so this version stays only in this folder",
 )
 HELD: Final = Message("note.locked", "another program has locked it")
-HELD_MS: Final = 1_000
-"""After this time such a file is tried again."""
+ELSEWHERE: Final = Message(
+    "attachment.elsewhere",
+    "no device that is connected now has this file; it follows later",
+)
+NO_SPACE: Final = Message("attachment.no_space", "there is no space for it on the disk")
+NOT_STORED: Final = Message("attachment.not_stored", "cannot be stored")
+RETRY_MS: Final[Mapping[str, int]] = {
+    HELD: 1_000,
+    ELSEWHERE: 3_000,
+    NO_SPACE: 3_000,
+    NOT_STORED: 3_000,
+}
+"""Nobody tells when these reasons pass, so such files are tried again."""
+NO_FILE: Final = Message(
+    "attachment.no_longer_described", "its thought describes no file any more"
+)
+ERASED: Final = Message(
+    "note.erased", "a file of this name was erased, and this may be an old copy of it"
+)
 CHANGED: Final = "A note was changed since it was read. It is read again."
 REFUSED_NAMES: Final = (errno.EINVAL, errno.EILSEQ, errno.ENAMETOOLONG)
 REFUSED: Final = "The disk does not allow the name of a note."

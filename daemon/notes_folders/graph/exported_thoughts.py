@@ -16,7 +16,7 @@ from crdt.read_model.origins import item_keys
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import (
     UNMARKED,
-    AgreedNote,
+    BaselineEntry,
     content_digest,
     read_agreed,
 )
@@ -113,7 +113,7 @@ def _agree(
 
     If both the file and the node have changed, they meet as in any new folder.
     """
-    notes: list[AgreedNote] = []
+    notes: list[BaselineEntry] = []
     bases: list[tuple[NodeKey, bytes]] = []
     for path, content in files.items():
         line = export.notes[folded(path)]
@@ -122,6 +122,6 @@ def _agree(
             base = source.shown.content(replica, key)
         if digest_of(base) == line.digest:
             digest = content_digest(base)
-            notes.append(AgreedNote(key, item_at(path), path, UNMARKED, digest, b""))
+            notes.append(BaselineEntry(key, item_at(path), path, UNMARKED, digest, b""))
             bases.append((key, base))
     source.write(replica, notes, bases)

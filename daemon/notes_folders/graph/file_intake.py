@@ -1,4 +1,4 @@
-"""Takes the files of a folder into the graph, in the thread that owns the replica.
+"""Takes the notes of a folder into the graph, in the thread that owns the replica.
 
 What a file gives and what was agreed on it are written in one transaction. So after a
 kill nothing is read twice, and no text is merged with itself.
@@ -9,6 +9,7 @@ from functools import partial
 from typing import Final, TypeAlias
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import (
@@ -19,7 +20,6 @@ from crdt.graph.commands import (
     SaidItem,
     SetOrigin,
 )
-from crdt.graph.file_modes import SHARED, as_mode
 from crdt.graph.origin import as_dated, became, origin_of
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
@@ -27,7 +27,7 @@ from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import read_given
 from crdt.store.sources.notes_folders import (
-    AgreedNote,
+    BaselineEntry,
     NotesFolder,
     content_digest,
 )
@@ -35,17 +35,15 @@ from daemon.interchange.markdown import reader
 from daemon.interchange.markdown.note_names import folded
 from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph import first_meetings
+from daemon.notes_folders.graph.file_contents import ReadNote
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.graph.node_modes import NEW_FILE, NodeModes
-from daemon.notes_folders.graph.read_note import ReadNote
 from daemon.notes_folders.graph.remarks import Remarks
 from daemon.notes_folders.graph.stale_saves import StaleSaves
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import item_at, marked_path
-from daemon.notes_folders.planning import NodeNow
 from daemon.sources.changed_notes import is_as_read
 from daemon.sources.reading import ReadingOptions, SourceReading
-from fractality_client.messages import message_of
 
 _LATE_MS: Final = 2_000
 """If a change is taken sooner, the time of its node is that of the file."""
@@ -53,14 +51,14 @@ _SITTING_MS: Final = 3_600_000
 """Edits of a note within this time give it one pulse."""
 _BY_HAND: Final = 3
 """If more files change at once, a program has done it."""
-_Result: TypeAlias = AgreedNote | NodeKey | RefusedError
+_Result: TypeAlias = BaselineEntry | NodeKey | RefusedError
 
 
 class _Staged(msgspec.Struct, frozen=True):
     """What a file changes, before it is committed."""
 
     read: ReadNote
-    agreed: AgreedNote
+    agreed: BaselineEntry
     commands: Sequence[Executable]
     placeholders: Sequence[str]
     is_alone: bool
@@ -123,10 +121,10 @@ class FileIntake:
         """
 
         def take(replica: Replica) -> list[_Result]:
-            notes = self._source.notes(replica)
-            notes.follow(())
-            if any(each.agreed is None for each in read):
-                notes.find_untold()
+            self._source.notes(replica).follow(())
+            for each in read:
+                if each.agreed is None:  # before any file of these gets a key
+                    self._source.set_apart_at(replica, each.item)
             self.stale_saves.note_lines(replica, read)
             results: dict[str, _Result] = {}
             transaction = _Transaction()
@@ -154,7 +152,7 @@ class FileIntake:
 
     def take_many(
         self, read: Iterator[ReadNote], name: str
-    ) -> Iterator[tuple[str, str]]:
+    ) -> Iterator[tuple[str, RefusedError]]:
         """Take many new files of a folder called `name`; links may lead to any of them.
 
         Yields (item, fault), also for files that are taken in spite of it. `agree`
@@ -168,36 +166,23 @@ class FileIntake:
 
         def files() -> Iterator[ArchivedFile]:
             for each in read:
-                own = _dated(each)
-                if each.mode is not None and self.modes.allowed is not None:
-                    own |= as_mode({}, each.mode & SHARED)
-                reading.own[item_at(each.path)] = own
-                yield ArchivedFile(item_at(each.path), each.content)
+                reading.own[each.item] = partial(self._own, each)
+                yield ArchivedFile(each.item, each.content)
 
         for step in reading.steps(reader.commands(files(), reading.known)):
             for refusal in self._in_owner(step).refusals:
-                yield refusal.item, message_of(refusal.error)
+                yield refusal.item, refusal.error
         self._source.forget_notes()  # it knows none of these
 
-    def agree(
-        self, read: Sequence[ReadNote]
-    ) -> list[tuple[AgreedNote, NodeNow | None]]:
-        """Agree on files that `take_many` took as they are; others are left out.
+    def agree(self, read: Sequence[ReadNote]) -> list[BaselineEntry]:
+        """Agree on files that `take_many` took as they are; others are left out."""
 
-        Returns the agreements, and how their nodes are now.
-        """
-
-        def agree(replica: Replica) -> list[tuple[AgreedNote, NodeNow | None]]:
+        def agree(replica: Replica) -> list[BaselineEntry]:
             keys = self._source.notes(replica).keys()
-            found = [each for each in read if self._is_taken(replica, keys, each)]
-            agreed = [
-                self._agreed(replica, each, keys[item_at(each.path)]) for each in found
-            ]
-            contents = [
-                (note.node, file.content)
-                for file, (note, _) in zip(found, agreed, strict=True)
-            ]
-            self._source.write(replica, [note for note, _ in agreed], contents)
+            found = {keys[e.item]: e for e in read if self._is_taken(replica, keys, e)}
+            agreed = [self._agreed(replica, each, key) for key, each in found.items()]
+            contents = [(key, each.content) for key, each in found.items()]
+            self._source.write(replica, agreed, contents)
             return agreed
 
         return self._in_owner(agree)
@@ -209,11 +194,8 @@ class FileIntake:
             self._revive(replica, agreed.node)
         item, mixed = _item_of(replica, read), None
         if agreed is not None and first_meetings.has_mixture(replica, agreed.node):
-            mixed, agreed, item = agreed, None, read.item or item_at(read.path)
-        if agreed is None and (known := notes.keys().get(item)) is not None:
-            first_meetings.set_apart(
-                replica, self._source.name, [known], self._wall_ms()
-            )
+            mixed, agreed, item = agreed, None, read.item
+            self._source.set_apart_at(replica, item)
         if agreed is not None and notes.keys().get(item) != agreed.node:
             owner = notes.keys().get(item, agreed.node)
             if visible_node(replica, owner) is not None:
@@ -222,7 +204,7 @@ class FileIntake:
             self._source.write(replica, commands=[RestoreNode(agreed.node)])
             if notes.keys().get(item) != agreed.node:
                 agreed = None
-        own = partial(self._own, replica, read, item, is_new=agreed is None)
+        own = partial(self._own, replace(read, agreed=agreed, item=item), replica)
         file = ArchivedFile(item, read.content)
         taken = notes.take(file, own)
         held = None if agreed is None else self._source.content(replica, agreed)
@@ -263,7 +245,7 @@ class FileIntake:
         self._source.notes(replica).follow([each.agreed.node for each in files])
         return {each.read.path: self._after_commit(replica, each) for each in files}
 
-    def _after_commit(self, replica: Replica, staged: _Staged) -> AgreedNote:
+    def _after_commit(self, replica: Replica, staged: _Staged) -> BaselineEntry:
         """Return an agreement, with the state of its node if the file shows that."""
         found, content = staged.agreed, staged.read.content
         if is_as_read(replica, self._source.name, found.item):
@@ -306,12 +288,10 @@ class FileIntake:
             last |= dict.fromkeys(edited, now_ms)
             replica.apply([Pulse(key, 1.0) for key in edited], now_ms)
 
-    def _own(
-        self, replica: Replica, read: ReadNote, item: str, key: NodeKey, *, is_new: bool
-    ) -> Metadata:
+    def _own(self, read: ReadNote, replica: Replica, key: NodeKey) -> Metadata:
         """Return what the node of a file learns about it, beside what it says."""
-        if is_new or read.agreed is None:
-            made = first_meetings.birth_marks(replica, self._settings, key, item)
+        if read.agreed is None:
+            made = first_meetings.birth_marks(replica, self._settings, key, read.item)
             return (
                 _dated(read)
                 | made
@@ -322,22 +302,20 @@ class FileIntake:
         edited |= self.modes.marks(replica, key, read.mode, read.agreed.modes)
         return edited | (_dated(read) if is_late else {})
 
-    def _is_as_agreed(self, replica: Replica, agreed: AgreedNote | None) -> bool:
+    def _is_as_agreed(self, replica: Replica, agreed: BaselineEntry | None) -> bool:
         """Whether the node of a known file has not changed since they agreed."""
         if agreed is None:
             return False
         now = self._source.shown.now(replica, agreed.node)
         return now is not None and now.state == agreed.state
 
-    def _agreed(
-        self, replica: Replica, read: ReadNote, key: NodeKey
-    ) -> tuple[AgreedNote, NodeNow | None]:
-        """Return the agreement on a file that was just read, and its node."""
+    def _agreed(self, replica: Replica, read: ReadNote, key: NodeKey) -> BaselineEntry:
+        """Return the agreement on a file that was just read."""
         now = self._source.shown.now(replica, key)
         item, digest = item_at(read.path), content_digest(read.content)
         is_same = now is not None and is_as_read(replica, self._source.name, item)
         state = now.state if now is not None and is_same else b""
-        return AgreedNote(key, item, read.path, read.mark, digest, state), now
+        return BaselineEntry(key, item, read.path, read.mark, digest, state)
 
     def _is_taken(
         self, replica: Replica, keys: Mapping[str, NodeKey], read: ReadNote
@@ -352,17 +330,17 @@ class FileIntake:
 
 
 def _agreement(
-    read: ReadNote, key: NodeKey, item: str, before: AgreedNote | None
-) -> AgreedNote:
+    read: ReadNote, key: NodeKey, item: str, before: BaselineEntry | None
+) -> BaselineEntry:
     """Return the agreement on a file whose node may have other changes, too."""
     digest, modes = content_digest(read.content), before.modes if before else None
-    return AgreedNote(key, item, read.path, read.mark, digest, b"", modes=modes)
+    return BaselineEntry(key, item, read.path, read.mark, digest, b"", modes=modes)
 
 
 def _item_of(replica: Replica, read: ReadNote) -> str:
     """Return the item of a file: that of its node, if it has one."""
     if read.agreed is None:
-        return read.item or item_at(read.path)
+        return read.item
     node = any_node(replica, read.agreed.node)
     origin = None if node is None else origin_of(node)
     return read.agreed.item if origin is None else origin.item

@@ -46,7 +46,7 @@ from crdt.read_model.past.node_past import NodeChange, changes_of
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.sources.notes_folders import (
-    AgreedNote,
+    BaselineEntry,
     FileMark,
     NotesFolder,
     content_digest,
@@ -69,7 +69,7 @@ def birth_marks(
     return as_made({} if node is None else node.metadata, folder.mark, key, item)
 
 
-def edit_marks(replica: Replica, agreed: AgreedNote, mark: FileMark) -> Metadata:
+def edit_marks(replica: Replica, agreed: BaselineEntry, mark: FileMark) -> Metadata:
     """Return what a node gets whose file was edited, so that old copies are known."""
     node = any_node(replica, agreed.node)
     has_lasted = mark.time_ns - agreed.file.time_ns >= _LASTING_NS
@@ -98,24 +98,13 @@ def has_mixture(replica: Replica, key: NodeKey) -> bool:
     return node is not None and is_mixture(node)
 
 
-def own_mixtures(
-    replica: Replica, folder: NotesFolder, keys: Iterable[NodeKey]
-) -> list[NodeKey]:
-    """Return those of some nodes that are mixtures with something of this device.
+def has_own_part(replica: Replica, folder: NotesFolder, mixture: Node) -> bool:
+    """Whether a mixture has something of this device.
 
-    Of the others it has only copies, which come again from those who wrote them.
+    Else its file is a copy, which comes again from the device that wrote it.
     """
-    nodes = (any_node(replica, key) for key in keys)
-    return [
-        node.key
-        for node in nodes
-        if node is not None
-        and is_mixture(node)
-        and (
-            is_made_in(node, folder.mark)
-            or any(map(_is_own_edit, _past(replica, node.key)))
-        )
-    ]
+    past = _past(replica, mixture.key)
+    return is_made_in(mixture, folder.mark) or any(map(_is_own_edit, past))
 
 
 def _is_own_edit(change: NodeChange) -> bool:
@@ -123,7 +112,7 @@ def _is_own_edit(change: NodeChange) -> bool:
 
 
 def parting(
-    replica: Replica, folder: int, mixed: AgreedNote, taken: TakenNote
+    replica: Replica, folder: int, mixed: BaselineEntry, taken: TakenNote
 ) -> Iterator[Executable]:
     """Yield what follows when the file of a mixture is taken as a new note."""
     take = taken.commands[0]

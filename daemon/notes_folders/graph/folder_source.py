@@ -16,13 +16,14 @@ from crdt.ids import NodeKey
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import (
-    AgreedNote,
+    BaselineEntry,
     NotesFolder,
     forget_agreed,
     read_content,
     write_agreed,
 )
 from crdt.store.sources.replaced_contents import keep_replaced
+from daemon.notes_folders.graph import first_meetings
 from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.sources.changed_notes import SourceNotes
 from daemon.sources.linking.linker import GetLinker
@@ -59,14 +60,21 @@ class FolderSource:
         """Let `notes` begin anew."""
         self._notes = None
 
-    def content(self, replica: Replica, note: AgreedNote) -> bytes | None:
+    def set_apart_at(self, replica: Replica, item: str) -> None:
+        """Learn which node has the item of a new file, and trash it if it is mixed."""
+        notes = self.notes(replica)
+        notes.find_untold(item)
+        if (key := notes.keys().get(item)) is not None:
+            first_meetings.set_apart(replica, self.name, [key], self._wall_ms())
+
+    def content(self, replica: Replica, note: BaselineEntry) -> bytes | None:
         """Return the bytes that were agreed on last."""
         return replica.read_store(partial(read_content, folder=self.folder, note=note))
 
     def write(
         self,
         replica: Replica,
-        notes: Sequence[AgreedNote] = (),
+        notes: Sequence[BaselineEntry] = (),
         contents: Sequence[tuple[NodeKey, bytes]] = (),
         *,
         gone: Sequence[NodeKey] = (),

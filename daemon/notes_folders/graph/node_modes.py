@@ -8,7 +8,7 @@ Rules of this file:
 3. That a file is private is written together with the text that it had then.
 """
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Final
 
@@ -39,15 +39,6 @@ class NodeModes:
         self._wall_ms = wall_ms
         self.allowed: int | None = None
         """The bits that the umask leaves; None if the disk keeps no modes."""
-
-    def read(self, keys: Collection[NodeKey]) -> dict[NodeKey, int]:
-        """Return the shared modes of some nodes."""
-
-        def read(replica: Replica) -> dict[NodeKey, int]:
-            nodes = {key: any_node(replica, key) for key in keys}
-            return {k: shared_mode(e.metadata if e else {}) for k, e in nodes.items()}
-
-        return self._in_owner(read) if keys else {}
 
     def merge(
         self, files: Mapping[NodeKey, tuple[int, AgreedModes | None]]

@@ -14,11 +14,19 @@ from crdt.graph.commands import (
     SetOrigin,
     text_tag,
 )
-from crdt.graph.origin import Origin, former_items, is_revived, item_tag, origin_of
+from crdt.graph.origin import (
+    Origin,
+    former_items,
+    is_revived,
+    item_in,
+    item_tag,
+    origin_of,
+)
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import visible_node
 from crdt.replica.replica import Replica
-from crdt.store.sources.notes_folders import AgreedNote, read_content
+from crdt.store.sources.notes_folders import BaselineEntry, read_content
+from daemon.attachments.described import described_file
 from daemon.interchange.labels import label_of
 from daemon.interchange.markdown.note_bytes import TITLE, told_label
 from daemon.interchange.markdown.note_paths import note_origin
@@ -27,7 +35,7 @@ from daemon.interchange.markdown.relabelling import relabelling
 from daemon.interchange.tar import ArchivedFile
 from daemon.notes_folders.graph.shown_notes import ShownNotes
 from daemon.notes_folders.note_paths import marked_path
-from daemon.notes_folders.planning import GiveItem
+from daemon.notes_folders.reconcile.actions import GiveItem
 from daemon.sources.arranging.labels import label_at
 from daemon.sources.changed_notes import SourceNotes
 from daemon.sources.linking.upgrade import uses_legacy_rules
@@ -82,18 +90,18 @@ class NewNames:
         return node is not None and origin_of(node) is not None and is_revived(node)
 
     def _item_of(self, key: NodeKey) -> str:
-        now = self._shown.now(self._replica, key)
-        return "" if now is None else now.item
+        node = visible_node(self._replica, key)
+        return (node and item_in(node.metadata)) or ""
 
     def _content(self, key: NodeKey) -> bytes:
-        now = self._shown.now(self._replica, key)
-        return (
-            b""
-            if now is None or now.is_new
-            else self._shown.content(self._replica, key)
-        )
+        """Return the bytes of a note, or the hash of an attachment."""
+        if (now := self._shown.now(self._replica, key)) is not None:
+            return b"" if now.is_new else self._shown.content(self._replica, key)
+        node = visible_node(self._replica, key)
+        file = None if node is None else described_file(node)
+        return b"" if file is None else file.hash.encode()
 
-    def mend_links(self, notes: Sequence[tuple[AgreedNote, str]]) -> None:
+    def mend_links(self, notes: Sequence[tuple[BaselineEntry, str]]) -> None:
         """Let links follow notes whose names lost against others: (note, new item).
 
         Whoever knew the name here has done with the links what they wanted.
@@ -115,7 +123,7 @@ class NewNames:
             yield from notes.relink(key, name, _name_of(former))
         yield from self.renaming({key: item})
 
-    def relabel(self, agreed: AgreedNote, folder: int) -> None:
+    def relabel(self, agreed: BaselineEntry, folder: int) -> None:
         """Bring the label of a node and the place where its note has it into step."""
         key = agreed.node
         node = self._shown.exported(self._replica, key)

@@ -13,9 +13,11 @@ from crdt.graph.origin import shown_metadata
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import visible_node
 from crdt.replica.replica import Replica
-from crdt.store.sources.notes_folders import IGNORED, AgreedNote
+from crdt.store.sources.notes_folders import IGNORED, BaselineEntry
 from daemon.interchange.markdown import note_text, notes
+from daemon.interchange.markdown.notes import is_note
 from daemon.interchange.tar import ArchivedFile
+from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.in_owner import InOwner, in_groups
 from fractality_client.messages import join_messages
@@ -28,21 +30,18 @@ class Remarks:
         """Know of none."""
         self._in_owner = in_owner
         self._source = source
-        self._checked: dict[NodeKey, bytes] = {}
         self._faults: dict[NodeKey, str] = {}
         self.by_path: Mapping[str, str] = {}
 
-    def update(self, agreed: Mapping[NodeKey, AgreedNote]) -> None:
+    def update(self, baseline: Baseline) -> None:
         """Check the notes whose bytes have changed. Blocks."""
-        changed = [e for e in agreed.values() if self._checked.get(e.node) != e.digest]
+        agreed, keys, baseline.rewritten = baseline.entries, baseline.rewritten, set()
+        changed = [e for e in map(agreed.get, keys) if e and is_note(e.path)]
         for group in in_groups(changed):
             contents = self._in_owner(partial(self._without_metadata, group))
             for each in group:
-                self._checked[each.node] = each.digest
                 self._faults[each.node] = _fault(each, contents.get(each.node, b""))
         self._faults = {k: e for k, e in self._faults.items() if e and k in agreed}
-        for key in self._checked.keys() - agreed.keys():
-            del self._checked[key]
         self.by_path = {
             agreed[key].path: each
             for key, each in self._faults.items()
@@ -50,7 +49,7 @@ class Remarks:
         }
 
     def _without_metadata(
-        self, agreed: Sequence[AgreedNote], replica: Replica
+        self, agreed: Sequence[BaselineEntry], replica: Replica
     ) -> dict[NodeKey, bytes]:
         """Return the bytes of the notes whose front matter gave no metadata."""
         return {
@@ -61,7 +60,7 @@ class Remarks:
         }
 
 
-def _fault(note: AgreedNote, content: bytes) -> str:
+def _fault(note: BaselineEntry, content: bytes) -> str:
     with suppress(InvalidError):
         if note_text.part(content).front:
             faults = notes.parse(ArchivedFile(note.item, content)).faults

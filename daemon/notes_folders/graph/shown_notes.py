@@ -9,6 +9,7 @@ from typing import Final
 import msgspec
 
 from crdt.graph.derived import is_derived
+from crdt.graph.file_modes import shared_mode
 from crdt.graph.origin import (
     Origin,
     is_made_in,
@@ -36,7 +37,7 @@ from daemon.interchange.markdown.note_paths import (
 from daemon.interchange.markdown.notes import SUFFIX, TAGGED, is_note
 from daemon.interchange.records import ExportedNode
 from daemon.notes_folders.note_paths import marked_path
-from daemon.notes_folders.planning import NodeNow
+from daemon.notes_folders.reconcile.states import NodeNow
 from daemon.sources.arranging.places import new_note_folder
 
 _DIGEST_BYTES: Final = 16
@@ -83,6 +84,7 @@ class ShownNotes:
             is_new=origin_of(node) is None,
             is_born_as_file=is_made_in(node),
             may_name_others=bool(explicit or removed) or origin_of(node) is None,
+            mode=shared_mode(node.metadata),
         )
 
     def _learn_item(

@@ -14,8 +14,8 @@ from crdt.store.sources.replaced_contents import (
     last_replaced_ms,
     read_replaced,
 )
+from daemon.notes_folders.graph.file_contents import ReadNote
 from daemon.notes_folders.graph.folder_source import FolderSource
-from daemon.notes_folders.graph.read_note import ReadNote
 from daemon.notes_folders.graph.save_base import added_lines, text_before
 from daemon.notes_folders.in_owner import InOwner
 

@@ -17,13 +17,11 @@ from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
-from crdt.store.sources.notes_folders import FileMark, NotesFolder
+from crdt.store.sources.notes_folders import FileMark, NotesFolder, write_notes_folder
 from daemon.attachments.described import file_metadata
-from daemon.notes_folders.attachments.attachment_graph import AttachmentGraph
-from daemon.notes_folders.attachments.attachment_mirror import AttachmentMirror
-from daemon.notes_folders.disk.errors import NameRefusedError
-from daemon.notes_folders.graph.notes_graph import NotesGraph
-from daemon.notes_folders.mirror import Mirror
+from daemon.notes_folders.cycle import CycleDeps, FolderCycle
+from daemon.notes_folders.disk.errors import ELSEWHERE, NameRefusedError
+from daemon.notes_folders.graph.folder_graph import FolderGraph
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.settled_files import EMPTIED_MS
 from tests.support.replicas.exchanging import give, running
@@ -57,14 +55,15 @@ class MortalDisk(NotesDisk):
             self._tick()
         return super().mark(path)
 
-    def prepare(self, path, content, shared=READABLE, group=None):
+    def prepare(self, path, chunks, shared=READABLE, group=None):
         if set(path) & set(self._refused):
             raise NameRefusedError(path)
-        temporary = super().prepare(path, content, shared, group)
+        temporary = super().prepare(path, chunks, shared, group)
         try:
             self._tick()
         except KilledError:
-            (self._root / temporary).write_bytes(content[: len(content) // 2])
+            whole = self._root / temporary
+            os.truncate(whole, whole.stat().st_size // 2)
             raise
         return temporary
 
@@ -89,13 +88,49 @@ class MortalDisk(NotesDisk):
         self._tick()
 
 
+class Bytes:
+    """The files of all devices."""
+
+    def __init__(self) -> None:
+        self.files: dict[str, bytes] = {}
+        self.is_connected = True
+
+    def add(self, chunks: Iterable[bytes], media_type: str) -> Metadata:
+        """Keep a small file."""
+        content = b"".join(chunks)
+        digest = hashlib.sha256(content).digest()
+        self.files[digest.hex()] = content
+        return file_metadata(
+            WantedFile(FileHash(digest), len(content), digest), media_type
+        )
+
+    def lacking(self, hashes):
+        """Return the files that no device has."""
+        return set(hashes) - self.files.keys()
+
+    def read(self, hash_: str) -> Iterator[bytes]:
+        """Yield the first half of a file, and the second one if it can be had."""
+        content = self.files[hash_]
+        yield content[: len(content) // 2]
+        if not self.is_connected:
+            raise NotFoundError("no device has it")
+        yield content[len(content) // 2 :]
+
+
 @dataclass(eq=False)
 class Mirrored:
     """A device and its folder."""
 
     device: Device
     folder: Path
-    mirror: Mirror = field(init=False)
+    cycle: FolderCycle = field(init=False)
+    files: Bytes = field(default_factory=Bytes)
+    is_sure: bool = False
+    """Whether the person says at once that files were deleted on purpose."""
+    jobs: list | None = None
+    """With a list, the worker does one job between two steps; else each at once."""
+    settings: dict = field(default_factory=dict)
+    round_trips: int = 0
     has_new_thoughts: bool = False
     is_joining: bool = False
     """Whether the folder is just being added."""
@@ -124,33 +159,45 @@ class Mirrored:
             f"{self.device.number:04}",
             has_new_thoughts=self.has_new_thoughts,
             is_joining=self.is_joining,
+            **self.settings,
         )
-        graph = NotesGraph(
+        self.replica.write_store(lambda store: write_notes_folder(store, settings, 1))
+        if self.jobs:
+            self.jobs.clear()
+        graph = FolderGraph(
             self._in_owner, linker_of, 1, settings, lambda: self.device.now_ms
         )
         disk = MortalDisk(settings, self._tick, self.refused)
-        self.mirror = Mirror(
-            disk,
-            graph,
+        deps = CycleDeps(
+            self.files,
+            lambda job: job() if self.jobs is None else self.jobs.append(job),
             lambda: self.device.monotonic_ms,
             lambda: self.replica.is_read_only,
         )
+        self.cycle = FolderCycle(disk, graph, deps)
 
     def look(self, ms: int = EMPTIED_MS) -> bool:
         """Do what can be done now; return whether something is left to do."""
         committed = self.replica.take_committed()
         if committed is not None:
             keys = [NodeKey(each.source or each.key) for each in committed.events]
-            self.mirror.nodes_changed(keys)
-        self.mirror.look_again()
-        waits = self.mirror.step() is not None
+            self.cycle.nodes_changed(keys)
+        self.cycle.look_again()
+        if self.jobs:
+            self.jobs.pop(0)()
+        waits = self.cycle.step() is not None
+        if self.cycle.gone is not None and self.is_sure:
+            self.cycle.answer(are_deleted=True)
+            waits = True
+        if ELSEWHERE in self.cycle.left_out.values():
+            waits = bool(self.cycle.waiting())
         self.device.monotonic_ms += ms
         self.device.now_ms += ms
         return waits or committed is not None
 
     def settle(self) -> None:
         """Let time pass until nothing is left to do."""
-        for _ in range(_ROUNDS):
+        for _ in range(_ROUNDS if self.jobs is None else 10 * _ROUNDS):
             if not self.look():
                 return
         raise AssertionError("the folder does not come to rest")
@@ -220,6 +267,7 @@ class Mirrored:
 
     def _in_owner(self, task: Callable[[Replica], Answer]) -> Answer:
         self._tick()
+        self.round_trips += 1
         answer = task(self.replica)
         self._tick()
         return answer
@@ -236,80 +284,13 @@ class Mirrored:
                 act()
 
 
-class Bytes:
-    """The files of all devices."""
-
-    def __init__(self) -> None:
-        self.files: dict[str, bytes] = {}
-        self.is_connected = True
-
-    def add(self, chunks: Iterable[bytes], media_type: str) -> Metadata:
-        """Keep a small file."""
-        content = b"".join(chunks)
-        digest = hashlib.sha256(content).digest()
-        self.files[digest.hex()] = content
-        return file_metadata(
-            WantedFile(FileHash(digest), len(content), digest), media_type
-        )
-
-    def lacking(self, hashes):
-        """Return the files that no device has."""
-        return set(hashes) - self.files.keys()
-
-    def read(self, hash_: str) -> Iterator[bytes]:
-        """Yield the first half of a file, and the second one if it can be had."""
-        content = self.files[hash_]
-        yield content[: len(content) // 2]
-        if not self.is_connected:
-            raise NotFoundError("no device has it")
-        yield content[len(content) // 2 :]
-
-
-class WithPictures(Mirrored):
-    """A device whose folder has pictures beside the notes."""
-
-    files: Bytes
-    is_sure = False
-    """Whether the person says at once that files were deleted on purpose."""
-
-    def begin(self) -> None:
-        """Start anew, as after a kill."""
-        super().begin()
-        settings = NotesFolder(
-            str(self.folder),
-            "notes",
-            f"{self.device.number:04}a",
-            is_joining=self.is_joining,
-        )
-        self.pictures = AttachmentMirror(
-            MortalDisk(settings, self._tick, self.refused),
-            AttachmentGraph(self._in_owner, 1, settings, lambda: self.device.now_ms),
-            self.files,
-            lambda: self.device.monotonic_ms,
-            lambda: self.replica.is_read_only,
-        )
-
-    def look(self, ms: int = EMPTIED_MS) -> bool:
-        """Do what can be done now; return whether something is left to do."""
-        numbers = range(1, len(self.replica.index.keys) + 1)
-        self.pictures.nodes_changed(map(self.replica.index.keys.key, numbers))
-        self.pictures.look_again()
-        is_waiting = self.pictures.step() is not None
-        if self.pictures.gone is not None and self.is_sure:
-            self.pictures.answer(are_deleted=True)
-        is_asked = (
-            self.pictures.gone is not None and not self.is_sure
-        ) or not self.files.is_connected
-        return super().look(ms) or (is_waiting and not is_asked)
-
-
 @contextmanager
-def with_pictures(count: int) -> Iterator[list[WithPictures]]:
+def with_folders(count: int) -> Iterator[list[Mirrored]]:
     """Run some devices of one person, each with an empty folder."""
     with running(count) as devices:
-        WithPictures.files = Bytes()
+        files = Bytes()
         yield [
-            WithPictures(each, each.home.parent / f"notes {number}")
+            Mirrored(each, each.home.parent / f"notes {number}", files)
             for number, each in enumerate(devices)
         ]
 

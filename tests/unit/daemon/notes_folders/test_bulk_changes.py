@@ -152,7 +152,7 @@ def test_a_refused_file_costs_only_itself(two, monkeypatch):
     monkeypatch.setattr(limits, "check_body", check)
     write_all(laptop, "new")
     laptop.settle()
-    assert [*laptop.mirror.left_out] == ["a/Note 7.md"]
+    assert [*laptop.cycle.left_out] == ["a/Note 7.md"]
     assert [key for key, body in laptop.texts().items() if "old" in body] == [
         "a/Note 7"
     ]

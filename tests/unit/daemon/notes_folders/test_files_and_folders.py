@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.replicas.mirrored import exchange, with_pictures
+from tests.support.replicas.mirrored import exchange, with_folders
 
 NAMES = ["recipes", "tea.md"]
 ROUNDS = int(os.environ.get("FOLDER_ROUNDS", "12"))
@@ -37,7 +37,7 @@ def turn(place: Path, dice: random.Random, text: str) -> None:
 def test_files_and_folders_take_each_others_names(seed: int) -> None:
     """Notes and attachments, on either device, also with a kill."""
     dice = random.Random(seed)
-    with with_pictures(2) as two:
+    with with_folders(2) as two:
         for name in (*NAMES, "stays.md", "stays.png"):
             two[0].write(name, f"{name}\n")
         exchange(*two)
@@ -52,4 +52,4 @@ def test_files_and_folders_take_each_others_names(seed: int) -> None:
                 each.settle()  # one mirror may just have made way for the other one
 
             assert two[0].read() == two[1].read() == wanted
-            assert [e.mirror.left_out | e.pictures.left_out for e in two] == [{}, {}]
+            assert [e.cycle.left_out | e.cycle.left_out for e in two] == [{}, {}]

@@ -13,7 +13,7 @@ from daemon.interchange.ignore_rules import IGNORE_FILE, IgnoreRules
 from daemon.notes_folders.watching import Watcher
 from fractality_client import platform
 from tests.support.daemons.daemons import wait_until
-from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
+from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
 
 PATHS = [f"{at}{name}" for at in ("", "a/", "a/b/") for name in ("x.md", "y.png")]
 PATTERNS = ["a/", "b/", "*.md", "*.png", "/x.md", "!a/x.md", "a/*"]
@@ -22,32 +22,32 @@ ROUNDS = int(os.environ.get("IGNORE_ROUNDS", "12"))
 
 
 @pytest.fixture
-def two() -> Iterator[list[WithPictures]]:
-    with with_pictures(2) as devices:
+def two() -> Iterator[list[Mirrored]]:
+    with with_folders(2) as devices:
         for number, path in enumerate(PATHS):
             devices[0].write(path, f"w{number}\n")
         exchange(*devices)
         yield devices
 
 
-def ignore(one: WithPictures, *patterns: str) -> IgnoreRules:
+def ignore(one: Mirrored, *patterns: str) -> IgnoreRules:
     one.write(IGNORE_FILE, "\n".join(patterns))
     one.settle()
     return IgnoreRules("\n".join(patterns))
 
 
-def files(one: WithPictures) -> dict[str, str]:
+def files(one: Mirrored) -> dict[str, str]:
     return {path: text for path, text in one.read().items() if path != IGNORE_FILE}
 
 
-def stamps(one: WithPictures, rules: IgnoreRules) -> dict[str, object]:
+def stamps(one: Mirrored, rules: IgnoreRules) -> dict[str, object]:
     found = {path: (one.folder / path).stat() for path in files(one)}
     return {
         at: (e.st_ino, e.st_ctime_ns) for at, e in found.items() if rules.ignores(at)
     }
 
 
-def in_graph(one: WithPictures) -> set[str]:
+def in_graph(one: Mirrored) -> set[str]:
     stored = b" ".join(one.files.files.values()).decode()
     return {*WORD.findall(" ".join([*one.texts().values(), stored]))}
 
@@ -82,7 +82,7 @@ def test_nothing_ignored_is_touched_and_nothing_is_lost(two, seed: int) -> None:
             {k: e for k, e in files(d).items() if not rules.ignores(k)} for d in two
         ]
         assert shared[0] == shared[1]
-        assert not laptop.mirror.left_out | laptop.pictures.left_out
+        assert not laptop.cycle.left_out | laptop.cycle.left_out
 
     (laptop.folder / IGNORE_FILE).unlink()
     if seed % 2:

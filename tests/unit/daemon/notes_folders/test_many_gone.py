@@ -8,15 +8,15 @@ from collections.abc import Iterator
 
 import pytest
 
-from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
+from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
 
 LONG_AGO = 1_000_000_000
 
 
 @pytest.fixture(params=["md", "png"])
-def asked(request: pytest.FixtureRequest) -> Iterator[WithPictures]:
+def asked(request: pytest.FixtureRequest) -> Iterator[Mirrored]:
     """Yield a device that asks about twelve files, which another one has deleted."""
-    with with_pictures(2) as (laptop, phone):
+    with with_folders(2) as (laptop, phone):
         for number in range(12):
             laptop.write(f"{number}.{request.param}", f"{number}")
         exchange(laptop, phone)
@@ -31,21 +31,20 @@ def asked(request: pytest.FixtureRequest) -> Iterator[WithPictures]:
         yield phone
 
 
-def _gone(one: WithPictures) -> int:
-    return sum(each.gone.gone for each in (one.mirror, one.pictures) if each.gone)
+def _gone(one: Mirrored) -> int:
+    return len(one.cycle.gone.paths) if one.cycle.gone else 0
 
 
-def _answer(one: WithPictures, *, are_deleted: bool) -> None:
-    one.mirror.answer(are_deleted=are_deleted)
-    one.pictures.answer(are_deleted=are_deleted)
+def _answer(one: Mirrored, *, are_deleted: bool) -> None:
+    one.cycle.answer(are_deleted=are_deleted)
 
 
-def _change_marks(one: WithPictures, count: int, seconds: int = LONG_AGO) -> None:
+def _change_marks(one: Mirrored, count: int, seconds: int = LONG_AGO) -> None:
     for path in sorted(one.folder.glob("[0-9]*"))[:count]:
         os.utime(path, (seconds, seconds))
 
 
-def test_nothing_is_removed_without_an_answer(asked: WithPictures) -> None:
+def test_nothing_is_removed_without_an_answer(asked: Mirrored) -> None:
     """The nine other files alone would be too few to ask about."""
     _change_marks(asked, 3)
     for _ in range(3):
@@ -56,7 +55,7 @@ def test_nothing_is_removed_without_an_answer(asked: WithPictures) -> None:
 @pytest.mark.parametrize(("are_deleted", "left"), [(True, 0), (False, 12)])
 @pytest.mark.parametrize("count", [2, 12])
 def test_the_answer_holds_for_all_files(
-    asked: WithPictures, left: int, count: int, *, are_deleted: bool
+    asked: Mirrored, left: int, count: int, *, are_deleted: bool
 ) -> None:
     """Also for those that settle after the others."""
     _change_marks(asked, count)
@@ -66,7 +65,7 @@ def test_the_answer_holds_for_all_files(
 
 
 def test_the_answer_holds_for_a_removal_that_is_tried_again(
-    asked: WithPictures,
+    asked: Mirrored,
 ) -> None:
     """The marks change when two files are left."""
 

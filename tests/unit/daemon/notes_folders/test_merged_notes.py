@@ -58,7 +58,7 @@ def test_a_change_that_comes_by_both_ways_is_there_once(
     exchange(*two)
 
     assert laptop.read() == {"tea.md": "one\nand a half\ntwo\n"}
-    assert list(phone.mirror.left_out) == [
+    assert list(phone.cycle.left_out) == [
         "tea.sync-conflict-20261223-120000-ABCDEFG.md"
     ]
 
@@ -80,7 +80,7 @@ def test_a_file_keeps_what_its_thought_cannot_hold(
     for path, text in texts.items():
         laptop.write(path, text)
     exchange(laptop, phone)
-    assert laptop.mirror.left_out.keys() == {"milk.md", "tea.md"}
+    assert laptop.cycle.left_out.keys() == {"milk.md", "tea.md"}
 
     laptop.do(PutBody("milk", "z." * (HALF // 2)))
     exchange(laptop, phone)
@@ -106,7 +106,7 @@ def test_a_fault_in_the_midst_of_writing_doubles_nothing(
     laptop.intruder = 0, fail
     with pytest.raises(FolderFaultError):
         laptop.settle()
-    laptop.mirror.save()  # as at the end of the daemon
+    laptop.cycle.save()  # as at the end of the daemon
     laptop.do(PutBody("tea", "Green.\nBlack.\nWhite.\n"))
     laptop.begin()
     laptop.settle()
@@ -127,4 +127,4 @@ def test_a_note_may_grow_too_long(two: tuple[Mirrored, Mirrored]) -> None:
     laptop.write("tea.md", "Green.\nWhite.\n")
     laptop.settle()
     assert laptop.read() == {"tea.md": "Green.\nBlack.\nWhite.\n"}
-    assert laptop.mirror.left_out == {}
+    assert laptop.cycle.left_out == {}

@@ -14,14 +14,19 @@ import pytest
 from crdt.store.sources.notes_folders import (
     UNMARKED,
     YOUNG,
+    BaselineEntry,
     NotesFolder,
     PlannedWrite,
     content_digest,
 )
 from daemon.notes_folders import notes_disk
-from daemon.notes_folders.changed_files import ChangedFiles
+from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.disk.errors import NoteChangedError
+from daemon.notes_folders.kinds.notes import NoteHandler
+from daemon.notes_folders.note_paths import FileKind
 from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.notes_folders.scan import FolderScanner
+from daemon.notes_folders.transfers import Transfers
 from daemon.sources.foreign_files import is_conflict_copy
 from daemon.store_and_forward.careful_renames import exchange
 from tests.support.replicas.mirrored import unprivileged
@@ -33,7 +38,7 @@ _PATH: Final = "tea.md"
 
 def write(disk: NotesDisk, digest: bytes) -> None:
     """Replace the note, as a change in the graph does."""
-    temporary = disk.prepare(_PATH, b"of the graph")
+    temporary = disk.prepare(_PATH, [b"of the graph"])
     try:
         disk.place(temporary, _PATH, digest)
     except NoteChangedError:
@@ -51,6 +56,14 @@ def folder() -> Iterator[Path]:
     """Make an empty folder."""
     with scratch_folder() as found:
         yield found
+
+
+def scanner(disk, *known):
+    baseline = Baseline()
+    for path in known:
+        baseline.put(BaselineEntry(path, path, path, UNMARKED, b"", b""))
+    handlers = {FileKind.NOTE: NoteHandler(disk, None, baseline)}
+    return FolderScanner(disk, baseline, handlers, Transfers(None, None), lambda: 0)
 
 
 def on(folder: Path) -> NotesDisk:
@@ -73,7 +86,7 @@ def test_a_note_keeps_its_rights(folder: Path) -> None:
 def test_a_folder_that_is_used_anew_meets_no_file_of_before(folder: Path) -> None:
     """The thread of before may still write a large one."""
     before, disk = on(folder), on(folder)
-    old, new = before.prepare(_PATH, b"old"), disk.prepare("milk.md", b"new")
+    old, new = before.prepare(_PATH, [b"old"]), disk.prepare("milk.md", [b"new"])
 
     before.place(old, _PATH, None)
     disk.place(new, "milk.md", None)
@@ -106,12 +119,12 @@ def test_what_may_not_be_read_stops_no_other_note(folder: Path) -> None:
     (folder / _PATH).chmod(0)
     (folder / "lost+found").mkdir(mode=0)
     disk = on(folder)
-    files = ChangedFiles(disk, lambda _: None, lambda: 0)
+    files = scanner(disk)
 
     with unprivileged():
         found = disk.scan()
         files.add_settled(found)
-        read = files.take(())
+        read = files.take()
 
     assert set(found) == {_PATH, "milk.md"}
     assert set(read) == {"milk.md"}
@@ -124,11 +137,10 @@ def test_a_file_that_left_before_the_start_waits_for_its_new_name(
     """That waits as another note is just leaving, too."""
     (folder / "new.md").write_bytes(b"")
     disk = on(folder)
-    known = {"old.md": UNMARKED, "leaving.md": UNMARKED}
-    files = ChangedFiles(disk, known.get, lambda: 0)
+    files = scanner(disk, "old.md", "leaving.md")
     files.add_settled({"old.md": None, "new.md": disk.mark("new.md")})
     files.add(["leaving.md"])
-    assert files.take(known) == {}
+    assert files.take() == {}
 
 
 @pytest.mark.parametrize(
@@ -220,7 +232,7 @@ def test_a_file_that_only_gets_old_is_not_changed(
     (folder / _PATH).write_bytes(b"tea")
     os.utime(folder / _PATH, (10**9, 10**9))
     disk, tick = NotesDisk(NotesFolder(str(folder), "notes", "0")), "_TICK_NS"
-    files, mark = ChangedFiles(disk, lambda _: None, lambda: 0), disk.mark
+    files, mark = scanner(disk), disk.mark
     monkeypatch.setattr(notes_disk, tick, 10**20)
     files.add([_PATH])
     young, _ = files.look(_PATH, 0)

@@ -1,6 +1,7 @@
 """Who waits for notes folders waits as long as they are being read, and no longer."""
 
 import itertools
+import queue
 import threading
 from pathlib import Path
 from unittest.mock import Mock
@@ -10,7 +11,7 @@ from daemon.notes_folders.kept_folder import Activity, KeptFolder
 from daemon.notes_folders.notes_folders import NotesFolders, _Used
 
 
-def mirror(step, waiting=dict):
+def cycle(step, waiting=dict):
     return Mock(gone=None, left_out={}, step=step, unread=list, waiting=waiting)
 
 
@@ -26,8 +27,8 @@ def folders_with(root: Path, kept: KeptFolder) -> NotesFolders:
 async def test_a_disk_that_hangs_is_not_waited_for(tmp_path: Path) -> None:
     """The folder is busy only while work goes on, and read when that is done."""
     answers, progress = threading.Event(), Activity()
-    hanging = mirror(lambda _: answers.wait() and None)
-    kept = KeptFolder(tmp_path, mirror(lambda _: None), hanging, progress)
+    hanging = cycle(lambda _: answers.wait() and None)
+    kept = KeptFolder(tmp_path, hanging, progress, queue.SimpleQueue())
     folders = folders_with(tmp_path, kept)
     try:
         folders.scan()
@@ -46,8 +47,8 @@ async def test_a_disk_that_hangs_is_not_waited_for(tmp_path: Path) -> None:
 async def test_later_saves_make_nobody_wait_longer(tmp_path: Path) -> None:
     """A program that saves a new file in each step never lets the folder rest."""
     numbers = itertools.count()
-    busy = mirror(lambda _: 1, lambda: {f"{next(numbers)}.md": None})
-    kept = KeptFolder(tmp_path, busy, mirror(lambda _: None), Activity())
+    busy = cycle(lambda _: 1, lambda: {f"{next(numbers)}.md": None})
+    kept = KeptFolder(tmp_path, busy, Activity(), queue.SimpleQueue())
     folders = folders_with(tmp_path, kept)
     try:
         folders.scan()

@@ -15,7 +15,7 @@ from crdt.store.sources.notes_folders import NotesFolder
 from daemon.notes_folders.notes_disk import NotesDisk
 from fractality_client import platform
 from tests.support.replicas.exchanging import give
-from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
+from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
 from tests.support.replicas.replicas import next_undo
 
 pytestmark = pytest.mark.posix("the modes of files")
@@ -34,16 +34,16 @@ def umask(mask: int) -> Iterator[None]:
 
 
 @pytest.fixture
-def two() -> Iterator[list[WithPictures]]:
-    with umask(0o022), with_pictures(2) as devices:
+def two() -> Iterator[list[Mirrored]]:
+    with umask(0o022), with_folders(2) as devices:
         yield devices
 
 
-def modes(one: WithPictures) -> dict[str, int]:
+def modes(one: Mirrored) -> dict[str, int]:
     return {e.name: stat.S_IMODE(e.stat().st_mode) for e in one.folder.iterdir()}
 
 
-def save(one: WithPictures, name: str, mode: int | None, text: str = "") -> None:
+def save(one: Mirrored, name: str, mode: int | None, text: str = "") -> None:
     """Add a line if there is a text, and change the mode if there is one."""
     if text:
         with (one.folder / name).open("a") as file:
@@ -52,7 +52,7 @@ def save(one: WithPictures, name: str, mode: int | None, text: str = "") -> None
         (one.folder / name).chmod(mode)
 
 
-def around(one: WithPictures, context) -> None:
+def around(one: Mirrored, context) -> None:
     """Let the daemon of a device, and nobody else, run within a context."""
     look = one.look
 
@@ -108,7 +108,7 @@ def test_private_bytes_are_never_in_a_file_that_others_could_open(
         save(laptop, name, 0o600, f"Secret of {name}.")
     # What counts is the commit with the text, whatever follows it.
     monkeypatch.setattr(
-        "daemon.notes_folders.permissions.Permissions.compare", lambda *_: {}
+        "daemon.notes_folders.apply.permissions.Permissions.compare", lambda *_: {}
     )
     monkeypatch.setattr(platform, "open_file", noting)
     exchange(laptop, phone)
@@ -130,7 +130,7 @@ def test_a_umask_is_kept_and_does_not_travel(two) -> None:
     save(laptop, "diary.md", 0o644)
     exchange(laptop, server)
     # So it is after an upgrade: the last element of each agreement is missing.
-    server.mirror.save()
+    server.cycle.save()
     server.replica.write_store(forget_modes)
     server.begin()
     for name in NAMES:
@@ -223,7 +223,7 @@ def test_a_chmod_during_a_write_is_kept(two) -> None:
     """It comes between the preparation of the new file and its renaming."""
     laptop, disk = two[0], NotesDisk(NotesFolder(str(two[0].folder), "notes", "0"))
     save(laptop, "tea.md", 0o644, "Green.")
-    temporary = disk.prepare("tea.md", b"Black.\n")
+    temporary = disk.prepare("tea.md", [b"Black.\n"])
     save(laptop, "tea.md", 0o600)
 
     disk.place(temporary, "tea.md", disk.mark("tea.md"))

@@ -8,7 +8,7 @@ from crdt.graph.commands import PatchNode, PutBody, PutNode
 from crdt.roster.roster import Role
 from daemon.notes_folders.disk.errors import READ_ONLY
 from tests.support.replicas.members import members
-from tests.support.replicas.mirrored import Bytes, WithPictures, exchange
+from tests.support.replicas.mirrored import Bytes, Mirrored, exchange
 
 FILES = {"Plan.md": "See [[Shop]] and [[Later]] #soon\n", "Shop.md": "Rye\n"}
 PICTURE = {"cat.png": "a cat"}
@@ -17,9 +17,9 @@ PICTURE = {"cat.png": "a cat"}
 @contextmanager
 def folders(**settings):
     with members(Role.READER) as devices:
-        WithPictures.files = Bytes()
+        files = Bytes()
         both = [
-            WithPictures(each, each.home.parent / f"notes {each.number}", **settings)
+            Mirrored(each, each.home.parent / f"notes {each.number}", files, **settings)
             for each in devices
         ]
         yield both
@@ -39,7 +39,7 @@ def filled():
 
 
 def left_out(reader):
-    return reader.mirror.left_out | reader.pictures.left_out
+    return reader.cycle.left_out | reader.cycle.left_out
 
 
 def test_it_follows_edits_renames_and_deletions(filled):

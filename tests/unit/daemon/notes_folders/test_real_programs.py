@@ -61,12 +61,12 @@ def meet(all_desks: list[Desk]) -> dict[str, str]:
         give(giver.device, taker.device)
         taker.survive(dice.randrange(100))
     exchange(*devices)
-    while asking := [one for one in devices if one.mirror.gone is not None]:
-        asking[0].mirror.answer(are_deleted=True)
+    while asking := [one for one in devices if one.cycle.gone is not None]:
+        asking[0].cycle.answer(are_deleted=True)
         exchange(*devices)
     files = devices[0].read()
     for one in devices:
-        assert (one.read(), one.mirror.left_out) == (files, {})
+        assert (one.read(), one.cycle.left_out) == (files, {})
         one.device.now_ms += OPEN_MS  # by then each editor has read what came
     return files
 

@@ -3,7 +3,7 @@
 import pytest
 
 from crdt.ids import NodeKey
-from daemon.notes_folders.changed_files import SETTLED_MS
+from daemon.notes_folders.settled_files import SETTLED_MS
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, exchange
 
@@ -16,7 +16,7 @@ def rename(one: Mirrored, path: str, to: str) -> None:
 def wait_shortly(one: Mirrored) -> None:
     """Let files settle, but not be gone for so long that they count as deleted."""
     for _ in range(3):
-        one.mirror.step()
+        one.cycle.step()
         one.device.monotonic_ms += SETTLED_MS
 
 
@@ -31,7 +31,7 @@ def test_notes_that_pass_on_their_names_stay_the_notes_that_they_were(
 
     rename(laptop, "tea.md", "old.md")
     rename(laptop, "milk.md", "tea.md")
-    laptop.mirror.look_again()
+    laptop.cycle.look_again()
     wait_shortly(laptop)
     phone.write("milk.md", "White.\nWarm.\n")
     exchange(*two)
@@ -52,7 +52,7 @@ def test_a_renamed_file_in_the_way_of_another_note_stays_the_note_that_it_was(
     give(phone.device, laptop.device)
 
     rename(laptop, "tea.md", "milk.md")
-    laptop.mirror.nodes_changed([NodeKey("milk")])
+    laptop.cycle.nodes_changed([NodeKey("milk")])
     wait_shortly(laptop)
     phone.write("tea.md", "Green.\nBlack.\n")
     exchange(*two)
@@ -71,12 +71,12 @@ def test_a_new_file_with_the_former_name_of_a_note_is_another_note(
     exchange(*two)
 
     rename(laptop, "tea.md", "old.md")
-    laptop.mirror.look_again()
-    laptop.mirror.step()
+    laptop.cycle.look_again()
+    laptop.cycle.step()
     laptop.device.monotonic_ms += SETTLED_MS
     laptop.write("tea.md", "White.\n")
     laptop.write("old.md", f"{more}Green.\nBlack.\n")
-    laptop.mirror.look_again()
+    laptop.cycle.look_again()
     wait_shortly(laptop)
     phone.write("tea.md", "Green.\nBlack.\nRed.\n")
     exchange(*two)
@@ -159,9 +159,9 @@ def test_a_new_name_that_is_seen_first_waits_for_the_old_one(two) -> None:
     exchange(*two)
     phone.settle()
     (phone.folder / "tea.md").rename(phone.folder / "milk.md")
-    phone.mirror.files_changed(["milk.md"])
+    phone.cycle.files_changed(["milk.md"])
     for _ in range(3):
-        phone.mirror.step()
+        phone.cycle.step()
         phone.device.monotonic_ms += 100
     laptop.write("tea.md", "Green.\n\nHot.\n")
     exchange(*two)

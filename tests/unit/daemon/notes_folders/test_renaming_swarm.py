@@ -89,11 +89,11 @@ class People:
         one.device.now_ms += PAUSES_MS[pause]
         paths = self.unreported[one]
         count = max(len(paths) - late % 3, 0)
-        one.mirror.files_changed(paths[:count])
+        one.cycle.files_changed(paths[:count])
         del paths[:count]
         if (committed := one.replica.take_committed()) is not None:
-            one.mirror.nodes_changed(e.source or e.key for e in committed.events)
-        one.mirror.step()
+            one.cycle.nodes_changed(e.source or e.key for e in committed.events)
+        one.cycle.step()
 
     def change_node(self, one: Mirrored, step: Step) -> None:
         with suppress(LookupError):

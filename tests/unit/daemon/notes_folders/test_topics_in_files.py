@@ -5,12 +5,12 @@ import pytest
 from crdt.graph.commands import EditTree, PutBody, PutEdge, PutNode
 from crdt.graph.tree_edits import AddTopic, DeleteTopic
 from daemon.sources.arranging.new_notes import placing
-from tests.support.replicas.mirrored import exchange, with_pictures
+from tests.support.replicas.mirrored import exchange, with_folders
 
 
 @pytest.fixture
 def two():
-    with with_pictures(2) as devices:
+    with with_folders(2) as devices:
         devices[0].write("Mill.md", "It grinds.\n")
         exchange(*devices)
         yield devices

@@ -11,10 +11,10 @@ import pytest
 
 from daemon.store_and_forward.careful_renames import rename_if_free
 from tests.support.replicas.mirrored import (
-    WithPictures,
+    Mirrored,
     exchange,
     unprivileged,
-    with_pictures,
+    with_folders,
 )
 
 FILES = [f"{folder}/{name}" for folder in "abc" for name in ("tea.md", "cup.png")]
@@ -22,18 +22,18 @@ LONG_AGO = 1_560_000_000
 
 
 @pytest.fixture
-def two() -> Iterator[list[WithPictures]]:
+def two() -> Iterator[list[Mirrored]]:
     """Run two devices that have the same notes and pictures in three folders."""
-    with with_pictures(2) as devices:
+    with with_folders(2) as devices:
         for path in FILES:
             devices[0].write(path, f"{path}\n")
         exchange(*devices)
         yield devices
 
 
-def left_out(one: WithPictures) -> set[str]:
+def left_out(one: Mirrored) -> set[str]:
     """Return what a device names."""
-    return {*one.mirror.left_out, *one.pictures.left_out}
+    return {*one.cycle.left_out, *one.cycle.left_out}
 
 
 def rights(mode: int) -> Callable[[Path], Callable[[], object]]:
@@ -86,7 +86,7 @@ def in_cloud(form: str) -> Callable[[Path], Callable[[], object]]:
 )
 @pytest.mark.posix("modes and symbolic links")
 def test_a_troubled_folder_costs_only_itself(
-    two: list[WithPictures], trouble: Callable[[Path], Callable[[], object]], seed: int
+    two: list[Mirrored], trouble: Callable[[Path], Callable[[], object]], seed: int
 ) -> None:
     """It is named, nothing is deleted, all else goes on, and it follows later."""
     (laptop, phone), dice = two, random.Random(seed)
@@ -126,7 +126,7 @@ def test_a_troubled_folder_costs_only_itself(
 
 
 @pytest.mark.posix("a disk that allows all names")
-def test_a_name_that_is_no_text_is_named(two: list[WithPictures]) -> None:
+def test_a_name_that_is_no_text_is_named(two: list[Mirrored]) -> None:
     """In a form that can be sent; the other files go on."""
     laptop, phone = two
     for name in (b"Caf\xe9.md", b"Caf\xe9.png", b"\xff/tea.md"):
@@ -140,7 +140,7 @@ def test_a_name_that_is_no_text_is_named(two: list[WithPictures]) -> None:
 @pytest.mark.parametrize("number", [errno.ENOENT, errno.EINVAL])
 @pytest.mark.posix("a disk that allows all names")
 def test_a_name_that_is_refused_at_last_gets_another_one(
-    two: list[WithPictures], monkeypatch: pytest.MonkeyPatch, number: int
+    two: list[Mirrored], monkeypatch: pytest.MonkeyPatch, number: int
 ) -> None:
     """Disks with FAT refuse it only when the temporary file is renamed."""
 
@@ -154,16 +154,14 @@ def test_a_name_that_is_refused_at_last_gets_another_one(
     laptop.write("Why?.md", "Because.\n")
     laptop.write("Why?.png", "picture")
     exchange(*two)
-    assert [phone.read()[path] for path in phone.read().keys() - {*FILES}] == [
-        "Because.\n"
-    ]
-    assert left_out(phone) == {"Why?.png"}
+    new = [text for path, text in phone.read().items() if path not in FILES]
+    assert (sorted(new), left_out(phone)) == (["Because.\n", "picture"], set())
 
 
 @pytest.mark.parametrize("ending", ["md", "png"])
 @pytest.mark.parametrize("are_deleted", [False, True])
 def test_many_emptied_files_wait_for_an_answer(
-    two: list[WithPictures], ending: str, *, are_deleted: bool
+    two: list[Mirrored], ending: str, *, are_deleted: bool
 ) -> None:
     """Then they are empty on both devices, or whole. One alone is an edit."""
     laptop, phone = two
@@ -179,7 +177,7 @@ def test_many_emptied_files_wait_for_an_answer(
     for path in paths:
         laptop.write(path, "")
     exchange(*two)
-    asking = laptop.mirror if ending == "md" else laptop.pictures
+    asking = laptop.cycle
     assert asking.gone is not None
     assert phone.read() == before
 
@@ -191,7 +189,7 @@ def test_many_emptied_files_wait_for_an_answer(
 
 @pytest.mark.parametrize("path", FILES[:2])
 def test_a_change_that_keeps_size_and_time_is_seen(
-    two: list[WithPictures], path: str
+    two: list[Mirrored], path: str
 ) -> None:
     """Programs for the tags of songs save so."""
     laptop, phone = two
@@ -203,7 +201,7 @@ def test_a_change_that_keeps_size_and_time_is_seen(
 
 
 @pytest.mark.parametrize("others", [0, 110])
-def test_files_keep_their_times(two: list[WithPictures], others: int) -> None:
+def test_files_keep_their_times(two: list[Mirrored], others: int) -> None:
     """Also renamed ones, and changes that are found late; but no time goes back."""
     laptop, phone = two
 
@@ -227,7 +225,7 @@ def test_files_keep_their_times(two: list[WithPictures], others: int) -> None:
     assert min(times()) > LONG_AGO + 60
 
 
-def test_files_that_lie_together_stay_together(two: list[WithPictures]) -> None:
+def test_files_that_lie_together_stay_together(two: list[Mirrored]) -> None:
     """A folder from a Mac keeps its form, and gets what other devices put into it."""
     laptop, phone = two
     kitchen = unicodedata.normalize("NFD", "Küche")
@@ -247,7 +245,7 @@ def test_files_that_lie_together_stay_together(two: list[WithPictures]) -> None:
     assert sorted(found) == sorted(phone.read().items())
 
 
-def test_many_new_notes_are_only_more_notes(two: list[WithPictures]) -> None:
+def test_many_new_notes_are_only_more_notes(two: list[Mirrored]) -> None:
     """Those that were there stay, and links between old and new ones are found."""
     laptop, phone = two
     laptop.write("b/tea.md", "[[7]]\n")

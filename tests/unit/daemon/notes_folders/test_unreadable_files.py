@@ -15,15 +15,15 @@ from daemon.notes_folders.disk.errors import UNOPENABLE
 from daemon.sources.foreign_files import PLACEHOLDER
 from fractality_client import platform
 from fractality_client.platform import cloud_files
-from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
+from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
 
 FILES = ["a/tea.md", "a/cup.png", "b/milk.md", "b/jug.png", "c/rye.md", "c/loaf.png"]
 MAX_PATH = 260
 
 
 @pytest.fixture
-def two() -> Iterator[list[WithPictures]]:
-    with with_pictures(2) as devices:
+def two() -> Iterator[list[Mirrored]]:
+    with with_folders(2) as devices:
         for path in FILES:
             devices[0].write(path, f"{path}\n")
         exchange(*devices)
@@ -31,17 +31,17 @@ def two() -> Iterator[list[WithPictures]]:
         yield devices
 
 
-def scan_once(one: WithPictures) -> None:
+def scan_once(one: Mirrored) -> None:
     """Scan, then work until nothing waits. Each scan tries unreadable files again."""
     one.look()
     with pytest.MonkeyPatch.context() as patch:
-        for each in one.mirror, one.pictures:
+        for each in one.cycle, one.cycle:
             patch.setattr(each, "look_again", lambda: None)
-        WithPictures.settle(one)
+        Mirrored.settle(one)
 
 
-def left_out(one: WithPictures) -> dict[str, str]:
-    return one.mirror.left_out | one.pictures.left_out
+def left_out(one: Mirrored) -> dict[str, str]:
+    return one.cycle.left_out | one.cycle.left_out
 
 
 def fail(patch: pytest.MonkeyPatch, number: int, applies, *functions) -> None:
@@ -70,13 +70,13 @@ def limit_paths(patch: pytest.MonkeyPatch) -> None:
     fail(patch, errno.ENOENT, is_refused, (platform, "open_file"), *used)
 
 
-def is_below(one: WithPictures, *folders: str):
+def is_below(one: Mirrored, *folders: str):
     starts = [f"{one.folder / each}{os.sep}" for each in folders]
     return lambda path: any(each in f"{path}{os.sep}" for each in starts)
 
 
 def dataless(number: int):
-    def evict(patch: pytest.MonkeyPatch, one: WithPictures) -> None:
+    def evict(patch: pytest.MonkeyPatch, one: Mirrored) -> None:
         for path in FILES[:2]:  # the eviction changes the time of the inode
             os.utime(one.folder / path)
         is_evicted = is_below(one, "a", "moved")
@@ -90,7 +90,7 @@ def dataless(number: int):
     return evict
 
 
-def dataless_folder(patch: pytest.MonkeyPatch, one: WithPictures) -> None:
+def dataless_folder(patch: pytest.MonkeyPatch, one: Mirrored) -> None:
     used = [(os, "scandir"), (os, "listdir"), (platform, "open_file")]
     fail(patch, errno.EDEADLK, is_below(one, "a", "moved"), *used)
 

@@ -18,15 +18,15 @@ from crdt.ids import edge_id
 from daemon.interchange import tar
 from daemon.interchange.tar import ArchivedFile
 from tests.support.replicas.exchanging import give
-from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
+from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
 from tests.support.replicas.read_sources import readings
 from tests.support.replicas.vaults import check_graph, some_vault
 
 
 @pytest.fixture
-def pair() -> Iterator[list[WithPictures]]:
+def pair() -> Iterator[list[Mirrored]]:
     """Run two devices of one person, each with an empty folder."""
-    with with_pictures(2) as devices:
+    with with_folders(2) as devices:
         yield devices
 
 
@@ -99,7 +99,7 @@ def test_a_folder_that_is_added_makes_only_placeholders_that_stay(pair, copies):
     for path, text in vault.files.items():
         laptop.write(path, text)
 
-    laptop.mirror.step()
+    laptop.cycle.step()
     laptop.settle()
 
     check_graph(laptop.replica, vault)

@@ -10,7 +10,7 @@ from unittest.mock import Mock
 import pytest
 from watchfiles import Change
 
-from daemon.notes_folders import mirror_thread, watching
+from daemon.notes_folders import runner, watching
 from daemon.notes_folders.watching import Watcher
 from fractality_client import platform
 from tests.support.daemons.daemons import wait_until
@@ -119,9 +119,9 @@ def test_news_do_not_put_off_the_look_at_all_files(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """Else a change on a network disk is never found while somebody works."""
-    monkeypatch.setattr(mirror_thread, "LOOK_SECONDS", 0.2)
+    monkeypatch.setattr(runner, "LOOK_SECONDS", 0.2)
     mirror = Mock(gone=None, left_out={}, **{"step.return_value": None})
-    thread = mirror_thread.MirrorThread("notes", mirror)
+    thread = runner.CycleRunner(mirror)
     thread.begin(lambda: None)
 
     def has_looked() -> bool:

@@ -14,7 +14,7 @@ from daemon.notes_folders.disk.errors import HELD
 from daemon.notes_folders.note_paths import portable_path
 from fractality_client import platform
 from tests.support.replicas.exchanging import give
-from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
+from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
 
 AWKWARD = [
     "a\\..\\..\\outside",
@@ -30,8 +30,8 @@ AWKWARD = [
 
 
 @pytest.fixture
-def two() -> Iterator[list[WithPictures]]:
-    with with_pictures(2) as devices:
+def two() -> Iterator[list[Mirrored]]:
+    with with_folders(2) as devices:
         yield devices
 
 
@@ -51,7 +51,7 @@ def test_names_that_a_release_gave_stay() -> None:
 
 @pytest.mark.parametrize("ending", [".md", ".png"])
 def test_an_awkward_name_is_another_one_on_that_device_alone(
-    two: list[WithPictures], monkeypatch: pytest.MonkeyPatch, ending: str
+    two: list[Mirrored], monkeypatch: pytest.MonkeyPatch, ending: str
 ) -> None:
     """The file lies inside the folder, follows its thought, and keeps its real name."""
     laptop, desk = two
@@ -73,7 +73,7 @@ def test_an_awkward_name_is_another_one_on_that_device_alone(
     local = [portable_path(each + ending) for each in AWKWARD]
     assert desk.read() == {path: f"text {at}\n" for at, path in enumerate(local)}
     assert not list(desk.folder.parent.glob("outside*"))
-    assert (desk.mirror.left_out, desk.pictures.left_out) == ({}, {})
+    assert (desk.cycle.left_out, desk.cycle.left_out) == ({}, {})
 
     for path in local[:2]:  # their marks change at different times
         os.utime(desk.folder / path, (10**9, 10**9))
@@ -93,14 +93,14 @@ def test_an_awkward_name_is_another_one_on_that_device_alone(
 @pytest.mark.parametrize("path", ["tea.md", "cup.png"])
 @pytest.mark.parametrize("is_deleted", [False, True])
 def test_a_file_that_an_editor_holds_is_waited_for(
-    two: list[WithPictures], path: str, *, is_deleted: bool
+    two: list[Mirrored], path: str, *, is_deleted: bool
 ) -> None:
     """It is named meanwhile, and follows without news from the system."""
     laptop, desk = two
     for each in path, "other.md", "other.png":
         laptop.write(each, f"old {each}\n")
     exchange(*two)
-    mirror = desk.mirror if path.endswith(".md") else desk.pictures
+    mirror = desk.cycle
     with (desk.folder / path).open("rb"):
         if is_deleted:
             (laptop.folder / path).unlink()
@@ -122,7 +122,7 @@ def test_a_file_that_an_editor_holds_is_waited_for(
 
 @pytest.mark.skipif(sys.platform == "win32", reason="Wine ignores such a rename")
 @pytest.mark.parametrize("name", ["tea.md", "cup.png"])
-def test_a_name_may_change_its_case_alone(two: list[WithPictures], name: str) -> None:
+def test_a_name_may_change_its_case_alone(two: list[Mirrored], name: str) -> None:
     """Also where the disk finds the file by both; news of the old name are void."""
     laptop, desk = two
     laptop.write(name, "text\n")
@@ -130,9 +130,9 @@ def test_a_name_may_change_its_case_alone(two: list[WithPictures], name: str) ->
     (laptop.folder / name).rename(laptop.folder / name.capitalize())
     exchange(*two)
     for each in two:
-        each.mirror.files_changed([name])
-        each.pictures.files_changed([name])
+        each.cycle.files_changed([name])
+        each.cycle.files_changed([name])
     exchange(*two)
 
     assert laptop.read() == desk.read() == {name.capitalize(): "text\n"}
-    assert (desk.mirror.left_out, desk.pictures.left_out) == ({}, {})
+    assert (desk.cycle.left_out, desk.cycle.left_out) == ({}, {})

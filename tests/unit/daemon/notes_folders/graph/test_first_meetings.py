@@ -7,17 +7,17 @@ import pytest
 
 from crdt.graph.commands import MergeNode, PutBody
 from tests.support.replicas.exchanging import give
-from tests.support.replicas.mirrored import WithPictures, exchange, join, with_pictures
+from tests.support.replicas.mirrored import Mirrored, exchange, join, with_folders
 
 
 @pytest.fixture
-def three() -> Iterator[list[WithPictures]]:
+def three() -> Iterator[list[Mirrored]]:
     """Run three devices of one person, each with an empty folder."""
-    with with_pictures(3) as devices:
+    with with_folders(3) as devices:
         yield devices
 
 
-def rename(one: WithPictures, path: str, to: str) -> None:
+def rename(one: Mirrored, path: str, to: str) -> None:
     """Give a file another name, and let the device see it."""
     (one.folder / path).rename(one.folder / to)
     one.settle()
@@ -26,7 +26,7 @@ def rename(one: WithPictures, path: str, to: str) -> None:
 @pytest.mark.parametrize("ending", ["md", "png"])
 @pytest.mark.parametrize("seed", range(8))
 def test_files_that_were_made_apart_and_have_different_names_are_two(
-    three: list[WithPictures], ending: str, seed: int
+    three: list[Mirrored], ending: str, seed: int
 ) -> None:
     """Whatever they had at first, whoever kept the name, and however devices meet."""
     dice, first, wanted = random.Random(seed), f"Untitled.{ending}", {}
@@ -63,7 +63,7 @@ def test_files_that_were_made_apart_and_have_different_names_are_two(
 
 
 def test_a_note_keeps_only_its_own_lines_if_the_other_name_comes_late(
-    three: list[WithPictures],
+    three: list[Mirrored],
 ) -> None:
     """Also one that was just written into its thought, and is not in the file yet."""
     laptop, phone, _ = three
@@ -84,7 +84,7 @@ def test_a_note_keeps_only_its_own_lines_if_the_other_name_comes_late(
     assert [one.read() for one in three] == [wanted] * 3
 
 
-def test_notes_that_met_under_one_name_stay_one(three: list[WithPictures]) -> None:
+def test_notes_that_met_under_one_name_stay_one(three: list[Mirrored]) -> None:
     """Also if they are renamed later. And notes that a person merges are no mixture."""
     laptop, phone, _ = three
     laptop.write("day.md", "Rain.\n")
@@ -101,7 +101,7 @@ def test_notes_that_met_under_one_name_stay_one(three: list[WithPictures]) -> No
 
 @pytest.mark.parametrize("name", ["Soup.md", "Zucchini.md"])
 def test_a_renamed_note_that_another_program_carries_is_there_once(
-    three: list[WithPictures], name: str
+    three: list[Mirrored], name: str
 ) -> None:
     """The other device never saw its first name."""
     laptop, phone, _ = three
@@ -113,7 +113,7 @@ def test_a_renamed_note_that_another_program_carries_is_there_once(
     assert [one.read() for one in three] == [{name: "Leeks.\n"}] * 3
 
 
-def test_a_link_means_the_note_that_has_the_name_now(three: list[WithPictures]) -> None:
+def test_a_link_means_the_note_that_has_the_name_now(three: list[Mirrored]) -> None:
     """No file is written for that."""
     laptop, phone, _ = three
     files = {"tea.md": "Green.\n", "milk.md": "Oat.\n", "cup.md": "[[tea]] [[oil]]\n"}
@@ -129,7 +129,7 @@ def test_a_link_means_the_note_that_has_the_name_now(three: list[WithPictures]) 
 
 
 def test_a_link_that_followed_renames_goes_with_its_text(
-    three: list[WithPictures],
+    three: list[Mirrored],
 ) -> None:
     """Obsidian rewrites it with each rename."""
     laptop, phone, _ = three
@@ -149,7 +149,7 @@ def test_a_link_that_followed_renames_goes_with_its_text(
 
 @pytest.mark.parametrize("seed", range(6))
 def test_an_old_copy_brings_nothing_back_and_reverts_nothing(
-    three: list[WithPictures], seed: int
+    three: list[Mirrored], seed: int
 ) -> None:
     """What was written only in the copy is kept."""
     (laptop, phone, _), dice = three, random.Random(seed)
@@ -158,6 +158,7 @@ def test_an_old_copy_brings_nothing_back_and_reverts_nothing(
         text = f"---\nstate: draft\n---\nKeep {number}.\n\nDrop {number}.\n"
         laptop.write(f"{number}.{'png' if number > 4 else 'md'}", text)
     laptop.settle()
+    laptop.replica.seal()  # changes in one envelope are one version
     copy = laptop.read()
     laptop.write("0.md", "---\nstate: final\n---\nKeep 0.\n\n")
     for number in range(8):
@@ -183,7 +184,7 @@ def test_an_old_copy_brings_nothing_back_and_reverts_nothing(
 
 
 def test_a_device_without_history_knows_an_old_copy(
-    three: list[WithPictures], monkeypatch: pytest.MonkeyPatch
+    three: list[Mirrored], monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """A device that is just paired gets only how all is now."""
     monkeypatch.setattr(
@@ -206,7 +207,7 @@ def test_a_device_without_history_knows_an_old_copy(
     assert laptop.read() == wanted == phone.read()
 
 
-def test_a_link_that_left_a_text_is_not_written_back(three: list[WithPictures]) -> None:
+def test_a_link_that_left_a_text_is_not_written_back(three: list[Mirrored]) -> None:
     """Not if the note was there when its folder joined, nor if it was deleted once."""
     laptop, phone, _ = three
     for one in (laptop, phone):

@@ -22,16 +22,16 @@ def test_the_remarks_are_the_same_however_notes_are_read(two, others) -> None:
     for path, text in notes.items():
         laptop.write(path, text)
     exchange(laptop, phone)
-    remarks = laptop.mirror.remarks
+    remarks = laptop.cycle.remarks
 
-    assert laptop.mirror.left_out == phone.mirror.left_out == {}
+    assert laptop.cycle.left_out == phone.cycle.left_out == {}
     assert phone.read() == notes
     assert remarks.keys() == INVALID.keys()
     assert "line 3" in remarks["at.md"]
-    assert phone.mirror.remarks == remarks
+    assert phone.cycle.remarks == remarks
     laptop.begin()
     laptop.settle()
-    assert (laptop.mirror.remarks, laptop.mirror.left_out) == (remarks, {})
+    assert (laptop.cycle.remarks, laptop.cycle.left_out) == (remarks, {})
 
 
 def test_a_remark_follows_its_note(two) -> None:
@@ -46,7 +46,7 @@ def test_a_remark_follows_its_note(two) -> None:
     (phone.folder / "windows.md").unlink()
     exchange(laptop, phone)
 
-    assert [*laptop.mirror.remarks] == [*phone.mirror.remarks] == ["person.md"]
+    assert [*laptop.cycle.remarks] == [*phone.cycle.remarks] == ["person.md"]
 
 
 @pytest.mark.parametrize("others", [0, 101])
@@ -58,4 +58,4 @@ def test_a_note_that_is_refused_is_left_out(two: tuple[Mirrored, ...], others) -
         laptop.write(f"{number}.md", f"Note {number}.\n")
     laptop.settle()
 
-    assert ([*laptop.mirror.left_out], laptop.mirror.remarks) == ([name], {})
+    assert ([*laptop.cycle.left_out], laptop.cycle.remarks) == ([name], {})

@@ -265,7 +265,7 @@ def test_a_replaced_text_expires_or_is_erased(two, kind):
     folder = NotesFolder(str(laptop.folder), "notes", "0000")
     laptop.replica.write_store(lambda store: write_notes_folder(store, folder, 1))
     arrive(two, "one\nzzqquince\n", "one\ntwo\n")
-    laptop.mirror.save()
+    laptop.cycle.save()
     assert "agreed_content" in in_device(device, "zzqquince")
     if kind is None:
         device.now_ms += 2 * OPEN_MS

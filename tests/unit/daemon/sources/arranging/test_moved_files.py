@@ -12,7 +12,7 @@ from crdt.read_model.tree import TreePlace, read_branches
 from daemon.sources.arranging.folder_tree import FolderTree
 from daemon.sources.arranging.moving import WantedMove, move
 from tests.support.replicas.linkers import linker_of
-from tests.support.replicas.mirrored import exchange, with_pictures
+from tests.support.replicas.mirrored import exchange, with_folders
 from tests.support.replicas.moved_vaults import check_links, some_move, tangled_vault
 
 
@@ -39,7 +39,7 @@ def edges(one):
 
 @pytest.fixture
 def one():
-    with with_pictures(1) as (device,):
+    with with_folders(1) as (device,):
         yield device
 
 
@@ -47,7 +47,7 @@ def one():
 def test_links_keep_their_meaning_after_any_moves(seed):
     """Only links change that must, on both devices; one undo gives the bytes back."""
     dice, changed = Random(seed), 0
-    with with_pictures(2) as devices:
+    with with_folders(2) as devices:
         fill(devices[0], tangled_vault(dice))
         exchange(*devices)
         graph = edges(devices[0])
@@ -227,7 +227,7 @@ def test_an_empty_folder_is_on_all_devices_until_it_has_had_a_file():
         found = graph.read_store(lambda e: read_branches(e, graph.index, place))
         return [each.name for each in found]
 
-    with with_pictures(2) as (one, other):
+    with with_folders(2) as (one, other):
         fill(one, {"a.md": "1"})
         one.do(*FolderTree(one.replica).making("notes/x/y")[1])
         done = ask(one, paths=["notes/x"], name="z")

@@ -1,7 +1,7 @@
 """Two devices, each with a folder of the same pictures."""
 
+import hashlib
 import random
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -9,23 +9,17 @@ import pytest
 from crdt.graph.commands import DeleteNode, PatchNode, PutBody, PutEdge, PutNode
 from crdt.index.adjacency import PRESENT
 from daemon.attachments.described import file_metadata
+from daemon.notes_folders.note_paths import is_kept_attachment
 from tests.support.replicas.exchanging import give
-from tests.support.replicas.mirrored import WithPictures, exchange, with_pictures
+from tests.support.replicas.mirrored import Mirrored, exchange
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
 
 SEEDS = 30
 
 
-@pytest.fixture
-def two() -> Iterator[list[WithPictures]]:
-    """Run two devices of one person, each with an empty folder."""
-    with with_pictures(2) as devices:
-        yield devices
-
-
 def test_a_text_that_shows_a_picture_leads_to_it(
-    two: tuple[WithPictures, WithPictures],
+    two: tuple[Mirrored, Mirrored],
 ) -> None:
     """It does not matter which of them came first; the note stays as it is."""
     laptop, phone = two
@@ -54,7 +48,7 @@ def test_a_text_that_shows_a_picture_leads_to_it(
 
 
 def test_a_file_that_is_attached_to_a_note_gets_into_the_folder(
-    two: tuple[WithPictures, WithPictures],
+    two: tuple[Mirrored, Mirrored],
 ) -> None:
     """On both devices, under a free name, by which the note links to it."""
     laptop, phone = two
@@ -75,7 +69,7 @@ def test_a_file_that_is_attached_to_a_note_gets_into_the_folder(
     }
 
 
-def test_two_versions_are_both_kept(two: tuple[WithPictures, WithPictures]) -> None:
+def test_two_versions_are_both_kept(two: tuple[Mirrored, Mirrored]) -> None:
     """Both devices replaced a picture while they were apart."""
     laptop, phone = two
     laptop.write("tea.png", "green")
@@ -95,7 +89,7 @@ def test_two_versions_are_both_kept(two: tuple[WithPictures, WithPictures]) -> N
 
 
 def test_many_pictures_that_are_gone_are_no_deletion(
-    two: tuple[WithPictures, WithPictures],
+    two: tuple[Mirrored, Mirrored],
 ) -> None:
     """The person is asked first; without an answer nothing happens."""
     laptop, phone = two
@@ -109,19 +103,19 @@ def test_many_pictures_that_are_gone_are_no_deletion(
         for path in laptop.folder.iterdir():
             path.unlink()
         exchange(*two)
-        assert laptop.pictures.gone is not None
-        assert laptop.pictures.gone.gone == 12
+        assert laptop.cycle.gone is not None
+        assert len(laptop.cycle.gone.paths) == 12
         assert phone.read() == before
-        laptop.pictures.answer(are_deleted=are_deleted)
+        laptop.cycle.answer(are_deleted=are_deleted)
         exchange(*two)
-        phone.pictures.answer(are_deleted=True)
+        phone.cycle.answer(are_deleted=True)
         exchange(*two)
         assert laptop.read() == phone.read() == left
 
 
 @pytest.mark.posix("symbolic links")
 def test_a_picture_appears_only_whole(
-    two: tuple[WithPictures, WithPictures], tmp_path: Path
+    two: tuple[Mirrored, Mirrored], tmp_path: Path
 ) -> None:
     """Nothing is written through a link, or over what somebody else put there."""
     laptop, phone = two
@@ -130,23 +124,25 @@ def test_a_picture_appears_only_whole(
     laptop.write("pot.png", "pot")
     (phone.folder / "own").symlink_to(tmp_path)
     (phone.folder / "pot.png").mkdir()
-    WithPictures.files.is_connected = False
+    laptop.files.is_connected = False
     exchange(*two)
     assert phone.read() == {}
 
-    WithPictures.files.is_connected = True
     wrong = file_metadata(WantedFile(FileHash(bytes(32)), 3, bytes(32)), "")
-    WithPictures.files.files[bytes(32).hex()] = b"cut"
+    laptop.files.files[bytes(32).hex()] = b"cut"
+    wrong["file"]["before"] = [hashlib.sha256(b"pot").hexdigest()[:16]]
     laptop.do(PatchNode("pot.png", metadata=wrong))
+    give(laptop.device, phone.device)
+    laptop.files.is_connected = True
     exchange(*two)
     assert sorted(laptop.read().values()) == ["cup", "green", "pot"]
-    assert sorted(phone.read().values()) == ["green", "pot"]
+    assert sorted(phone.read().values()) == ["green"]
     assert list(tmp_path.iterdir()) == []
-    assert sorted(phone.pictures.left_out) == ["own/cup.png", "pot.png"]
+    assert sorted(path[:3] for path in phone.cycle.left_out) == ["own", "pot"]
 
 
 def test_a_picture_stays_if_its_thought_is_no_file_any_more(
-    two: tuple[WithPictures, WithPictures],
+    two: tuple[Mirrored, Mirrored],
 ) -> None:
     """But it goes with its thought."""
     laptop, phone = two
@@ -159,9 +155,7 @@ def test_a_picture_stays_if_its_thought_is_no_file_any_more(
 
 
 @pytest.mark.parametrize("seed", range(SEEDS))
-def test_kills_lose_no_picture(
-    two: tuple[WithPictures, WithPictures], seed: int
-) -> None:
+def test_kills_lose_no_picture(two: tuple[Mirrored, Mirrored], seed: int) -> None:
     """Each device may end at any moment, while files change on both."""
     dice = random.Random(seed)
     for each in two:
@@ -195,7 +189,7 @@ def test_kills_lose_no_picture(
 
 @pytest.mark.parametrize("acts", range(6))
 def test_a_note_stays_as_it_is_when_its_picture_comes_while_it_is_written(
-    two: tuple[WithPictures, WithPictures], acts: int
+    two: tuple[Mirrored, Mirrored], acts: int
 ) -> None:
     """Its text says already that it has this picture."""
     laptop, phone = two
@@ -210,7 +204,7 @@ def test_a_note_stays_as_it_is_when_its_picture_comes_while_it_is_written(
 
 
 def test_a_picture_that_no_other_device_had_is_not_deleted_there(
-    two: tuple[WithPictures, WithPictures],
+    two: tuple[Mirrored, Mirrored],
 ) -> None:
     """It has the name of the deleted one, and its thought was the same for a moment."""
     laptop, phone = two
@@ -226,19 +220,25 @@ def test_a_picture_that_no_other_device_had_is_not_deleted_there(
 
 
 def test_a_picture_appears_when_its_name_is_free(
-    two: tuple[WithPictures, WithPictures],
+    two: tuple[Mirrored, Mirrored],
 ) -> None:
-    """It is named as left out as long as it is wanted, and something is in its way."""
+    """It has a suffix as long as something is in its way, like a note."""
     laptop, phone = two
     for name in ("cup.png", "tea.png"):
         (phone.folder / name).mkdir()
         laptop.write(name, name)
     exchange(*two)
-    assert phone.read() == {}
-    assert phone.pictures.left_out.keys() == {"cup.png", "tea.png"}
+    assert phone.read() == {"cup~b6dfe9.png": "cup.png", "tea~84913e.png": "tea.png"}
 
     (phone.folder / "cup.png").rmdir()
     laptop.do(DeleteNode("tea.png"))
     exchange(*two)
     assert phone.read() == {"cup.png": "cup.png"}
-    assert phone.pictures.left_out == {}
+    assert phone.cycle.left_out == {}
+
+
+def test_notes_and_unfinished_files_are_no_attachments() -> None:
+    """Also hidden ones, those that lead out of the folder, and unreadable names."""
+    assert all(map(is_kept_attachment, ["tea.png", "a b/Übung.PDF", "README"]))
+    others = ["tea.md", ".a/b.png", "../b.png", "/b.png", "b.png.part", "~$b.docx"]
+    assert not any(map(is_kept_attachment, [*others, "b\udcff.png", "a//b.png"]))

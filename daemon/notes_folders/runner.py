@@ -1,4 +1,4 @@
-"""Runs one mirror in a thread of its own, and wakes it when something changes.
+"""Runs the cycle of a folder in a thread, and wakes it when something changes.
 
 A folder can be on a network that hangs. So nobody waits for these threads, neither the
 event loop nor the end of the daemon.
@@ -8,9 +8,9 @@ import logging
 import queue
 import threading
 import time
-from collections.abc import Callable, Collection, Iterable, Mapping, Set
+from collections.abc import Callable, Collection, Mapping
 from contextlib import suppress
-from typing import Final, Protocol
+from typing import Final
 
 import msgspec
 
@@ -18,8 +18,8 @@ from crdt.errors import DiskFullError
 from crdt.ids import NodeKey
 from daemon.faults import logged
 from daemon.interchange.ignore_rules import IgnoreFileError
+from daemon.notes_folders.cycle import FolderCycle
 from daemon.notes_folders.note_paths import is_any_below
-from daemon.sources.vanishing import GoneNotes
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
 
 logger = logging.getLogger(__name__)
@@ -35,42 +35,6 @@ _SAVE_SECONDS: Final = 2.0
 """What is only in memory is stored when nothing has changed for so long."""
 
 
-class AnyMirror(Protocol):
-    """What the mirrors of notes and of attachments have in common."""
-
-    @property
-    def gone(self) -> GoneNotes | None:
-        """What is gone on one side, if the person must say what that means."""
-
-    @property
-    def left_out(self) -> Mapping[str, str]:
-        """Files that are not in step, with the reasons."""
-
-    def waiting(self) -> Set[str] | None:
-        """Return the files that are still to be read, None if that is not known yet."""
-
-    def unread(self) -> Collection[str]:
-        """Return the files that are left out with what was saved in them."""
-
-    def files_changed(self, paths: Iterable[str]) -> None:
-        """Look at some files in the next step."""
-
-    def nodes_changed(self, keys: Iterable[NodeKey]) -> None:
-        """Look at some nodes in the next step."""
-
-    def look_again(self) -> None:
-        """Look at all files in the next step."""
-
-    def answer(self, *, are_deleted: bool) -> None:
-        """Say what `gone` means."""
-
-    def step(self, is_ended: Callable[[], bool]) -> int | None:
-        """Do what can be done; return in how many milliseconds there is more."""
-
-    def save(self) -> None:
-        """Store what is only in memory."""
-
-
 class Scan(msgspec.Struct, eq=False):
     """One look at all files, and the reading of those that have changed."""
 
@@ -83,13 +47,12 @@ class Scan(msgspec.Struct, eq=False):
     is_over: bool = False
 
 
-class MirrorThread:
-    """A mirror that works from `begin` until `end`."""
+class CycleRunner:
+    """A cycle that works from `begin` until `end`."""
 
-    def __init__(self, name: str, mirror: AnyMirror) -> None:
-        """Do nothing yet; `name` says what it keeps in step."""
-        self._name = name
-        self._mirror = mirror
+    def __init__(self, cycle: FolderCycle) -> None:
+        """Do nothing yet."""
+        self._cycle = cycle
         self._work: queue.SimpleQueue[Callable[[], None]] = queue.SimpleQueue()
         self._ended, self._stopped = threading.Event(), threading.Event()
         self._is_idle = False
@@ -101,7 +64,7 @@ class MirrorThread:
         self.is_store_full = False
         """Whether that is because the disk of its home is full."""
         self._scans: list[Scan] = []
-        self.gone: GoneNotes | None = None
+        self.gone = cycle.gone
         """Files that are gone, if the person must say what that means."""
         self.left_out: Mapping[str, str] = {}
         """Files that are not in step, with the reasons."""
@@ -114,7 +77,7 @@ class MirrorThread:
     def begin(self, wait: Callable[[], None]) -> None:
         """Begin to work when `wait` has returned."""
         threading.Thread(
-            target=self._run, args=(wait,), name=self._name, daemon=True
+            target=self._run, args=(wait,), name="notes", daemon=True
         ).start()
 
     def nodes_changed(self, keys: Collection[NodeKey]) -> None:
@@ -124,7 +87,7 @@ class MirrorThread:
     def files_changed(self, paths: Collection[str] | None) -> None:
         """Look at some files again, or at all."""
         if paths is None:
-            self._work.put(self._mirror.look_again)
+            self._work.put(self._cycle.look_again)
         else:
             self._work.put(lambda: self._files_changed(paths))
 
@@ -133,7 +96,7 @@ class MirrorThread:
         scan = Scan()
 
         def begin() -> None:
-            self._mirror.look_again()
+            self._cycle.look_again()
             self._scans.append(scan)
 
         self._work.put(begin)
@@ -141,7 +104,7 @@ class MirrorThread:
 
     def answer(self, *, are_deleted: bool) -> None:
         """Say what `gone` means: the files were deleted, or they shall come back."""
-        self._work.put(lambda: self._mirror.answer(are_deleted=are_deleted))
+        self._work.put(lambda: self._cycle.answer(are_deleted=are_deleted))
 
     def end(self, seconds: float) -> None:
         """Stop, and wait at most so long for what is just being written."""
@@ -150,29 +113,30 @@ class MirrorThread:
         self._stopped.wait(seconds)
 
     def _nodes_changed(self, keys: Collection[NodeKey]) -> None:
-        self._mirror.nodes_changed(keys)
+        self._cycle.nodes_changed(keys)
         self._heard_nodes += len(keys)
 
     def _files_changed(self, paths: Collection[str]) -> None:
-        self._mirror.files_changed(paths)
+        self._cycle.files_changed(paths)
         if is_any_below(self.left_out, {*paths}):
-            self._mirror.look_again()  # a file may have made way for a folder
+            self._cycle.look_again()  # a file may have made way for a folder
 
     def _run(self, wait: Callable[[], None]) -> None:
         wait()
         deadline = time.monotonic() + LOOK_SECONDS
         while not self._ended.is_set():
             if time.monotonic() >= deadline:
-                self._mirror.look_again()
+                self._cycle.look_again()
                 deadline = time.monotonic() + LOOK_SECONDS
             self._gather()
             seconds = self._step()
             if seconds is not None:
                 self._hear(seconds)
             elif not self._hear(_SAVE_SECONDS):
-                is_saved = self._guarded(self._mirror.save)
+                is_saved = self._guarded(self._cycle.save)
                 self._hear(deadline - time.monotonic() if is_saved else _RETRY_SECONDS)
-        self._guarded(self._mirror.save)
+        self._guarded(self._cycle.save)
+        self._cycle.cancel_transfers()
         self._stopped.set()
 
     def _gather(self) -> None:
@@ -204,12 +168,12 @@ class MirrorThread:
 
         def step() -> None:
             nonlocal next_ms
-            next_ms = self._mirror.step(self._ended.is_set)
-            if self._mirror.gone is None and not self._ended.is_set():
+            next_ms = self._cycle.step(self._ended.is_set)
+            if self._cycle.gone is None and not self._ended.is_set():
                 self._follow_scans()
 
         is_done = self._guarded(step)
-        self.gone, self.left_out = self._mirror.gone, dict(self._mirror.left_out)
+        self.gone, self.left_out = self._cycle.gone, dict(self._cycle.left_out)
         self._is_idle = is_done and next_ms is None and self.gone is None
         has_failed = not is_done or self.gone is not None
         for scan in self._scans:
@@ -217,12 +181,12 @@ class MirrorThread:
             scan.is_over = has_failed or scan.waiting == set()
         self._scans = [each for each in self._scans if not each.is_over]
         if has_failed:
-            self._mirror.look_again()
+            self._cycle.look_again()
             return _RETRY_SECONDS
         return None if next_ms is None else next_ms / 1000
 
     def _follow_scans(self) -> None:
-        waiting = self._mirror.waiting() if self._scans else None
+        waiting = self._cycle.waiting() if self._scans else None
         for scan in self._scans:
             if waiting is None:
                 scan.waiting = None
@@ -230,7 +194,7 @@ class MirrorThread:
             before = waiting if scan.waiting is None else scan.waiting
             scan.waiting = {path for path in before if path in waiting}
             if not scan.waiting:
-                scan.unread = self._mirror.unread()
+                scan.unread = self._cycle.unread()
 
     def _guarded(self, job: Callable[[], None]) -> bool:
         """Do a job, and keep the reason if it fails; return whether it was done."""
@@ -245,9 +209,7 @@ class MirrorThread:
         except Exception as error:  # noqa: BLE001  # it is tried again
             if not self.is_failing and not self._ended.is_set():
                 what = logged(error)
-                logger.warning(
-                    "could not sync the %s of a notes folder: %s", self._name, what
-                )
+                logger.warning("could not sync a notes folder: %s", what)
             self.is_store_full = isinstance(error, DiskFullError)
             self.is_failing = True
             return False

@@ -205,7 +205,7 @@ def check(steps: list[tuple[int, int, int, int]]) -> None:
             people.act(*step)
         exchange(*two)
         for each in two:
-            each.mirror.answer(are_deleted=True)
+            each.cycle.answer(are_deleted=True)
         exchange(*two)
 
         # Who edits a note between a kill and the next start may find a second version.

@@ -2,30 +2,20 @@
 
 from collections.abc import Sequence
 
-import msgspec
-
 from crdt.graph.file_modes import SHARED
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import AgreedModes, FileMark
+from crdt.store.sources.notes_folders import AgreedModes, BaselineEntry
 from daemon.notes_folders.disk.errors import BlockedFileError, NoteChangedError
 from daemon.notes_folders.disk.modes import changed_mode
 from daemon.notes_folders.graph.node_modes import NodeModes
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.notes_folders.reconcile.states import FolderNodes
 from fractality_client.messages import Message
 
 
-class KnownFile(msgspec.Struct, frozen=True):
-    """A note or an attachment, as it was agreed on."""
-
-    node: NodeKey
-    path: str
-    mark: FileMark
-    modes: AgreedModes | None
-
-
 class Permissions:
-    """The modes of the files of one mirror. All methods block."""
+    """The modes of the files of one folder. All methods block."""
 
     def __init__(self, disk: NotesDisk, nodes: NodeModes) -> None:
         """Compare nothing before `begin`."""
@@ -43,7 +33,9 @@ class Permissions:
         mode = None if self._nodes.allowed is None else self._disk.mode(temporary)
         return None if mode is None else AgreedModes(mode & SHARED, shared)
 
-    def compare(self, files: Sequence[KnownFile]) -> dict[NodeKey, AgreedModes]:
+    def compare(
+        self, files: Sequence[BaselineEntry], nodes: FolderNodes
+    ) -> dict[NodeKey, AgreedModes]:
         """Let files and nodes follow each other; return the agreements that changed.
 
         A file that was edited or replaced since must be read first: it may be another
@@ -53,24 +45,30 @@ class Permissions:
         if allowed is None:
             return agreed
         for group in in_groups(files):
-            found = ((each, self._disk.mode(each.path, each.mark)) for each in group)
+            found = ((each, self._disk.mode(each.path, each.file)) for each in group)
             known = {e.node: (e, mode) for e, mode in found if mode is not None}
-            asked = {key: (mode, each.modes) for key, (each, mode) in known.items()}
+            asked = {
+                key: (mode, each.modes)
+                for key, (each, mode) in known.items()
+                if (node := nodes.visible.get(key)) is not None
+                if each.modes != AgreedModes(mode & SHARED, node.mode)
+                or each.path in self.failed
+            }
             for key, (changed, shared) in self._nodes.merge(asked).items():
-                file, mode = known[key]
+                entry, mode = known[key]
                 wanted = changed_mode(mode, changed, shared, allowed)
-                self.failed.pop(file.path, None)
-                if wanted == mode or self._set(file, wanted):
+                self.failed.pop(entry.path, None)
+                if wanted == mode or self._set(entry, wanted):
                     modes = AgreedModes(wanted & SHARED, shared)
-                    agreed |= {} if modes == file.modes else {key: modes}
+                    agreed |= {} if modes == entry.modes else {key: modes}
         self.failed = {at: why for at, why in self.failed.items() if self._disk.has(at)}
         return agreed
 
-    def _set(self, file: KnownFile, mode: int) -> bool:
+    def _set(self, entry: BaselineEntry, mode: int) -> bool:
         try:
-            self._disk.set_mode(file.path, file.mark, mode)
+            self._disk.set_mode(entry.path, entry.file, mode)
         except BlockedFileError:
-            self.failed[file.path] = Message(
+            self.failed[entry.path] = Message(
                 "note.permissions_unchangeable",
                 "this device may not change its permissions",
             )

@@ -1,10 +1,10 @@
-"""Reads and changes the notes of a folder in the graph, in the owner's thread."""
+"""Reads and changes the nodes of a folder in the graph, in the owner's thread."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Final
 
-import msgspec
+from msgspec.structs import replace
 
 from crdt.graph.commands import (
     DeleteNode,
@@ -12,45 +12,51 @@ from crdt.graph.commands import (
     RestoreNode,
     SaidItem,
 )
-from crdt.graph.origin import became, file_time
+from crdt.graph.origin import became, file_time, is_erased, is_mixture
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
+from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
+from crdt.store.database import Connection
+from crdt.store.sources.agreed_files import convert_agreed_files
 from crdt.store.sources.notes_folders import (
-    AgreedNote,
+    BaselineEntry,
+    FileMark,
     NotesFolder,
     content_digest,
     note_joined,
     read_agreed,
     read_content,
 )
-from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
+from daemon.interchange.markdown.notes import MAX_NOTE_BYTES, is_note
+from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.graph import first_meetings, old_copies
 from daemon.notes_folders.graph.attached_files import adopted
+from daemon.notes_folders.graph.attachment_intake import AttachmentIntake
+from daemon.notes_folders.graph.attachment_nodes import AttachmentNodes
 from daemon.notes_folders.graph.exported_thoughts import adopt_exported
+from daemon.notes_folders.graph.file_contents import RenderedFile
 from daemon.notes_folders.graph.file_intake import FileIntake
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.graph.note_names import NewNames
-from daemon.notes_folders.in_owner import InOwner
-from daemon.notes_folders.note_paths import is_kept_note, item_at
+from daemon.notes_folders.in_owner import InOwner, in_groups
+from daemon.notes_folders.note_paths import is_synced, item_at
 from daemon.notes_folders.notes_disk import NotesDisk
-from daemon.notes_folders.planning import GiveItem, NodeNow
+from daemon.notes_folders.reconcile.actions import GiveItem
+from daemon.notes_folders.reconcile.states import Absence, NodeNow
+from daemon.notes_folders.reconcile.versions import (
+    FileVersion,
+    successor,
+    supersedes,
+    version_in,
+)
 from daemon.sources.arranging.obsidian import VaultSettings
 from daemon.sources.arranging.places import share_settings
 from daemon.sources.linking.linker import GetLinker
 from daemon.sources.linking.placeholders import needed_again
 
 
-class NodeAsNote(msgspec.Struct, frozen=True):
-    """A node as the bytes of its note."""
-
-    now: NodeNow
-    content: bytes
-    time_ms: int
-    """When the note became like this."""
-
-
-class NotesGraph:
+class FolderGraph:
     """The nodes of one source, for one folder. All methods block."""
 
     def __init__(
@@ -67,69 +73,92 @@ class NotesGraph:
         self._wall_ms = wall_ms
         self._source = FolderSource(get_linker, folder, settings, wall_ms)
         self.intake: Final = FileIntake(in_owner, self._source, settings, wall_ms)
+        self._files = AttachmentNodes(self._source, settings, self.intake.modes)
+        self.attachments: Final = AttachmentIntake(
+            in_owner, self._source, self._files, self._next_version
+        )
 
-    def _is_read_only(self) -> bool:
-        return self._in_owner(lambda replica: replica.is_read_only)
+    def load(self) -> list[BaselineEntry]:
+        """Return the stored baseline."""
 
-    def agreed(self) -> list[AgreedNote]:
-        """Return what was last agreed on each note."""
-        read = partial(read_agreed, folder=self._source.folder)
-        return self._in_owner(lambda replica: replica.read_store(read))
+        def load(store: Connection) -> list[BaselineEntry]:
+            convert_agreed_files(store, self._source.folder)
+            return read_agreed(store, self._source.folder)
+
+        return self._in_owner(lambda replica: replica.write_store(load))
+
+    def record(self, baseline: Baseline) -> None:
+        """Store what a baseline has only in memory."""
+        unsaved, baseline.unsaved = baseline.unsaved, {}
+        gone = [key for key, each in unsaved.items() if each is None]
+        self.save([*filter(None, unsaved.values())], gone=gone)
 
     def join(self, disk: NotesDisk) -> None:
         """Agree on those files of a new folder that are old or exported nodes."""
         if not self._settings.is_joining:
             return
-        if not self.agreed():
-            nodes = old_copies.possible_nodes(
-                self._in_owner, self._source.name, disk.scan(is_kept_note)
+        in_owner, source = self._in_owner, self._source
+        if not self.load():
+            found = old_copies.possible_nodes(
+                in_owner, source.name, disk.scan(is_synced)
             )
+            notes = {path: found.pop(path) for path in [*filter(is_note, found)]}
+            attachments = old_copies.old_attachments(in_owner, found, disk)
             read = partial(disk.contents, max_bytes=MAX_NOTE_BYTES)
-            old_copies.agree_on_old_notes(
-                self._in_owner, self._source.folder, nodes, read
-            )
+            old_copies.agree_on_old_notes(in_owner, source.folder, notes, read)
+            self.save(attachments)
         if not self._is_read_only():
-            adopt_exported(self._in_owner, self._source, disk)
-        note = partial(note_joined, number=self._source.folder)
-        self._in_owner(lambda replica: replica.write_store(note))
-        self._settings = msgspec.structs.replace(self._settings, is_joining=False)
+            adopt_exported(in_owner, source, disk)
+        in_owner(
+            lambda each: each.write_store(partial(note_joined, number=source.folder))
+        )
+        self._settings = replace(self._settings, is_joining=False)
+
+    def erased(self, new: Mapping[str, FileMark]) -> set[str]:
+        """Return those of some new files that may be old copies of erased nodes."""
+
+        def find(paths: Sequence[str], replica: Replica) -> list[str]:
+            is_old = partial(old_copies.may_be_erased, replica, self._settings)
+            return [path for path in paths if is_old(path, new[path])]
+
+        groups = in_groups([*new], 1_000)
+        return {path for e in groups for path in self._in_owner(partial(find, e))}
 
     def share_settings(self, settings: VaultSettings) -> None:
         """Tell all devices where the vault wants its new files."""
         source, now_ms = self._source.name, self._wall_ms()
         self._in_owner(lambda each: share_settings(each, source, settings, now_ms))
 
-    def own_mixtures(self, keys: Collection[NodeKey]) -> list[NodeKey]:
-        """Return the notes whose files must become new nodes, see `first_meetings`."""
-        find = partial(first_meetings.own_mixtures, folder=self._settings, keys=keys)
-        return self._in_owner(find) if keys else []
+    def all_keys(self) -> list[NodeKey]:
+        """Return the nodes that may have a file in the folder."""
+        return self._in_owner(self._source.shown.all_keys)
 
-    def all_nodes(self) -> list[NodeNow]:
-        """Return all visible nodes of the source."""
-        keys = self._in_owner(self._source.shown.all_keys)
-        return [
-            now
-            for start in range(0, len(keys), 500)
-            for now in self.nodes(keys[start : start + 500]).values()
-        ]
+    def nodes(
+        self, keys: Collection[NodeKey], entries: Mapping[NodeKey, BaselineEntry]
+    ) -> dict[NodeKey, NodeNow | Absence]:
+        """Return how some nodes are, if they are visible here or have an entry."""
 
-    def nodes(self, keys: Collection[NodeKey]) -> dict[NodeKey, NodeNow]:
-        """Return those of some nodes that are visible and belong to the source."""
-        self.follow_names()
-
-        def find(replica: Replica) -> dict[NodeKey, NodeNow]:
-            again = needed_again(replica, keys)
-            if again and not replica.is_read_only:
-                replica.apply(again, self._wall_ms())
-            found = {key: self._source.shown.now(replica, key) for key in keys}
-            others = (key for key, each in found.items() if each is None)
-            first_meetings.set_apart(
-                replica, self._source.name, others, self._wall_ms()
-            )
+        def find(replica: Replica) -> dict[NodeKey, NodeNow | Absence] | None:
+            now_ms = self._wall_ms()
+            if self._source.linker(replica).settle(now_ms):
+                return None
+            if not replica.is_read_only and (again := needed_again(replica, keys)):
+                replica.apply(again, now_ms)
+            found: dict[NodeKey, NodeNow | Absence] = {
+                key: now for key in keys if (now := self._now(replica, key))
+            }
+            others = [key for key in keys if key not in found]
+            first_meetings.set_apart(replica, self._source.name, others, now_ms)
+            repairs = [e for key in others for e in self._files.repairing(replica, key)]
+            if repairs and replica.may_write:
+                replica.apply(repairs, now_ms, UNDO_REQUEST)
             self._source.notes(replica).follow(keys)
-            return {key: each for key, each in found.items() if each is not None}
+            absent = (entries[key] for key in others if key in entries)
+            return found | {each.node: self._absence(replica, each) for each in absent}
 
-        return self._in_owner(find)
+        while (found := self._in_owner(find)) is None:
+            pass  # links follow the names first, in turns with others
+        return found
 
     def heirs(self, gone: Collection[NodeKey]) -> dict[NodeKey, NodeKey]:
         """Return which nodes have all that some nodes had that are gone, with those."""
@@ -158,15 +187,15 @@ class NotesGraph:
         return self._in_owner(find) if keys else set()
 
     def written(
-        self, keys: Sequence[NodeKey], agreed: Mapping[NodeKey, AgreedNote]
-    ) -> list[NodeAsNote]:
+        self, keys: Sequence[NodeKey], agreed: Mapping[NodeKey, BaselineEntry]
+    ) -> list[RenderedFile]:
         """Return the notes of some nodes, without those that are gone.
 
         If the label of a node was changed, it gets into the text, or to the name of the
         file, where the note had it before. `agreed` is what files had.
         """
 
-        def write(replica: Replica) -> list[NodeAsNote]:
+        def write(replica: Replica) -> list[RenderedFile]:
             writable = () if replica.is_read_only else keys
             for key in writable:
                 if key in agreed:
@@ -175,7 +204,7 @@ class NotesGraph:
             if files:
                 replica.apply(files, self._wall_ms())
                 self._source.shown.forget_names()
-            notes: list[NodeAsNote] = []
+            notes: list[RenderedFile] = []
             for key in keys:
                 now, node = (
                     self._source.shown.now(replica, key),
@@ -183,22 +212,29 @@ class NotesGraph:
                 )
                 if now is not None and node is not None:
                     content = self._source.shown.content(replica, key)
-                    time_ms = file_time(node, content_digest(content))
-                    notes.append(NodeAsNote(now, content, time_ms))
+                    digest = content_digest(content)
+                    time_ms = file_time(node, digest)
+                    notes.append(RenderedFile(now, digest, time_ms, content))
             return notes
 
         return self._in_owner(write)
 
-    def unchanged(self, notes: Sequence[AgreedNote]) -> list[AgreedNote]:
-        """Return those notes whose nodes are as their files, with their states."""
-        agreed = {each.node: each for each in notes}
-        return [
-            msgspec.structs.replace(agreed[each.now.key], state=each.now.state)
-            for each in self.written(list(agreed), {})
-            if content_digest(each.content) == agreed[each.now.key].digest
-        ]
+    def unchanged(self, entries: Sequence[BaselineEntry]) -> list[BaselineEntry]:
+        """Return those entries whose nodes are as their files, with their states."""
 
-    def contents(self, notes: Iterable[AgreedNote]) -> dict[NodeKey, bytes]:
+        def with_state(replica: Replica, entry: BaselineEntry) -> BaselineEntry | None:
+            if (now := self._now(replica, entry.node)) is None:
+                return None
+            if now.file is None:
+                digest = content_digest(self._source.shown.content(replica, now.key))
+            else:
+                digest = bytes.fromhex(now.file.hash)
+            return replace(entry, state=now.state) if digest == entry.digest else None
+
+        found = self._in_owner(lambda each: [with_state(each, e) for e in entries])
+        return [*filter(None, found)]
+
+    def contents(self, notes: Iterable[BaselineEntry]) -> dict[NodeKey, bytes]:
         """Return the bytes that were agreed on last."""
 
         def find(replica: Replica) -> dict[NodeKey, bytes]:
@@ -213,7 +249,7 @@ class NotesGraph:
 
     def save(
         self,
-        notes: Sequence[AgreedNote],
+        notes: Sequence[BaselineEntry],
         contents: Sequence[tuple[NodeKey, bytes]] = (),
         gone: Sequence[NodeKey] = (),
     ) -> None:
@@ -223,7 +259,7 @@ class NotesGraph:
                 lambda replica: self._source.write(replica, notes, contents, gone=gone)
             )
 
-    def remove(self, notes: Sequence[AgreedNote]) -> set[NodeKey]:
+    def remove(self, notes: Sequence[BaselineEntry]) -> set[NodeKey]:
         """Move the nodes of notes to the trash, and forget what was agreed on them.
 
         Returns those that somebody has changed just now; they stay.
@@ -233,7 +269,7 @@ class NotesGraph:
             changed: set[NodeKey] = set()
             commands: list[Executable] = []
             for each in notes:
-                now = self._source.shown.now(replica, each.node)
+                now = self._now(replica, each.node)
                 if now is not None and now.state != each.state:
                     changed.add(each.node)
                     continue
@@ -245,13 +281,18 @@ class NotesGraph:
 
         return self._in_owner(remove)
 
-    def restore(self, keys: Sequence[NodeKey]) -> None:
-        """Bring nodes back from the trash."""
-        if keys:
-            commands = [RestoreNode(key) for key in keys]
-            self._in_owner(partial(self._source.write, commands=commands))
+    def restore(self, keys: Sequence[NodeKey]) -> list[NodeKey]:
+        """Bring nodes back from the trash; return those that are erased or expired."""
 
-    def rename(self, notes: Sequence[AgreedNote]) -> None:
+        def restore(replica: Replica) -> list[NodeKey]:
+            nodes = filter(None, (any_node(replica, key) for key in keys))
+            commands = [RestoreNode(e.key) for e in nodes if not is_erased(e)]
+            self._source.write(replica, commands=commands)
+            return [key for key in keys if self._now(replica, key) is None]
+
+        return self._in_owner(restore) if keys else []
+
+    def rename(self, notes: Sequence[BaselineEntry]) -> None:
         """Give nodes the items that are agreed on now."""
         items = {each.node: each.item for each in notes}
 
@@ -272,15 +313,14 @@ class NotesGraph:
             )
 
     def rename_node(
-        self, agreed: AgreedNote, key: NodeKey, item: str | None
-    ) -> AgreedNote:
+        self, agreed: BaselineEntry, key: NodeKey, item: str | None
+    ) -> BaselineEntry:
         """Let a node with another key have a note from now on, and this item.
 
         Without an item, the graph stays as it is.
         """
-        renamed = msgspec.structs.replace(
-            agreed, node=key, item=item or agreed.item, state=b""
-        )
+        state = b"" if is_note(agreed.path) else agreed.state
+        renamed = replace(agreed, node=key, item=item or agreed.item, state=state)
 
         def rename(replica: Replica) -> None:
             content = self._source.content(replica, agreed)
@@ -297,7 +337,7 @@ class NotesGraph:
         self._in_owner(rename)
         return renamed
 
-    def mend_links(self, notes: Sequence[tuple[AgreedNote, str]]) -> None:
+    def mend_links(self, notes: Sequence[tuple[BaselineEntry, str]]) -> None:
         """Let links follow notes that got other names elsewhere: (note, new item)."""
         if notes and not self._is_read_only():
             self._in_owner(lambda replica: self._names(replica).mend_links(notes))
@@ -308,14 +348,32 @@ class NotesGraph:
         self._in_owner(
             lambda replica: self._source.linker(replica).expected.change(*items)
         )
-        self.follow_names()
-
-    def follow_names(self) -> None:
-        """Let links lead to what they mean by the names that exist now."""
         while self._in_owner(
             lambda each: self._source.linker(each).settle(self._wall_ms())
         ):
             pass
+
+    def _is_read_only(self) -> bool:
+        return self._in_owner(lambda replica: replica.is_read_only)
+
+    def _now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
+        return self._source.shown.now(replica, key) or self._files.now(replica, key)
+
+    def _absence(self, replica: Replica, entry: BaselineEntry) -> Absence:
+        node, is_text = any_node(replica, entry.node), is_note(entry.path)
+        if node is not None and is_mixture(node):
+            is_own = first_meetings.has_own_part(replica, self._settings, node)
+            return Absence.MIXED if is_own or not is_text else Absence.DELETED
+        if is_text:
+            return Absence.DELETED
+        if node is not None and node.deleted_ms is None:
+            return Absence.NO_FILE
+        file = self._files.last_file(replica, entry.node)
+        is_seen = file is None or supersedes(file, entry.digest, version_in(entry))
+        return Absence.DELETED if is_seen else Absence.UNSEEN
+
+    def _next_version(self, known: Iterable[FileVersion]) -> FileVersion:
+        return successor(known, self._settings.mark, self._wall_ms())
 
     def _names(self, replica: Replica) -> NewNames:
         return NewNames(

@@ -410,10 +410,10 @@ def test_a_file_is_read_when_it_is_complete(two: tuple[Mirrored, Mirrored]) -> N
     laptop.write("tea.md", "one\n")
     laptop.settle()
     laptop.write("tea.md", "")
-    laptop.mirror.files_changed(["tea.md"])
-    laptop.mirror.step()
+    laptop.cycle.files_changed(["tea.md"])
+    laptop.cycle.step()
     laptop.device.monotonic_ms += EMPTIED_MS // 2
-    laptop.mirror.step()
+    laptop.cycle.step()
     assert laptop.texts() == {"tea": "one\n"}
 
     laptop.write("tea.md", "one\ntwo\n")
@@ -470,12 +470,12 @@ def test_a_file_in_place_of_a_folder_stops_no_other_note(
     exchange(*two)
 
     assert laptop.read() == {"a": "no folder", "milk.md": "Oat.\n"}
-    assert len(laptop.mirror.left_out) == 1
+    assert len(laptop.cycle.left_out) == 1
 
     (laptop.folder / "a").unlink()
     exchange(*two)
     assert laptop.read() == {"a/tea.md": "Green.\n", "milk.md": "Oat.\n"}
-    assert laptop.mirror.left_out == {}
+    assert laptop.cycle.left_out == {}
 
 
 @pytest.mark.parametrize(
@@ -493,15 +493,15 @@ def test_a_file_that_is_gone_is_not_named_any_more(
     laptop, _ = two
     (laptop.folder / path).write_bytes(b"\xff")
     laptop.settle()
-    assert list(laptop.mirror.left_out) == [path]
+    assert list(laptop.cycle.left_out) == [path]
 
     (laptop.folder / path).unlink()
     if is_told:
-        laptop.mirror.files_changed([path])
-        laptop.mirror.step()
+        laptop.cycle.files_changed([path])
+        laptop.cycle.step()
     else:
         laptop.settle()
-    assert laptop.mirror.left_out == {}
+    assert laptop.cycle.left_out == {}
 
 
 def test_thoughts_get_notes_if_wanted(two: tuple[Mirrored, Mirrored]) -> None:
@@ -553,12 +553,12 @@ def test_many_notes_gone_at_once_wait_for_an_answer(
         for path in laptop.folder.iterdir():
             path.unlink()
     laptop.settle()
-    assert laptop.mirror.gone is not None
+    assert laptop.cycle.gone is not None
     assert (len(laptop.texts()), len(laptop.read())) == (
         (0, 12) if is_in_graph else (12, 0)
     )
 
-    laptop.mirror.answer(are_deleted=are_deleted)
+    laptop.cycle.answer(are_deleted=are_deleted)
     laptop.settle()
     assert laptop.read() == ({} if are_deleted else before)
     assert len(laptop.texts()) == (0 if are_deleted else 12)
@@ -599,6 +599,6 @@ def test_files_that_the_daemon_wrote_are_not_read_again(
 
     read: list[str] = []
     monkeypatch.setattr(MortalDisk, "read", lambda _disk, path, _: read.append(path))
-    phone.mirror.files_changed(["tea.md"])
-    assert phone.mirror.step() is None
+    phone.cycle.files_changed(["tea.md"])
+    assert phone.cycle.step() is None
     assert read == []

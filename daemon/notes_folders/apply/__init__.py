@@ -1,0 +1,4 @@
+"""Carries out a plan, and says what needs another look.
+
+Read first: `applier`.
+"""

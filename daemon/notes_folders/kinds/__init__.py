@@ -1,0 +1,4 @@
+"""How each kind of file is read, written and merged.
+
+Read first: `handler`.
+"""
