@@ -8,7 +8,7 @@ from typing import Final
 from crdt.graph.records import Metadata
 from crdt.ids import key_hash
 
-MAX_EMPTY_FOLDERS: Final = 50
+MAX_EMPTY_FOLDERS: Final = 500
 _FOLDER: Final = "folder."
 """Before the hash of a path. The value is the path, which begins with its source."""
 

@@ -15,7 +15,7 @@ import apsw
 
 from crdt.errors import NotFoundError
 from crdt.graph.pins import Pins, decode_pins
-from crdt.graph.records import LAND_KEY, UNLISTED, Edge, Node
+from crdt.graph.records import LAND_KEY, UNLISTED, Edge, Metadata, Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import DeviceId, EdgeId, NodeKey
 from crdt.index import traversal
@@ -195,9 +195,13 @@ class GraphReader(StoreReader):
 
     def pins(self) -> Pins:
         """Return which nodes the person has pinned, and the template of a day."""
+        return decode_pins(self.land_fields())
+
+    def land_fields(self) -> Metadata:
+        """Return the metadata of the land's node."""
         with store_errors():
             node = read_node(self._connection, self._index.keys.number(LAND_KEY))
-        return decode_pins({} if node is None else node.metadata)
+        return {} if node is None else node.metadata
 
     def energies_at(self, time_ms: int, limit: int) -> list[tuple[int, float]]:
         """Return (number, ATP) of the nodes that were most energetic at a time."""

@@ -101,7 +101,8 @@ class FilesQuery(shapes.Request, frozen=True):
 async def list_files(call: Call, query: FilesQuery) -> web.Response:
     """Return the attachments, in the order of their hashes."""
     await call.service.files.follow_up()
-    found = sorted(call.service.files.references)
+    references = call.service.files.references
+    found = sorted(filter(references.nodes, references))
     page, after = page_of(found, bytes.hex, query.limit, query.cursor)
     documents = [_document(call.service, file) for file in page]
     return json_response(FileList([each for each in documents if each], after))
@@ -111,7 +112,7 @@ def _document(service: Service, file: FileHash) -> FileDocument | None:
     """Return a file, None if the node that described it is just gone."""
     described = service.files.references.described(file)
     nodes = service.files.references.nodes(file)
-    if described is None:
+    if described is None or not nodes:
         return None
     try:
         name = service.reader.node(nodes[0]).label

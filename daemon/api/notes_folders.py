@@ -11,6 +11,7 @@ from aiohttp import web
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.notes_folders.browsing import DirectoryListing, list_directories
+from daemon.notes_folders.editor_paths import EditorChoice
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.notes_folders.report import NotesFolderReport
 from fractality_client.shapes import WithMessages
@@ -44,6 +45,10 @@ class NotesFolderDocument(WithMessages, frozen=True):
     """The paths of the files that `gone` counts."""
     erased_files: Sequence[str] = ()
     """Files that wait for an answer, as they may be old copies of erased ones."""
+    settings: bool = False
+    """Whether this device syncs Obsidian's settings, themes and CSS snippets."""
+    plugins: bool = False
+    """Whether it syncs Obsidian's community plugins, which are code."""
 
 
 class NotesFolderList(msgspec.Struct, frozen=True):
@@ -65,6 +70,18 @@ class NewNotesFolder(shapes.Request, frozen=True):
     """Patterns as in gitignore, which are added to its `.fractalityignore`."""
     share_existing: bool = False
     """For a shared space's folder inside a personal one: whether it may have files."""
+    settings: bool = False
+    """Whether this device syncs Obsidian's settings, themes and CSS snippets."""
+    plugins: bool = False
+    """Whether it syncs Obsidian's community plugins, which are code."""
+
+
+class NotesFolderChange(shapes.Request, frozen=True):
+    """Which files of the editor a folder syncs on this device; null changes nothing."""
+
+    path: str
+    settings: bool | None = None
+    plugins: bool | None = None
 
 
 class NotesFolderPlace(shapes.Request, frozen=True):
@@ -105,6 +122,8 @@ def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderD
         remarks=report.remarks,
         cause=report.cause,
         fix=report.fix,
+        settings=report.syncs_settings,
+        plugins=report.syncs_plugins,
         stalled_with=[each.name for each in call.service.devices.stalled()],
     )
 
@@ -152,8 +171,22 @@ async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
         others=await _of_other_spaces(call),
         ignore=body.ignore,
         shares_existing=body.share_existing,
+        editor=EditorChoice(body.settings, body.plugins),
     )
     return json_response(notes_folder_document(call, report), HTTPStatus.CREATED)
+
+
+@route(
+    "PATCH /v1/notes-folders",
+    "Choose whether the editor's settings and plugins sync",
+    {200: NotesFolderDocument},
+)
+async def patch_notes_folder(call: Call, body: NotesFolderChange) -> web.Response:
+    """Change the choice of this device. No file is deleted by that."""
+    report = await call.service.notes_folders.configure(
+        body.path, settings=body.settings, plugins=body.plugins
+    )
+    return json_response(notes_folder_document(call, report))
 
 
 @route(

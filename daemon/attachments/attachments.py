@@ -23,7 +23,7 @@ import msgspec
 
 from crdt.errors import RefusedError, StoreError
 from crdt.graph.commands import AddNode, DeleteNode, Executable, PutEdge
-from crdt.graph.records import Node
+from crdt.graph.records import LAND_KEY, UNLISTED, Node
 from crdt.ids import DeviceId, NodeKey
 from crdt.keys.crypto import KEY_BYTES, Randomness
 from crdt.read_model.graph_reader import GraphReader
@@ -38,6 +38,7 @@ from crdt.store.settings import (
     write_files_key,
     write_held_files,
 )
+from crdt.store.sources.merge_bases import base_files
 from daemon.attachments.described import DescribedFile, described_file, hash_of
 from daemon.attachments.exchange import FileExchange, FilePeers
 from daemon.attachments.file_store import HeldFile
@@ -162,6 +163,8 @@ class Attachments(RunningPart):
         for event in committed.events:
             if event.type in {"node.changed", "node.deleted"}:
                 self._changed[event.key] = None
+            elif event.type == UNLISTED[LAND_KEY]:
+                self._changed[LAND_KEY] = None
         if self._changed:
             self._is_followed.clear()
             self._is_changed.set()
@@ -394,7 +397,7 @@ class Attachments(RunningPart):
         nodes = await self.local_files.run(
             lambda _: list(read_files(self._deps.reader))
         )
-        self.references.update({node.key: described_file(node) for node in nodes})
+        self.references.update(dict(nodes))
         self.exchange.begin()
         self._fetch(self.references)
 
@@ -499,10 +502,11 @@ class Attachments(RunningPart):
         is_whole = not waiting_stores(self._deps.home, carried)
         described = await self.local_files.run(lambda _: self._all_described())
         described |= _hashes(await run(lambda r: r.erasures.kept_files()))
+        bases = _hashes(await run(lambda r: r.read_store(base_files)))
         held, limit = self.local_files.held, self._deps.limit
         now_ms = self._deps.clocks.wall_ms()
         # A change that `references` lack has not begun the grace period of its file.
-        needed = described.union(self.references)
+        needed = described.union(self.references, bases)
         removed = unneeded(held.values(), needed, now_ms) if is_whole else []
         removed += (_hashes(erased) & held.keys()).difference(described, removed)
         if limit is not None:
@@ -527,8 +531,7 @@ class Attachments(RunningPart):
         return {
             hash_of(file.hash)
             for since_ms in (None, trash_ms)
-            for node in read_files(self._deps.reader, since_ms)
-            if (file := described_file(node)) is not None
+            for _, file in read_files(self._deps.reader, since_ms)
         }
 
 

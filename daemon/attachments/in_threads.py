@@ -9,7 +9,7 @@ from contextlib import suppress
 from itertools import chain
 from typing import Any, Final, TypeVar
 
-from crdt.errors import NotFoundError, StoreError
+from crdt.errors import DamagedError, NotFoundError, StoreError
 from crdt.graph.records import Metadata, Node
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.described import described_file, file_metadata, hash_of
@@ -70,6 +70,17 @@ class AttachmentsInThreads:
             message = Message("file.not_found", "No thought has a file with this hash.")
             raise NotFoundError(message)
         yield from self._pieces(wanted)
+
+    def held(self, hash_: str, max_bytes: int) -> bytes | None:
+        """Return a small file that is here, even if no node describes it any more."""
+        try:
+            chunks = self._attachments.local_files.store.read(
+                hash_of(hash_), 0, max_bytes + 1
+            )
+            content = b"".join(chunks)
+        except (NotFoundError, DamagedError):
+            return None
+        return content if len(content) <= max_bytes else None
 
     def open(self, node: Node) -> tuple[int, Iterator[bytes]] | None:
         """Return the size and the bytes of the file that a node describes.

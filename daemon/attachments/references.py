@@ -5,10 +5,11 @@ from collections.abc import Collection, Iterator
 from typing import Final
 
 from crdt.errors import NotFoundError
-from crdt.graph.records import Node
+from crdt.graph.records import LAND_KEY
 from crdt.ids import NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from daemon.attachments.described import DescribedFile, described_file, hash_of
+from daemon.attachments.editor_files import decode_editor_files, is_editor_key
 from daemon.interchange.markdown.attachments import FILE_TYPE
 from transport.file_sync.frames import FileHash
 
@@ -19,8 +20,15 @@ _MANY: Final = 2_000
 
 def read_files(
     reader: GraphReader, deleted_since_ms: int | None = None
-) -> Iterator[Node]:
-    """Yield all nodes that describe a file: visible ones, or those in the trash."""
+) -> Iterator[tuple[NodeKey, DescribedFile]]:
+    """Yield all described files with their keys: present ones, or deleted ones."""
+    for each in decode_editor_files(reader.land_fields()):
+        if deleted_since_ms is None:
+            is_wanted = each.deleted_ms is None
+        else:
+            is_wanted = (each.deleted_ms or 0) >= deleted_since_ms
+        if is_wanted:
+            yield each.key, each.file
     after = ""
     while nodes := reader.nodes(
         limit=_PAGE,
@@ -29,7 +37,7 @@ def read_files(
         in_trash=deleted_since_ms is not None,
         deleted_since_ms=deleted_since_ms or 0,
     ):
-        yield from (node for node in nodes if described_file(node) is not None)
+        yield from ((e.key, file) for e in nodes if (file := described_file(e)))
         after = nodes[-1].key
 
 
@@ -38,13 +46,15 @@ def read_changed(
 ) -> tuple[dict[NodeKey, DescribedFile | None], bool]:
     """Return the files of nodes that changed, and whether these are all there are."""
     if len(keys) > _MANY:
-        return {node.key: described_file(node) for node in read_files(reader)}, True
+        return dict(read_files(reader)), True
     found: dict[NodeKey, DescribedFile | None] = {}
     for key in keys:
         try:
             found[NodeKey(key)] = described_file(reader.node(key))
         except NotFoundError:
             found[NodeKey(key)] = None
+    for each in decode_editor_files(reader.land_fields()) if LAND_KEY in keys else ():
+        found[each.key] = each.file if each.deleted_ms is None else None
     return found, False
 
 
@@ -81,7 +91,7 @@ class References:
 
     def nodes(self, file: FileHash) -> list[NodeKey]:
         """Return the nodes that describe a file."""
-        return list(self._by_file.get(file, ()))
+        return [key for key in self._by_file.get(file, ()) if not is_editor_key(key)]
 
     def described(self, file: FileHash) -> DescribedFile | None:
         """Return how the first node describes a file that can be fetched."""

@@ -17,6 +17,7 @@ from typing import IO, Final
 import msgspec
 
 from crdt.errors import ConflictError, DamagedError, NotFoundError
+from crdt.graph.records import LAND_KEY
 from crdt.ids import format_id
 from crdt.index.graph_index import TRASHED, VISIBLE
 from crdt.keys.crypto import KEY_BYTES
@@ -33,6 +34,7 @@ from crdt.store.settings import (
     write_schedule,
 )
 from daemon.attachments.described import described_file, hash_of
+from daemon.attachments.editor_files import decode_editor_files
 from daemon.attachments.file_store import FileStore, disk_errors
 from daemon.attachments.sealed_file import verified_chunks
 from daemon.home import setup
@@ -271,6 +273,10 @@ def _described(database: Database) -> dict[FileHash, str | None]:
     files: dict[FileHash, str | None] = {}
     query = f"SELECT {NODE_COLUMNS} FROM node WHERE state = ? AND type = ?"
     with store_errors():
+        land = f"SELECT {NODE_COLUMNS} FROM node WHERE key = ?"
+        for node in map(to_node, database.writer.execute(land, (LAND_KEY,))):
+            for each in decode_editor_files(node.metadata):
+                files[hash_of(each.file.hash)] = None if each.deleted_ms else each.item
         for state in (TRASHED, VISIBLE):
             for node in map(
                 to_node, database.writer.execute(query, (state, FILE_TYPE))

@@ -7,7 +7,7 @@ Rules of this file:
 3. After a fault everything is compared anew, as after a kill.
 """
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Set
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence, Set
 from contextlib import suppress
 from functools import partial
 from typing import Final
@@ -15,10 +15,12 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
+from crdt.graph.records import LAND_KEY
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, FileMark
 from daemon.interchange.markdown.notes import is_note
 from daemon.notes_folders.apply.applier import PlanApplier
+from daemon.notes_folders.apply.empty_folders import EmptyFolders
 from daemon.notes_folders.apply.followup import Followup
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.disk import ignore_file
@@ -26,11 +28,13 @@ from daemon.notes_folders.disk.errors import ERASED, NO_FILE, RETRY_MS, NoteChan
 from daemon.notes_folders.graph.folder_graph import FolderGraph
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.kinds.attachments import AttachmentHandler
+from daemon.notes_folders.kinds.editor_files import EditorFileHandler
 from daemon.notes_folders.kinds.file_bytes import FileBytes
 from daemon.notes_folders.kinds.handler import FileHandler
 from daemon.notes_folders.kinds.notes import NoteHandler
 from daemon.notes_folders.note_paths import FileKind
 from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.notes_folders.reconcile.actions import FileAction
 from daemon.notes_folders.reconcile.guard import (
     DeletionGuard,
     GoneFiles,
@@ -79,6 +83,9 @@ class FolderCycle:
             FileKind.ATTACHMENT: AttachmentHandler(
                 disk, graph.attachments, baseline, deps.store, transfers
             ),
+            FileKind.EDITOR: EditorFileHandler(
+                disk, graph.editor_files, baseline, deps.store, transfers
+            ),
         }
         handlers = dict[FileKind, FileHandler](self._copied) | {
             FileKind.NOTE: NoteHandler(disk, graph, baseline),
@@ -88,7 +95,8 @@ class FolderCycle:
         self._guard = DeletionGuard(baseline, self._files.__contains__)
         self._applier = PlanApplier(disk, graph, baseline, self._nodes, handlers)
         self._writes = self._applier.to_disk
-        self._is_begun = self._must_walk = False
+        self._folders = EmptyFolders(disk, graph.folders, baseline)
+        self._is_begun = self._must_walk = self._are_folders_due = False
         self._retried_ms = 0
         self._touched: set[NodeKey] = set()
         """Nodes that have to be read again."""
@@ -112,7 +120,7 @@ class FolderCycle:
     @property
     def remarks(self) -> Mapping[str, str]:
         """Files that are in step, but have something to mend."""
-        return self._graph.intake.remarks.by_path
+        return {**self._graph.intake.remarks.by_path, **self._folders.remarks}
 
     @property
     def notes(self) -> int:
@@ -174,6 +182,8 @@ class FolderCycle:
             for _ in range(_ROUNDS):
                 if is_ended() or not self._round():
                     break
+            if self._are_folders_due and self.gone is None and not is_ended():
+                self._sync_folders([])
             if not self._touched:
                 self._transfers.release(lambda job: job.path in self._files)
             self._graph.intake.remarks.update(self._baseline)
@@ -225,7 +235,7 @@ class FolderCycle:
             self._queue(Followup(settled=[*handler.find_lacking(kind)]))
 
     def _walk(self) -> dict[str, FileMark | None]:
-        self._must_walk = False
+        self._must_walk, self._are_folders_due = False, True
         self._disk.settings.follow(self._graph.share_settings)
         self._touched |= self._writes.try_again()
         self._touched |= self._baseline.keys_at(self._files.left_out)
@@ -279,18 +289,33 @@ class FolderCycle:
         elif decision is not GuardDecision.ALLOW:
             self._postpone(files, keys)
             if decision is GuardDecision.RESTORE:
+                self._folders.restore()
                 self._queue(self._applier.restore(removals.values(), files))
                 self._accepted.update(filter(self._disk.has, removals))
             return self.gone is None
 
+        if actions and (self._are_folders_due or self._folders.are_affected(actions)):
+            self._sync_folders(actions)
         keys |= self._baseline.keys_at(files)
         self._queue(apply(actions, files, keys), files)
         return decision is GuardDecision.ALLOW or bool(actions)
+
+    def _sync_folders(self, actions: Sequence[FileAction]) -> None:
+        # A folder that is gone may be part of a mass deletion.
+        is_calm = not self._files.vanishing()
+        is_needed = is_calm or self._folders.are_affected(actions)
+        if is_needed and not self._disk.ignore.is_outdated():
+            is_read_only = self._deps.is_read_only()
+            self._folders.sync(actions, is_read_only=is_read_only, may_unlist=is_calm)
+            self._are_folders_due = bool(actions) or not is_calm
 
     def _scan(self) -> tuple[Scanned, set[NodeKey]]:
         """Return the files and the nodes for which to plan now."""
         self._expect()
         touched, self._touched = self._touched, set()
+        if LAND_KEY in touched:
+            touched.update(self._graph.editor_keys())
+            self._are_folders_due = True
         gone, renamed = self._learn(touched)
         # Notes do not name what is in the trash.
         self._touched |= self._graph.linking(gone)

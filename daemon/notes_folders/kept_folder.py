@@ -13,6 +13,7 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.clocks import Clocks
 from daemon.notes_folders.cycle import CycleDeps, FolderCycle
+from daemon.notes_folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes_folders.graph.folder_graph import FolderGraph
 from daemon.notes_folders.in_owner import Answer, InOwner
 from daemon.notes_folders.kinds.file_bytes import FileBytes
@@ -40,13 +41,18 @@ class KeptFolder:
     """A folder that is kept in step until `end`."""
 
     def __init__(
-        self, root: Path, cycle: FolderCycle, progress: Activity, jobs: _Jobs
+        self,
+        root: Path,
+        cycle: FolderCycle,
+        progress: Activity,
+        jobs: _Jobs,
+        editor: EditorChoice = NO_EDITOR_FILES,
     ) -> None:
         """Begin at once."""
         self.progress: Final = progress
         self.cycle: Final = cycle
         self.runner: Final = CycleRunner(cycle)
-        self.watcher: Final = Watcher(root, self._files_changed)
+        self.watcher: Final = Watcher(root, self._files_changed, editor)
         self._jobs = jobs
         threading.Thread(target=self._work, name="attachments", daemon=True).start()
         # Else a change after the first look could stay unseen.
@@ -106,4 +112,5 @@ def kept_folder(
     graph = FolderGraph(counted, get_linker, number, folder, clocks.wall_ms)
     disk, jobs = NotesDisk(folder, progress.advance, space), _Jobs()
     deps = CycleDeps(files, jobs.put, clocks.awake_ms, is_read_only)
-    return KeptFolder(Path(folder.path), FolderCycle(disk, graph, deps), progress, jobs)
+    cycle = FolderCycle(disk, graph, deps)
+    return KeptFolder(Path(folder.path), cycle, progress, jobs, disk.editor)

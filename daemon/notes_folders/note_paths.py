@@ -1,7 +1,7 @@
 """Tells which files of a folder are notes, and which paths a note may have there.
 
 Names from other devices are checked like all that comes from outside: none leads out of
-the folder, or to a hidden file.
+the folder, or to a hidden file other than those of `editor_paths`.
 """
 
 import hashlib
@@ -15,6 +15,7 @@ from typing import Final
 
 from crdt.ids import NodeKey
 from daemon.interchange.markdown.notes import SUFFIX, is_note
+from daemon.notes_folders.editor_paths import ALL_EDITOR_FILES, EDITOR_FOLDER
 from daemon.sources.foreign_files import is_foreign
 from fractality_client import platform
 
@@ -36,15 +37,20 @@ class FileKind(Enum):
 
     ATTACHMENT = auto()
     NOTE = auto()
+    EDITOR = auto()
 
 
 def kind_at(path: str) -> FileKind:
     """Return the kind of a synced file."""
+    if path.startswith(f"{EDITOR_FOLDER}/"):
+        return FileKind.EDITOR
     return FileKind.NOTE if is_note(path) else FileKind.ATTACHMENT
 
 
 def is_synced(path: str) -> bool:
     """Whether a file is synced, unless it is ignored."""
+    if ALL_EDITOR_FILES.has_file(path):
+        return is_safe_path(path) and not is_foreign(path)
     return is_kept_note(path) or is_kept_attachment(path)
 
 

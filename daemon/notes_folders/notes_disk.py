@@ -15,6 +15,7 @@ Rules of this file:
 
 import hashlib
 import os
+import posixpath
 import secrets
 import stat
 import time
@@ -55,8 +56,16 @@ from daemon.notes_folders.disk.flush_group import FlushGroup
 from daemon.notes_folders.disk.ignore_file import IgnoreFile
 from daemon.notes_folders.disk.modes import PERMISSIONS, first_mode
 from daemon.notes_folders.disk.settings_files import SettingsFiles
+from daemon.notes_folders.disk.subfolders import Subfolders
 from daemon.notes_folders.disk.walk import files_below, has_vanished
-from daemon.notes_folders.note_paths import folded, item_at, second_version
+from daemon.notes_folders.editor_paths import NO_EDITOR_FILES, EditorChoice
+from daemon.notes_folders.note_paths import (
+    FileKind,
+    folded,
+    item_at,
+    kind_at,
+    second_version,
+)
 from daemon.sources import foreign_files
 from daemon.store_and_forward.careful_renames import exchange, rename_if_free
 from daemon.store_and_forward.disk import FolderFault, FolderFaultError
@@ -94,6 +103,9 @@ class NotesDisk:
         self._prefix = f".fractality-{folder.mark}-"
         self.ignore: Final = IgnoreFile(self._root)
         self.settings: Final = SettingsFiles(self._root)
+        self.folders: Final = Subfolders(self._root)
+        chosen = EditorChoice(folder.syncs_settings, folder.syncs_plugins)
+        self.editor: Final = chosen if space is None else NO_EDITOR_FILES
 
     @property
     def name(self) -> str:
@@ -118,6 +130,8 @@ class NotesDisk:
 
     def is_ignored(self, path: str) -> bool:
         """Whether this device leaves a file alone."""
+        if kind_at(path) is FileKind.EDITOR and not self.editor.has_file(path):
+            return True
         return self.ignore.rules.ignores(path)
 
     def is_folding(self) -> bool:
@@ -180,10 +194,10 @@ class NotesDisk:
         found: dict[str, FileMark] = {}
         passed = {} if passed is None else passed
         with folder_faults():
-            for path, entry in files_below(self._root, passed, self.ignore.rules):
+            for path, entry in self._files(passed):
                 self._advance()
                 if (original := foreign_files.stands_for(path)) is not None:
-                    if not self.ignore.rules.ignores(original):
+                    if not self.is_ignored(original):
                         passed[original] = foreign_files.PLACEHOLDER
                 elif entry.name.startswith("."):
                     continue
@@ -395,6 +409,7 @@ class NotesDisk:
         """
         before = self._check_same(path, expected)
         if before is not None:
+            platform.copy_attributes(self._at(path), self._at(temporary))
             self._narrow(temporary, path)
         # Not afterwards: somebody may have written another file there by then.
         found = self.mark(temporary)
@@ -476,7 +491,7 @@ class NotesDisk:
                     _are_one(before, after) or (self.has(to) and not self.is_listed(to))
                 )
                 (os.rename if is_same else _rename_to_new)(before, after)
-            self._tidy(path)
+            self.folders.prune(posixpath.dirname(path))
 
     def remove(
         self, path: str, expected: bytes | FileMark, leaving: str | None = None
@@ -494,15 +509,19 @@ class NotesDisk:
                     rename_if_free(self._at(leaving), self._at(path))
                 raise NoteChangedError(CHANGED)
             self.discard(leaving)
-            self._tidy(path)
+            self.folders.prune(posixpath.dirname(path))
 
     def remove_leftovers(self) -> None:
         """Remove temporary files that a kill left."""
         with folder_faults():
-            for path, entry in files_below(self._root, {}, self.ignore.rules):
+            for path, entry in self._files({}):
                 # Until 0.6.0, those of attachments had one more letter.
                 if entry.name.startswith(self._prefix.removesuffix("-")):
                     self.discard(path)
+
+    def _files(self, passed: dict[str, str]) -> Iterator[tuple[str, os.DirEntry[str]]]:
+        empty = self.folders.empty = set()
+        return files_below(self._root, passed, self.ignore.rules, self.editor, empty)
 
     def _at(self, path: str) -> str:
         """Return a path in the folder as the system needs it; quicker than `Path`."""
@@ -588,14 +607,6 @@ class NotesDisk:
         if not is_same:
             raise NoteChangedError(CHANGED)
         return mark
-
-    def _tidy(self, path: str) -> None:
-        """Remove the folders of a path that have nothing in them any more."""
-        for parent in list(PurePosixPath(path).parents)[:-1]:
-            try:
-                (self._root / parent).rmdir()
-            except OSError:
-                return
 
     def _check_way(self, path: str) -> None:
         """Raise `NameRefusedError` if no file can be at a path.

@@ -12,8 +12,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final, TypeVar
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError
+from crdt.graph.records import LAND_KEY, UNLISTED
 from crdt.ids import NodeKey, has_control_characters
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
@@ -27,6 +29,7 @@ from crdt.store.sources.notes_folders import (
 from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.clocks import Clocks
 from daemon.home.space_folders import home_of
+from daemon.notes_folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes_folders.report import NotesFolderReport, report_of, scan_report
 from daemon.owner.owner import Owner
 from daemon.store_and_forward.scan_report import ScanReport
@@ -76,7 +79,7 @@ class NotesFolders(RunningPart):
         self._files = files
         self._get_linker = get_linker
         self._used: dict[str, _Used] = {}
-        self._adding = asyncio.Lock()
+        self._changing = asyncio.Lock()
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Begin with the stored folders."""
@@ -94,11 +97,7 @@ class NotesFolders(RunningPart):
         """Look at the nodes that a commit changed."""
         if not self._used:
             return
-        keys = {
-            NodeKey(each.source or each.key)
-            for each in committed.events
-            if each.type.startswith(("node.", "edge."))
-        }
+        keys = changed_keys(committed)
         for each in self._used.values():
             if keys and each.kept is not None:
                 each.kept.runner.nodes_changed(keys)
@@ -148,6 +147,7 @@ class NotesFolders(RunningPart):
         others: "Sequence[NotesFolders]",
         ignore: Sequence[str] = (),
         shares_existing: bool = False,
+        editor: EditorChoice = NO_EDITOR_FILES,
     ) -> NotesFolderReport:
         """Keep a folder in step from now on; `ignore` is added to its ignore file.
 
@@ -163,6 +163,7 @@ class NotesFolders(RunningPart):
             raise InvalidError(
                 "source", Message("notes_folder.invalid_source", "must be a short name")
             )
+        self._check_editor(editor)
         known = [e.folder for e in self._used.values() if not e.folder.is_restored]
         foreign = [Path(path) for each in others for path in each.paths]
         around = checks.OtherFolders(self._home, self._space, known, foreign)
@@ -193,6 +194,8 @@ class NotesFolders(RunningPart):
             mount=found.mount,
             has_new_thoughts=has_new_thoughts,
             is_joining=True,
+            syncs_settings=editor.settings,
+            syncs_plugins=editor.plugins,
             added_ms=self._clocks.wall_ms(),
         )
         return await self._store_new(folder)
@@ -224,7 +227,7 @@ class NotesFolders(RunningPart):
                     self._begin(each)
 
     async def _store_new(self, folder: NotesFolder) -> NotesFolderReport:
-        async with self._adding:
+        async with self._changing:
             self._check_new(folder.path)  # another request may have added it meanwhile
             gone = await asyncio.to_thread(_replaced, [*self._used.values()], folder)
 
@@ -265,17 +268,41 @@ class NotesFolders(RunningPart):
         if used.folder.is_restored and not is_paused:
             return await self._add_restored(used.folder, others)
         if used.folder.is_paused != is_paused:
-            await self._end(used)
-            stored = await self._owner.run(lambda e: e.read_store(read_notes_folders))
-            folder = msgspec.structs.replace(stored[used.number], is_paused=is_paused)
-            used.folder = folder
-            await self._owner.run(
-                lambda each: each.write_store(
-                    lambda store: write_notes_folder(store, folder, used.number)
-                )
-            )
-            self._begin(used)
+            await self._restart(used, is_paused=is_paused)
         return report_of(used.folder, used.kept)
+
+    async def configure(
+        self, path: str, *, settings: bool | None, plugins: bool | None
+    ) -> NotesFolderReport:
+        """Choose which files of the editor sync; None changes nothing.
+
+        Raises `NotFoundError` or `InvalidError`.
+        """
+        used = await self._find(path)
+        self._check_editor(EditorChoice(bool(settings), bool(plugins)))
+        asked = {"syncs_settings": settings, "syncs_plugins": plugins}
+        if changes := {name: each for name, each in asked.items() if each is not None}:
+            await self._restart(used, **changes)
+        return report_of(used.folder, used.kept)
+
+    def _check_editor(self, editor: EditorChoice) -> None:
+        if self._space is not None and editor != NO_EDITOR_FILES:
+            detail = Message(
+                "notes_folder.editor_in_space",
+                "must be off in a shared space: other members could change your editor",
+            )
+            raise InvalidError("plugins" if editor.plugins else "settings", detail)
+
+    async def _restart(self, used: _Used, **changes: bool) -> None:
+        def change(store: Connection) -> NotesFolder:
+            folder = replace(read_notes_folders(store)[used.number], **changes)
+            write_notes_folder(store, folder, used.number)
+            return folder
+
+        async with self._changing:  # else two cycles could run for one folder
+            await self._end(used)
+            used.folder = await self._owner.run(lambda each: each.write_store(change))
+            self._begin(used)
 
     async def _add_restored(
         self, folder: NotesFolder, others: "Sequence[NotesFolders]"
@@ -295,6 +322,7 @@ class NotesFolders(RunningPart):
             folder.source,
             has_new_thoughts=folder.has_new_thoughts,
             others=others,
+            editor=EditorChoice(folder.syncs_settings, folder.syncs_plugins),
         )
 
     async def answer(self, path: str, *, are_deleted: bool) -> NotesFolderReport:
@@ -346,6 +374,15 @@ class NotesFolders(RunningPart):
         """Run a task for the thread of a folder."""
         asked = asyncio.run_coroutine_threadsafe(self._owner.run(task), self._loop)
         return asked.result()
+
+
+def changed_keys(committed: Committed) -> set[NodeKey]:
+    """Return the nodes of a commit that may concern a folder."""
+    return {
+        NodeKey(each.source or each.key or LAND_KEY)
+        for each in committed.events
+        if each.type.startswith(("node.", "edge.", UNLISTED[LAND_KEY]))
+    }
 
 
 def _replaced(known: Sequence[_Used], new: NotesFolder) -> list[_Used]:

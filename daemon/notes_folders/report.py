@@ -131,6 +131,8 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     """Notes that are in step, but have something to mend."""
     cause: str | None
     fix: str | None
+    syncs_settings: bool
+    syncs_plugins: bool
     is_restored: bool = False
     """Whether it is paused because it came from a backup."""
 
@@ -184,6 +186,8 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
         remarks={} if kept is None else kept.cycle.remarks,
         cause=cause,
         fix=fix,
+        syncs_settings=folder.syncs_settings,
+        syncs_plugins=folder.syncs_plugins,
         is_restored=folder.is_restored,
     )
 

@@ -8,6 +8,7 @@ compares times in whole seconds, so it misses a second change within one.
 
 import logging
 import os
+import posixpath
 import threading
 import time
 from collections import deque
@@ -28,7 +29,8 @@ from daemon.interchange.ignore_rules import (
 )
 from daemon.notes_folders.disk.ignore_file import ignore_stamp
 from daemon.notes_folders.disk.settings_files import settings_stamp
-from daemon.sources.foreign_files import stands_for
+from daemon.notes_folders.editor_paths import NO_EDITOR_FILES, EditorChoice
+from daemon.sources.foreign_files import is_conflict_copy, stands_for
 from fractality_client import platform
 
 logger = logging.getLogger(__name__)
@@ -61,11 +63,15 @@ class Watcher:
     """Watches the files of a folder in a thread of its own until `end`."""
 
     def __init__(
-        self, root: Path, tell: Callable[[Collection[str] | None], None]
+        self,
+        root: Path,
+        tell: Callable[[Collection[str] | None], None],
+        editor: EditorChoice = NO_EDITOR_FILES,
     ) -> None:
         """Begin at once. `tell` gets the paths that changed; None: look at all."""
         self._folder, self._root = root, str(root)
         self._tell = tell
+        self._editor = editor
         self._begun, self._ended = threading.Event(), threading.Event()
         self._is_late = self._is_polling = False
         self._repeats = deque[tuple[float, Collection[str] | None]]()
@@ -92,7 +98,7 @@ class Watcher:
     def is_set(self) -> bool:
         """Whether to stop. The library asks this again and again while it watches."""
         if not self.is_watching:
-            if self._folders != dict(_folders(self._root, self._rules)):
+            if self._folders != dict(_folders(self._root, self._rules, self._editor)):
                 return True
             if self._is_late or self._begun.is_set():
                 self._tell(None)
@@ -136,9 +142,9 @@ class Watcher:
                 self._repeats.clear()
                 self._rules_stamp = ignore_stamp(Path(self._root))
                 self._settings_stamp = settings_stamp(self._folder)
-                with suppress(IgnoreFileError):  # the mirrors say so
+                with suppress(IgnoreFileError):  # the cycle says so
                     self._rules = read_rules(Path(self._root))
-                self._folders = dict(_folders(self._root, self._rules))
+                self._folders = dict(_folders(self._root, self._rules, self._editor))
                 if not self._folders:
                     self._look_instead(1, _CHECK_SECONDS)
                 elif not self._watch():
@@ -177,7 +183,7 @@ class Watcher:
                     self._repeat_later(files)
         except Exception as error:  # noqa: BLE001  # it begins anew, or files are looked at
             if not self.is_watching and self._folders == dict(
-                _folders(self._root, self._rules)
+                _folders(self._root, self._rules, self._editor)
             ):
                 if not self.is_refused:
                     kind = type(error).__name__
@@ -204,7 +210,12 @@ class Watcher:
             path = stands_for(path) or path
             if path == IGNORE_FILE or path.rpartition("/")[2] == MARKER_FILE:
                 return None
-            if "/." in f"/{path}":
+            is_copy = is_conflict_copy(path) and self._editor.enters(
+                posixpath.dirname(path)
+            )
+            if not (
+                self._editor.enters(path) or self._editor.has_file(path) or is_copy
+            ):
                 continue
             if os.path.isdir(text) and not self._rules.ignores_folder(path):
                 return None
@@ -233,7 +244,9 @@ def _identity(path: str) -> tuple[int, int] | None:
     return found.st_dev, found.st_ino
 
 
-def _folders(root: str, rules: IgnoreRules) -> Iterator[tuple[str, tuple[int, int]]]:
+def _folders(
+    root: str, rules: IgnoreRules, editor: EditorChoice
+) -> Iterator[tuple[str, tuple[int, int]]]:
     """Yield a folder and those in it whose files are read, each with its identity."""
     waiting = [root]
     while waiting:
@@ -243,7 +256,7 @@ def _folders(root: str, rules: IgnoreRules) -> Iterator[tuple[str, tuple[int, in
                 each.path
                 for each in entries
                 if each.is_dir(follow_symlinks=False)
-                and not each.name.startswith(".")
+                and editor.enters(_inner(each.path, root))
                 and not has_control_characters(each.name)
                 and not rules.ignores_folder(_inner(each.path, root))
             ]

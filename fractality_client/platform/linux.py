@@ -50,6 +50,15 @@ def flush(file: int) -> None:
     os.fsync(file)
 
 
+def copy_attributes(source: str, target: str) -> None:
+    """Copy a file's extended attributes as far as possible, but no access rights."""
+    with suppress(OSError):
+        for name in os.listxattr(source, follow_symlinks=False):
+            if name.startswith("user."):
+                value = os.getxattr(source, name, follow_symlinks=False)
+                os.setxattr(target, name, value, follow_symlinks=False)
+
+
 def write_back(file: int) -> None:
     """Write out the file system of a file, so that `flush` has little left to do.
 

@@ -22,6 +22,8 @@ _FULL_FSYNC: Final = 51
 """`F_FULLFSYNC` of fcntl(2)."""
 _GET_PATH, _MAX_PATH_BYTES = 50, 1024
 """`F_GETPATH` of fcntl(2), and `MAXPATHLEN`."""
+_COPY_ATTRIBUTES: Final = 1 << 2 | 1 << 18 | 1 << 19
+"""`COPYFILE_XATTR` and `COPYFILE_NOFOLLOW` of copyfile(3)."""
 _OPEN_FILES: Final = 10_240
 """`OPEN_MAX`; a program starts with 256."""
 
@@ -52,6 +54,14 @@ def flush(file: int) -> None:
         if error.errno not in {errno.ENOTSUP, errno.ENOTTY, errno.EINVAL}:
             raise
         os.fsync(file)  # a disk on the network
+
+
+def copy_attributes(source: str, target: str) -> None:
+    import ctypes
+
+    with suppress(OSError, AttributeError):
+        paths = os.fsencode(source), os.fsencode(target)
+        ctypes.CDLL(None).copyfile(*paths, None, _COPY_ATTRIBUTES)
 
 
 def write_back(file: int) -> None:  # no call does this for one disk

@@ -113,6 +113,10 @@ def flush(file: int) -> None:
     os.fsync(file)
 
 
+def copy_attributes(source: str, target: str) -> None:  # it has streams instead
+    pass
+
+
 def write_back(file: int) -> None:  # no call does this for one disk
     return
 

@@ -22,6 +22,7 @@ from tests.support.daemons.daemons import (
 )
 from tests.support.daemons.device_groups import QUIET, devices, start
 from tests.support.daemons.disks import Disk, small_disk
+from tests.support.replicas.other_files import OtherFiles
 from tests.support.replicas.replicas import scratch_folder
 
 ROUNDS: Final = int(os.environ.get("KILLS", "6"))
@@ -259,6 +260,8 @@ class Author:
         self.places = places
         self.dice = random.Random(SEED)
         self.written = 0
+        self.others = OtherFiles()
+        self.others.fill(places[0][1])
 
     def line(self) -> str:
         """Return a line that was never written before."""
@@ -266,10 +269,13 @@ class Author:
         return f"w{self.written}\n"
 
     def write(self) -> None:
-        """Add a line to a note, in a file or in the graph, or rename it."""
+        """Add a line to a note, in a file or in the graph, or change a file."""
         daemon, folder = self.dice.choice(self.places)
         path = folder / f"{self.dice.randrange(5)}.md"
-        match self.dice.randrange(6):
+        match self.dice.randrange(8):
+            case 6 | 7:
+                with daemon.standing_still():
+                    self.others.act(folder, self.dice)
             case 0 | 1 | 2:
                 before = path.read_text() if path.exists() else ""
                 beside = path.with_suffix(".tmp")
@@ -313,7 +319,13 @@ def test_kills_lose_and_double_nothing() -> None:
             add(each, folder, source="notes")
             places.append((each, folder))
         author = Author(places)
-        for _ in range(ROUNDS):
+        for number in range(ROUNDS):
+            if number % 20 == 19:  # one is away for long
+                two[1].kill()
+                for _ in range(60):
+                    author.write()
+                start(two[1])
+            confirm_deletions(places)
             for _ in range(author.dice.randrange(1, 12)):
                 author.write()
             victim = author.dice.choice(two)
@@ -322,9 +334,18 @@ def test_kills_lose_and_double_nothing() -> None:
                 author.write()
             start(victim)
 
-        wait_until(lambda: is_in_step(places))
+        wait_until(lambda: confirm_deletions(places) or is_in_step(places))
+        author.others.check(read(places[0][1]))
         words = Counter(WORD.findall(" ".join(read(places[0][1]).values())))
         assert words == Counter(f"w{number + 1}" for number in range(author.written))
+
+
+def confirm_deletions(places: list[tuple[Daemon, Path]]) -> None:
+    """Answer questions about pictures and canvases; nobody deletes a note."""
+    for daemon, folder in places:
+        if told(daemon)["gone"]:
+            answer = {"path": str(folder), "deleted": True}
+            daemon.api.request("POST", "/v1/notes-folders/resume", answer)
 
 
 def is_in_step(places: list[tuple[Daemon, Path]]) -> bool:
@@ -358,6 +379,8 @@ def test_pictures_follow_on_the_other_device(tmp_path: Path) -> None:
         wait_until(lambda: bytes_of(here / "pictures" / "tea.png") == picture[::-1])
         (here / "pictures" / "tea.png").rename(here / "cup.png")
         wait_until(lambda: bytes_of(there / "cup.png") == picture[::-1])
+        assert (there / "pictures").is_dir()
+        (here / "pictures").rmdir()
         wait_until(lambda: not (there / "pictures").exists())
         assert phone.api.get(node_path("pictures/tea.png"))["label"] == "cup.png"
 

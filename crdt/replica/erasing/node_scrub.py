@@ -22,6 +22,7 @@ from crdt.replica.commands.text_merging import common_lines
 from crdt.store.bodies import load_body
 from crdt.store.erasures import ErasureKind, PendingErasure, write_erased_files
 from crdt.store.sources.given_items import pack_fields
+from crdt.store.sources.merge_bases import forget_bases
 from crdt.store.sources.notes_folders import read_notes_folders
 from crdt.store.sources.replaced_contents import forget_replaced
 from crdt.store.text_versions import forget_versions
@@ -35,9 +36,8 @@ def scrub_node(
     What was written under its key after the erasure stays.
     """
     number = index.keys.number(node.key)
-    write_erased_files(
-        connection, set(former_files(connection, number)), are_gone=False
-    )
+    files = {*former_files(connection, number), *forget_bases(connection, node.key)}
+    write_erased_files(connection, files, are_gone=False)
     if not is_erased(node):
         _keep_shown_of_sources(connection, number, node)
     elif pending.kind is not ErasureKind.EXPIRED:

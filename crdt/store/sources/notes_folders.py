@@ -15,6 +15,7 @@ import msgspec
 from crdt.ids import NodeKey
 
 DIGEST_BYTES: Final = 16
+_OF_FILES: Final = ("agreed_note", "agreed_content", "merge_base")
 
 
 class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
@@ -37,6 +38,10 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     is_restored: bool = False
     """Whether it came from a backup; it is paused then, and nothing is agreed there."""
     added_ms: int = 0
+    syncs_settings: bool = False
+    """Whether the editor's settings sync on this device,"""
+    syncs_plugins: bool = False
+    """and whether its plugins do."""
 
 
 YOUNG: Final = -1
@@ -146,9 +151,8 @@ def note_joined(connection: apsw.Connection, number: int) -> None:
 def delete_notes_folder(connection: apsw.Connection, number: int) -> None:
     """Forget a folder, with all that was agreed there."""
     connection.execute("DELETE FROM notes_folder WHERE id = ?", (number,))
-    connection.execute("DELETE FROM agreed_note WHERE folder = ?", (number,))
-    connection.execute("DELETE FROM agreed_content WHERE folder = ?", (number,))
-    connection.execute("DELETE FROM agreed_file WHERE folder = ?", (number,))
+    for table in (*_OF_FILES, "agreed_file", "agreed_folder"):
+        connection.execute(f"DELETE FROM {table} WHERE folder = ?", (number,))
 
 
 def read_agreed(connection: apsw.Connection, folder: int) -> list[BaselineEntry]:
@@ -217,7 +221,23 @@ def forget_agreed(
 ) -> None:
     """Forget what was agreed on some notes."""
     places = [(folder, node) for node in nodes]
-    for table in ("agreed_note", "agreed_content"):
+    for table in _OF_FILES:
         connection.executemany(
             f"DELETE FROM {table} WHERE folder = ? AND node = ?", places
         )
+
+
+def read_agreed_folders(connection: apsw.Connection, folder: int) -> set[str]:
+    """Return the empty subfolders that both sides had when they agreed last."""
+    query = "SELECT path FROM agreed_folder WHERE folder = ?"
+    return {path for (path,) in connection.execute(query, (folder,))}
+
+
+def write_agreed_folders(
+    connection: apsw.Connection, folder: int, paths: Iterable[str]
+) -> None:
+    """Replace these subfolders, in the caller's transaction."""
+    connection.execute("DELETE FROM agreed_folder WHERE folder = ?", (folder,))
+    connection.executemany(
+        "INSERT INTO agreed_folder VALUES (?, ?)", [(folder, path) for path in paths]
+    )

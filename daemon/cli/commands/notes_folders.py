@@ -138,6 +138,39 @@ def list_folders(session: Session) -> None:
             print_why_notes_folder(each)
 
 
+@folder.command("configure", short_help="Sync Obsidian's settings and plugins, too.")
+@click.argument("path", required=False, type=click.Path(path_type=Path))
+@click.option(
+    "--settings/--no-settings",
+    default=None,
+    help="Sync the settings, themes and CSS snippets in .obsidian.",
+)
+@click.option(
+    "--plugins/--no-plugins",
+    default=None,
+    help="Sync community plugins and their data. Obsidian then runs code from your"
+    " other devices.",
+)
+@pass_session
+def configure(
+    session: Session, path: Path | None, *, settings: bool | None, plugins: bool | None
+) -> None:
+    """Show or change which files of .obsidian the notes folder PATH syncs.
+
+    The choice applies to this device. Begin on the device whose settings you want to
+    keep. Switching it off deletes nothing.
+    """
+    asked = {"path": _chosen(session, path), "settings": settings, "plugins": plugins}
+    answer = session.client().call("PATCH", "/v1/notes-folders", asked)
+    if session.as_json:
+        print_json(answer)
+        return
+    print_fields(
+        (name, "synced" if answer[name] else "not synced")
+        for name in ("settings", "plugins")
+    )
+
+
 @folder.command("remove", short_help="Stop syncing a notes folder.")
 @click.argument("path", required=False, type=click.Path(path_type=Path))
 @pass_session
@@ -166,7 +199,8 @@ def pause(session: Session, path: Path | None) -> None:
 @click.option(
     "--deleted/--restore",
     default=None,
-    help="If many files are missing: confirm their deletion, or restore them.",
+    help="If many files are missing, or erased ones are back: confirm their deletion,"
+    " or restore them.",
 )
 @pass_session
 def resume(session: Session, path: Path | None, *, deleted: bool | None) -> None:
@@ -206,13 +240,19 @@ def print_why_notes_folder(found: Document) -> None:
         fields.append(("cause", safe_line(found["cause"])))
     if found["fix"]:
         fields.append(("to do", pasteable(safe_line(found["fix"]))))
+    if gone := found.get("gone_files"):
+        print_fields([*fields, ("gone", many(len(gone), "file"))], indent=2)
+        fields = []
+        for path in gone:
+            click.echo(f"    {safe_line(path)}")
     lists = {"left out": found["left_out"], "remarks": found.get("remarks")}
     for title, reasons in lists.items():
         if reasons:
             print_fields([*fields, (title, many(len(reasons), "file"))], indent=2)
             fields = []
-            for path, reason in list(reasons.items())[:_SHOWN]:
-                click.echo(f"    {safe_line(path)}: {safe_line(reason)}")
+            asked = [path for path in found.get("erased_files", ()) if path in reasons]
+            for path in dict.fromkeys([*asked, *list(reasons)[:_SHOWN]]):
+                click.echo(f"    {safe_line(path)}: {safe_line(reasons[path])}")
     if fields:
         print_fields(fields, indent=2)
 

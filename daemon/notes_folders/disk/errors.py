@@ -31,6 +31,9 @@ RETRY_MS: Final[Mapping[str, int]] = {
     NOT_STORED: 3_000,
 }
 """Nobody tells when these reasons pass, so such files are tried again."""
+NO_NAME_FOR_COPY: Final = Message(
+    "attachment.no_name_for_copy", "two versions exist; rename this one to keep both"
+)
 NO_FILE: Final = Message(
     "attachment.no_longer_described", "its thought describes no file any more"
 )

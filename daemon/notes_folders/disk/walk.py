@@ -8,16 +8,22 @@ from crdt.ids import has_control_characters
 from daemon.interchange.folder_marker import MARKER_FILE
 from daemon.interchange.ignore_rules import IgnoreRules
 from daemon.notes_folders.disk.errors import read_failure
+from daemon.notes_folders.disk.subfolders import FINDER_FILE
+from daemon.notes_folders.editor_paths import EditorChoice
 from daemon.sources import foreign_files
 
 
 def files_below(
-    root: Path, passed: dict[str, str], rules: IgnoreRules
+    root: Path,
+    passed: dict[str, str],
+    rules: IgnoreRules,
+    editor: EditorChoice,
+    empty: set[str],
 ) -> Iterator[tuple[str, os.DirEntry[str]]]:
     """Yield the files below a folder, but none in hidden or ignored folders.
 
     `passed` gets what cannot be read. Nothing counts as gone because of that: each
-    known file is looked at by its path.
+    known file is looked at by its path. `empty` gets the empty folders.
     """
     waiting = [""]
     while waiting:
@@ -34,6 +40,8 @@ def files_below(
         if folder and any(entry.name == MARKER_FILE for entry in entries):
             rules.note_marked(folder.removesuffix("/"))
             continue
+        if folder and all(entry.name == FINDER_FILE for entry in entries):
+            empty.add(folder.removesuffix("/"))
         for entry in entries:
             path, is_hidden = f"{folder}{entry.name}", entry.name.startswith(".")
             is_folder = entry.is_dir(follow_symlinks=False)
@@ -48,7 +56,7 @@ def files_below(
                     passed[foreign_files.shown_name(path)] = foreign_files.ODD_NAME
             elif entry.is_file(follow_symlinks=False):
                 yield path, entry
-            elif not is_hidden and is_folder:
+            elif is_folder and editor.enters(path):
                 waiting.append(f"{path}/")
 
 

@@ -1,51 +1,72 @@
 """Takes attachments into the graph, each with its entry in one transaction."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
-from typing import TypeAlias
+from typing import Protocol, TypeAlias
 
 from msgspec.structs import replace
 
 from crdt.errors import ConflictError, FractalityError, RefusedError
+from crdt.graph.commands import Executable
 from crdt.graph.conflict_copies import copy_path
 from crdt.graph.origin import is_erased
 from crdt.graph.replaced_files import with_replaced
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
+from crdt.store.sources.merge_bases import read_bases
 from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.attachments.described import DescribedFile, described_file
 from daemon.interchange.markdown.notes import key_of
-from daemon.notes_folders.disk.errors import CHANGED, NoteChangedError
-from daemon.notes_folders.graph.attachment_nodes import AttachmentNodes
+from daemon.notes_folders.disk.errors import CHANGED, NO_NAME_FOR_COPY, NoteChangedError
 from daemon.notes_folders.graph.file_contents import StoredAttachment
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.in_owner import InOwner
 from daemon.notes_folders.note_paths import is_kept_attachment
+from daemon.notes_folders.reconcile.states import NodeNow
 from daemon.notes_folders.reconcile.versions import (
     FileOrder,
     FileVersion,
+    decode_version,
     descends,
     encode_state,
     state_of_file,
+    supersedes,
     version_in,
     version_of,
 )
-from fractality_client.messages import Message
 
 _Result: TypeAlias = BaselineEntry | NodeKey | FractalityError
 _Changes: TypeAlias = dict[NodeKey, StoredAttachment]
 """What nodes shall describe."""
 
 
+class FileDescriptions(Protocol):
+    """Where the graph describes files. Only the owner's thread calls this."""
+
+    def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
+        """Return how a file is described, None if it is not, or is deleted."""
+
+    def last_file(self, replica: Replica, key: NodeKey) -> DescribedFile | None:
+        """Return a description, also a deleted one."""
+
+    def key_for(self, replica: Replica, item: str, file: DescribedFile) -> NodeKey:
+        """Return the key that an item has, or else a free one."""
+
+    def describing(
+        self, replica: Replica, key: NodeKey, stored: StoredAttachment
+    ) -> Iterator[Executable]:
+        """Yield what writes a description."""
+
+
 class AttachmentIntake:
-    """Takes changed and new attachments of one folder. `take` blocks."""
+    """Takes changed and new attachments of one folder. All methods block."""
 
     def __init__(
         self,
         in_owner: InOwner,
         source: FolderSource,
-        nodes: AttachmentNodes,
+        nodes: FileDescriptions,
         next_version: Callable[[Iterable[FileVersion]], FileVersion],
     ) -> None:
         """Take nothing yet."""
@@ -64,6 +85,22 @@ class AttachmentIntake:
             half = len(files) // 2
             return self.take(files[:half]) | self.take(files[half:])
 
+    def common_base(self, stored: StoredAttachment, other: DescribedFile) -> str | None:
+        """Return the hash of the last known version from which two others descend."""
+        if (entry := stored.entry) is None or not (own := version_in(entry)):
+            return None
+        read = partial(read_bases, folder=self._source.folder, node=entry.node)
+        states = self._in_owner(lambda replica: replica.read_store(read))
+        for state in encode_state(entry.digest, own), *states:
+            digest, version = state[: len(entry.digest)], decode_version(state)
+            if (
+                version
+                and descends(own, version)
+                and supersedes(other, digest, version)
+            ):
+                return digest.hex()
+        return None
+
     def _take(
         self, files: Sequence[StoredAttachment], replica: Replica
     ) -> dict[str, _Result]:
@@ -81,7 +118,9 @@ class AttachmentIntake:
             for command in self._nodes.describing(replica, key, stored)
         ]
         gone = [each.node for each in former if each.node != taken[each.path].node]
-        self._source.write(replica, [*taken.values()], gone=gone, commands=commands)
+        # A former entry may not be stored yet, and is the base of a later merge.
+        entries = [*(each for each in former if each.node not in gone), *taken.values()]
+        self._source.write(replica, entries, gone=gone, commands=commands)
         self._source.notes(replica).follow(changes)
         return results
 
@@ -108,7 +147,9 @@ class AttachmentIntake:
             file = self._replacing(replica, key, stored.file, known)
             changes[key], state = replace(stored, file=file), state_of_file(file)
         elif order is FileOrder.CONCURRENT:
-            self._keep_copy(replica, stored, changes)
+            if stored.merged is None or stored.merged.has_conflict:
+                self._keep_copy(replica, stored, changes)
+            state = encode_state(stored.digest, self._merge(replica, stored, changes))
         modes = entry.modes if entry and entry.node == key else None
         return BaselineEntry(
             key,
@@ -136,6 +177,24 @@ class AttachmentIntake:
         before = with_replaced(last.hash, last.before)
         return replace(file, before=before, version=version)
 
+    def _merge(
+        self, replica: Replica, stored: StoredAttachment, changes: _Changes
+    ) -> FileVersion:
+        """Let the node describe a merge, if there is one; return the file's version."""
+        entry, node, merged = stored.entry, stored.node, stored.merged
+        if not (entry and merged and node and node.file):
+            return {}
+        if merged.file.hash == node.file.hash:
+            return {}
+        own = version_in(entry)
+        if entry.digest != stored.digest:
+            own = self._next_version([own])
+        file = self._replacing(replica, node.key, merged.file, [own])
+        # By this a device of 0.5.0 or 0.6.0 that has this file follows.
+        file = replace(file, before=with_replaced(stored.file.hash, file.before))
+        changes[node.key] = replace(stored, file=file)
+        return own
+
     def _keep_copy(
         self, replica: Replica, stored: StoredAttachment, changes: _Changes
     ) -> None:
@@ -156,9 +215,4 @@ class AttachmentIntake:
             if other is None or (other.file and other.file.hash == file.hash):
                 return
             item = copy_path(item, file.hash)
-        raise ConflictError(
-            Message(
-                "attachment.no_name_for_copy",
-                "two versions exist; rename this one to keep both",
-            )
-        )
+        raise ConflictError(NO_NAME_FOR_COPY)

@@ -21,6 +21,13 @@ class ReadNote(msgspec.Struct, frozen=True):
     mode: int | None = None
 
 
+class MergedFile(msgspec.Struct, frozen=True):
+    """A file with the changes of two others."""
+
+    file: DescribedFile
+    has_conflict: bool
+
+
 class StoredAttachment(msgspec.Struct, frozen=True):
     """An attachment that is to be taken into the graph; the store has its bytes."""
 
@@ -33,6 +40,7 @@ class StoredAttachment(msgspec.Struct, frozen=True):
     entry: BaselineEntry | None
     node: NodeNow | None
     """Its node, as the plan saw it."""
+    merged: MergedFile | None = None
 
     @property
     def digest(self) -> bytes:

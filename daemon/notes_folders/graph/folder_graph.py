@@ -28,16 +28,19 @@ from crdt.store.sources.notes_folders import (
     read_agreed,
     read_content,
 )
+from daemon.attachments.editor_files import is_editor_key
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.graph import first_meetings, old_copies
 from daemon.notes_folders.graph.attached_files import adopted
 from daemon.notes_folders.graph.attachment_intake import AttachmentIntake
 from daemon.notes_folders.graph.attachment_nodes import AttachmentNodes
+from daemon.notes_folders.graph.editor_entries import EditorEntries
 from daemon.notes_folders.graph.exported_thoughts import adopt_exported
 from daemon.notes_folders.graph.file_contents import RenderedFile
 from daemon.notes_folders.graph.file_intake import FileIntake
 from daemon.notes_folders.graph.folder_source import FolderSource
+from daemon.notes_folders.graph.listed_folders import ListedFolders
 from daemon.notes_folders.graph.note_names import NewNames
 from daemon.notes_folders.in_owner import InOwner, in_groups
 from daemon.notes_folders.note_paths import is_synced, item_at
@@ -77,6 +80,11 @@ class FolderGraph:
         self.attachments: Final = AttachmentIntake(
             in_owner, self._source, self._files, self._next_version
         )
+        self._editor = EditorEntries(settings.source, self.intake.modes)
+        self.editor_files: Final = AttachmentIntake(
+            in_owner, self._source, self._editor, self._next_version
+        )
+        self.folders: Final = ListedFolders(in_owner, self._source, wall_ms)
 
     def load(self) -> list[BaselineEntry]:
         """Return the stored baseline."""
@@ -131,7 +139,12 @@ class FolderGraph:
 
     def all_keys(self) -> list[NodeKey]:
         """Return the nodes that may have a file in the folder."""
-        return self._in_owner(self._source.shown.all_keys)
+        return self._in_owner(self._source.shown.all_keys) + self.editor_keys()
+
+    def editor_keys(self) -> list[NodeKey]:
+        """Return the keys of the editor's files, if this device syncs any."""
+        is_chosen = self._settings.syncs_settings or self._settings.syncs_plugins
+        return self._in_owner(self._editor.all_keys) if is_chosen else []
 
     def nodes(
         self, keys: Collection[NodeKey], entries: Mapping[NodeKey, BaselineEntry]
@@ -272,9 +285,13 @@ class FolderGraph:
                 now = self._now(replica, each.node)
                 if now is not None and now.state != each.state:
                     changed.add(each.node)
-                    continue
-                said = SaidItem(source=self._source.name, item=each.item)
-                commands += said, DeleteNode(each.node)
+                elif is_editor_key(each.node):
+                    commands += self._editor.deleting(
+                        replica, each.node, self._wall_ms()
+                    )
+                else:
+                    said = SaidItem(source=self._source.name, item=each.item)
+                    commands += said, DeleteNode(each.node)
             gone = [each.node for each in notes if each.node not in changed]
             self._source.write(replica, gone=gone, commands=commands)
             return changed
@@ -286,7 +303,11 @@ class FolderGraph:
 
         def restore(replica: Replica) -> list[NodeKey]:
             nodes = filter(None, (any_node(replica, key) for key in keys))
-            commands = [RestoreNode(e.key) for e in nodes if not is_erased(e)]
+            commands: list[Executable] = [
+                RestoreNode(e.key) for e in nodes if not is_erased(e)
+            ]
+            for key in filter(is_editor_key, keys):
+                commands += self._editor.deleting(replica, key, None)
             self._source.write(replica, commands=commands)
             return [key for key in keys if self._now(replica, key) is None]
 
@@ -357,6 +378,8 @@ class FolderGraph:
         return self._in_owner(lambda replica: replica.is_read_only)
 
     def _now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
+        if is_editor_key(key):
+            return self._editor.now(replica, key)
         return self._source.shown.now(replica, key) or self._files.now(replica, key)
 
     def _absence(self, replica: Replica, entry: BaselineEntry) -> Absence:
@@ -368,7 +391,8 @@ class FolderGraph:
             return Absence.DELETED
         if node is not None and node.deleted_ms is None:
             return Absence.NO_FILE
-        file = self._files.last_file(replica, entry.node)
+        files = self._editor if is_editor_key(entry.node) else self._files
+        file = files.last_file(replica, entry.node)
         is_seen = file is None or supersedes(file, entry.digest, version_in(entry))
         return Absence.DELETED if is_seen else Absence.UNSEEN
 

@@ -9,12 +9,16 @@ from crdt.graph.commands import (
     DeleteNode,
     Executable,
     MergeNode,
+    PutUnlisted,
     SetOrigin,
     TakeItem,
 )
 from crdt.ids import NodeKey
+from crdt.merging.canvas_merge import MAX_CANVAS_BYTES, is_canvas
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.replica import Replica
+from crdt.store.database import Connection
+from crdt.store.sources.merge_bases import keep_base
 from crdt.store.sources.notes_folders import (
     BaselineEntry,
     NotesFolder,
@@ -89,13 +93,13 @@ class FolderSource:
 
         def agree(store: Any, outcomes: Sequence[Outcome | RefusedError] = ()) -> None:
             for command, outcome in zip(asked, outcomes, strict=True):
-                if isinstance(command, TakeItem) and isinstance(outcome, RefusedError):
+                is_needed = isinstance(command, TakeItem | PutUnlisted)
+                if is_needed and isinstance(outcome, RefusedError):
                     raise outcome
             forget_agreed(store, self.folder, gone)
             write_agreed(store, self.folder, notes, contents)
             for each in notes:
-                if each.planned is not None and each.planned.digest and each.digest:
-                    keep_replaced(store, self.folder, each, self._wall_ms())
+                self._keep_former(store, each)
 
         if not asked:
             replica.write_store(agree)
@@ -114,3 +118,12 @@ class FolderSource:
         unused = unneeded(replica, unlinked)
         if unused:
             replica.apply(unused, self._wall_ms())
+
+    def _keep_former(self, store: Connection, entry: BaselineEntry) -> None:
+        """Keep what may become the base of a merge."""
+        planned, now_ms = entry.planned, self._wall_ms()
+        if is_canvas(entry.path) and entry.file.size <= MAX_CANVAS_BYTES:
+            for state in filter(None, (entry.state, planned.node if planned else b"")):
+                keep_base(store, self.folder, entry.node, state, now_ms)
+        elif planned is not None and planned.digest and entry.digest:
+            keep_replaced(store, self.folder, entry, now_ms)

@@ -1,4 +1,4 @@
-"""Attachments: they are copied byte for byte, and a conflict keeps both versions.
+"""Attachments: they are copied byte for byte. Only canvases are merged.
 
 Rules of this file:
 
@@ -6,38 +6,30 @@ Rules of this file:
 2. If the store lacks the bytes of a file that lies here, it gets them from that file.
 """
 
-import hashlib
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import chain
-from typing import Final
 
-import msgspec
 from msgspec.structs import replace
 
 from crdt.errors import StoreError
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
-from daemon.attachments.described import FILE_FIELD, DescribedFile
-from daemon.interchange.markdown.attachments import media_type_of
+from daemon.attachments.described import DescribedFile
 from daemon.notes_folders.baseline import Baseline
-from daemon.notes_folders.disk.errors import CHANGED, BlockedFileError, NoteChangedError
+from daemon.notes_folders.disk.errors import CHANGED, NoteChangedError
 from daemon.notes_folders.disk.flush_group import FlushGroup
 from daemon.notes_folders.graph.attachment_intake import AttachmentIntake
 from daemon.notes_folders.graph.file_contents import RenderedFile, StoredAttachment
 from daemon.notes_folders.in_owner import in_groups
-from daemon.notes_folders.kinds.file_bytes import FileBytes
+from daemon.notes_folders.kinds.canvases import can_merge, merge_stored
+from daemon.notes_folders.kinds.file_bytes import FileBytes, add_file, checked_chunks
 from daemon.notes_folders.kinds.handler import IncomingFile, TakenFile, TakeResult
 from daemon.notes_folders.note_paths import FileKind, kind_at
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.reconcile.states import FileNow, NodeNow
 from daemon.notes_folders.reconcile.versions import FileOrder, order_of
 from daemon.notes_folders.transfers import Transfer, TransferPendingError, Transfers
-from fractality_client.messages import Message
-
-_INVALID: Final = Message(
-    "attachment.invalid_description", "its thought does not describe it correctly"
-)
 
 
 class AttachmentHandler:
@@ -109,7 +101,7 @@ class AttachmentHandler:
         """Return a temporary file that has all bytes, checked and flushed."""
 
         def write() -> str:
-            chunks = self._checked(file.digest)
+            chunks = checked_chunks(self._store, file.digest)
             first = next(chunks, b"")  # no folder is made for a file that nobody has
             return self._disk.prepare(path, chain([first], chunks), file.now.mode)
 
@@ -140,7 +132,19 @@ class AttachmentHandler:
         mode = self._disk.mode(path, found.mark)
         if mode is None:
             raise NoteChangedError(CHANGED)
-        return StoredAttachment(path, found.mark, mode, file, item, entry, node)
+        stored = StoredAttachment(path, found.mark, mode, file, item, entry, node)
+        return self._resolve(stored) if stored.order is FileOrder.CONCURRENT else stored
+
+    def _resolve(self, stored: StoredAttachment) -> StoredAttachment:
+        """Return a file whose node has changed too, with its merge if it has one."""
+        other = None if stored.node is None else stored.node.file
+        if other is None or not can_merge(stored, other):
+            return stored
+        if (base := self._intake.common_base(stored, other)) is None:
+            return stored
+        job = Transfer(stored.path, stored.mark, ("merge", base, other.hash))
+        work = partial(merge_stored, self._store, stored, base, other)
+        return replace(stored, merged=self._transfers.result(job, work))
 
     def _stored(
         self,
@@ -158,18 +162,6 @@ class AttachmentHandler:
                 and not self._store.lacking([described.hash])
             ):
                 return replace(described, before=(), version={})
-            return self._add(path, self._disk.chunks(path, mark))
+            return add_file(self._store, path, self._disk.chunks(path, mark))
 
         return self._transfers.result(Transfer(path, mark, "store"), store)
-
-    def _add(self, path: str, chunks: Iterable[bytes]) -> DescribedFile:
-        metadata = self._store.add(chunks, media_type_of(path))
-        return msgspec.convert(metadata[FILE_FIELD], DescribedFile)
-
-    def _checked(self, digest: bytes) -> Iterator[bytes]:
-        hashed = hashlib.sha256()
-        for chunk in self._store.read(digest.hex()):
-            hashed.update(chunk)
-            yield chunk
-        if hashed.digest() != digest:  # any program may write such a node
-            raise BlockedFileError(_INVALID)

@@ -1,9 +1,16 @@
 """Says what a notes folder needs from the store of attachments."""
 
+import hashlib
 from collections.abc import Collection, Iterable, Iterator, Set
 from typing import Protocol
 
+import msgspec
+
 from crdt.graph.records import Metadata
+from daemon.attachments.described import FILE_FIELD, DescribedFile
+from daemon.interchange.markdown.attachments import media_type_of
+from daemon.notes_folders.disk.errors import BlockedFileError
+from fractality_client.messages import Message
 
 
 class FileBytes(Protocol):
@@ -15,5 +22,28 @@ class FileBytes(Protocol):
     def read(self, hash_: str) -> Iterator[bytes]:
         """Yield the bytes of a file, or raise `NotFoundError`."""
 
+    def held(self, hash_: str, max_bytes: int) -> bytes | None:
+        """Return a small file that is here, even if no node describes it any more."""
+
     def lacking(self, hashes: Collection[str]) -> Set[str]:
         """Return those of some files that should be stored here, and are not."""
+
+
+def add_file(store: FileBytes, path: str, chunks: Iterable[bytes]) -> DescribedFile:
+    """Store the bytes of the file at a path, and return its description."""
+    metadata = store.add(chunks, media_type_of(path))
+    return msgspec.convert(metadata[FILE_FIELD], DescribedFile)
+
+
+def checked_chunks(store: FileBytes, digest: bytes) -> Iterator[bytes]:
+    """Yield the bytes of a file; raise `BlockedFileError` if it is another one."""
+    hashed = hashlib.sha256()
+    for chunk in store.read(digest.hex()):
+        hashed.update(chunk)
+        yield chunk
+    if hashed.digest() != digest:  # any program may write such a node
+        detail = Message(
+            "attachment.invalid_description",
+            "its thought does not describe it correctly",
+        )
+        raise BlockedFileError(detail)

@@ -9,9 +9,11 @@ from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.interchange.markdown.notes import SUFFIX
 from daemon.notes_folders.note_paths import (
+    FileKind,
     is_kept_note,
     is_safe_path,
     item_at,
+    kind_at,
     marked_path,
 )
 from daemon.notes_folders.reconcile.actions import FileMoved, GiveItem, NodeRenamed
@@ -88,6 +90,8 @@ def moved_files(
     same = defaultdict[bytes, dict[str, None]](dict)
     passed_on = defaultdict[bytes, list[str]](list)
     for path, file in files.items():
+        if kind_at(path) is FileKind.EDITOR:
+            continue  # its path is its identity
         if path not in keys:
             if file is not None:
                 same[file.digest][path] = None

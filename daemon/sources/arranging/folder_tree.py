@@ -4,7 +4,7 @@ A path begins with the name of its source, as in the tree of the web app. Paths 
 differ only in case are one: many disks cannot hold both.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
 from itertools import count
 from posixpath import dirname, splitext
@@ -13,6 +13,7 @@ from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.graph.commands import Executable, PutUnlisted
 from crdt.graph.empty_folders import MAX_EMPTY_FOLDERS, encode_empty_folder
 from crdt.graph.records import LAND_KEY, Metadata
+from crdt.ids import NodeKey
 from crdt.read_model.graph_view import GraphView
 from crdt.read_model.origins import read_empty_folders, read_files
 from crdt.unicode_forms import normalized
@@ -106,6 +107,18 @@ class FolderTree:
             change |= encode_empty_folder(path, exists=True)
         change |= more or {}
         return [PutUnlisted(key=LAND_KEY, metadata=change)] if change else []
+
+    def emptied(
+        self, paths: Mapping[NodeKey, str], follow: Callable[[str], str]
+    ) -> list[str]:
+        """Return the folders that stay while a move takes all that is in them."""
+        moved = {at: paths.get(key, at) for at, key in self.files}
+        moved |= {at: follow(at) for at in self.empty}
+        filled = {each for path in moved.values() for each in folders_of(path)}
+        left = {each for at, to in moved.items() if at != to for each in folders_of(at)}
+        return sorted(
+            each for each in left - filled if "/" in each and follow(each) == each
+        )
 
     def making(self, path: str) -> tuple[str, list[Executable]]:
         """Return a new folder, and what makes it. Raises a `RefusedError`."""

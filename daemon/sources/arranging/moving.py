@@ -86,7 +86,10 @@ def move(
             commands.append(PatchNode(node.key, label=node.label))
     empty = {e: plan.follow(e) for e in tree.empty if plan.follow(e) != e}
     former, choices = _following_choices(replica, plan)
-    commands += tree.changing(empty.values(), empty, choices)
+    paths = {key: path for key, (_, path) in plan.files.items()}
+    commands += tree.changing(
+        [*empty.values(), *tree.emptied(paths, plan.follow)], empty, choices
+    )
     with linker.moving(plan.files.keys() - relinked.keys()):
         apply_whole(replica, commands, now_ms, request)
     return MoveOutcome(len(moved), len(relinked), empty, former)

@@ -3,6 +3,7 @@
 import { useState } from "preact/hooks";
 import { Problem, type SourceChoice, ask } from "../api/client.ts";
 import type { NotesFolderDocument } from "../api/schema.ts";
+import { spaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { AddField, Entry, Part } from "../devices/parts.tsx";
 import { tell } from "../shell/notice.tsx";
@@ -71,7 +72,7 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
   const resume = (deleted: boolean | null) => ask("POST /v1/notes-folders/resume", { body: { path, deleted } }).then(onChange);
   const leave = async () => {
     await ask("DELETE /v1/notes-folders", { query: { path } });
-    const body = { path, source, new_thoughts: folder.new_thoughts };
+    const body = { path, source, new_thoughts: folder.new_thoughts, settings: folder.settings ?? false, plugins: folder.plugins ?? false };
     tell(words.folders.left, { name: texts.common.undo, run: () => ask("POST /v1/notes-folders", { body }) });
     onChange();
   };
@@ -82,6 +83,13 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
     </>
   );
   const lines = (field: "left_out" | "remarks") => entriesOf(folder, field).map(([name, why]) => `${name}: ${why}`);
+  const hasErased = gone === 0 && (folder.erased_files ?? []).length > 0;
+  const choice = (name: "settings" | "plugins") => (
+    <label class="notes-choice">
+      <input type="checkbox" checked={folder[name] ?? false} onChange={({ currentTarget }) => ask("PATCH /v1/notes-folders", { body: { path, [name]: currentTarget.checked } }).finally(onChange)} />
+      {words.folders[name]}
+    </label>
+  );
   const [leftOut, remarks] = [lines("left_out"), lines("remarks")];
   return (
     <Entry name={path} ways={ways}>
@@ -92,7 +100,7 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
         </p>
       ))}
       {/* Here are buttons for what the fix says in commands. */}
-      {cause !== null && <p class="device-behind">{paused || gone > 0 ? sentencesOf(folder, "cause") : sentencesOf(folder, "cause", "fix")}</p>}
+      {cause !== null && <p class="device-behind">{paused || gone > 0 || hasErased ? sentencesOf(folder, "cause") : sentencesOf(folder, "cause", "fix")}</p>}
       {gone > 0 && (
         <div class="notes-ways">
           <Button kind="main" onClick={() => resume(false)}>
@@ -101,8 +109,17 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
           <Button onClick={() => resume(true)}>{words.folders.deleted}</Button>
         </div>
       )}
+      {hasErased && (
+        <div class="notes-ways">
+          <Button onClick={() => resume(false)}>{words.folders.syncErased}</Button>
+          <Button onClick={() => resume(true)}>{words.folders.deleteErased}</Button>
+        </div>
+      )}
+      <Reasons title={words.folders.gone(gone)} lines={[...(folder.gone_files ?? [])]} />
       <Reasons title={words.folders.leftOut(leftOut.length)} lines={leftOut} />
       <Reasons title={words.folders.remarks(remarks.length)} lines={remarks} />
+      {spaceId === null && choice("settings")}
+      {spaceId === null && choice("plugins")}
     </Entry>
   );
 }

@@ -1087,7 +1087,12 @@ export const later = {
       left: "The folder is left alone now. Its files and your thoughts stay.",
       restore: "Bring them back",
       deleted: "I deleted them",
-      leftOut: (count: number) => `${figure(count)} files are left out`,
+      gone: (count: number) => `${many(count, "One file is", "files are")} affected`,
+      syncErased: "Sync them again",
+      deleteErased: "Delete them permanently",
+      settings: "Sync Obsidian's settings, themes and CSS snippets",
+      plugins: "Sync community plugins. Obsidian then runs code from your other devices.",
+      leftOut: (count: number) => `${many(count, "One file is", "files are")} left out`,
       remarks: (count: number) => `${many(count, "One note is", "notes are")} synced with a remark`,
     },
     export: {

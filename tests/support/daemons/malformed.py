@@ -450,6 +450,9 @@ EXAMPLES: Final = {
     "POST /v1/notes-folders": Example(
         document={"path": "/no/where"}, refusal=422, broken={"path": (1, None)}
     ),
+    "PATCH /v1/notes-folders": Example(
+        body={"path": "/nowhere", "settings": True}, refusal=404
+    ),
     "DELETE /v1/notes-folders": Example(query={"path": "/nowhere"}, refusal=404),
     "POST /v1/notes-folders/pause": Example(
         document={"path": "/nowhere"}, refusal=404, broken={"path": (1, None)}

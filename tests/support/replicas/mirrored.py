@@ -15,6 +15,7 @@ from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE
+from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from crdt.store.sources.notes_folders import FileMark, NotesFolder, write_notes_folder
@@ -23,6 +24,7 @@ from daemon.notes_folders.cycle import CycleDeps, FolderCycle
 from daemon.notes_folders.disk.errors import ELSEWHERE, NameRefusedError
 from daemon.notes_folders.graph.folder_graph import FolderGraph
 from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.notes_folders.notes_folders import changed_keys
 from daemon.notes_folders.settled_files import EMPTIED_MS
 from tests.support.replicas.exchanging import give, running
 from tests.support.replicas.linkers import linker_of
@@ -104,6 +106,10 @@ class Bytes:
             WantedFile(FileHash(digest), len(content), digest), media_type
         )
 
+    def held(self, hash_, _max_bytes):
+        """Return a file, None if nobody has it."""
+        return self.files.get(hash_)
+
     def lacking(self, hashes):
         """Return the files that no device has."""
         return set(hashes) - self.files.keys()
@@ -180,7 +186,7 @@ class Mirrored:
         """Do what can be done now; return whether something is left to do."""
         committed = self.replica.take_committed()
         if committed is not None:
-            keys = [NodeKey(each.source or each.key) for each in committed.events]
+            keys = changed_keys(committed)
             self.cycle.nodes_changed(keys)
         self.cycle.look_again()
         if self.jobs:
@@ -201,6 +207,21 @@ class Mirrored:
             if not self.look():
                 return
         raise AssertionError("the folder does not come to rest")
+
+    def pass_days(self, days: int) -> None:
+        """Let history and trash expire."""
+        self.device.now_ms += days * 86_400_000
+        self.device.monotonic_ms += days * 86_400_000
+        while self.replica.prune(self.device.now_ms):
+            pass
+        now_ms = self.device.now_ms
+        until_ms = self.replica.settled_ms(now_ms) - TRASH_MS
+        self.replica.erasures.empty_trash(until_ms, now_ms)
+
+    def folders(self) -> set[str]:
+        """Return the paths of all subfolders."""
+        found = (path for path in self.folder.rglob("*") if path.is_dir())
+        return {path.relative_to(self.folder).as_posix() for path in found}
 
     def survive(
         self, ticks: int, intruder: tuple[int, Callable[[], None]] | None = None

@@ -46,7 +46,7 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
         for table in (
             *("notes_folder", "agreed_note", "agreed_content", "agreed_file"),
             *("past_block", "shard_block", "text_version", "unmerged_node"),
-            *("property_change", "replaced_property"),
+            *("property_change", "replaced_property", "merge_base", "agreed_folder"),
         ):
             database.writer.execute(f"DROP TABLE {table}")
         database.writer.execute(

@@ -2,6 +2,7 @@
 
 import errno
 import os
+import sys
 
 import pytest
 
@@ -12,6 +13,7 @@ from crdt.store.database import commit_number
 from daemon.interchange.markdown import links
 from daemon.interchange.markdown.parse_cache import ParseCache
 from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.notes_folders.notes_folders import changed_keys
 from daemon.sources import changed_notes
 from fractality_client import platform
 from tests.support.replicas.mirrored import exchange
@@ -197,3 +199,41 @@ def test_each_file_is_flushed_before_it_gets_its_name(two, monkeypatch):
     exchange(*two)
     assert failing
     assert phone.read() == laptop.read()
+
+
+def _work_of(one, path):
+    """Return the lines of Python and the round trips that a reported change takes."""
+    lines, one.round_trips = 0, 0
+
+    def trace(*_):
+        nonlocal lines
+        lines += 1
+        return trace
+
+    one.write(path, f"New at {one.device.now_ms}.\n")
+    one.cycle.files_changed([path])
+    before = sys.gettrace()
+    sys.settrace(trace)
+    try:
+        for _ in range(4):
+            if committed := one.replica.take_committed():
+                one.cycle.nodes_changed(changed_keys(committed))
+            one.cycle.step()
+            one.device.monotonic_ms += 1_000
+        one.cycle.save()
+    finally:
+        sys.settrace(before)
+    return lines, one.round_trips
+
+
+def test_a_change_costs_the_same_among_many_notes(two):
+    """A save, a new note and a new picture; a save has at most eight round trips."""
+    work = []
+    for one, count in zip(two, (110, 1_100), strict=True):
+        for number in range(count):
+            one.write(f"{number}.md", f"Note {number}.\n")
+        one.settle()
+        paths = "2.md", "warm.md", "warm.png", "1.md", "fresh.md", "fresh.png"
+        work.append([_work_of(one, path) for path in paths][3:])
+    assert work[1][0][1] <= 8
+    assert all(many[0] < 1.1 * few[0] for few, many in zip(*work, strict=True)), work

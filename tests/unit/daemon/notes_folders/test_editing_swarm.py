@@ -1,6 +1,7 @@
-"""Notes are edited in files and in the graph of two devices that are killed."""
+"""Whole folders and the graph are edited on two devices that are killed."""
 
 import os
+import random
 import re
 from collections import Counter
 from dataclasses import dataclass, field
@@ -19,8 +20,9 @@ from crdt.graph.commands import (
     RestoreNode,
 )
 from daemon.sources.foreign_files import is_conflict_copy
-from tests.support.replicas.exchanging import give, running
-from tests.support.replicas.mirrored import Mirrored, exchange
+from tests.support.replicas.exchanging import give
+from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
+from tests.support.replicas.other_files import OtherFiles, only_notes
 
 NAMES = ("tea", "milk", "Tea", "a/tea", "a/b", "b")
 WORD = re.compile(r"\bw\d+\b")
@@ -37,12 +39,12 @@ class People:
     copied: set[str] = field(default_factory=set)
     unlinked: set[Path] = field(default_factory=set)
     """Files that were deleted."""
+    others: OtherFiles = field(default_factory=OtherFiles)
 
     def act(self, act: int, device: int, which: int, place: int) -> None:
         """Do one thing on one device."""
         one = self.devices[device]
-        files = sorted(one.read()) if act < 5 else []
-        files = [each for each in files if "/." not in f"/{each}"]
+        files = sorted(only_notes(one.read())) if act < 5 else []
         path = files[which % len(files)] if files else None
         match act:
             case 0 | 1 if path is not None:
@@ -65,17 +67,22 @@ class People:
                 self.removed.update(WORD.findall(text))
                 (one.folder / path).unlink()
                 self.unlinked.add(one.folder / path)
-            case 5 | 6 | 7 | 8:
+            case 5 | 6 | 7 | 8 | 13:
                 self.change_node(one, act, which, place)
             case 9:
                 one.survive(place)
             case 12:
                 one.disturbed(place, lambda: self.edit_any(one, which, place))
             case 14:
-                edit = partial(self.edit_any, one, which, place)
-                one.survive(place + 1 + which, (place, edit))
-            case 13:
-                self.change_node(one, act, which, place)
+                one.survive(
+                    place + 1 + which,
+                    (place, partial(self.edit_any, one, which, place)),
+                )
+            case 15 | 16 | 17:
+                self.others.act(one.folder, random.Random(place * 6 + which))
+            case 18:
+                for each in self.devices:
+                    each.pass_days(2 * place)
             case 10:
                 give(one.device, self.devices[1 - device].device)
             case _:
@@ -97,7 +104,7 @@ class People:
 
     def edit_any(self, one: Mirrored, which: int, place: int) -> None:
         """Edit a file, or a node."""
-        files = [each for each in sorted(one.read()) if "/." not in f"/{each}"]
+        files = sorted(only_notes(one.read()))
         if which % 2 or not files:
             self.change_node(one, 5, which, place)
         else:
@@ -123,7 +130,7 @@ class People:
 
     def change_node(self, one: Mirrored, act: int, which: int, place: int) -> None:
         """Change the graph on one device."""
-        texts = one.texts()
+        texts = {key: text for key, text in one.texts().items() if "files/" not in key}
         if not texts:
             return
         key = sorted(texts)[which % len(texts)]
@@ -153,7 +160,7 @@ class People:
 
 
 STEP = st.tuples(
-    st.integers(0, 14), st.integers(0, 1), st.integers(0, 5), st.integers(0, 30)
+    st.integers(0, 18), st.integers(0, 1), st.integers(0, 5), st.integers(0, 30)
 )
 
 
@@ -195,17 +202,16 @@ def test_no_text_is_lost_doubled_or_torn(
 
 def check(steps: list[tuple[int, int, int, int]]) -> None:
     """Take the steps, then compare the folders with what was written."""
-    with running(2) as devices:
-        two = [
-            Mirrored(each, each.home.parent / f"notes {number}")
-            for number, each in enumerate(devices)
-        ]
+    with with_folders(2) as two:
         people = People(two)
+        if any(step[0] > 14 for step in steps):
+            people.others.fill(two[0].folder)
+            exchange(*two)
         for step in steps:
             people.act(*step)
         exchange(*two)
         for each in two:
-            each.cycle.answer(are_deleted=True)
+            each.is_sure = True
         exchange(*two)
 
         # Who edits a note between a kill and the next start may find a second version.
@@ -215,6 +221,7 @@ def check(steps: list[tuple[int, int, int, int]]) -> None:
             for path in filter(is_conflict_copy, list(files)):
                 second_versions += files.pop(path)
         assert found[0] == found[1]
+        people.others.check(found[0])
         words = Counter(WORD.findall(" ".join(found[0].values())))
         doubled = {word for word, count in words.items() if count > 1}
         assert doubled <= people.copied

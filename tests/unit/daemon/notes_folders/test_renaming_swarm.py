@@ -1,5 +1,6 @@
 """Keys and files are renamed at any pace, on devices that are apart."""
 
+import random
 from collections.abc import Callable, Sequence
 from contextlib import suppress
 from itertools import chain
@@ -10,8 +11,10 @@ from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from crdt.graph.commands import PutBody, RenameNode
-from tests.support.replicas.exchanging import give, running
-from tests.support.replicas.mirrored import Mirrored, exchange
+from daemon.notes_folders.notes_folders import changed_keys
+from tests.support.replicas.exchanging import give
+from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
+from tests.support.replicas.other_files import OtherFiles, only_notes
 
 NOTES = ("milk", "tea")
 ACTS = (
@@ -26,6 +29,9 @@ ACTS = (
     "give",
     "kill",
     "race",
+    "other",
+    "other",
+    "days",
 )
 PAUSES_MS = (0, 30, 70, 500, 950, 1050)
 Names = Callable[[str], Sequence[str]]
@@ -59,6 +65,8 @@ class People:
         self.lines = {note: [note, f"end of {note}"] for note in NOTES}
         for note, lines in self.lines.items():
             devices[0].write(f"{note}.md", "".join(f"{line}\n" for line in lines))
+        self.others = OtherFiles()
+        self.others.fill(devices[0].folder)
         exchange(*devices)
 
     def act(self, step: Step) -> None:
@@ -74,6 +82,15 @@ class People:
                 one.intruder = step.choice // 4, lambda: self.change_file(one, step)
                 self.look(one, step)
                 one.intruder = None
+            case "other":
+                before = one.read()
+                self.others.act(one.folder, random.Random(step.choice))
+                self.unreported[one] += sorted(
+                    dict(before.items() ^ one.read().items())
+                )
+            case "days":
+                for each in self.devices:
+                    each.pass_days(2 * step.choice)
             case "rest":
                 one.settle()
             case "kill":
@@ -92,7 +109,7 @@ class People:
         one.cycle.files_changed(paths[:count])
         del paths[:count]
         if (committed := one.replica.take_committed()) is not None:
-            one.cycle.nodes_changed(e.source or e.key for e in committed.events)
+            one.cycle.nodes_changed(changed_keys(committed))
         one.cycle.step()
 
     def change_node(self, one: Mirrored, step: Step) -> None:
@@ -106,7 +123,7 @@ class People:
             one.replica.apply([command], one.device.now_ms)
 
     def change_file(self, one: Mirrored, step: Step) -> None:
-        files = {at: text for at, text in one.read().items() if at[0] != "."}
+        files = only_notes(one.read())
         with suppress(LookupError):
             path, text = chosen(files, step)
             to = one.folder / f"{self.names(step.note)[step.choice % 4]}.md"
@@ -133,8 +150,7 @@ def chosen(texts: dict[str, str], step: Step) -> tuple[str, str]:
 
 def check(count: int, steps: Sequence[Step], names: Names = own_names) -> None:
     """Take the steps on so many devices, then compare with what was written."""
-    with running(count) as devices:
-        every = [Mirrored(e, e.home.parent / f"notes {e.number}") for e in devices]
+    with with_folders(count) as every:
         people = People(every, names)
         for step in steps:
             people.act(step)
@@ -145,7 +161,8 @@ def check(count: int, steps: Sequence[Step], names: Names = own_names) -> None:
 
         files = every[0].read()
         assert all(each.read() == files for each in every), [e.read() for e in every]
-        bodies = [text.rpartition("---\n")[2] for text in files.values()]
+        people.others.check(files)
+        bodies = [text.rpartition("---\n")[2] for text in only_notes(files).values()]
         found = [each.splitlines() for each in bodies]
         wanted = list(people.lines.values())
         if names is shared_names:

@@ -240,7 +240,7 @@ def test_files_that_lie_together_stay_together(two: list[Mirrored]) -> None:
     for path in FILES[:2]:
         (phone.folder / path).rename(phone.folder / path.replace("a/", "Küche/", 1))
     exchange(*two)
-    assert {path.name for path in laptop.folder.iterdir()} == {kitchen, "b", "c"}
+    assert {path.name for path in laptop.folder.iterdir()} == {kitchen, "a", "b", "c"}
     found = [(unicodedata.normalize("NFC", at), e) for at, e in laptop.read().items()]
     assert sorted(found) == sorted(phone.read().items())
 

@@ -1,6 +1,7 @@
 """Two devices, each with a folder of the same pictures."""
 
 import hashlib
+import os
 import random
 from pathlib import Path
 
@@ -8,10 +9,11 @@ import pytest
 
 from crdt.graph.commands import DeleteNode, PatchNode, PutBody, PutEdge, PutNode
 from crdt.index.adjacency import PRESENT
+from crdt.read_model.graph_view import visible_node
 from daemon.attachments.described import file_metadata
 from daemon.notes_folders.note_paths import is_kept_attachment
 from tests.support.replicas.exchanging import give
-from tests.support.replicas.mirrored import Mirrored, exchange
+from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
 
@@ -242,3 +244,79 @@ def test_notes_and_unfinished_files_are_no_attachments() -> None:
     assert all(map(is_kept_attachment, ["tea.png", "a b/Übung.PDF", "README"]))
     others = ["tea.md", ".a/b.png", "../b.png", "/b.png", "b.png.part", "~$b.docx"]
     assert not any(map(is_kept_attachment, [*others, "b\udcff.png", "a//b.png"]))
+
+
+@pytest.mark.parametrize("is_deleted", [False, True])
+def test_one_writer_makes_no_conflict(two, is_deleted):
+    """The other device misses more versions than `before` holds."""
+    laptop, phone = two
+    laptop.write("chart.png", "first")
+    exchange(*two)
+    if is_deleted:
+        (laptop.folder / "chart.png").unlink()
+        laptop.settle()
+    for number in range(20):
+        laptop.write("chart.png", f"{number}")
+        laptop.settle()
+    exchange(*two)
+    assert laptop.read() == phone.read() == {"chart.png": "19"}
+
+
+@pytest.mark.parametrize("source", [0, 1])
+def test_a_deleted_conflict_copy_is_not_made_again(source):
+    """A third device had one of the versions, and comes back later."""
+    with with_folders(3) as (*both, late):
+        both[0].write("a.png", "first")
+        exchange(*both, late)
+        for each in both:
+            each.write("a.png", each.folder.name)
+            each.settle()
+        exchange(both[source], late)
+        exchange(*both)
+        (copy,) = both[0].folder.glob("*other version*")
+        copy.unlink()
+        exchange(*both)
+        exchange(*both, late)
+        assert [[*each.read()] for each in (*both, late)] == [["a.png"]] * 3
+
+
+def test_a_mixed_description_is_repaired(two):
+    """0.6.0 could combine the hash of one version with the size of another."""
+    laptop, phone = two
+    laptop.write("a.png", "tea")
+    laptop.settle()
+    file = visible_node(laptop.replica, "a.png").metadata["file"]
+    laptop.do(PatchNode("a.png", metadata={"file": file | {"size": 222}}))
+    exchange(*two)
+    assert visible_node(phone.replica, "a.png").metadata["file"]["size"] == 3
+    assert phone.read() == {"a.png": "tea"}
+
+
+def test_no_note_waits_for_the_worker(two):
+    """It never gets to this file."""
+    laptop = two[0]
+    laptop.jobs = [bool] * 100
+    laptop.write("film.mp4", "long")
+    laptop.write("tea.md", "Green.\n")
+    for _ in range(3):
+        laptop.look()
+    assert (laptop.texts(), laptop.cycle.waiting()) == (
+        {"tea": "Green.\n"},
+        {"film.mp4"},
+    )
+
+
+@pytest.mark.parametrize("name", ["tea.md", "tea.png"])
+def test_a_replaced_file_keeps_its_extended_attributes(two, name):
+    """File managers keep their tags there."""
+    laptop, phone = two
+    laptop.write(name, "green")
+    exchange(*two)
+    try:
+        os.setxattr(phone.folder / name, "user.xdg.tags", b"red")
+    except (AttributeError, OSError):
+        pytest.skip("this system or disk has no extended attributes")
+    laptop.write(name, "black")
+    exchange(*two)
+    assert phone.read() == {name: "black"}
+    assert os.getxattr(phone.folder / name, "user.xdg.tags") == b"red"

@@ -219,7 +219,7 @@ def test_a_file_that_the_graph_does_not_know_is_not_overwritten(one):
     assert sorted(one.read().values()) == ["new", "new picture", "old", "old picture"]
 
 
-def test_an_empty_folder_is_on_all_devices_until_it_has_had_a_file():
+def test_an_empty_folder_is_on_all_devices_until_it_is_removed():
     """It moves like others."""
 
     def names(device, below):
@@ -238,4 +238,12 @@ def test_an_empty_folder_is_on_all_devices_until_it_has_had_a_file():
         with pytest.raises(ConflictError):
             FolderTree(other.replica).removing("notes/z")
         ask(other, keys=["a"], to="notes")
-        assert names(other, "notes") == ["a"]
+        exchange(one, other)
+        assert one.folders() == other.folders() == {"z", "z/y"}
+        other.do(*FolderTree(other.replica).removing("notes/z"))
+        exchange(one, other)
+        assert (names(one, "notes"), one.folders(), other.folders()) == (
+            ["a"],
+            set(),
+            set(),
+        )

@@ -1,0 +1,144 @@
+"""Merges two versions of a JSON Canvas by the ids of their cards and edges.
+
+Rules of this file:
+
+1. A position, a size and an end of an edge are each one value.
+2. An edit, or a new edge, wins against the deletion of its card.
+3. Where both contradict each other, the first version stays, and the caller keeps the
+   second one.
+"""
+
+import codecs
+from collections.abc import Container
+from typing import Any, Final, NamedTuple, TypeAlias
+
+import msgspec
+
+from crdt.merging.text_merge import merge_texts
+
+MAX_CANVAS_BYTES: Final = 4 * 1024 * 1024
+_TOGETHER: Final = (
+    ("x", "y"),
+    ("width", "height"),
+    ("fromNode", "fromSide"),
+    ("toNode", "toSide"),
+    ("file", "subpath"),
+)
+_GROUPS: Final = {name: group for group in _TOGETHER for name in group}
+_Fields: TypeAlias = dict[str, Any]
+_ById: TypeAlias = dict[str, _Fields]
+
+
+class MergedCanvas(NamedTuple):
+    """The result of a merge."""
+
+    content: bytes
+    has_conflict: bool
+    """Whether something of the second version is not in it."""
+
+
+class _Canvas(NamedTuple):
+    cards: _ById
+    edges: _ById
+    rest: _Fields
+
+
+def is_canvas(path: str) -> bool:
+    """Whether a file has the name of a canvas."""
+    return path.lower().endswith(".canvas")
+
+
+def merge_canvases(base: bytes, one: bytes, two: bytes) -> MergedCanvas | None:
+    """Return a canvas with the changes of both, None if a version is no canvas."""
+    try:
+        before, first, second = map(_parse, (base, one, two))
+        merge = _CanvasMerge()
+        edges = merge.by_id(before.edges, first.edges, second.edges, ())
+        changed = (each for key, each in edges.items() if each != before.edges.get(key))
+        linked = {str(e.get(end)) for e in changed for end in ("fromNode", "toNode")}
+        cards = merge.by_id(before.cards, first.cards, second.cards, linked)
+        rest = merge.fields(before.rest, first.rest, second.rest)
+        content = _encode(_Canvas(cards, edges, rest))
+        same = {_encode(second): two, _encode(first): one}
+    except (ValueError, RecursionError, msgspec.MsgspecError):
+        return None
+    return MergedCanvas(same.get(content, content), merge.has_conflict)
+
+
+class _CanvasMerge:
+    """Merges parts, and remembers whether any had a conflict."""
+
+    has_conflict = False
+
+    def by_id(
+        self, base: _ById, one: _ById, two: _ById, needed: Container[str]
+    ) -> _ById:
+        merged: _ById = {}
+        for key, fields in (two | one).items():
+            if key in one and key in two:
+                merged[key] = self.fields(base.get(key, {}), one[key], two[key])
+            elif fields != base.get(key) or key in needed:
+                merged[key] = fields
+        # The order says which card is in front. That of a side that changed it counts.
+        is_second = _is_reordered(base, two) and not _is_reordered(base, one)
+        order = [*two, *one] if is_second else [*one, *two]
+        return {key: merged[key] for key in order if key in merged}
+
+    def fields(self, base: _Fields, one: _Fields, two: _Fields) -> _Fields:
+        merged: _Fields = {}
+        for name in one | two:
+            group = _GROUPS.get(name, (name,))
+            before, first, second = (
+                {each: side[each] for each in group if each in side}
+                for side in (base, one, two)
+            )
+            if first == before or second in (before, first):
+                merged |= second if first == before else first
+            elif (
+                both := self._both(name, *(e.get(name) for e in (base, one, two)))
+            ) is not None:
+                merged[name] = both
+            else:
+                merged |= first
+                self.has_conflict = True
+        return merged
+
+    def _both(self, name: str, base: Any, one: Any, two: Any) -> Any:
+        """Return a value that both have changed, None if it cannot be merged."""
+        if isinstance(one, dict) and isinstance(two, dict):
+            return self.fields(base if isinstance(base, dict) else {}, one, two)
+        if name != "text" or not all(isinstance(e, str) for e in (base, one, two)):
+            return None
+        merged = merge_texts(base, one, two)
+        return None if merged.conflicts or merged.other else merged.text
+
+
+def _is_reordered(base: _ById, side: _ById) -> bool:
+    return [key for key in side if key in base] != [key for key in base if key in side]
+
+
+def _parse(content: bytes) -> _Canvas:
+    text = content.removeprefix(codecs.BOM_UTF8).strip()
+    rest = msgspec.json.decode(text or b"{}", type=_Fields)
+    return _Canvas(
+        _with_ids(rest.pop("nodes", [])), _with_ids(rest.pop("edges", [])), rest
+    )
+
+
+def _with_ids(values: Any) -> _ById:
+    listed = msgspec.convert(values, list[_Fields])
+    found = {msgspec.convert(each.get("id"), str): each for each in listed}
+    if len(found) != len(listed):
+        message = "An id is there twice."
+        raise ValueError(message)
+    return found
+
+
+def _encode(canvas: _Canvas) -> bytes:
+    """Return a canvas as Obsidian writes it, with a line for each card and edge."""
+    encode, lines = msgspec.json.encode, list[bytes]()
+    for name, values in (b"nodes", canvas.cards), (b"edges", canvas.edges):
+        listed = b",".join(b"\n\t\t" + encode(each) for each in values.values())
+        lines.append(b'\t"%s":[%s]' % (name, listed and listed + b"\n\t"))
+    lines += (b"\t%s:%s" % (encode(name), encode(e)) for name, e in canvas.rest.items())
+    return b"{\n%s\n}" % b",\n".join(lines)

@@ -1,0 +1,47 @@
+"""Says which files of `.obsidian` sync, and under which choice.
+
+Only known files do: all others may be window layouts or caches. Names that a disk could
+take for that of a plugin's file are no settings.
+"""
+
+import re
+from typing import Final
+
+import msgspec
+
+EDITOR_FOLDER: Final = ".obsidian"
+_NAME: Final = r"[^./\\:\x00-\x1f][^/\\:\x00-\x1f]*"
+_PLUGINS: Final = re.compile(
+    rf"community-plugins\.json"
+    rf"|plugins/{_NAME}/(main\.js|styles\.css|(manifest|data)\.json)"
+)
+_SETTINGS: Final = re.compile(
+    r"(?!workspace|community-plugins|.*cache)[a-z0-9_-]+\.json"
+    rf"|snippets/{_NAME}\.css|themes/{_NAME}/(theme\.css|manifest\.json)"
+)
+_FOLDERS: Final = re.compile(rf"\.obsidian(/snippets|/(themes|plugins)(/{_NAME})?)?")
+
+
+class EditorChoice(msgspec.Struct, frozen=True):
+    """What a device has opted in to."""
+
+    settings: bool = False
+    plugins: bool = False
+
+    def has_file(self, path: str) -> bool:
+        """Whether a file of the editor syncs."""
+        folder, _, name = path.partition("/")
+        return folder == EDITOR_FOLDER and bool(
+            (self.settings and _SETTINGS.fullmatch(name))
+            or (self.plugins and _PLUGINS.fullmatch(name))
+        )
+
+    def enters(self, folder: str) -> bool:
+        """Whether a folder may have synced files: it is not hidden, or the editor's."""
+        if "/." not in f"/{folder}":
+            return True
+        return (self.settings or self.plugins) and bool(_FOLDERS.fullmatch(folder))
+
+
+NO_EDITOR_FILES: Final = EditorChoice()
+ALL_EDITOR_FILES: Final = EditorChoice(settings=True, plugins=True)

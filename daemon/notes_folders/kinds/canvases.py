@@ -1,0 +1,28 @@
+"""Canvases: attachments that are merged if two devices have changed them."""
+
+from crdt.merging.canvas_merge import MAX_CANVAS_BYTES, is_canvas, merge_canvases
+from daemon.attachments.described import DescribedFile
+from daemon.notes_folders.graph.file_contents import MergedFile, StoredAttachment
+from daemon.notes_folders.kinds.file_bytes import FileBytes, add_file, checked_chunks
+
+
+def can_merge(stored: StoredAttachment, other: DescribedFile) -> bool:
+    """Whether two versions of a file are canvases within the limit."""
+    return (
+        is_canvas(stored.path) and max(stored.file.size, other.size) <= MAX_CANVAS_BYTES
+    )
+
+
+def merge_stored(
+    store: FileBytes, stored: StoredAttachment, base: str, other: DescribedFile
+) -> MergedFile | None:
+    """Merge a file into the one that its node describes; `base` is a hash. Blocks."""
+    first = b"".join(checked_chunks(store, bytes.fromhex(other.hash)))
+    before, second = (store.held(e, MAX_CANVAS_BYTES) for e in (base, stored.file.hash))
+    if before is None or second is None:
+        return None
+    if (merged := merge_canvases(before, first, second)) is None:
+        return None
+    return MergedFile(
+        add_file(store, stored.path, [merged.content]), merged.has_conflict
+    )

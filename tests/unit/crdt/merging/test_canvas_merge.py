@@ -1,0 +1,64 @@
+"""Canvases merge by the ids of cards and edges."""
+
+import json
+
+import pytest
+
+from crdt.merging.canvas_merge import merge_canvases
+from tests.support.replicas.other_files import canvas, card
+
+A, B, C, D = map(card, "abcd")
+EDGE = {"id": "e", "fromNode": "a", "toNode": "b"}
+
+
+def merged(*versions):
+    found = merge_canvases(*(each.encode() for each in versions))
+    return found and (json.loads(found.content), found.has_conflict)
+
+
+@pytest.mark.parametrize(
+    ("one", "two", "wanted", "has_conflict"),
+    [
+        ([A, B, C], [A, B, D], [A, B, C, D], False),
+        ([A], [A, B, C], [A, C], False),
+        ([A], [A, B | {"text": "new"}], [A, B | {"text": "new"}], False),
+        ([A, B, C], [B, A], [B, A, C], False),
+        ([A | {"x": 1}], [A | {"color": "2"}], [A | {"x": 1, "color": "2"}], False),
+        ([A | {"x": 1}], [A | {"y": 2}, C], [A | {"x": 1}, C], True),
+        ([A | {"text": "2.5"}], [A | {"text": "3.0"}], [A | {"text": "2.5"}], True),
+        (
+            [A | {"text": "up\na"}],
+            [A | {"text": "a\ndown"}],
+            [A | {"text": "up\na\ndown"}],
+            False,
+        ),
+    ],
+)
+def test_cards_get_the_changes_of_both(one, two, wanted, has_conflict):
+    """No value appears that nobody wrote, not even a position."""
+    found = merged(canvas(A, B), canvas(*one), canvas(*two))
+    assert found == ({"nodes": wanted, "edges": []}, has_conflict)
+
+
+def test_a_new_edge_keeps_its_card():
+    """But an old one goes with it."""
+    linked = canvas(A, B, edges=[EDGE])
+    assert merged(canvas(A, B), canvas(A), linked) == (json.loads(linked), False)
+    found = merged(linked, canvas(A), canvas(A, B, C, edges=[EDGE]))
+    assert found == (json.loads(canvas(A, C)), False)
+
+
+def test_fields_of_plugins_stay():
+    """Also in a file with a byte order mark, and after an empty one."""
+    found = merged("", '\ufeff{"metadata": {"a": 1}}', '{"metadata": {"b": 2}}')
+    assert found == ({"nodes": [], "edges": [], "metadata": {"a": 1, "b": 2}}, False)
+
+
+@pytest.mark.parametrize(
+    "text",
+    ["[]", "{", '{"nodes": 1}', '{"nodes": [{}]}', canvas(A, A), '{"a":' * 9_999],
+    ids=range(6),
+)
+def test_what_is_no_canvas_is_not_merged(text):
+    """The caller keeps both versions."""
+    assert merged(canvas(A), canvas(A, B), text) is None

@@ -1,0 +1,120 @@
+"""Obsidian's settings and plugins sync only where a device asks for them."""
+
+import shutil
+
+import pytest
+
+from crdt.graph.commands import PutNode, SetOrigin
+from crdt.graph.origin import Origin
+from daemon.notes_folders.editor_paths import EditorChoice
+from tests.support.replicas.mirrored import exchange
+
+APP = ".obsidian/app.json"
+SETTINGS = {
+    APP: "{}",
+    ".obsidian/snippets/a b.css": "a",
+    ".obsidian/themes/T/theme.css": "t",
+}
+PLUGINS = {
+    ".obsidian/community-plugins.json": "[]",
+    ".obsidian/plugins/p/main.js": "run()",
+}
+LOCAL = dict.fromkeys(
+    (".obsidian/workspace.json", ".obsidian/plugins/p/cache.json", ".git/config"), "own"
+)
+
+
+def choose(one, *, settings=True, plugins=True):
+    one.cycle.save()
+    one.settings = {"syncs_settings": settings, "syncs_plugins": plugins}
+    one.begin()
+
+
+@pytest.fixture
+def filled(two):
+    choose(two[0])
+    for path, text in (SETTINGS | PLUGINS | LOCAL).items():
+        two[0].write(path, text)
+    two[0].settle()
+    return two
+
+
+@pytest.mark.parametrize("settings", [False, True])
+@pytest.mark.parametrize("plugins", [False, True])
+def test_a_device_gets_what_it_has_chosen(filled, settings, plugins):
+    """None of the files is a node."""
+    choose(filled[1], settings=settings, plugins=plugins)
+    exchange(*filled)
+    assert filled[1].read() == (SETTINGS if settings else {}) | (
+        PLUGINS if plugins else {}
+    )
+    assert (filled[0].read(), filled[1].labels()) == (SETTINGS | PLUGINS | LOCAL, {})
+
+
+def test_changes_follow_until_a_device_opts_out(filled):
+    """After that it neither writes nor deletes, in either direction."""
+    laptop, phone = filled
+    choose(phone)
+    exchange(*filled)
+    phone.write(APP, '{"a": 1}')
+    (phone.folder / ".obsidian/themes/T").rename(phone.folder / ".obsidian/themes/U")
+    exchange(*filled)
+    assert laptop.read() == phone.read() | LOCAL
+
+    choose(phone, settings=False, plugins=False)
+    (laptop.folder / APP).unlink()
+    shutil.rmtree(phone.folder / ".obsidian/plugins")
+    before = [each.read() for each in filled]
+    exchange(*filled)
+    assert [each.read() for each in filled] == before
+
+
+def test_own_settings_are_kept_beside_those_that_arrive(filled):
+    """The copy is reported, and does not sync."""
+    laptop, phone = filled
+    phone.write(APP, '{"own": 1}')
+    exchange(*filled)
+    choose(phone)
+    exchange(*filled)
+    (copy,) = phone.cycle.left_out
+    assert phone.read() == SETTINGS | PLUGINS | {copy: '{"own": 1}'}
+    assert laptop.read() == SETTINGS | PLUGINS | LOCAL
+
+
+def test_removing_all_settings_is_asked_about(filled):
+    """However many notes there are."""
+    laptop = filled[0]
+    laptop.write("tea.md", "")
+    laptop.settle()
+    shutil.rmtree(laptop.folder / ".obsidian")
+    laptop.settle()
+    assert laptop.cycle.gone.paths == sorted(SETTINGS | PLUGINS)
+    laptop.cycle.answer(are_deleted=False)
+    laptop.settle()
+    assert laptop.read().items() >= (SETTINGS | PLUGINS).items()
+
+
+def test_no_node_becomes_a_plugin(two):
+    """Nodes are what programs and phones can write."""
+    laptop = two[0]
+    choose(laptop)
+    laptop.do(
+        PutNode("code", "main.js", "file", laptop.files.add([b"run()"], "text/plain")),
+        SetOrigin(key="code", origin=Origin("notes", ".obsidian/plugins/p/main.js")),
+    )
+    laptop.settle()
+    assert laptop.read() == {}
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Community-Plugins.json",
+        "plugins/p/data.json",
+        "themes/../manifest.json",
+        "snippets/a.js",
+    ],
+)
+def test_no_setting_is_code(name):
+    """Nor can it switch a plugin on, whatever the disk makes of its name."""
+    assert not EditorChoice(settings=True).has_file(f".obsidian/{name}")
