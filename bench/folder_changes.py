@@ -17,6 +17,8 @@ from random import Random
 from tempfile import TemporaryDirectory
 from typing import Final
 
+import click
+
 from bench.process import PROGRAM, DaemonProcess
 
 _SIZES: Final = (2_000, 20_000)
@@ -88,9 +90,11 @@ def pictures(program: Sequence[str]) -> float:
 def main() -> None:
     """Print a line of JSON for each measurement."""
     for size in _SIZES:
-        print(json.dumps({"notes": size, "cpu_ms": changes(size)}), flush=True)
+        click.echo(json.dumps({"notes": size, "cpu_ms": changes(size)}))
     for program in (*PROGRAM, *sys.argv[1:]):
-        print(json.dumps({"program": program, "pictures_cpu_s": pictures([program])}))
+        click.echo(
+            json.dumps({"program": program, "pictures_cpu_s": pictures([program])})
+        )
 
 
 if __name__ == "__main__":

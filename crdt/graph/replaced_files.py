@@ -1,7 +1,7 @@
-"""The hashes of the files that an attachment has replaced, newest first."""
+"""Says which files an attachment has replaced, by their hashes and versions."""
 
-from collections.abc import Collection
-from typing import Final
+from collections.abc import Collection, Mapping
+from typing import Any, Final
 
 _MAX_BEFORE: Final = 16
 _DIGITS: Final = 16
@@ -16,3 +16,19 @@ def with_replaced(replaced: str, before: Collection[str]) -> tuple[str, ...]:
     """Return what a node had before when its file is replaced."""
     others = (each for each in before if each != replaced[:_DIGITS])
     return (replaced[:_DIGITS], *others)[:_MAX_BEFORE]
+
+
+def first_version(file: str) -> dict[str, int]:
+    """Return the version vector of a description that has none."""
+    return {file[:_DIGITS]: 0}
+
+
+def joined_versions(*descriptions: Mapping[str, Any]) -> dict[str, int]:
+    """Return the version vector that descends from those of some descriptions."""
+    joined: dict[str, int] = {}
+    for each in descriptions:
+        version = each.get("version") or first_version(str(each.get("hash")))
+        for name, count in version.items() if isinstance(version, dict) else ():
+            if isinstance(count, int):
+                joined[name] = max(count, joined.get(name, 0))
+    return joined

@@ -418,6 +418,7 @@ class Attachments(RunningPart):
                 logger.warning("could not update attachments from the graph: %s", what)
                 await self._wait_after_fault(changed)
                 continue
+            corrected = self.references.described_otherwise(found.values())
             if is_all:
                 self.references.replace(found)
             else:
@@ -426,7 +427,7 @@ class Attachments(RunningPart):
             for file in released & self.local_files.held.keys():
                 # Its grace period begins: the history may bring its node back.
                 self.local_files.note_used(file)
-            for file in released:
+            for file in released | corrected:
                 await self.exchange.forget(file)
             self._fetch({hash_of(each.hash) for each in found.values() if each})
             if before != (after := set(self.references)):

@@ -1,7 +1,7 @@
 """Follows which nodes of the graph describe which attachments."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from typing import Final
 
 from crdt.errors import NotFoundError
@@ -97,3 +97,12 @@ class References:
         """Return how the first node describes a file that can be fetched."""
         found = [self._by_node[key] for key in self._by_file.get(file, ())]
         return next((each for each in found if each.wanted is not None), None)
+
+    def described_otherwise(
+        self, files: Iterable[DescribedFile | None]
+    ) -> set[FileHash]:
+        """Return those of some files that are known with another size or tree."""
+        known = ((e, self.described(hash_of(e.hash))) for e in files if e is not None)
+        return {
+            hash_of(new.hash) for new, old in known if old and old.wanted != new.wanted
+        }

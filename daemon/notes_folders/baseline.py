@@ -7,7 +7,7 @@ from typing import Generic, TypeVar
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.notes_folders.note_paths import (
-    FileKind,
+    SyncKind,
     folded,
     item_at,
     kind_at,
@@ -52,7 +52,7 @@ class Baseline:
         self.by_folded_path = KeysByValue[str]()
         self.by_item = KeysByValue[str]()
         self.by_inode: dict[int, BaselineEntry] = {}
-        self.counts = Counter[FileKind]()
+        self.counts = Counter[SyncKind]()
         self.unsaved: dict[NodeKey, BaselineEntry | None] = {}
         self.rewritten: set[NodeKey] = set()
         """Entries that got other bytes since somebody emptied this."""

@@ -24,7 +24,12 @@ from daemon.notes_folders.apply.empty_folders import EmptyFolders
 from daemon.notes_folders.apply.followup import Followup
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.disk import ignore_file
-from daemon.notes_folders.disk.errors import ERASED, NO_FILE, RETRY_MS, NoteChangedError
+from daemon.notes_folders.disk.errors import (
+    ERASED,
+    NO_FILE,
+    PASSING_MS,
+    NoteChangedError,
+)
 from daemon.notes_folders.graph.folder_graph import FolderGraph
 from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.kinds.attachments import AttachmentHandler
@@ -32,7 +37,7 @@ from daemon.notes_folders.kinds.editor_files import EditorFileHandler
 from daemon.notes_folders.kinds.file_bytes import FileBytes
 from daemon.notes_folders.kinds.handler import FileHandler
 from daemon.notes_folders.kinds.notes import NoteHandler
-from daemon.notes_folders.note_paths import FileKind
+from daemon.notes_folders.note_paths import SyncKind
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.reconcile.actions import FileAction
 from daemon.notes_folders.reconcile.guard import (
@@ -80,15 +85,15 @@ class FolderCycle:
         self._nodes = FolderNodes()
         self._transfers = transfers = Transfers(deps.submit, disk.discard)
         self._copied = {
-            FileKind.ATTACHMENT: AttachmentHandler(
+            SyncKind.ATTACHMENT: AttachmentHandler(
                 disk, graph.attachments, baseline, deps.store, transfers
             ),
-            FileKind.EDITOR: EditorFileHandler(
+            SyncKind.EDITOR: EditorFileHandler(
                 disk, graph.editor_files, baseline, deps.store, transfers
             ),
         }
-        handlers = dict[FileKind, FileHandler](self._copied) | {
-            FileKind.NOTE: NoteHandler(disk, graph, baseline),
+        handlers = dict[SyncKind, FileHandler](self._copied) | {
+            SyncKind.NOTE: NoteHandler(disk, graph, baseline),
         }
         self._files = FolderScanner(disk, baseline, handlers, transfers, deps.awake_ms)
         self._renames = RenamedFiles(disk, graph, baseline)
@@ -125,7 +130,7 @@ class FolderCycle:
     @property
     def notes(self) -> int:
         """How many notes both sides have."""
-        return self._baseline.counts[FileKind.NOTE]
+        return self._baseline.counts[SyncKind.NOTE]
 
     @property
     def gone(self) -> GoneFiles | None:
@@ -253,8 +258,10 @@ class FolderCycle:
         if self._retry_ms() == 0:
             self._retried_ms = self._deps.awake_ms()
             blocked = self._writes.blocked.items()
-            self._touched.update(key for key, (_, why) in blocked if why in RETRY_MS)
-            paths = [at for at, why in self._files.left_out.items() if why in RETRY_MS]
+            self._touched.update(key for key, (_, why) in blocked if why in PASSING_MS)
+            paths = [
+                at for at, why in self._files.left_out.items() if why in PASSING_MS
+            ]
             self._touched |= self._baseline.keys_at(paths)
             self._files.add(paths)
 
@@ -402,7 +409,7 @@ class FolderCycle:
 
     def _retry_ms(self) -> int | None:
         """Return when files are tried again whose obstacles pass by themselves."""
-        waits = [RETRY_MS[why] for why in self.left_out.values() if why in RETRY_MS]
+        waits = [PASSING_MS[why] for why in self.left_out.values() if why in PASSING_MS]
         passed_ms = self._deps.awake_ms() - self._retried_ms
         return max(0, min(waits) - passed_ms) if waits else None
 

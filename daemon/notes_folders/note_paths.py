@@ -32,7 +32,7 @@ _MAX_PART_BYTES: Final = 255
 _MAX_PATH_BYTES: Final = 3_000
 
 
-class FileKind(Enum):
+class SyncKind(Enum):
     """In this order files are read, so that links find their targets."""
 
     ATTACHMENT = auto()
@@ -40,11 +40,11 @@ class FileKind(Enum):
     EDITOR = auto()
 
 
-def kind_at(path: str) -> FileKind:
+def kind_at(path: str) -> SyncKind:
     """Return the kind of a synced file."""
     if path.startswith(f"{EDITOR_FOLDER}/"):
-        return FileKind.EDITOR
-    return FileKind.NOTE if is_note(path) else FileKind.ATTACHMENT
+        return SyncKind.EDITOR
+    return SyncKind.NOTE if is_note(path) else SyncKind.ATTACHMENT
 
 
 def is_synced(path: str) -> bool:

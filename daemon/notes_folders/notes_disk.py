@@ -60,7 +60,7 @@ from daemon.notes_folders.disk.subfolders import Subfolders
 from daemon.notes_folders.disk.walk import files_below, has_vanished
 from daemon.notes_folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes_folders.note_paths import (
-    FileKind,
+    SyncKind,
     folded,
     item_at,
     kind_at,
@@ -130,7 +130,7 @@ class NotesDisk:
 
     def is_ignored(self, path: str) -> bool:
         """Whether this device leaves a file alone."""
-        if kind_at(path) is FileKind.EDITOR and not self.editor.has_file(path):
+        if kind_at(path) is SyncKind.EDITOR and not self.editor.has_file(path):
             return True
         return self.ignore.rules.ignores(path)
 

@@ -13,7 +13,7 @@ from crdt.store.sources.notes_folders import UNMARKED, BaselineEntry, FileMark
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.disk.errors import BlockedFileError, NoteChangedError
 from daemon.notes_folders.kinds.handler import FileHandler, Handlers
-from daemon.notes_folders.note_paths import FileKind, folded, is_synced, kind_at
+from daemon.notes_folders.note_paths import SyncKind, folded, is_synced, kind_at
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.reconcile.states import FileNow, Scanned
 from daemon.notes_folders.settled_files import SettlingFiles
@@ -48,7 +48,7 @@ class FolderScanner(SettlingFiles):
         self._baseline = baseline
         self._handlers = handlers
         self._transfers = transfers
-        self._searches: dict[FileKind, _Search] = {}
+        self._searches: dict[SyncKind, _Search] = {}
         self.is_folding = False
         """Whether the disk takes names for one that differ only in case."""
         self.left_out: dict[str, str] = {}
@@ -185,7 +185,7 @@ class FolderScanner(SettlingFiles):
                 self.add([path])
         return files
 
-    def _awaits_hash(self, files: Scanned, kind: FileKind) -> bool:
+    def _awaits_hash(self, files: Scanned, kind: SyncKind) -> bool:
         """Whether a file that is gone may be one that the worker has."""
         marks = (self._agreed_mark(path) for path, file in files.items() if not file)
         sizes = {mark.size for mark in marks if mark}
@@ -196,7 +196,7 @@ class FolderScanner(SettlingFiles):
         )
 
     def _search_gone(
-        self, files: dict[str, FileNow | None], kind: FileKind, now_ms: int
+        self, files: dict[str, FileNow | None], kind: SyncKind, now_ms: int
     ) -> bool:
         """Look at all files before one counts as deleted; return if there are new ones.
 

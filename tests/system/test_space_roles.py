@@ -43,6 +43,7 @@ OF_THIS_DEVICE = {
     "DELETE /v1/folders",
     "POST /v1/notes-folders",
     "DELETE /v1/notes-folders",
+    "PATCH /v1/notes-folders",
     "POST /v1/notes-folders/pause",
     "POST /v1/notes-folders/resume",
 }

@@ -6,7 +6,7 @@ from crdt.graph.commands import DeleteNode, PutBody, ResolveConflict
 from crdt.graph.conflict_copies import KEPT_COPY, is_conflict_copy
 from crdt.graph.origin import CONFLICT, origin_of, shown_metadata
 from crdt.graph.records import DEFAULT_NODE_TYPE, OTHER_VERSION, Metadata, Node
-from crdt.graph.replaced_files import with_replaced
+from crdt.graph.replaced_files import joined_versions, with_replaced
 from crdt.merging.conflict_records import open_conflicts, records_in, with_side
 from crdt.merging.results import MergedText
 from crdt.merging.stored_fronts import front_of
@@ -92,6 +92,10 @@ def _replacing_file(node: Node, copy: Node) -> Metadata:
         case "file", {"hash": str(replaced), **rest}, dict(file):
             before = rest.get("before")
             earlier = before if isinstance(before, list) else []
-            return {"file": file | {"before": [*with_replaced(replaced, earlier)]}}
+            order = {
+                "before": [*with_replaced(replaced, earlier)],
+                "version": joined_versions(node.metadata["file"], file),
+            }
+            return {"file": file | order}
         case _:
             return {}

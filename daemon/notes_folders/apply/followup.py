@@ -1,4 +1,4 @@
-"""What needs another look after some actions."""
+"""Says what needs another look after some actions."""
 
 import msgspec
 

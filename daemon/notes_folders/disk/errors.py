@@ -24,7 +24,7 @@ ELSEWHERE: Final = Message(
 )
 NO_SPACE: Final = Message("attachment.no_space", "there is no space for it on the disk")
 NOT_STORED: Final = Message("attachment.not_stored", "cannot be stored")
-RETRY_MS: Final[Mapping[str, int]] = {
+PASSING_MS: Final[Mapping[str, int]] = {
     HELD: 1_000,
     ELSEWHERE: 3_000,
     NO_SPACE: 3_000,

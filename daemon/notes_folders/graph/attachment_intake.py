@@ -89,6 +89,8 @@ class AttachmentIntake:
         """Return the hash of the last known version from which two others descend."""
         if (entry := stored.entry) is None or not (own := version_in(entry)):
             return None
+        if descends(own, version_of(other)):
+            return None  # an earlier version was restored, and a merge would undo that
         read = partial(read_bases, folder=self._source.folder, node=entry.node)
         states = self._in_owner(lambda replica: replica.read_store(read))
         for state in encode_state(entry.digest, own), *states:

@@ -1,4 +1,4 @@
-"""How each kind of file is read, written and merged.
+"""Says how each kind of file is read, written and merged.
 
 Read first: `handler`.
 """

@@ -25,7 +25,7 @@ from daemon.notes_folders.in_owner import in_groups
 from daemon.notes_folders.kinds.canvases import can_merge, merge_stored
 from daemon.notes_folders.kinds.file_bytes import FileBytes, add_file, checked_chunks
 from daemon.notes_folders.kinds.handler import IncomingFile, TakenFile, TakeResult
-from daemon.notes_folders.note_paths import FileKind, kind_at
+from daemon.notes_folders.note_paths import SyncKind, kind_at
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.reconcile.states import FileNow, NodeNow
 from daemon.notes_folders.reconcile.versions import FileOrder, order_of
@@ -51,7 +51,7 @@ class AttachmentHandler:
         self._transfers = transfers
         self._lacking: set[str] = set()
 
-    def find_lacking(self, kind: FileKind) -> set[str]:
+    def find_lacking(self, kind: SyncKind) -> set[str]:
         """Return the known files that the store lacks; `read` stores them."""
         known = self._baseline.entries.values()
         hashes = {e.path: e.digest.hex() for e in known if kind_at(e.path) is kind}

@@ -1,4 +1,4 @@
-"""What the cycle needs from each kind of file."""
+"""Says what the cycle needs from each kind of file."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Protocol, TypeAlias
@@ -10,7 +10,7 @@ from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.notes_folders.disk.flush_group import FlushGroup
 from daemon.notes_folders.graph.file_contents import RenderedFile
-from daemon.notes_folders.note_paths import FileKind
+from daemon.notes_folders.note_paths import SyncKind
 from daemon.notes_folders.reconcile.states import FileNow, NodeNow
 
 
@@ -58,4 +58,4 @@ class FileHandler(Protocol):
         """Return what shows that a file is still as in the baseline."""
 
 
-Handlers: TypeAlias = Mapping[FileKind, FileHandler]
+Handlers: TypeAlias = Mapping[SyncKind, FileHandler]

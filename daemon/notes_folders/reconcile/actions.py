@@ -1,4 +1,4 @@
-"""What a plan consists of."""
+"""The actions of a plan."""
 
 from typing import TypeAlias
 

@@ -12,7 +12,7 @@ from typing import Final
 import msgspec
 
 from daemon.notes_folders.baseline import Baseline
-from daemon.notes_folders.note_paths import FileKind, kind_at
+from daemon.notes_folders.note_paths import SyncKind, kind_at
 from daemon.notes_folders.reconcile.actions import (
     FileAction,
     RemoveFile,
@@ -111,8 +111,8 @@ class DeletionGuard:
 
     def _is_accident(self, gone: Set[str]) -> bool:
         """Whether too many are gone. The editor's files are counted apart."""
-        settings = sum(kind_at(path) is FileKind.EDITOR for path in gone)
-        all_settings = self._baseline.counts[FileKind.EDITOR]
+        settings = sum(kind_at(path) is SyncKind.EDITOR for path in gone)
+        all_settings = self._baseline.counts[SyncKind.EDITOR]
         others = len(gone) - settings, len(self._baseline.entries) - all_settings
         return any(
             IN_FOLDERS.is_accident(count, known, len(self._removed_ms))

@@ -9,7 +9,7 @@ from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.interchange.markdown.notes import SUFFIX
 from daemon.notes_folders.note_paths import (
-    FileKind,
+    SyncKind,
     is_kept_note,
     is_safe_path,
     item_at,
@@ -90,7 +90,7 @@ def moved_files(
     same = defaultdict[bytes, dict[str, None]](dict)
     passed_on = defaultdict[bytes, list[str]](list)
     for path, file in files.items():
-        if kind_at(path) is FileKind.EDITOR:
+        if kind_at(path) is SyncKind.EDITOR:
             continue  # its path is its identity
         if path not in keys:
             if file is not None:

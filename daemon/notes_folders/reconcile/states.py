@@ -1,4 +1,4 @@
-"""What the reconciler knows of a folder: its baseline, its files and its nodes."""
+"""The three states of a folder: its baseline, its files and its nodes."""
 
 from collections.abc import Callable, Container, Mapping
 from enum import Enum, auto

@@ -11,14 +11,13 @@ from typing import Final, TypeAlias
 
 import msgspec
 
-from crdt.graph.replaced_files import is_known
+from crdt.graph.replaced_files import first_version, is_known
 from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.attachments.described import MAX_COUNTER, DescribedFile
 from daemon.notes_folders.reconcile.states import FileNow
 
 FileVersion: TypeAlias = dict[str, int]
 _HASH_BYTES: Final = 32
-_ROOT_DIGITS: Final = 16
 _MOST_COUNTERS: Final = 64
 """Without the oldest ones, a file may get a needless conflict copy."""
 
@@ -34,13 +33,13 @@ class FileOrder(Enum):
 
 def version_of(file: DescribedFile) -> FileVersion:
     """Return the version of a description; a first one is named by its hash."""
-    return file.version or {file.hash[:_ROOT_DIGITS]: 0}
+    return file.version or first_version(file.hash)
 
 
 def encode_state(digest: bytes, version: FileVersion | None = None) -> bytes:
     """Return the state of an attachment. Every version replaces an empty one."""
     if version is None:
-        version = {digest.hex()[:_ROOT_DIGITS]: 0}
+        version = first_version(digest.hex())
     return digest + msgspec.msgpack.encode(version, order="deterministic")
 
 

@@ -451,7 +451,7 @@ EXAMPLES: Final = {
         document={"path": "/no/where"}, refusal=422, broken={"path": (1, None)}
     ),
     "PATCH /v1/notes-folders": Example(
-        body={"path": "/nowhere", "settings": True}, refusal=404
+        document={"path": "/nowhere", "settings": True}, refusal=404
     ),
     "DELETE /v1/notes-folders": Example(query={"path": "/nowhere"}, refusal=404),
     "POST /v1/notes-folders/pause": Example(

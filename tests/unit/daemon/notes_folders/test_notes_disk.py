@@ -23,7 +23,7 @@ from daemon.notes_folders import notes_disk
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.disk.errors import NoteChangedError
 from daemon.notes_folders.kinds.notes import NoteHandler
-from daemon.notes_folders.note_paths import FileKind
+from daemon.notes_folders.note_paths import SyncKind
 from daemon.notes_folders.notes_disk import NotesDisk
 from daemon.notes_folders.scan import FolderScanner
 from daemon.notes_folders.transfers import Transfers
@@ -62,7 +62,7 @@ def scanner(disk, *known):
     baseline = Baseline()
     for path in known:
         baseline.put(BaselineEntry(path, path, path, UNMARKED, b"", b""))
-    handlers = {FileKind.NOTE: NoteHandler(disk, None, baseline)}
+    handlers = {SyncKind.NOTE: NoteHandler(disk, None, baseline)}
     return FolderScanner(disk, baseline, handlers, Transfers(None, None), lambda: 0)
 
 

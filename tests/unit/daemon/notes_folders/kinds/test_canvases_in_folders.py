@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+from crdt.graph.commands import PutNode
+from crdt.read_model.graph_view import visible_node
 from crdt.store.erasures import ErasureKind, read_erased_files
 from crdt.store.sources.merge_bases import base_files
 from tests.support.replicas.exchanging import give
@@ -66,3 +68,16 @@ def test_erasing_reaches_the_bases(two):
     assert next(iter(laptop.files.files)) in laptop.replica.read_store(
         read_erased_files
     )
+
+
+def test_a_restored_version_is_not_merged_away(two):
+    """Its author may not have known the later one, so that stays as a copy."""
+    laptop = two[0]
+    laptop.write("p.canvas", canvas(card("a")))
+    laptop.settle()
+    first = visible_node(laptop.replica, "p.canvas").metadata["file"]
+    laptop.write("p.canvas", canvas(card("b")))
+    exchange(*two)
+    laptop.do(PutNode("p.canvas", "p.canvas", "file", {"file": first}))
+    exchange(*two)
+    assert [[*cards(each).values()] for each in two] == [[["b"], ["a"]]] * 2
