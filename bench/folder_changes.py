@@ -61,6 +61,9 @@ def changes(size: int) -> dict[str, float]:
             text = f"Entry {number} follows [[note{number // 2}]].\n"
             (folder / f"note{number}.md").write_text(text)
         daemon.ask("POST", "/v1/notes-folders", {"path": str(folder)})
+        _at_rest(daemon, size)
+        # The first change after a start builds the index of names.
+        (folder / "note0.md").write_text("See [[note1]].\n")
         found, before = dict[str, float](), _at_rest(daemon, size)
         names = {
             "save": "note{}.md",

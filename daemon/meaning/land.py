@@ -41,6 +41,8 @@ _AND: Final = ", "
 _SPREAD_SECONDS: Final = 60
 _PAUSE_SECONDS: Final = 1.0
 """Changes within this time are looked at together."""
+_MANY_CHANGES: Final = 100
+"""Until somebody looks at the land, fewer are not worth a pass over all nodes."""
 _MAX_PAUSES: Final = 30
 """While changes go on, as in a first sync, the land waits for so many pauses."""
 _FADES_MS: Final = 600_000
@@ -72,6 +74,7 @@ class Land(RunningPart):
         self._wall_ms = wall_ms
         self._run_id = secrets.token_hex(4)
         self._revision = 1
+        self._unprepared = _MANY_CHANGES
         self._picture: LandPicture | None = None
         self._changed = asyncio.Event()
         self._changed.set()
@@ -85,6 +88,7 @@ class Land(RunningPart):
         if committed.events:
             changed = [e.key for e in committed.events if e.type == "node.changed"]
             self._reader.nodes_changed(changed)
+            self._unprepared += len(committed.events)
             self._touch()
 
     @property
@@ -155,7 +159,9 @@ class Land(RunningPart):
             self._changed.clear()
             try:
                 await self._lay_out_if_due()
-                await self._read(LandReader.prepare)
+                if self._picture is not None or self._unprepared >= _MANY_CHANGES:
+                    self._unprepared = 0
+                    await self._read(LandReader.prepare)
                 await self._save_places()
                 await self._read(_release_memory)
             except FractalityError as error:
@@ -196,6 +202,7 @@ class Land(RunningPart):
         if self._reader.plan.beacons == former.beacons:
             command = PutUnlisted(key=LAND_KEY, metadata=encode_plan(plan))
             await self._owner.write(command)
+            self._unprepared = _MANY_CHANGES
 
     async def _save_places(self) -> None:
         saved = await self._read(LandReader.places_to_save)

@@ -1,5 +1,7 @@
 """Folders with attachments, beside a device of 0.6.0 and after its upgrade."""
 
+import hashlib
+
 from tests.compat.programs import RELEASE_0_6, TODAY, ask, released
 from tests.compat.test_note_rules import keep, rest
 from tests.support.daemons.daemons import wait_until
@@ -44,12 +46,22 @@ def described(daemon, name):
     return daemon.api.get(f"/v1/nodes/{name}.png")["metadata"]["file"]
 
 
+def has_right_size(daemon, name):
+    file = described(daemon, name)
+    is_short = file["hash"] == hashlib.sha256(name.encode()).hexdigest()
+    return is_short == (file["size"] == 1)
+
+
 def wait_for_both_versions(daemon, roots):
     wanted = sorted(["FIRST", "SECOND", "a", "b", "third", FILES["tea.md"]])
-    wait_until(lambda: all(sorted(read(e).values()) == wanted for e in roots))
-    copies = sorted(read(roots[0]).keys() - FILES.keys())
-    wait_until(lambda: sorted(daemon.api.get("/v1/status")["conflicts"]) == copies)
-    assert read(roots[0]) == read(roots[1])
+
+    def is_done():
+        here, there = map(read, roots)
+        copies = daemon.api.get("/v1/status")["conflicts"]
+        is_named = sorted(here) == sorted([*FILES, *copies])
+        return is_named and here == there and sorted(here.values()) == wanted
+
+    wait_until(is_done)
 
 
 def stamps(root):
@@ -62,6 +74,11 @@ def test_an_old_and_a_new_device_keep_both_versions_once(tmp_path, ending):
     """The old one ignores the settings, and its upgrade touches no other file."""
     (old, new), roots = two_devices((released(RELEASE_0_6), TODAY), tmp_path, ending)
     replace_apart((old, new), roots)
+    # If 0.6.0 has mixed a description, it fetches the repaired one after a restart.
+    wait_until(lambda: len([*roots[1].glob("*other version*")]) == 2)
+    wait_until(lambda: all(has_right_size(old, name) for name in "ab"))
+    assert old.stop() == 0
+    old = released(RELEASE_0_6).serve(ending, old.home)
     wait_for_both_versions(new, roots)
 
     save_files(roots[1], {".obsidian/app.json": "{}"})
@@ -96,5 +113,4 @@ def test_the_upgrade_repairs_what_two_old_devices_mixed(tmp_path, ending):
 
     daemons = [TODAY.serve(ending, each.home) for each in daemons]
     wait_for_both_versions(daemons[0], roots)
-    for name in "ab":
-        assert described(daemons[0], name)["size"] == len(read(roots[0])[f"{name}.png"])
+    assert all(has_right_size(daemons[0], name) for name in "ab")

@@ -181,7 +181,9 @@ class Fetching:
         self._open.discard(file)
         self._rest(file)
         for peer in self._peers.values():
-            peer.unfit.discard(file)
+            if file in peer.unfit:  # the description may have been wrong
+                peer.unfit.remove(file)
+                peer.held.add(file)
             dropped = {each for each in peer.asked if each[0] == file}
             peer.asked -= dropped
             peer.late.update(dropped)
