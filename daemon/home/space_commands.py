@@ -12,6 +12,7 @@ _IN_A_SPACE: Final = frozenset(
         *("erase", "history", "undo", "link", "unlink", "move", "rename", "merge"),
         *("tag", "pulse", "search", "resonant", "neighbours", "tree", "path"),
         *("networks", "attach", "files", "import", "export", "folder", "backup"),
+        "conflicts",
         *("devices", "why", "deletions", "erasures", "sync", "peers", "revoke"),
         *("relay add", "relay list", "relay remove", "space move"),
         *("open", "programs", "mcp", "words", "status", "events", "doctor"),

@@ -6,6 +6,8 @@ from tests.compat.programs import TODAY, ask
 from tests.compat.test_note_rules import keep, rest
 from tests.support.daemons.daemons import serving, wait_until
 from tests.support.daemons.device_groups import devices, wait_in_step
+from tests.support.daemons.spaces import in_space, new_space
+from tests.support.replicas.moved_vaults import save_files
 from tests.support.replicas.remains import in_home
 
 SECRET = "zzqlosingvalue"
@@ -86,3 +88,18 @@ def test_a_picture_that_both_replaced_has_one_copy(tmp_path):
         TODAY.run(both[0].home, "conflicts", copy, "--keep", "second")
         wait_until(lambda: files() == wanted)
         assert both[1].api.get("/v1/status")["conflicts"] == []
+
+
+def test_conflicts_of_a_shared_space_are_listed_and_settled(tmp_path):
+    """The command takes `--space`."""
+    with devices(tmp_path, "ada") as (ada,):
+        shared, folder = in_space(ada, new_space(ada)), tmp_path / "family"
+        copy = "a (other version 0a1b2c).png"
+        save_files(folder, {"a.png": "first", copy: "second"})
+        shared.request("POST", "/v1/notes-folders", {"path": str(folder)})
+        wait_until(lambda: len(shared.get("/v1/nodes")["items"]) == 2)
+
+        assert copy in TODAY.run(ada.home, "conflicts", "--space", "family").stdout
+        TODAY.run(ada.home, "conflicts", copy, "--keep", "second", "--space", "family")
+        wait_until(lambda: (folder / "a.png").read_text() == "second")
+        assert shared.get("/v1/conflicts")["items"] == []
