@@ -51,7 +51,7 @@ def is_canvas(path: str) -> bool:
 def merge_canvases(base: bytes, one: bytes, two: bytes) -> MergedCanvas | None:
     """Return a canvas with the changes of both, None if a version is no canvas."""
     try:
-        before, first, second = map(_parse, (base, one, two))
+        before, first, second = map(_parse, (base or b"{}", one, two))
         merge = _CanvasMerge()
         edges = merge.by_id(before.edges, first.edges, second.edges, ())
         changed = (each for key, each in edges.items() if each != before.edges.get(key))
@@ -118,8 +118,8 @@ def _is_reordered(base: _ById, side: _ById) -> bool:
 
 
 def _parse(content: bytes) -> _Canvas:
-    text = content.removeprefix(codecs.BOM_UTF8).strip()
-    rest = msgspec.json.decode(text or b"{}", type=_Fields)
+    text = content.removeprefix(codecs.BOM_UTF8)
+    rest = msgspec.json.decode(text, type=_Fields)
     return _Canvas(
         _with_ids(rest.pop("nodes", [])), _with_ids(rest.pop("edges", [])), rest
     )

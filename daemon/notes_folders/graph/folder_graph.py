@@ -139,6 +139,8 @@ class FolderGraph:
 
     def all_keys(self) -> list[NodeKey]:
         """Return the nodes that may have a file in the folder."""
+        # Links follow a deletion or a rename only if the former names are loaded.
+        self._in_owner(lambda e: self._source.linker(e).names.source(self._source.name))
         return self._in_owner(self._source.shown.all_keys) + self.editor_keys()
 
     def editor_keys(self) -> list[NodeKey]:

@@ -56,8 +56,8 @@ def test_fields_of_plugins_stay():
 
 @pytest.mark.parametrize(
     "text",
-    ["[]", "{", '{"nodes": 1}', '{"nodes": [{}]}', canvas(A, A), '{"a":' * 9_999],
-    ids=range(6),
+    ["", "[]", "{", '{"nodes": 1}', '{"nodes": [{}]}', canvas(A, A), '{"a":' * 9_999],
+    ids=range(7),
 )
 def test_what_is_no_canvas_is_not_merged(text):
     """The caller keeps both versions."""

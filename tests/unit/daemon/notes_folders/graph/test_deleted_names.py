@@ -100,3 +100,16 @@ def test_an_old_copy_of_an_erased_file_waits(two, name, key, is_joining, are_del
         {},
     )
     assert (key in one.labels()) != are_deleted
+
+
+def test_a_note_that_is_deleted_during_a_stop_takes_its_tags_along(two):
+    """Another device had read it, and this one has not loaded any name yet."""
+    laptop, phone = two
+    laptop.write("tea.md", "#green [[Nowhere]]\n")
+    laptop.write("cup.md", "")
+    exchange(*two)
+    (phone.folder / "tea.md").unlink()
+    del phone.replica.test_linker
+    phone.begin()
+    exchange(*two)
+    assert [*laptop.labels()] == ["cup"]
