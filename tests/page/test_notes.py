@@ -118,7 +118,7 @@ def test_a_notes_folder_asks_on_the_page(
     with signed_in(browser, api) as page:
         open_notes(page, api)
         part = page.get_by_role("region", name="Notes folders")
-        part.get_by_role("checkbox").uncheck()
+        part.get_by_role("checkbox", name="New thoughts").uncheck()
         part.get_by_role("textbox").fill(f'"{folder}"')
         page.keyboard.press("Enter")
         expect(part).to_contain_text("In sync: 2 notes.")
@@ -127,7 +127,7 @@ def test_a_notes_folder_asks_on_the_page(
         for file in folder.glob("*.md"):
             file.unlink()
         part.get_by_role("button", name="Go on").click()
-        expect(part).to_contain_text("2 of 2 notes are gone")
+        expect(part).to_contain_text("2 of 2 files are gone")
         keep_picture(page, "folder-asks")
 
         page.get_by_role("link", name="Fractality, Land").click()
@@ -153,7 +153,7 @@ def test_the_page_asks_where_notes_belong(
         choose(page, "Import a copy of a folder", folders[1])
         part = page.get_by_role("region", name="Notes folders")
         expect(report(page, "honey")).to_contain_text("Nothing was changed yet.")
-        part.get_by_role("checkbox").uncheck()
+        part.get_by_role("checkbox", name="New thoughts").uncheck()
         part.get_by_role("textbox").fill(str(folders[2]))
         page.keyboard.press("Enter")
         expect(part).to_contain_text("Nothing was changed yet.")

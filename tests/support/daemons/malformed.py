@@ -115,6 +115,8 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "source": (1, []),
     "new_thoughts": (1, None, "yes"),
     "deleted": (1, "yes", []),
+    "settings": (1, "yes", []),
+    "plugins": (1, "yes", []),
     "links": (1, None, "yes"),
     "dry_run": (1, None, "yes"),
     "path": (1, None, "", "/v1/status", "/v1/bodies/", "/v1/bodies/a/b", "/" * 4097),
@@ -451,7 +453,9 @@ EXAMPLES: Final = {
         document={"path": "/no/where"}, refusal=422, broken={"path": (1, None)}
     ),
     "PATCH /v1/notes-folders": Example(
-        document={"path": "/nowhere", "settings": True}, refusal=404
+        document={"path": "/nowhere", "settings": True},
+        refusal=404,
+        broken={"path": (1, None)},
     ),
     "DELETE /v1/notes-folders": Example(query={"path": "/nowhere"}, refusal=404),
     "POST /v1/notes-folders/pause": Example(

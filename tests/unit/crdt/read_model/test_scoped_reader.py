@@ -36,6 +36,7 @@ NOT_SCOPED: Final = {
     "networks",
     "conflicts",
     "erasure_plan",
+    "land_fields",
     "pending_erasures",
     "pins",
     "trash_start_ms",

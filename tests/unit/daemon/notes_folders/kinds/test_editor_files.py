@@ -118,3 +118,14 @@ def test_no_node_becomes_a_plugin(two):
 def test_no_setting_is_code(name):
     """Nor can it switch a plugin on, whatever the disk makes of its name."""
     assert not EditorChoice(settings=True).has_file(f".obsidian/{name}")
+
+
+@pytest.mark.parametrize("editor", [0, 1])
+def test_an_edit_wins_against_a_deletion(filled, editor):
+    """Whichever of the two the graph keeps."""
+    choose(filled[1])
+    exchange(*filled)
+    filled[editor].write(APP, '{"a": 1}')
+    (filled[1 - editor].folder / APP).unlink()
+    exchange(*filled)
+    assert [each.read()[APP] for each in filled] == ['{"a": 1}'] * 2
