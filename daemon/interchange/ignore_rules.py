@@ -71,6 +71,7 @@ class IgnoreRules:
         self.marked: Final[set[str]] = set()
         """Those that were found so far."""
         self.text: Final = text
+        self._outer: list[tuple[str, IgnoreRules]] = []
         lines = unicodedata.normalize("NFC", text).removeprefix("\ufeff").splitlines()
         flags = re.IGNORECASE if is_folding else re.NOFLAG
         rules = (_rule(line, flags) for line in reversed(lines))
@@ -80,7 +81,7 @@ class IgnoreRules:
     def ignores(self, path: str) -> bool:
         """Whether a file is ignored, by its own path or by that of a folder."""
         return self.ignores_folder(path.rpartition("/")[0]) or (
-            bool(self._rules) and self._matches(path, is_folder=False)
+            bool(self._rules or self._outer) and self._matches(path, is_folder=False)
         )
 
     def ignores_folder(self, path: str) -> bool:
@@ -90,6 +91,13 @@ class IgnoreRules:
             ways = ("/".join(parts[: end + 1]) for end in range(len(parts)))
             self._folders[path] = any(map(self._is_ignored_itself, ways))
         return self._folders[path]
+
+    def inherit(self, outer: "IgnoreRules", prefix: str) -> None:
+        """Also ignore what a folder around this one does; `prefix` leads from there.
+
+        Patterns for this folder itself do not count: somebody has chosen to sync it.
+        """
+        self._outer.append((prefix, outer))
 
     def note_marked(self, folder: str) -> None:
         """Ignore a folder that has got a marker since it was last asked about."""
@@ -105,6 +113,8 @@ class IgnoreRules:
 
     def _matches(self, path: str, *, is_folder: bool) -> bool:
         path = unicodedata.normalize("NFC", path)
+        if any(e._matches(at + path, is_folder=is_folder) for at, e in self._outer):  # noqa: SLF001  # its own class
+            return True
         for regex, is_ignored, is_for_folders in self._rules:
             # The library's own matching would also take a folder above for a match.
             if (is_folder or not is_for_folders) and regex.fullmatch(path):

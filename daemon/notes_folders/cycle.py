@@ -125,7 +125,8 @@ class FolderCycle:
     @property
     def remarks(self) -> Mapping[str, str]:
         """Files that are in step, but have something to mend."""
-        return {**self._graph.intake.remarks.by_path, **self._folders.remarks}
+        notes = self._graph.intake.remarks.by_path
+        return {**self._disk.ignore.remarks, **notes, **self._folders.remarks}
 
     @property
     def notes(self) -> int:

@@ -206,3 +206,23 @@ def test_a_reader_gets_files_and_moves_nothing(daemon, tmp_path):
         assert move(reader.api, "own", space).status == 403
         assert move(reading, key, reader.api.space()["id"]).status == 403
         assert labels(reader.api) == {"own"}
+
+
+def test_what_the_vault_ignores_is_not_shared(tmp_path):
+    """No inner rule brings it back, and an edit of the vault's rules is followed."""
+    vault, family = tmp_path / "notes", tmp_path / "notes" / "family"
+    write(vault / ".fractalityignore", "/family/\n/family/gifts/\n*.log\n")
+    write(family / ".fractalityignore", "!*.log\n")
+    for name in ("List.md", "gifts/Ring.md", "chat.log"):
+        write(family / name)
+    with serving(tmp_path / "home") as daemon:
+        shared = in_space(daemon, new_space(daemon))
+        assert add(daemon.api, vault).status == 201
+        assert add(shared, family, share_existing=True).status == 201
+        assert labels(shared) == {"List"}
+        (report,) = shared.get("/v1/notes-folders")["items"]
+        assert [*report["remarks"]] == ["../.fractalityignore"]
+
+        write(vault / ".fractalityignore", "*.log\n")
+        wait_until(lambda: len(shared.get("/v1/nodes")["items"]) == 2)
+        assert labels(shared) == {"List", "Ring"}

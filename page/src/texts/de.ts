@@ -1850,6 +1850,7 @@ export const messages: MessageTable = {
   "front_matter.unquoted_colon": "ein Wert mit Doppelpunkt und Leerzeichen braucht Anführungszeichen",
   "front_matter.unquoted_sign": "ein Wert, der mit einem Zeichen wie @ beginnt, braucht Anführungszeichen",
   "history.invalid_cursor": "Hier muss der Wert „next“ eines Verlaufs stehen.",
+  "ignore_file.inherited": "was sie in diesem Ordner ignoriert, wird nicht geteilt",
   "ignore_file.invalid_patterns": "Hier müssen Muster wie in einer .gitignore-Datei stehen.",
   "ignore_file.io_error": "ihr Datenträger meldet einen Fehler",
   "ignore_file.not_a_file": "das ist keine Datei",
