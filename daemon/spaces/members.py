@@ -2,11 +2,13 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
+from functools import partial
 from typing import Final
 
 import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
+from crdt.replica.replica import Replica
 from crdt.roster.member_names import check_member
 from crdt.roster.roster import Member, Role
 from crdt.roster.rules import MAX_READERS, readers
@@ -96,6 +98,13 @@ async def check_leaving(devices: Overview, files: Attachments) -> None:
     """Raise `ConflictError` if others would miss this device's copy or its rights."""
     view = devices.mesh.view
     own = view.member(view.identity.device)
+    if own is not None and await devices.owner.run(partial(_has_unaccepted, own)):
+        message = Message(
+            "space.leave_unsent",
+            "This device was removed before all its changes had reached the others."
+            " Nothing was deleted. Export what you need, then leave by force.",
+        )
+        raise ConflictError(message, "force")
     if own is None or not own.may_write:
         return
     has_written = bool(devices.owner.replica.totals.journal)
@@ -123,6 +132,14 @@ async def check_leaving(devices: Overview, files: Attachments) -> None:
             " force.",
         )
         raise ConflictError(message, "force")
+
+
+def _has_unaccepted(own: Member, replica: Replica) -> bool:
+    """Whether a removed device has written more than the others accept of it."""
+    if not own.is_removed:
+        return False
+    is_ahead = replica.vector.get(own.device, 0) > (own.accepted_through or 0)
+    return is_ahead or replica.seal_due_ms is not None
 
 
 def _find(view: SpaceView, name: str) -> SpaceMember | None:

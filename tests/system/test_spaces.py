@@ -156,6 +156,23 @@ def test_leaving_loses_nothing_unasked(people: list[Daemon]) -> None:
     assert "Traceback" not in ada.log
 
 
+def test_a_removed_member_keeps_what_was_never_sent(people: list[Daemon]) -> None:
+    """It can be exported, until the member leaves by force."""
+    ada, ben = people[:2]
+    space = new_space(ada)
+    api, path = join_space(ada, space, ben, "Ben"), f"/v1/spaces/{space}"
+    wait_equal(in_space(ada, space), api)
+    api.request("POST", "/v1/sync", {"paused": True})
+    api.put_node("essay")
+    ada.api.request("DELETE", f"{path}/members/Ben")
+    api.request("POST", "/v1/sync", {"paused": False})
+    wait_until(lambda: listed(ben, space)["role"] == "removed")
+
+    assert code_of(ben.api.request("DELETE", path)) == (409, "space.leave_unsent")
+    assert b"essay" in api.export()
+    assert ben.api.request("DELETE", path, query={"force": "true"}).status == 204
+
+
 def test_leaving_loses_no_attachment(people: list[Daemon], tmp_path: Path) -> None:
     """The other device has all nodes, but fetches no file until it is opened."""
     ada, other = people[0], Daemon(tmp_path / "other")

@@ -2330,6 +2330,7 @@ export const messages: MessageTable = {
   "space.join_failed": "Das einladende Gerät antwortet nicht mehr oder konnte dieses nicht hinzufügen. Du bist nicht beigetreten. Bitte um eine neue Einladung.",
   "space.leave_files": "Von {count} Anhängen ist keine Kopie auf einem anderen Gerät oder Relay bekannt. Nichts wurde gelöscht. Lass sie erst übertragen, oder verlass den Bereich trotzdem.",
   "space.leave_last_admin": "Dieses Gerät ist der einzige Admin; niemand könnte mehr Mitglieder einladen oder entfernen. Nichts wurde gelöscht. Lade zuerst einen weiteren Admin ein, oder erzwinge das Verlassen.",
+  "space.leave_unsent": "Dieses Gerät wurde entfernt, bevor alle seine Änderungen bei den anderen waren. Nichts wurde gelöscht. Exportiere, was du brauchst, und erzwinge dann das Verlassen.",
   "space.leave_unsynced": "Von keinem anderen Gerät oder Relay ist bekannt, dass es alles hat, was dieses Gerät hat. Nichts wurde gelöscht. Lass es zuerst abgleichen, oder erzwinge das Verlassen.",
   "space.no_member": "Dieser Bereich hat kein Mitglied namens {name}.",
   "space.no_offer": "Keine Einladung wartet auf deine Antwort. Gib ihren Code noch einmal ein.",
