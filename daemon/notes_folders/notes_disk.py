@@ -26,6 +26,7 @@ from pathlib import Path, PurePosixPath
 from typing import BinaryIO, Final
 
 from crdt.graph.file_modes import READABLE
+from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import (
     YOUNG,
     FileMark,
@@ -64,6 +65,7 @@ from daemon.notes_folders.note_paths import (
     folded,
     item_at,
     kind_at,
+    marked_path,
     second_version,
 )
 from daemon.sources import foreign_files
@@ -491,6 +493,11 @@ class NotesDisk:
                     _are_one(before, after) or (self.has(to) and not self.is_listed(to))
                 )
                 (os.rename if is_same else _rename_to_new)(before, after)
+                if is_same and self.is_listed(path) and not self.is_listed(to):
+                    # Some systems ignore a rename that changes only the case.
+                    between = self._at(marked_path(to, NodeKey(to)))
+                    _rename_to_new(before, between)
+                    _rename_to_new(between, after)
             self.folders.prune(posixpath.dirname(path))
 
     def remove(
