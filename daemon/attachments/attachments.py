@@ -499,6 +499,8 @@ class Attachments(RunningPart):
         run = self._deps.owner.run
         carried = await run(lambda r: r.read_store(read_carried))
         erased = await run(lambda r: r.read_store(read_erased_files))
+        if erased:
+            await self.follow_up()  # else a request could fetch such a file again
         # Thoughts of a former device of this home may still come, with their files.
         is_whole = not waiting_stores(self._deps.home, carried)
         described = await self.local_files.run(lambda _: self._all_described())

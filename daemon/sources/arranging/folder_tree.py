@@ -111,10 +111,10 @@ class FolderTree:
     def emptied(
         self, paths: Mapping[NodeKey, str], follow: Callable[[str], str]
     ) -> list[str]:
-        """Return the folders that stay while a move takes all that is in them."""
+        """Return the folders that stay while a move takes their last files."""
         moved = {at: paths.get(key, at) for at, key in self.files}
-        moved |= {at: follow(at) for at in self.empty}
-        filled = {each for path in moved.values() for each in folders_of(path)}
+        after = (*moved.values(), *map(follow, self.empty))
+        filled = {each for path in after for each in folders_of(path)}
         left = {each for at, to in moved.items() if at != to for each in folders_of(at)}
         return sorted(
             each for each in left - filled if "/" in each and follow(each) == each

@@ -182,15 +182,16 @@ class Mirrored:
         )
         self.cycle = FolderCycle(disk, graph, deps)
 
-    def look(self, ms: int = EMPTIED_MS) -> bool:
+    def look(self, ms: int = EMPTIED_MS, *, walks: bool = True) -> bool:
         """Do what can be done now; return whether something is left to do."""
         committed = self.replica.take_committed()
         if committed is not None:
             keys = changed_keys(committed)
             self.cycle.nodes_changed(keys)
-        self.cycle.look_again()
         if self.jobs:
             self.jobs.pop(0)()
+        elif self.jobs is None or walks:
+            self.cycle.look_again()
         waits = self.cycle.step() is not None
         if self.cycle.gone is not None and self.is_sure:
             self.cycle.answer(are_deleted=True)
@@ -203,8 +204,10 @@ class Mirrored:
 
     def settle(self) -> None:
         """Let time pass until nothing is left to do."""
+        self.cycle.look_again()
         for _ in range(_ROUNDS if self.jobs is None else 10 * _ROUNDS):
-            if not self.look():
+            # On FAT, each walk would give the worker all young files again.
+            if not self.look(walks=False):
                 return
         raise AssertionError("the folder does not come to rest")
 
