@@ -1,7 +1,7 @@
 """Creates a thought with its text and its parent, as one step for undo."""
 
 from crdt.errors import ConflictError, RefusedError
-from crdt.graph.commands import Executable, MoveNodes, PutBody
+from crdt.graph.commands import Executable, MoveNodes, PutBody, SetOrigin
 from crdt.ids import NodeKey
 from crdt.index.graph_index import VISIBLE
 from crdt.replica.replica import Replica
@@ -17,13 +17,16 @@ def create_thought(
     parent: str | None,
     now_ms: int,
     request: bytes,
+    origin: SetOrigin | None = None,
 ) -> None:
     """Apply `add_node`, then the rest. Raises `ConflictError` if the key is in use."""
     # A repeated request, or a key in use, must not replace the text of a node.
     exists = replica.index.states[replica.index.keys.number(key)] == VISIBLE
     text = [PutBody(key, body)] if body and not exists else []
     place = [MoveNodes([key], parent)] if parent is not None and not exists else []
-    outcome, *_ = replica.apply([add_node, *text, *place], now_ms, request)
+    # In a later envelope, the folder of another device could give it a path first.
+    path = [origin] if origin is not None and not exists else []
+    outcome, *_ = replica.apply([add_node, *text, *place, *path], now_ms, request)
     if isinstance(outcome, RefusedError):
         raise outcome
     if not outcome.is_created:

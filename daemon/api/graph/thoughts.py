@@ -124,10 +124,11 @@ def _add_placed(
     former = request.names.node(key)  # a request may be repeated
     named = None if former else place.named(thought.text)
     label = named[0] if named else former.label if former else thought.text
-    create(replica, add_node=asked(call, AddNode(key, label)))
+    origin = placing(key, named[1]) if named else None
+    create(replica, add_node=asked(call, AddNode(key, label)), origin=origin)
     request.derive([key], placeholders=bool(thought.body))
     node = request.names.node(key)
-    if node and not former and (path := named[1] if named else place.usual(node)):
+    if node and not (former or named) and (path := place.usual(node)):
         request.apply([placing(key, path)])
     request.follow_name(key)
 
