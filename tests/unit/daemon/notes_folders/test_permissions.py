@@ -56,9 +56,9 @@ def around(one: Mirrored, context) -> None:
     """Let the daemon of a device, and nobody else, run within a context."""
     look = one.look
 
-    def within(*ms: int) -> bool:
+    def within(*ms: int, **how) -> bool:
         with context():
-            return look(*ms)
+            return look(*ms, **how)
 
     one.look = within
 

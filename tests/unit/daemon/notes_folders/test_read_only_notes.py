@@ -122,7 +122,7 @@ def test_a_file_that_equals_its_note_is_in_step(filled):
 def test_thoughts_without_a_file_get_one():
     """No writer needs to have a notes folder."""
     with folders(has_new_thoughts=True) as (writer, reader):
-        writer.look = lambda: False
+        writer.look = lambda **_: False
         writer.do(PutNode("rye", "Rye"), PutBody("rye", "Flour\n"))
         exchange(writer, reader)
         writer.do(PutBody("rye", "Flour and salt\n"))
