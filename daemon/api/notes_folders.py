@@ -95,8 +95,9 @@ class NotesFolderResumption(shapes.Request, frozen=True):
 
     path: str
     deleted: bool | None = None
-    """Whether files that are gone were deleted on purpose. If none are gone, whether
-    to delete the `erased_files` or to sync them. Null answers nothing."""
+    """Whether files that are gone were deleted on purpose; null if none are."""
+    delete_erased: bool | None = None
+    """Whether to delete the `erased_files` permanently, or to sync them again."""
 
 
 class DirectoryQuery(shapes.Request, frozen=True):
@@ -223,6 +224,8 @@ async def resume_notes_folder(call: Call, body: NotesFolderResumption) -> web.Re
     folders = call.service.notes_folders
     others = await _of_other_spaces(call)
     report = await folders.pause(body.path, is_paused=False, others=others)
+    if body.delete_erased is not None:
+        await folders.answer_erased(report.path, are_deleted=body.delete_erased)
     if body.deleted is not None:
         report = await folders.answer(report.path, are_deleted=body.deleted)
     return json_response(notes_folder_document(call, report))

@@ -161,11 +161,14 @@ class FolderCycle:
         self._must_walk = True
 
     def answer(self, *, are_deleted: bool) -> None:
-        """Say if the files of `gone`, or else the erased ones, shall go or return."""
-        held = [path for path, why in self._files.left_out.items() if why == ERASED]
+        """Say what `gone` means; without a question it means nothing."""
         if self.gone is not None:
             self._guard.answer(are_deleted=are_deleted)
-        elif are_deleted:
+
+    def answer_erased(self, *, are_deleted: bool) -> None:
+        """Delete the files that may be old copies of erased ones, or sync them."""
+        held = [path for path, why in self._files.left_out.items() if why == ERASED]
+        if are_deleted:
             self._rejected = held
         else:
             self._accepted.update(held)

@@ -334,6 +334,13 @@ class NotesFolders(RunningPart):
             used.kept.runner.answer(are_deleted=are_deleted)
         return report_of(used.folder, used.kept)
 
+    async def answer_erased(self, path: str, *, are_deleted: bool) -> None:
+        """Delete old copies of erased files, or sync them. Raises `NotFoundError`."""
+        if not are_deleted:
+            self._owner.check_writable()
+        if (kept := (await self._find(path)).kept) is not None:
+            kept.runner.answer_erased(are_deleted=are_deleted)
+
     async def _find(self, path: str) -> _Used:
         if path not in self._used:
             path = str(await asyncio.to_thread(Path(path).resolve))

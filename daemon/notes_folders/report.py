@@ -94,8 +94,8 @@ _HAS_ERASED: Final = (
     ),
     Message(
         "notes_folder.erased.fix",
-        "To delete them for good: 'fractality folder resume --deleted'. To sync them"
-        " again: 'fractality folder resume --restore'.",
+        "To delete them for good: 'fractality folder resume --delete-erased'. To sync"
+        " them again: 'fractality folder resume --sync-erased'.",
     ),
 )
 _UNWATCHED: Final = (

@@ -106,6 +106,10 @@ class CycleRunner:
         """Say what `gone` means: the files were deleted, or they shall come back."""
         self._work.put(lambda: self._cycle.answer(are_deleted=are_deleted))
 
+    def answer_erased(self, *, are_deleted: bool) -> None:
+        """Delete the files that may be old copies of erased ones, or sync them."""
+        self._work.put(lambda: self._cycle.answer_erased(are_deleted=are_deleted))
+
     def end(self, seconds: float) -> None:
         """Stop, and wait at most so long for what is just being written."""
         self._ended.set()

@@ -199,13 +199,25 @@ def pause(session: Session, path: Path | None) -> None:
 @click.option(
     "--deleted/--restore",
     default=None,
-    help="If many files are missing, or erased ones are back: confirm their deletion,"
-    " or restore them.",
+    help="If many files are missing: confirm their deletion, or restore them.",
+)
+@click.option(
+    "--delete-erased/--sync-erased",
+    default=None,
+    help="If erased files are back: delete them permanently, or sync them again.",
 )
 @pass_session
-def resume(session: Session, path: Path | None, *, deleted: bool | None) -> None:
+def resume(
+    session: Session,
+    path: Path | None,
+    *,
+    deleted: bool | None,
+    delete_erased: bool | None = None,
+) -> None:
     """Resume the notes folder PATH after a pause, a restore or a mass deletion."""
     asked = {"path": _chosen(session, path), "deleted": deleted}
+    if delete_erased is not None:  # an older daemon may be running
+        asked["delete_erased"] = delete_erased
     _change(session, "resume", asked, "is syncing again")
 
 

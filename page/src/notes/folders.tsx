@@ -83,6 +83,7 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
     </>
   );
   const lines = (field: "left_out" | "remarks") => entriesOf(folder, field).map(([name, why]) => `${name}: ${why}`);
+  const answerErased = (deletes: boolean) => ask("POST /v1/notes-folders/resume", { body: { path, delete_erased: deletes } }).then(onChange);
   const hasErased = gone === 0 && (folder.erased_files ?? []).length > 0;
   const choice = (name: "settings" | "plugins") => (
     <label class="notes-choice">
@@ -111,8 +112,8 @@ function Folder({ folder, onChange }: { folder: NotesFolderDocument; onChange: (
       )}
       {hasErased && (
         <div class="notes-ways">
-          <Button onClick={() => resume(false)}>{words.folders.syncErased}</Button>
-          <Button onClick={() => resume(true)}>{words.folders.deleteErased}</Button>
+          <Button onClick={() => answerErased(false)}>{words.folders.syncErased}</Button>
+          <Button onClick={() => answerErased(true)}>{words.folders.deleteErased}</Button>
         </div>
       )}
       <Reasons title={words.folders.gone(gone)} lines={[...(folder.gone_files ?? [])]} />

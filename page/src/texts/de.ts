@@ -2034,7 +2034,7 @@ export const messages: MessageTable = {
   "notes_folder.crowded.fix": "Gleiche einen kleineren Ordner ab.",
   "notes_folder.editor_in_space": "muss in einem geteilten Bereich aus sein: Andere Mitglieder könnten deinen Editor verändern",
   "notes_folder.erased": "er enthält vielleicht alte Kopien endgültig gelöschter Dateien; diese werden nicht synchronisiert",
-  "notes_folder.erased.fix": "Um sie endgültig zu löschen: „fractality folder resume --deleted“. Um sie wieder zu synchronisieren: „fractality folder resume --restore“.",
+  "notes_folder.erased.fix": "Um sie endgültig zu löschen: „fractality folder resume --delete-erased“. Um sie wieder zu synchronisieren: „fractality folder resume --sync-erased“.",
   "notes_folder.failing": "der Datenträger des Ordners meldet Fehler",
   "notes_folder.failing.fix": "Prüfe ihn. Was vorher gelesen wurde, ist im Graphen sicher.",
   "notes_folder.files_gone": "{count} von {total} Dateien sind aus dem Ordner verschwunden oder leer; alle sind im Graphen sicher",

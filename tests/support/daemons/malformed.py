@@ -116,6 +116,7 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "new_thoughts": (1, None, "yes"),
     "deleted": (1, "yes", []),
     "settings": (1, "yes", []),
+    "delete_erased": (1, "yes", []),
     "plugins": (1, "yes", []),
     "links": (1, None, "yes"),
     "dry_run": (1, None, "yes"),

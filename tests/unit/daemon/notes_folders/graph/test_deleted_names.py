@@ -91,9 +91,11 @@ def test_an_old_copy_of_an_erased_file_waits(two, name, key, is_joining, are_del
         join(one)
     one.begin()
     one.settle()
+    one.cycle.answer(are_deleted=are_deleted)  # that is about mass deletions only
+    one.settle()
     assert (one.cycle.left_out, [*one.labels()]) == ({name: ERASED}, ["other"])
 
-    one.cycle.answer(are_deleted=are_deleted)
+    one.cycle.answer_erased(are_deleted=are_deleted)
     one.settle()
     assert (one.read().get(name), one.cycle.left_out) == (
         None if are_deleted else "secret\n",
