@@ -32,7 +32,6 @@ from crdt.store.sources.notes_folders import (
     FileMark,
     NotesFolder,
     PlannedWrite,
-    content_digest,
 )
 from daemon.interchange.folder_marker import is_marked_for
 from daemon.interchange.markdown.notes import is_note
@@ -609,8 +608,9 @@ class NotesDisk:
             mark = self.mark(path)
             is_same = expected.is_still(mark)
         else:
-            mark, content = self.read(path, 1 << 30) or (None, b"")
-            is_same = mark is not None and content_digest(content) == expected
+            mark = self.mark(path)
+            digest = self.sha256(path, mark) if mark else None
+            is_same = bool(digest and expected and digest.startswith(expected))
         if not is_same:
             raise NoteChangedError(CHANGED)
         return mark

@@ -14,7 +14,7 @@ from itertools import chain
 from msgspec.structs import replace
 
 from crdt.errors import StoreError
-from crdt.store.sources.notes_folders import BaselineEntry, FileMark
+from crdt.store.sources.notes_folders import YOUNG, BaselineEntry, FileMark
 from daemon.attachments.described import DescribedFile
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.disk.errors import CHANGED, NoteChangedError
@@ -109,9 +109,9 @@ class AttachmentHandler:
         job = Transfer(path, mark, purpose, is_write=True)
         return self._transfers.result(job, write)
 
-    def expected(self, entry: BaselineEntry) -> FileMark:
-        """Return the mark: the file may be too large to be read once more."""
-        return entry.file
+    def expected(self, entry: BaselineEntry) -> bytes | FileMark:
+        """Return the mark, as the file may be large; the hash while it is young."""
+        return entry.digest if entry.file.touched_ns == YOUNG else entry.file
 
     def _is_moved(self, entry: BaselineEntry, path: str, mark: FileMark) -> bool:
         is_same = entry.file.is_renamed(mark) and kind_at(entry.path) is kind_at(path)
