@@ -135,7 +135,7 @@ class GraphChanges:
                 then.pending |= {known: file.path} if known else {}
             case BlockedFileError() | RefusedError():
                 then.left_out[file.path] = message_of(result)
-            case str() if result in self._baseline.entries:
+            case str() if file.entry and result in self._baseline.entries:
                 then.left_out[file.path] = _OTHER
             case str():
                 if file.entry is not None and not is_note(file.path):

@@ -4,7 +4,7 @@ What a file gives and what was agreed on it are written in one transaction. So a
 kill nothing is read twice, and no text is merged with itself.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Final, TypeAlias
 
@@ -113,11 +113,14 @@ class FileIntake:
         self.stale_saves: Final = StaleSaves(in_owner, source, wall_ms)
         self.modes: Final = NodeModes(in_owner, settings, wall_ms)
 
-    def take(self, read: Sequence[ReadNote]) -> list[_Result]:
+    def take(
+        self, read: Sequence[ReadNote], paired: Container[NodeKey]
+    ) -> list[_Result]:
         """Take files into the graph, and agree on each, in one transaction.
 
         If something else than the file was changed, too, `state` is empty. If a file
-        belongs to another node by now, nothing is done, and that node is returned.
+        belongs to another node by now, nothing is done, and that node is returned. The
+        same holds for a new file if a node that is `paired` with another has its item.
         """
 
         def take(replica: Replica) -> list[_Result]:
@@ -129,6 +132,11 @@ class FileIntake:
             results: dict[str, _Result] = {}
             transaction = _Transaction()
             for each in read:
+                owner = self._source.notes(replica).keys().get(each.item)
+                is_paired = each.agreed is None and owner in paired
+                if owner and is_paired and visible_node(replica, owner):
+                    results[each.path] = owner
+                    continue
                 try:
                     staged = self._stage(replica, each)
                     if isinstance(staged, _Staged) and transaction.conflicts(staged):

@@ -56,7 +56,8 @@ class NoteHandler:
             files = [each for each in files if each.path not in new]
         for group in in_groups(files):
             notes = [*self._notes(group, failed)]
-            for note, found in zip(notes, self._graph.intake.take(notes), strict=True):
+            taken = self._graph.intake.take(notes, self._baseline.entries)
+            for note, found in zip(notes, taken, strict=True):
                 if isinstance(found, BaselineEntry):
                     yield note.path, TakenFile(found, is_stored=not found.state)
                 else:

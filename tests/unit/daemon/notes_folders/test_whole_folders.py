@@ -70,3 +70,22 @@ def test_an_untouched_folder_follows_however_much_it_missed(seed):
         found = [(each.read(), each.folders()) for each in (laptop, away)]
         laptop.folder = plain
         assert found == [(laptop.read(), laptop.folders())] * 2
+
+
+@pytest.mark.parametrize("suffix", ["md", "png"])
+@pytest.mark.parametrize("ticks", range(0, 16, 2))
+def test_a_rename_that_arrives_during_a_step_takes_no_new_file(suffix, ticks):
+    """The node keeps its own file, although a new one has its new name."""
+    with with_folders(2) as (one, other):
+        one.write(f"a.{suffix}", "first\n")
+        exchange(one, other)
+        (one.folder / f"a.{suffix}").rename(one.folder / f"b.{suffix}")
+        one.settle()
+        other.write(f"b.{suffix}", "second\n")
+        other.look()
+
+        other.disturbed(ticks, lambda: give(one.device, other.device))
+        exchange(one, other)
+
+        assert sorted(other.read().values()) == ["first\n", "second\n"]
+        assert one.read() == other.read()
