@@ -21,6 +21,7 @@ from crdt.errors import FractalityError
 from crdt.store.database import store_errors
 from crdt.store.key_sources import StoreKey, has_store_key, key_source_choices
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
+from daemon.api.attention_sources import sync_attention
 from daemon.api.page import missing_page
 from daemon.api.routes import ROUTES
 from daemon.api.server import ApiServer, bound_socket
@@ -34,6 +35,7 @@ from daemon.home.setup import open_key
 from daemon.home.upgrade import announce_in_terminal, upgrade_home
 from daemon.meaning.model_offer import offer_model
 from daemon.operations.watchdog import loop_watched
+from daemon.services.desktop_notice import announce_questions
 from daemon.services.keyring_wait import wait_for_key
 from daemon.services.notify import (
     ALIVE,
@@ -223,10 +225,18 @@ async def _run(service: Service, url: str, stop: asyncio.Event) -> None:
             _stop_after(service.peering.joiner.has_joined.wait, stop),
             service.peering.pairing.keep_time(),
             service.backups.keep(),
+            service.coordinator.run(),
             offer_model(service.downloads),
         )
+        if is_service(os.environ, sys.stdout.fileno()):
+            await run_with(parts, announce_questions(partial(_has_question, service)))
         await stop.wait()
         notify(os.environ, STOPPING)
+
+
+def _has_question(service: Service) -> bool:
+    found = (e for space in service.covered_spaces() for e in sync_attention(space))
+    return any(each.level == "question" for each in found)
 
 
 async def _keep_watchdog(stop: asyncio.Event) -> None:

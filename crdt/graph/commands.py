@@ -279,6 +279,17 @@ class Revive(Command, frozen=True, tag="revive"):
     key: str
 
 
+class TrashMoved(Command, frozen=True, tag="trash_moved"):
+    """Move a node to the trash, because another space has its content now.
+
+    This command never comes from JSON.
+    """
+
+    key: str
+    space: str
+    """The id of that space; empty in a shared one, whose members must not learn it."""
+
+
 class SetAside(Command, frozen=True, tag="set_aside"):
     """Move a node that only stood for links to the trash, until it is linked again.
 
@@ -422,6 +433,7 @@ PlainCommand: TypeAlias = (
     | ResolveConflict
     | SetOrigin
     | SetAside
+    | TrashMoved
     | Revive
     | DeriveEdges
     | Once

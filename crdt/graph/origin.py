@@ -19,6 +19,8 @@ PROGRAM: Final = ".fractality/"
 ORIGIN: Final = ".fractality/origin"
 CONFLICT: Final = ".fractality/conflict/"
 """Before the id of a conflict record, see `crdt.merging.conflict_records`."""
+MOVED: Final = ".fractality/moved"
+"""[space, time of the deletion] of a node that was moved. It stays after a restore."""
 _UNUSED: Final = ".fractality/unused"
 """Set while a node is in the trash only because nothing links to it."""
 _BECAME: Final = ".fractality/became"
@@ -269,6 +271,17 @@ def is_erased(node: Node) -> bool:
 def has_outlived_erasure(node: Node) -> bool:
     """Whether a concurrent edit has brought back an erased node."""
     return node.deleted_ms is None and _ERASED in node.metadata
+
+
+def moved_to(node: Node) -> str | None:
+    """Return the space that got a node in the trash, None if it was just deleted."""
+    match node.metadata.get(MOVED):
+        case [str(space), int(time_ms)] if time_ms == node.deleted_ms and not is_erased(
+            node
+        ):
+            return space
+        case _:
+            return None
 
 
 def is_revived(node: Node) -> bool:

@@ -105,6 +105,8 @@ class Domain(Enum):
     MODERATION = b"fractality/1 moderation\0"
     GUEST_PROPOSAL = b"fractality/1 guest proposal\0"
     FOUNDER = b"fractality/1 founder\0"
+    MEMBER_KEY = b"fractality/1 member key\0"
+    SPACE_RECORD = b"fractality/1 space record\0"
 
 
 class SigningKey:

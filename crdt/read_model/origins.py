@@ -8,9 +8,10 @@ import msgspec
 
 from crdt.graph.derived import DERIVED_MARK
 from crdt.graph.empty_folders import decode_empty_folders
-from crdt.graph.origin import Origin, origin_of
+from crdt.graph.origin import MOVED, Origin, moved_to, origin_of
 from crdt.graph.records import LAND_KEY, Node
 from crdt.ids import NodeKey
+from crdt.index.graph_index import TRASHED
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.sources.notes_folders import read_notes_folders
@@ -164,3 +165,22 @@ def read_empty_folders(connection: apsw.Connection) -> list[str]:
         e for land in map(to_node, rows) for e in decode_empty_folders(land.metadata)
     ]
     return sorted({*made, *(e.source for e in read_notes_folders(connection).values())})
+
+
+def keys_below(connection: apsw.Connection, source: str, folder: str) -> list[NodeKey]:
+    """Return the visible nodes whose items are in a folder."""
+    rows = connection.execute(
+        f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ?"
+        f" AND {_ITEM} > ? AND {_ITEM} < ? AND +state = 1",
+        (source, f"{folder}/", f"{folder}0"),  # "0" follows "/"
+    )
+    return [NodeKey(key) for (key,) in rows]
+
+
+def moved_nodes(connection: apsw.Connection) -> list[Node]:
+    """Return the nodes in the trash that were moved to other spaces."""
+    rows = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE state = ? AND instr(metadata, ?)",
+        (TRASHED, f'"{MOVED}":'),
+    )
+    return [node for node in map(to_node, rows) if moved_to(node) is not None]

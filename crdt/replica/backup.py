@@ -2,7 +2,7 @@
 
 Specification: docs/protocol/backup.md. Rules of this file:
 
-1. A backup never has the private keys of the device: a restored backup is a new device.
+1. The store never has the private keys of the device: a restored backup is a new one.
 2. A new backup is written beside its place, read back and compared. Only then it gets
    its name. If anything is wrong, its file is removed.
 """
@@ -43,6 +43,11 @@ MAGIC: Final = b"fractality backup 1\n"
 TRAILER_BYTES: Final = len(MAGIC) + 2 * hashlib.sha256().digest_size
 _CHUNK_BYTES: Final = 1024 * 1024
 _SEAL_LABEL: Final = b"fractality/1 backup seal\0"
+WRONG_PHRASE: Final = Message(
+    "backup.wrong_phrase",
+    "This is not the recovery phrase of the person who made this backup."
+    " Nothing was changed.",
+)
 NOT_A_BACKUP: Final = Message(
     "backup.incomplete",
     "This file is not a complete backup: it was cut short or changed after it was"
@@ -66,13 +71,12 @@ class BackupRecord(
 
 
 def write_backup(
-    database: Database, identity: Identity, target: Path, now_ms: int
+    database: Database, identity: Identity, target: Path, now_ms: int, key: bytes
 ) -> None:
     """Write a verified backup of a store. Its replica must have sealed and frozen all.
 
     Raises a `StoreError` and leaves no file, or `ConflictError` if the file exists.
     """
-    key = identity.backup_key()
     record = BackupRecord(
         person_name=identity.person_name,
         device_name=identity.device_name,
@@ -114,10 +118,10 @@ def read_record(connection: Connection) -> BackupRecord:
 
 
 def forget_access(connection: Connection) -> None:
-    """Delete browsers, programs and phones: they have access to one device only."""
+    """Delete browsers, programs, phones and secrets that belong to one device only."""
     connection.execute(
         "DELETE FROM browser; DELETE FROM program; DELETE FROM program_use;"
-        " DELETE FROM setting WHERE name GLOB 'phone*'"
+        " DELETE FROM setting WHERE name GLOB 'phone*' OR name GLOB 'device only:*'"
     )
 
 
@@ -241,12 +245,7 @@ def verify_seal(file: IO[bytes], key: bytes) -> None:
     if not trailer.startswith(MAGIC) or trailer[len(expected) :] != summed.digest():
         raise DamagedError(NOT_A_BACKUP)
     if not hmac.compare_digest(trailer[: len(expected)], expected):
-        message = Message(
-            "backup.wrong_phrase",
-            "This is not the recovery phrase of the person who made this backup."
-            " Nothing was changed.",
-        )
-        raise WrongKeyError(message)
+        raise WrongKeyError(WRONG_PHRASE)
 
 
 def _summed(file: IO[bytes], count: int) -> "hashlib._Hash":

@@ -34,7 +34,7 @@ from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.merge import check_past, merge_changes
 from crdt.replica.staging.joined_texts import JoinedText
 from crdt.replica.staging.mass_deletions import Deletion, MassDeletions
-from crdt.replica.staging.real_deletions import real_deletions
+from crdt.replica.staging.real_deletions import real_deletions, without_moved
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.roster.membership import Membership
 from crdt.roster.roster import Roster
@@ -64,13 +64,16 @@ class Inbox:
         identity: Identity,
         writer: GraphWriter,
         chains: ChainStore,
+        *,
+        is_shared: bool,
     ) -> None:
         """Read what a person was asked about mass deletions."""
         self._own_device = identity.device
         self._writer = writer
         self._chains = chains
         self._early = EarlyEnvelopes()
-        self.mass_deletions = MassDeletions(connection)
+        self._is_shared = is_shared
+        self.mass_deletions = MassDeletions(connection, is_shared=is_shared)
         self.joined = list[JoinedText]()
         """Texts in which something is to be put apart."""
 
@@ -230,7 +233,10 @@ class Inbox:
                 for each in accepted:
                     first = len(batch.deletions)
                     self._merge(each, batch)
-                    if deleted := real_deletions(batch, batch.deletions[first:]):
+                    deleted = real_deletions(batch, batch.deletions[first:])
+                    if not self._is_shared:
+                        deleted = without_moved(batch, deleted)
+                    if deleted:
                         deletions.append((each.member.device, deleted))
                         self._check_deletions(each, batch, deletions)
                 self._chains.write(accepted, forks, now_ms)

@@ -1,7 +1,15 @@
 """Decides whether a device refuses to change the graph, and says why."""
 
+from typing import Final
+
 from crdt.roster.rules import Member
 from fractality_client.messages import Message
+
+_NOT_ADMITTED: Final = Message(
+    "space.not_admitted",
+    "This device can write in the space once an admin's device has added it. Nothing"
+    " was changed.",
+)
 
 
 def write_refusal(own: Member | None, *, is_shared: bool) -> Message | None:
@@ -11,7 +19,7 @@ def write_refusal(own: Member | None, *, is_shared: bool) -> Message | None:
     and bring its changes along.
     """
     if own is None:
-        return None
+        return _NOT_ADMITTED if is_shared else None
     if own.is_removed and is_shared:
         return Message(
             "space.removed_read_only",
@@ -22,6 +30,6 @@ def write_refusal(own: Member | None, *, is_shared: bool) -> Message | None:
         return Message(
             "space.read_only",
             "You may only read in this space. Nothing was changed. An admin of the"
-            " space can invite you as a writer.",
+            " space can make you a writer.",
         )
     return None

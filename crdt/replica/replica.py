@@ -91,7 +91,13 @@ class Replica:
             monotonic_ms=monotonic_ms,
         )
         with store_errors():
-            self._inbox = Inbox(self._connection, identity, self._writer, self._chains)
+            self._inbox = Inbox(
+                self._connection,
+                identity,
+                self._writer,
+                self._chains,
+                is_shared=is_shared,
+            )
             self._installer = CheckpointInstaller(
                 self._connection, identity, self._writer, self._chains
             )
@@ -113,7 +119,9 @@ class Replica:
             vector=lambda: self.vector,
             is_installing=lambda: self._installer.present is not None,
         )
-        self._enter(self._membership.with_own_enrolment(), None)
+        # A device with a new key may hold what it wrote with the former one.
+        enrolled = self._membership.with_own_enrolment()
+        self._enter(enrolled.with_extended_cuts(self._chains.heads), None)
         self._follow_splits(self.totals.time_ms)
         self._follow_up(self.totals.time_ms)
 
@@ -363,8 +371,14 @@ class Replica:
         `statement` makes the statement, and new keys if it changes them. If it raises,
         nothing is changed.
         """
+        return self.make_statements(lambda e: e.with_own_statement(statement), now_ms)
+
+    def make_statements(
+        self, make: Callable[[Membership], Membership], now_ms: int
+    ) -> RosterChange:
+        """Do the same for several statements, in one transaction."""
         before = self._membership
-        self._enter(before.with_own_statement(statement), now_ms)
+        self._enter(make(before), now_ms)
         self._follow_splits(now_ms)
         return self._membership.change_since(before)
 
@@ -482,15 +496,16 @@ class Replica:
                 return 0
         return min([now_ms, *(self.heard_ms.get(each, 0) for each in others)])
 
-    def back_up(self, target: Path, now_ms: int) -> None:
+    def back_up(self, target: Path, now_ms: int, key: bytes | None = None) -> None:
         """Write a verified backup of everything into a new file.
 
-        Raises a `StoreError` and leaves no file.
+        By default the key is the person's. Raises a `StoreError` and leaves no file.
         """
         self.seal()
         self.freeze()
         self.save_acknowledgements()
-        write_backup(self._database, self.identity, target, now_ms)
+        key = key or self.identity.backup_key()
+        write_backup(self._database, self.identity, target, now_ms, key)
 
     def close(self) -> None:
         """Seal, freeze and save everything, so that the next start is fast."""

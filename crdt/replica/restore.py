@@ -21,7 +21,8 @@ from crdt.keys.identity import Identity, encode_identity
 from crdt.read_model import stream_archive
 from crdt.read_model.past.node_past import TRASH_START
 from crdt.read_model.past.past_blocks import unpack_all
-from crdt.replica.backup import BackupRecord, forget_access, read_record
+from crdt.replica.backup import forget_access, read_record
+from crdt.roster.membership import Membership
 from crdt.store.database import (
     DATABASE_NAME,
     Connection,
@@ -46,6 +47,7 @@ from crdt.store.sources.notes_folders import (
     read_notes_folders,
     write_notes_folder,
 )
+from crdt.store.statements import write_keys, write_statements
 from crdt.vectors import EMPTY_CHAIN
 
 _NAMING_DEVICES: Final = (
@@ -80,9 +82,21 @@ def create_store_from_backup(
     with Database(folder, key) as database:
         commit = commit_number(database.writer) + 1
         with store_errors(), database.writer:
-            _hand_over(database.writer, read_record(backup), identity, commit)
+            former = device_id(read_record(backup).device_public_key)
+            _hand_over(database.writer, former, identity, commit)
             stream_archive.copy_out_of_backup(database.writer, folder)
         database.acknowledge(commit)
+
+
+def replace_device(database: Database, former: DeviceId, new: Membership) -> None:
+    """Give a store to another device of its space. Its replica must be closed."""
+    store = database.writer
+    commit = commit_number(store) + 1
+    with store_errors(), store:
+        _hand_over(store, former, new.identity, commit)
+        write_statements(store, new.roster.statements)
+        write_keys(store, new.keys)
+    database.acknowledge(commit)
 
 
 def pause_outside(connection: Connection) -> None:
@@ -106,9 +120,8 @@ def pause_outside(connection: Connection) -> None:
 
 
 def _hand_over(
-    connection: Connection, record: BackupRecord, identity: Identity, commit: int
+    connection: Connection, former: DeviceId, identity: Identity, commit: int
 ) -> None:
-    former = device_id(record.device_public_key)
     numbers = (device_number(connection, former), OWN_DEVICE)
     # Other devices may have later envelopes of the former device; they will send them.
     chain = read_totals(connection)
@@ -144,6 +157,6 @@ def _become(connection: Connection, former: DeviceId, identity: Identity) -> Non
         (f"former device {format_id(former)}",),
     )
     connection.execute(
-        "INSERT INTO setting (name, value) VALUES ('identity', ?)",
+        "INSERT OR REPLACE INTO setting (name, value) VALUES ('identity', ?)",
         (encode_identity(identity),),
     )

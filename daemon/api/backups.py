@@ -2,20 +2,15 @@
 
 import asyncio
 import os
-from functools import partial
-from typing import Final
 
 from aiohttp import web
 
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import check_connected, send_chunks
-from daemon.home.backup_archive import STORE_MEMBER, attachment_chunks, member_chunks
 from daemon.interchange.timestamps import format_time
-from daemon.operations.backups import back_up, backed_up_ms, note_backup
+from daemon.operations.backups import backed_up_ms, note_backup
 from fractality_client.shapes import WithMessages
-
-_CHUNK_BYTES: Final = 256 * 1024
 
 
 class BackupQuery(shapes.NoQuery, frozen=True):
@@ -53,26 +48,24 @@ class ScheduleDocument(WithMessages, frozen=True):
     {200: "application/octet-stream"},
 )
 async def get_backup(call: Call, query: BackupQuery) -> web.StreamResponse:
-    """Return a verified backup, which can be opened with the person's 24 words."""
+    """Return a verified backup of all spaces, or of the named one."""
     service = call.service
     response = web.StreamResponse(headers={"Content-Type": "application/octet-stream"})
     async with service.backups.lock:
         check_connected(call.request)
-        with await service.owner.run(
-            lambda replica: back_up(replica, service.home, service.wall_ms())
-        ) as file:
-            if query.attachments:
-                chunks = member_chunks(STORE_MEMBER, file)
-            else:
+        async with service.backup_writer.made(service.wall_ms()) as made:
+            if (file := made.plain(has_attachments=query.attachments)) is not None:
                 response.content_length = os.fstat(file.fileno()).st_size
-                chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
+            if made.omitted:
+                response.headers["Fractality-Omitted-Spaces"] = ", ".join(made.omitted)
+            chunks = made.store_chunks(has_attachments=query.attachments)
             # Other backups wait for this one.
             await send_chunks(call.request, response, chunks, lambda: True)
-    if query.attachments:
-        chunks = attachment_chunks(service.home)
-        await send_chunks(call.request, response, chunks, lambda: False)
+    chunks = made.last_chunks(has_attachments=query.attachments)
+    await send_chunks(call.request, response, chunks, lambda: False)
     await response.write_eof()
-    await asyncio.to_thread(note_backup, service.home)
+    for source in made.stores:
+        await asyncio.to_thread(note_backup, source.home)
     return response
 
 
@@ -98,8 +91,8 @@ async def put_schedule(call: Call, body: BackupFolder) -> web.Response:
 def _schedule(call: Call) -> web.Response:
     backups, last_ms = call.service.backups, backed_up_ms(call.service.home)
     last = None if last_ms is None else format_time(last_ms)
-    files = call.service.files
-    lacking = sum(files.held_size(each) is None for each in files.references)
+    stores = [each.files for each in call.service.covered_spaces()]
+    lacking = sum(e.held_size(file) is None for e in stores for file in e.references)
     return json_response(
         ScheduleDocument(
             backups.folder, last, backups.cause, backups.paused_folder, lacking

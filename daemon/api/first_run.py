@@ -28,7 +28,8 @@ from daemon.first_run.first_run import (
     SetupState,
     ready_status,
 )
-from daemon.first_run.restoring import FoundAttachments
+from daemon.first_run.restored_files import FoundAttachments
+from daemon.first_run.restored_spaces import RestoredSpace
 from daemon.home.paused_parts import PausedPart
 from daemon.home.setup import InitResult, machine_name
 from daemon.pairing.afar import parse_place
@@ -138,6 +139,8 @@ class MadeDocument(msgspec.Struct, frozen=True):
     """What came back paused, after a restore or a recovery."""
     attachments: FoundAttachments | None = None
     """What a restored backup had of its attachments."""
+    spaces: Sequence[RestoredSpace] = ()
+    """Its shared spaces."""
 
 
 @route(
@@ -212,9 +215,9 @@ async def restore_backup(call: Call, body: RestoreContent) -> web.Response:
     """Make a new device from a backup."""
     wishes, first_run = body.wishes(), _first_run(call)
     with _words_explained():
-        made, found = await first_run.restore(body.file, body.words, wishes)
+        made, found, spaces = await first_run.restore(body.file, body.words, wishes)
     document = MadeDocument(
-        made.person, made.device, made.key_source, made.paused, found
+        made.person, made.device, made.key_source, made.paused, found, spaces
     )
     return json_response(document, HTTPStatus.CREATED)
 

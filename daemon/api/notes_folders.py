@@ -4,17 +4,25 @@ import asyncio
 import os
 from collections.abc import Mapping, Sequence
 from http import HTTPStatus
+from pathlib import Path
+from typing import Final
 
 import msgspec
 from aiohttp import web
 
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
+from daemon.api.service import Service
+from daemon.interchange.ignore_rules import add_patterns
 from daemon.notes_folders.browsing import DirectoryListing, list_directories
 from daemon.notes_folders.editor_paths import EditorChoice
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.notes_folders.report import NotesFolderReport
+from daemon.spaces.choices import forget_folders
+from daemon.spaces.open_space import wait_while
 from fractality_client.shapes import WithMessages
+
+_PLACING_SECONDS: Final = 10.0
 
 
 class NotesFolderDocument(WithMessages, frozen=True):
@@ -129,6 +137,28 @@ def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderD
     )
 
 
+async def _placed(service: Service, path: str) -> NotesFolderReport | None:
+    """Return a folder that the daemon adds by itself, once: in 0.6.0 a person did."""
+    await service.coordinator.wait_settled(_PLACING_SECONDS)
+    real = path if "\0" in path else await asyncio.to_thread(os.path.realpath, path)
+    person, folders = service.coordinator.person, service.notes_folders
+    local = person.state.of(service.space)
+    if any(
+        (each.space, each.vault) == (service.space, vault.source)
+        and Path(vault.path, each.path) == Path(real)
+        and each.source not in local.paths
+        for each in person.folders
+        for vault in person.personal.notes_folders.reports()
+    ):  # personal files may be on their way out
+        await wait_while(lambda: real not in folders.paths, _PLACING_SECONDS)
+    async with service.coordinator.changing():
+        for each in folders.reports():
+            if each.path == real and each.source in local.placed:
+                local.placed.remove(each.source)
+                return each
+    return None
+
+
 async def _of_other_spaces(call: Call) -> list[NotesFolders]:
     await call.service.spaces.all()  # some may still be opening
     return [each.notes_folders for each in call.service.other_spaces()]
@@ -165,6 +195,9 @@ async def get_directories(_: Call, query: DirectoryQuery) -> web.Response:
 async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
     """Keep a folder in sync from now on."""
     path = await asyncio.to_thread(os.path.expanduser, body.path)
+    if call.service.is_shared and (placed := await _placed(call.service, path)):
+        await asyncio.to_thread(add_patterns, Path(placed.path), body.ignore)
+        return json_response(notes_folder_document(call, placed), HTTPStatus.CREATED)
     report = await call.service.notes_folders.add(
         path,
         body.source,
@@ -198,6 +231,9 @@ async def patch_notes_folder(call: Call, body: NotesFolderChange) -> web.Respons
 async def delete_notes_folder(call: Call, query: NotesFolderPlace) -> web.Response:
     """Stop syncing a folder. Its files and their thoughts stay."""
     await call.service.notes_folders.remove(query.path)
+    if call.service.is_shared:
+        async with call.service.coordinator.changing() as person:
+            await forget_folders(person, call.service)
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 

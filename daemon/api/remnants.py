@@ -1,9 +1,11 @@
 """Says where erased content may still be, and what the person can do about it."""
 
 import asyncio
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from pathlib import Path
 
+from crdt.graph.origin import moved_to
+from crdt.read_model.origins import moved_nodes
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.replica import Replica
 from crdt.replica.staging.arrived_erasures import GRACE_MS
@@ -26,7 +28,8 @@ class Remnant(WithMessages, frozen=True):
 
     code: str
     """`device-pending`, `device-off`, `device-old`, `device-removed`, `relay`,
-    `folder`, `notes-folder`, `backups`, `old-store`, `rewrite` or `outside`."""
+    `folder`, `notes-folder`, `backups`, `old-store`, `rewrite`, `other-trash`,
+    `other-space` or `outside`."""
     name: str
     """The name of a device, a path or a count."""
     text: str
@@ -44,8 +47,22 @@ async def remnants(service: Service) -> list[Remnant]:
     notes = service.notes_folders.reports()
     found += (("notes-folder", each.path) for each in notes if each.is_paused)
     found += await asyncio.to_thread(lambda: list(_on_disk(service, erased)))
+    for other in service.other_spaces():
+        moved = await other.owner.run(lambda replica: replica.read_store(moved_nodes))
+        if any(moved_to(each) in ("", service.space) for each in moved):
+            found.append(
+                ("other-trash", other.identity.person_name if other.is_shared else "")
+            )
     found.append(("outside", ""))
     return [Remnant(code, name, _text(code, name)) for code, name in found]
+
+
+async def moved_copies(service: Service, keys: Container[str]) -> list[Remnant]:
+    """Return the spaces that got some nodes; ask before these are erased."""
+    moved = await service.owner.run(lambda replica: replica.read_store(moved_nodes))
+    spaces = {moved_to(each) or "" for each in moved if each.key in keys}
+    names = sorted(map(service.coordinator.person.space_name, spaces))
+    return [Remnant("other-space", name, _text("other-space", name)) for name in names]
 
 
 async def trash_notice(service: Service) -> list[str]:
@@ -82,10 +99,11 @@ def _in_stores(
 
 
 def _on_disk(service: Service, erased: ErasedRange) -> Iterator[tuple[str, str]]:
-    folder = service.backups.folder or service.backups.paused_folder
-    backups = scheduled_backups(Path(folder).expanduser()) if folder else []
-    if count := sum(each.time_ms <= erased.time_ms for each in backups):
-        yield "backups", f"{count} in {folder}"
+    schedules = (each.backups for each in (service, service.personal or service))
+    for folder in sorted({e.folder or e.paused_folder or "" for e in schedules} - {""}):
+        backups = scheduled_backups(Path(folder).expanduser())
+        if count := sum(each.time_ms <= erased.time_ms for each in backups):
+            yield "backups", f"{count} in {folder}"
     for path in (service.home / BEFORE_UPGRADE_NAME, *former_stores(service.home)):
         if path.exists():
             yield "old-store", str(path)
@@ -146,6 +164,23 @@ def _text(code: str, name: str) -> Message:
             "remnant.unused_pages",
             "Unused parts of the store's file may hold fragments until the daemon's"
             " next start.",
+        ),
+        "other-trash": Message(
+            "remnant.shared_trash",
+            "If it was moved here from {name}, that space's trash has it for 30 days,"
+            " for all members. Erase it there too.",
+            name=name,
+        )
+        if name
+        else Message(
+            "remnant.personal_trash",
+            "If it was moved here from your personal space, the trash there has it for"
+            " 30 days. Erase it there too.",
+        ),
+        "other-space": Message(
+            "remnant.other_space",
+            "It was moved to {name}, and the copy there stays. Erase that too.",
+            name=name or Message("remnant.another_space", "another space"),
         ),
         "outside": Message(
             "remnant.outside",

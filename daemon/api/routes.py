@@ -10,12 +10,14 @@ import msgspec
 
 from crdt.errors import ConflictError
 from daemon.api import (
+    attention,
     backups,
     files,
     first_run,
     models,
     notes_folders,
     openapi,
+    sharing,
     spaces,
     state,
 )
@@ -75,16 +77,16 @@ _DECLARED: Final = (
     *_declared(nodes, named, bodies, history, numbers, networks, land, edges),
     *_declared(batch, thoughts, links, search, transfer, files, notes_folders),
     *_declared(tree, mind_maps, daily_notes, packed_notes, backups, erasures),
-    *_declared(conflicts),
+    *_declared(conflicts, attention),
     *_declared(arranging, note_export, space_moves),
-    *_declared(phones, spaces),
+    *_declared(phones, spaces, sharing),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_declared(
         circles, contributions, consensus, opinions, moderation, guests, collective
     ),
 )
 _OF_THE_DAEMON: Final = (
-    *_declared(sessions, first_run, models, outer_address, spaces),
+    *_declared(sessions, first_run, models, outer_address, spaces, sharing),
     *(each for each in _declared(phones) if not each.phones),
     state.put_model,
 )

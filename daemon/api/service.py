@@ -34,6 +34,7 @@ from daemon.meaning.model_downloads import ModelDownloads
 from daemon.metrics import Metrics
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
+from daemon.operations.backup_writer import BackupWriter
 from daemon.operations.erasing import Erasing
 from daemon.owner.event_log import EventLog
 from daemon.owner.owner import Owner
@@ -43,6 +44,7 @@ from daemon.phones.server import PhoneServer
 from daemon.shared_folders.handover import Handover
 from daemon.shared_folders.shared_folders import SharedFolders
 from daemon.shown_numbers import ShownNumbers
+from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.joining import SpaceJoiner
 from daemon.spaces.spaces import SharedSpaces
 from daemon.wikilinks.link_reader import LinkReader
@@ -98,6 +100,7 @@ class Service(ServedHome, kw_only=True):
     spaces: SharedSpaces["Service"]
     """All shared spaces of the daemon."""
     space_joiner: SpaceJoiner["Service"]
+    coordinator: SpaceCoordinator
     identity: Identity
     key_source: KeySource
     owner: Owner
@@ -130,6 +133,7 @@ class Service(ServedHome, kw_only=True):
     """Few at a time: SQLite keeps the descriptor of each closed snapshot for reuse."""
     numbers: ShownNumbers = msgspec.field(default_factory=ShownNumbers)
     backups: BackupSchedule
+    backup_writer: BackupWriter
     erasing: Erasing
     reader: GraphReader
     """For reads by key on the event loop; they take microseconds."""
@@ -149,6 +153,10 @@ class Service(ServedHome, kw_only=True):
         """Return the daemon's other spaces that are open."""
         found = (self.personal or self, *self.spaces.opened)
         return [each for each in found if each is not self]
+
+    def covered_spaces(self) -> "list[Service]":
+        """Return a shared space alone, or the personal one with all that are open."""
+        return [self] if self.is_shared else [self, *self.spaces.opened]
 
     def end_streams(self) -> None:
         """End what would keep the server from stopping."""

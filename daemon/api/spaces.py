@@ -3,7 +3,7 @@
 from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager, contextmanager
 from http import HTTPStatus
-from typing import Literal
+from typing import Final, Literal
 
 import msgspec
 from aiohttp import web
@@ -22,11 +22,17 @@ from daemon.api.shapes import Request
 from daemon.pairing.afar import parse_place
 from daemon.pairing.joining import PairingLostError
 from daemon.spaces import members
-from daemon.spaces.founding import found_shared_space
+from daemon.spaces.choices import choose_to_follow, leave_space
+from daemon.spaces.following import wants_to_follow
+from daemon.spaces.founding import add_own_relays, found_shared_space
+from daemon.spaces.open_space import own_member
+from daemon.spaces.roles import change_role
 from daemon.spaces.spaces import SharedSpace
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import WithMessages
 from transport.pairing.pairing_code import parse_link
+
+_SETTLE_SECONDS: Final = 5.0
 
 
 class MemberDevice(msgspec.Struct, frozen=True):
@@ -55,7 +61,8 @@ class SpaceDocument(WithMessages, frozen=True):
     """That of a closed space is its id: the name is in its store."""
     personal: bool
     role: str | None
-    """Of this device: `admin`, `writer`, `reader` or `removed`; null if closed."""
+    """Of this device: `admin`, `writer`, `reader` or `removed`; null if it is closed,
+    or waits to be admitted."""
     me: str | None
     """The name by which the other members know this person."""
     closed: str | None
@@ -64,10 +71,20 @@ class SpaceDocument(WithMessages, frozen=True):
     members: list[SpaceMemberDocument]
 
 
+class OtherSpace(msgspec.Struct, frozen=True):
+    """A space of the person that this device is not in."""
+
+    id: str
+    name: str
+    following: bool
+    """Whether this device has asked to join."""
+
+
 class SpaceList(msgspec.Struct, frozen=True):
     """The spaces of this device, the personal one first."""
 
     items: list[SpaceDocument]
+    elsewhere: list[OtherSpace]
     next: None = None
 
 
@@ -79,13 +96,33 @@ class SpaceContent(Request, frozen=True):
     """The name by which the other members will know the founder."""
     device: str | None = None
     """The name by which they will know this device; by default `computer`."""
+    relays: bool = False
+    """Whether it also uses the relays of the personal space."""
 
 
 class FoundedSpace(Confidential, frozen=True):
-    """A new shared space. Its recovery phrase is shown only now."""
+    """A new shared space."""
 
     space: SpaceDocument
     words: str
+    """Its own recovery phrase. It need not be kept: the person's covers the space."""
+    failed_relays: dict[str, str]
+    """Why relays were not added, by their addresses."""
+
+
+class RoleContent(Request, frozen=True):
+    """The new role of a member."""
+
+    role: Literal["admin", "writer", "reader"]
+
+
+class FollowContent(Confidential, Request, frozen=True):
+    """How this device gets into a space of its person."""
+
+    words: str | None = None
+    """The person's recovery phrase, if no other device of theirs is in it any more."""
+    force: bool = False
+    """Whether to delete a removed copy first, with its unsent changes."""
 
 
 class MemberContent(Request, frozen=True):
@@ -149,15 +186,30 @@ async def list_spaces(call: Call) -> web.Response:
         members=[],
     )
     shared.sort(key=lambda each: (each.name.casefold(), each.id))
-    return json_response(SpaceList([personal, *shared]))
+    person = service.coordinator.person
+    elsewhere = [
+        OtherSpace(space, record.name, wants_to_follow(person, space))
+        for space, record in sorted(person.elsewhere().items())
+        if not isinstance(holder, Phone)
+    ]
+    return json_response(SpaceList([personal, *shared], elsewhere))
 
 
 @route("POST /v1/spaces", "Make a shared space", {201: FoundedSpace})
 async def post_space(call: Call, body: SpaceContent) -> web.Response:
     """Make a shared space, with this device as its first admin."""
-    spaces = call.service.spaces
-    space, words = await found_shared_space(spaces, body.name, body.member, body.device)
-    return json_response(FoundedSpace(_document(space), words), HTTPStatus.CREATED)
+    coordinator = call.service.coordinator
+    space, words = await found_shared_space(
+        coordinator, body.name, body.member, body.device
+    )
+    with space.using() as service:
+        failed = (
+            await add_own_relays(coordinator.person, service) if body.relays else {}
+        )
+    await coordinator.wait_settled(_SETTLE_SECONDS)
+    return json_response(
+        FoundedSpace(_document(space), words, failed), HTTPStatus.CREATED
+    )
 
 
 @route("POST /v1/spaces/joining", "Get what an invitation offers", {200: SpaceOffer})
@@ -178,6 +230,7 @@ async def post_acceptance(call: Call, body: AcceptContent) -> web.Response:
     """Join the space that was offered last."""
     with _lost_as_unavailable():
         space = await call.service.space_joiner.accept(body.device)
+    await call.service.coordinator.wait_settled(_SETTLE_SECONDS)
     return json_response(_document(space), HTTPStatus.CREATED)
 
 
@@ -210,14 +263,39 @@ async def delete_space_member(call: Call) -> web.Response:
         return json_response(_open_document(service))
 
 
+@route(
+    "PATCH /v1/spaces/{id}/members/{name}",
+    "Change a member's role",
+    {200: SpaceDocument},
+)
+async def patch_space_member(call: Call, body: RoleContent) -> web.Response:
+    """Give all devices of a member another role; they keep their copies."""
+    async with _using(call) as service:
+        await change_role(service, call.path["name"], Role(body.role))
+        await service.peering.pairing.cancel(call.path["name"])
+        return json_response(_open_document(service))
+
+
+@route("POST /v1/spaces/{id}/follow", "Join a space of the person's", {204: None})
+async def post_follow(call: Call, body: FollowContent) -> web.Response:
+    """Begin to join without a code; `/v1/attention` says what that waits for."""
+    async with call.service.coordinator.changing() as person:
+        await choose_to_follow(person, call.path["id"], body.words, discards=body.force)
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
 @route("DELETE /v1/spaces/{id}", "Leave a space", {204: None})
 async def delete_space(call: Call, query: LeaveQuery) -> web.Response:
-    """Delete this device's copy. The others list it until an admin removes it."""
-    if not query.force:
+    """Delete this device's copy. It stays out, and the person's others stay in."""
+    is_elsewhere = call.path["id"] in call.service.coordinator.person.elsewhere()
+    if not is_elsewhere:
+        await _named(call)
+    if not (query.force or is_elsewhere):
         async with _using(call) as service:
             await service.peering.handover.before_stop()
             await members.check_leaving(service.devices, service.files)
-    await call.service.spaces.delete(await _named(call))
+    async with call.service.coordinator.changing() as person:
+        await leave_space(person, call.path["id"])
     call.service.access.phones.forget_space(call.path["id"])
     await call.service.access.store_if_possible()
     return web.Response(status=HTTPStatus.NO_CONTENT)
@@ -270,7 +348,7 @@ def _document(space: SharedSpace[Service]) -> SpaceDocument:
 
 def _open_document(service: Service) -> SpaceDocument:
     view, own = service.mesh.view, service.identity.device
-    me = view.member_name(own) or member_of(service.identity.device_name)
+    me = own_member(service)
     online = service.mesh.connections.linked | {own}
     return SpaceDocument(
         id=service.space,

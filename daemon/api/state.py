@@ -19,6 +19,8 @@ from crdt.store.database import CIPHER
 from crdt.store.programs import Program
 from crdt.store.sources.note_rules import is_upgraded
 from daemon import metrics
+from daemon.api.attention import attention_documents
+from daemon.api.attention_shapes import AttentionDocument
 from daemon.api.circles.circles import circle_documents
 from daemon.api.circles.shapes import CircleDocument
 from daemon.api.devices.devices import DeviceDocument, NamedId, device_document
@@ -117,6 +119,8 @@ class Status(msgspec.Struct, frozen=True):
     """The keys of up to 100 nodes that have what could not be merged."""
     conflicts: list[str]
     """The paths or keys of the nodes with the first 100 conflicts, copies included."""
+    attention: list[AttentionDocument]
+    """As in `/v1/attention`; unlike the other fields, it covers shared spaces too."""
     paused: Sequence[PausedPart] = ()
     """What waits since a restore or a recovery, and sync whenever it is paused."""
 
@@ -148,6 +152,7 @@ async def get_status(call: Call) -> web.Response:
     """Return the state of this device."""
     service = call.service
     identity = service.identity
+    attention = await attention_documents(call)
     embedding = await service.meaning.status()
     backed_up = backed_up_ms(service.home)
     circles = await circle_documents(call)
@@ -192,6 +197,7 @@ async def get_status(call: Call) -> web.Response:
             pending_erasures=await service.read(lambda r: r.pending_erasures()),
             paused=[each.in_space(NAMED_SPACE.get()) for each in _paused(call)],
             other_versions=[node.key for node in others],
+            attention=attention,
             conflicts=[*names.values()],
         )
     )

@@ -5,6 +5,7 @@ from pathlib import Path
 
 import click
 import msgspec
+from msgspec.structs import replace
 
 from daemon.cli.text import safe_line
 from daemon.client import Client, connect
@@ -13,7 +14,7 @@ from daemon.home.machine_home import give_back
 from daemon.home.space_commands import with_space
 from daemon.home.space_folders import space_folders
 from fractality_client import platform
-from fractality_client.spaces import shared_space_id
+from fractality_client.spaces import shared_space_id, spaces_of_home
 
 
 class Session(msgspec.Struct, frozen=True, dict=True):
@@ -42,6 +43,17 @@ class Session(msgspec.Struct, frozen=True, dict=True):
         """Return a client of the chosen space, or raise `DaemonAbsentError`."""
         give_back(self.home)  # the daemon may have to read what this command wrote
         return connect(self.home, space=self.shared_id)
+
+    def clients(self) -> list[tuple[str | None, Client]]:
+        """Return that client; without --space also the open shared spaces, by name."""
+        client = self.client()
+        has_more = self.space is None and self.has_shared_spaces()
+        spaces = spaces_of_home(self.home) if has_more else []
+        shared = (each for each in spaces if not (each.personal or each.closed))
+        return [
+            (None, client),
+            *((e.name, replace(client, space=e.id)) for e in shared),
+        ]
 
 
 pass_session = click.make_pass_decorator(Session)

@@ -11,6 +11,7 @@ from collections.abc import Awaitable, Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from functools import partial
+from itertools import filterfalse
 from typing import Final, TypeAlias
 
 import msgspec
@@ -189,7 +190,7 @@ class Mesh(RunningPart):
         )
 
     def register(self, listener: MeshListener) -> None:
-        """Tell a part what happens on the links; do this before the mesh is entered."""
+        """Tell a part what happens on the links from now on."""
         self._listeners.append(listener)
 
     async def _start(self, parts: AsyncExitStack) -> None:
@@ -242,7 +243,7 @@ class Mesh(RunningPart):
             self.view.holding, roster=change.roster, lacks_key=change.lacks_key
         )
         for record in self.view.records.values():
-            record.vector = change.roster.counted(record.vector)
+            record.follow_roster(change.roster)
         for device in before - self.view.others:
             self._tell("sync.state", device)
         if change.has_new_keys:
@@ -266,7 +267,9 @@ class Mesh(RunningPart):
         Raises `InvalidError`.
         """
         address = parse_address(text)
-        for device in self.view.other_devices - self.connections.linked:
+        # Not `other_devices`: a recovered device has none until it is admitted.
+        others = {*self.view.holding.roster.ranked} - {self.view.identity.device}
+        for device in filterfalse(self.view.is_relay, others - self.connections.linked):
             self.device_addresses.learn(device, (address,))
         self.connections.sync_now()
         return str(address)

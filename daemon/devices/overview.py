@@ -331,6 +331,7 @@ class Overview(msgspec.Struct, frozen=True):
             if is_this
             else self.mesh.view.record(member.device).version,
             through=status.through,
+            has_fault=status.has_fault,
             unknown_to=self._unknown_to(member) if is_relay(member) else (),
             keeps_confirmations=self.mesh.confirmations.are_kept_by(member.device),
         )

@@ -12,7 +12,7 @@ import msgspec
 from crdt.envelopes.confirmation import Confirmation
 from crdt.ids import DeviceId
 from crdt.replica.staging.mass_deletions import HeldDeletion
-from crdt.roster.roster import Member
+from crdt.roster.roster import Member, Roster
 from crdt.store.settings import PeerNotes
 from crdt.vectors import VersionVector, advances, count_missing, covers
 from daemon.devices.relays import is_relay
@@ -65,7 +65,7 @@ from transport.space_sync.actions import (
     StallCause,
     Stalled,
 )
-from transport.space_sync.frames import Condition, RefusalCode
+from transport.space_sync.frames import MAX_DEVICES, Condition, RefusalCode
 
 
 class ThisDevice(msgspec.Struct, frozen=True):
@@ -116,6 +116,8 @@ class PeerRecord(msgspec.Struct, eq=False):
     progress: CheckpointProgress | None = None
     ended: EndCause | None = None
     """Why the last session ended; a fault stays until there is progress again."""
+    of_unknown: dict[DeviceId, int] = {}
+    """What it holds of devices that the roster lacks: it says so only once."""
     tells_all: bool = False
     """Whether its next acknowledgement is complete, not only what grew."""
     folder: str | None = None
@@ -167,9 +169,23 @@ class PeerRecord(msgspec.Struct, eq=False):
         """Note what it holds durably: everything after a hello, else what grew."""
         if self.tells_all:
             self.vector.clear()
+            self.of_unknown.clear()
             self.tells_all = False
         self.vector.update(vector)
         self.last_ack_ms = now_ms
+
+    def note_unknown(self, vector: VersionVector, roster: Roster) -> None:
+        """Keep its entries for devices whose additions have not arrived here yet."""
+        if len(self.of_unknown) < MAX_DEVICES:
+            self.of_unknown |= {
+                d: n for d, n in vector.items() if d not in roster.members
+            }
+
+    def follow_roster(self, roster: Roster) -> None:
+        """Count the entries of the devices that have chains now."""
+        early, self.of_unknown = self.of_unknown, {}
+        self.vector = roster.counted({**early, **self.vector})
+        self.note_unknown(early, roster)
 
     def note(self, news: News, here: VersionVector) -> None:
         """Note a result of a session; `here` is our version vector."""

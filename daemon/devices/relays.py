@@ -188,16 +188,30 @@ class RelayVisits(msgspec.Struct, frozen=True):
                 return None
             raise
         statements = await ask_statements(link, self.space, self.owner.replica.roster)
+        changes = await self._receive(statements)
+        if not is_relay(self.owner.replica.roster.member(link.peer)):
+            return None
+        move = partial(self._moved, relay=link.peer, address=str(address))
+        return link.peer, [*changes, *await self.owner.run(move)]
+
+    async def exchange(self, relay: Member) -> Sequence[RosterChange]:
+        """Exchange only statements with a relay, or raise `RelayError`."""
+        reached = await self.call(relay)
+        if isinstance(reached, FailedDial):
+            raise RelayError(RelayFailure.UNREACHABLE)
+        roster = self.owner.replica.roster
+        return await self._receive(
+            await ask_statements(reached.link, self.space, roster, gives=True)
+        )
+
+    async def _receive(self, statements: Sequence[bytes]) -> list[RosterChange]:
         changes = []
         for start in range(0, len(statements), STATEMENTS_AT_ONCE):
             some = statements[start : start + STATEMENTS_AT_ONCE]
             receive = partial(Replica.receive_statements, encoded=some)
             now_ms = self.clocks.wall_ms()
             changes.append(await self.owner.run(partial(receive, now_ms=now_ms)))
-        if not is_relay(self.owner.replica.roster.member(link.peer)):
-            return None
-        move = partial(self._moved, relay=link.peer, address=str(address))
-        return link.peer, [*changes, *await self.owner.run(move)]
+        return changes
 
     def _moved(
         self, replica: Replica, relay: DeviceId, address: str

@@ -36,6 +36,8 @@ class DeviceReport(msgspec.Struct, frozen=True):
     """Of a relay: names of the devices without a link that may not know it."""
     keeps_confirmations: bool | None = None
     """Of a linked relay: False if it is too old for that."""
+    has_fault: bool = False
+    """Whether waiting, or switching it on, will not bring it in sync."""
 
 
 class PeerReport(msgspec.Struct, frozen=True):

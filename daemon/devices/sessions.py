@@ -207,6 +207,7 @@ class Sessions:
         record = self._view.record(peer)
         counted = self._view.holding.roster.counted(vector)
         record.acknowledge(counted, self._clocks.wall_ms())
+        record.note_unknown(vector, self._view.holding.roster)
         self.unsaved.add(peer)
         if covers(record.vector, self._view.holding.vector):
             # Both sides may have compared their digests before this acknowledgement.

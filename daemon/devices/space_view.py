@@ -15,8 +15,9 @@ from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.replica.replica import Replica
 from crdt.replica.results import ReplicaState
-from crdt.roster.member_names import member_names, member_of
-from crdt.roster.roster import Member, Roster
+from crdt.roster.member_devices import MemberDevices
+from crdt.roster.member_names import member_of
+from crdt.roster.roster import Member
 from crdt.store.settings import (
     KnownAddresses,
     LeftBehind,
@@ -103,7 +104,7 @@ class SpaceView(msgspec.Struct, eq=False):
     """The number of stalls since the start."""
     is_shared: bool = False
     """Whether the devices are those of several people."""
-    _member_names: tuple[Roster, Mapping[DeviceId, str]] | None = None
+    _member_devices: MemberDevices | None = None
 
     @property
     def this_device(self) -> ThisDevice:
@@ -177,12 +178,15 @@ class SpaceView(msgspec.Struct, eq=False):
 
     def member_name(self, device: DeviceId) -> str | None:
         """Return whose device it is or was; None in a personal space and for relays."""
-        if not self.is_shared:
-            return None
+        return self.member_devices.members.get(device) if self.is_shared else None
+
+    @property
+    def member_devices(self) -> MemberDevices:
+        """The devices of a shared space by member, with their requests."""
         roster = self.holding.roster
-        if self._member_names is None or self._member_names[0] is not roster:
-            self._member_names = roster, member_names(roster, self.keys)
-        return self._member_names[1].get(device)
+        if self._member_devices is None or self._member_devices.roster is not roster:
+            self._member_devices = MemberDevices(roster, self.keys)
+        return self._member_devices
 
     def record(self, device: DeviceId) -> PeerRecord:
         """Return the record of a device, a new one if there is none."""

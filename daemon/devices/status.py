@@ -17,7 +17,7 @@ from crdt.ids import DeviceId
 from daemon.devices.obstacles import Apart, explain_apart
 from fractality_client import platform
 from fractality_client.messages import Message
-from transport.dialing.reasons import Reason, explained
+from transport.dialing.reasons import ClockSkew, Reason, explained
 from transport.space_sync.actions import EndCause, StallCause
 
 
@@ -229,6 +229,15 @@ class PeerStatus(msgspec.Struct, frozen=True):
     def is_stuck(self) -> bool:
         """Whether changes do not get through, although there is or could be a link."""
         return self.is_stalled or _is_alarming(self.trouble)
+
+    @property
+    def has_fault(self) -> bool:
+        """Whether somebody has to do more than switch a device on."""
+        trouble = self.trouble
+        is_skewed = isinstance(trouble, Unlinked) and isinstance(
+            trouble.reason, ClockSkew
+        )
+        return self.is_stuck or is_skewed or isinstance(trouble, _HIDING)
 
     @property
     def is_synced(self) -> bool:

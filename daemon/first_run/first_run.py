@@ -30,7 +30,9 @@ from crdt.store.key_sources import (
     key_source_choices,
 )
 from daemon.first_run.given_backup import GivenBackup
-from daemon.first_run.restoring import FoundAttachments, restore_backup
+from daemon.first_run.restored_files import FoundAttachments
+from daemon.first_run.restored_spaces import RestoredSpace
+from daemon.first_run.restoring import restore_backup
 from daemon.first_run.shown_words import ShownWords
 from daemon.home.home import has_store, locked
 from daemon.home.setup import (
@@ -226,7 +228,7 @@ class FirstRun:
 
     async def restore(
         self, file: str | None, words: str, wishes: DeviceWishes
-    ) -> tuple[InitResult, FoundAttachments]:
+    ) -> tuple[InitResult, FoundAttachments, list[RestoredSpace]]:
         """Make a new device from the backup at a path, or from the one that was sent.
 
         Raises what `daemon.home.setup.restore` raises.

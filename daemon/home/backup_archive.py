@@ -1,4 +1,4 @@
-"""Writes and reads a backup with attachments: a tar file of files that are sealed.
+"""Writes and reads a backup with attachments or spaces: a tar file of sealed files.
 
 Specification: docs/protocol/backup.md.
 """
@@ -8,18 +8,48 @@ import tarfile
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import IO, Final
+from typing import IO, Annotated, Final
+
+import msgspec
 
 from crdt.errors import DamagedError
 from crdt.replica.backup import NOT_A_BACKUP
 from daemon.home.home import FILES_NAME
+from daemon.home.space_folders import SPACES_NAME
 from fractality_client import platform
 
 STORE_MEMBER: Final = "store.backup"
+CONTENTS_MEMBER: Final = "contents.json"
+_MAX_CONTENTS_BYTES: Final = 1024 * 1024
 _CHUNK_BYTES: Final = 256 * 1024
-_END: Final = bytes(2 * tarfile.BLOCKSIZE)
+END_OF_TAR: Final = bytes(2 * tarfile.BLOCKSIZE)
 _MAGIC: Final = b"ustar"
 _MAGIC_AT: Final = 257
+
+
+class ArchiveContents(msgspec.Struct, frozen=True):
+    """What a tar file should have. One of 0.6.0 has these defaults."""
+
+    personal: bool = True
+    """Whether it has `STORE_MEMBER`, which in 0.6.0 could also be a shared space."""
+    attachments: bool = True
+    spaces: dict[
+        Annotated[str, msgspec.Meta(pattern=r"\A[a-z2-7]{26}\Z")], list[bytes]
+    ] = {}
+    """The sealed keys of each shared space; none if it could not be backed up."""
+
+
+def contents_chunks(contents: ArchiveContents) -> Iterator[bytes]:
+    """Yield the first member."""
+    member, encoded = tarfile.TarInfo(CONTENTS_MEMBER), msgspec.json.encode(contents)
+    member.size, member.mode = len(encoded), 0o600
+    padding = bytes(-member.size % tarfile.BLOCKSIZE)
+    yield member.tobuf(tarfile.PAX_FORMAT) + encoded + padding
+
+
+def store_member(space: str | None) -> str:
+    """Return the name of the member with a store; None is the personal one."""
+    return STORE_MEMBER if space is None else f"{SPACES_NAME}/{space}.backup"
 
 
 def member_chunks(name: str, file: IO[bytes]) -> Iterator[bytes]:
@@ -33,7 +63,7 @@ def member_chunks(name: str, file: IO[bytes]) -> Iterator[bytes]:
 
 
 def attachment_chunks(home: Path) -> Iterator[bytes]:
-    """Yield the whole attachments of a home as members, and the end of the tar file."""
+    """Yield the whole attachments of a home or a shared space as members."""
     for path in sorted((home / FILES_NAME).glob("*")):
         if not path.suffix:
             with (
@@ -41,7 +71,6 @@ def attachment_chunks(home: Path) -> Iterator[bytes]:
                 open(path, "rb", opener=platform.open_file) as file,
             ):
                 yield from member_chunks(f"{FILES_NAME}/{path.name}", file)
-    yield _END
 
 
 class BackupArchive:
@@ -61,9 +90,18 @@ class BackupArchive:
         member = self._members.get(name)
         return None if member is None else self._tar.extractfile(member)
 
-    def open_store(self) -> IO[bytes]:
+    def contents(self) -> ArchiveContents:
+        """Return what it should have, or raise `DamagedError`."""
+        file = self.open(CONTENTS_MEMBER)
+        try:
+            encoded = file.read(_MAX_CONTENTS_BYTES) if file else b"{}"
+            return msgspec.json.decode(encoded, type=ArchiveContents)
+        except (msgspec.DecodeError, UnicodeDecodeError):
+            raise DamagedError(NOT_A_BACKUP) from None
+
+    def open_store(self, space: str | None = None) -> IO[bytes]:
         """Return the backup of the store, or raise `DamagedError`."""
-        if (file := self.open(STORE_MEMBER)) is None:
+        if (file := self.open(store_member(space))) is None:
             raise DamagedError(NOT_A_BACKUP)
         return file
 

@@ -18,10 +18,9 @@ from collections.abc import Mapping, Sequence
 from itertools import count
 from pathlib import Path
 
-import msgspec
-
 from crdt.confidential import Confidential
 from crdt.ids import DeviceId, format_id, parse_id
+from crdt.keys.identity import Identity
 from crdt.roster.statement import Statement
 from crdt.store.database import (
     CHECK_NAME,
@@ -40,6 +39,7 @@ from crdt.store.settings import (
     write_folders,
 )
 from crdt.store.sources.note_rules import write_version
+from crdt.store.space_state import LocalSpaces, write_local_spaces, write_sponsor
 from crdt.store.statements import write_statements
 from daemon.home.home import (
     BEFORE_UPGRADE_NAME,
@@ -63,7 +63,7 @@ class FormerStore(Confidential, frozen=True):
     """How far it has carried over what devices before it had written."""
 
 
-class NewDevice(msgspec.Struct, frozen=True):
+class NewDevice(Confidential, frozen=True):
     """All that a new device starts with."""
 
     held: Secrets
@@ -77,6 +77,10 @@ class NewDevice(msgspec.Struct, frozen=True):
     """That of the device which joins anew; None if an empty one is replaced."""
     versions: Sequence[tuple[DeviceId, str]] = ()
     """Other devices, each with the version of its program."""
+    sponsor: Identity | None = None
+    """In a shared space: the lost device by whose key it gets in."""
+    recovery_seed: bytes | None = None
+    """In a personal space: opens the escrows of shared spaces when they arrive."""
 
 
 def write_device(folder: Path, key: bytes, made: NewDevice, now_ms: int) -> None:
@@ -85,13 +89,11 @@ def write_device(folder: Path, key: bytes, made: NewDevice, now_ms: int) -> None
         connection = database.writer
         with store_errors(), connection:
             write_statements(connection, made.statements)
-            connection.executemany(
-                "INSERT INTO address (peer, address, last_ms) VALUES (?, ?, ?)",
-                [(*each, now_ms) for each in set(made.addresses)],
-            )
+            write_contacts(connection, made, now_ms)
             write_folders(connection, made.folders)
-            for device, version in made.versions:
-                write_version(connection, device, version)
+            if made.recovery_seed is not None:
+                state = LocalSpaces(recovery_seed=made.recovery_seed)
+                write_local_spaces(connection, state)
             if made.former is not None:
                 _write_former(connection, made.former)
         store_secrets(connection, made.held)
@@ -100,6 +102,18 @@ def write_device(folder: Path, key: bytes, made: NewDevice, now_ms: int) -> None
     for path in folder.iterdir():
         platform.flush_path(path)
     platform.flush_path(folder)
+
+
+def write_contacts(connection: Connection, made: NewDevice, now_ms: int) -> None:
+    """Store how a new device reaches the others, in the caller's transaction."""
+    connection.executemany(
+        "INSERT OR REPLACE INTO address (peer, address, last_ms) VALUES (?, ?, ?)",
+        [(*each, now_ms) for each in set(made.addresses)],
+    )
+    for device, version in made.versions:
+        write_version(connection, device, version)
+    if made.sponsor is not None:
+        write_sponsor(connection, made.sponsor)
 
 
 def _write_former(connection: Connection, former: FormerStore) -> None:

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, Final, Self
 
 import msgspec
 
@@ -75,6 +75,12 @@ if TYPE_CHECKING:
     from crdt.store.legacy_store import LegacyStore
 
 AskPassphrase = Callable[[], str]
+OF_SHARED_SPACE: Final = Message(
+    "backup.of_shared_space",
+    "This is the backup of a shared space, which cannot become your"
+    " personal one. Nothing was changed. Set up this device first, then"
+    " run: fractality space restore FILE --as MEMBER",
+)
 
 
 class InitResult(Confidential, frozen=True):
@@ -160,7 +166,7 @@ def restore(
     key_source: KeySource | None,
     ask_passphrase: AskPassphrase | None,
     environment: Mapping[str, str] = os.environ,
-    complete: Callable[[Database], None] = lambda _: None,
+    complete: Callable[[Database, bytes], None] = lambda _store, _key: None,
 ) -> InitResult:
     """Make a new device in `home` from the backup of a store, for the same person.
 
@@ -172,13 +178,7 @@ def restore(
     identity = new_device(parse_phrase(words), name)
     with open_backup(file, identity.backup_key()) as backup:
         if is_shared_backup(backup):  # else private notes would reach all its members
-            message = Message(
-                "backup.of_shared_space",
-                "This is the backup of a shared space, which cannot become your"
-                " personal one. Nothing was changed. Set up this device first, then"
-                " run: fractality space restore FILE --as MEMBER",
-            )
-            raise ConflictError(message)
+            raise ConflictError(OF_SHARED_SPACE)
         make_private(home)
         with locked(home):
             refuse_existing(home)
@@ -187,7 +187,7 @@ def restore(
                 _moved_on_success(home) as folder,
                 restored_store(backup, folder, key.key, identity) as database,
             ):
-                complete(database)
+                complete(database, key.key)
                 paused = paused_parts(database.writer)
             hide_from_git(home)
             choose_model(home, environment)

@@ -10,6 +10,8 @@ from pathlib import Path
 from typing import Final
 
 MARKER_FILE: Final = ".fractality-space"
+NOT_SHARED: Final = " (not shared)"
+"""Ends the name of the personal folder beside it, for notes that did not cross."""
 _ID_CHARACTERS: Final = 26
 
 
@@ -28,3 +30,8 @@ def is_marked_for(folder: Path, space: str) -> bool:
             return file.read(_ID_CHARACTERS) == space.encode()
     except OSError:
         return False
+
+
+def marked_around(path: Path) -> Path | None:
+    """Return the folder of a shared space that is or contains a path."""
+    return next(filter(has_marker, (path, *path.parents)), None)

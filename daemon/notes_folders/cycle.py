@@ -73,6 +73,8 @@ class CycleDeps(msgspec.Struct, frozen=True):
     awake_ms: Callable[[], int]
     is_read_only: Callable[[], bool]
     """Whether only files can be changed."""
+    neighbours: Callable[[], Mapping[str, str]] = dict
+    """Returns the folders of other spaces, each with its `RemoveNode.moved_to`."""
 
 
 class FolderCycle:
@@ -286,6 +288,7 @@ class FolderCycle:
             self._queue(apply(pairing, files, ()))
             return True
         actions = plan(known, files, keys)
+        actions = self._renames.with_moves(actions, self._deps.neighbours)
 
         removals = removals_in(actions, known, files)
         for key in self._writes.blocked.keys() & self._nodes.absent.keys():

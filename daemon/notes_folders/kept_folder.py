@@ -2,7 +2,7 @@
 
 import queue
 import threading
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Mapping
 from pathlib import Path
 from typing import Final, TypeAlias
 
@@ -98,6 +98,7 @@ def kept_folder(
     get_linker: GetLinker,
     space: str | None,
     is_read_only: Callable[[], bool],
+    neighbours: Callable[[], Mapping[str, str]] = dict,
 ) -> KeptFolder:
     """Begin to keep a folder in step; `number` is its number in the store.
 
@@ -111,6 +112,6 @@ def kept_folder(
 
     graph = FolderGraph(counted, get_linker, number, folder, clocks.wall_ms)
     disk, jobs = NotesDisk(folder, progress.advance, space), _Jobs()
-    deps = CycleDeps(files, jobs.put, clocks.awake_ms, is_read_only)
+    deps = CycleDeps(files, jobs.put, clocks.awake_ms, is_read_only, neighbours)
     cycle = FolderCycle(disk, graph, deps)
     return KeptFolder(Path(folder.path), cycle, progress, jobs, disk.editor)

@@ -640,6 +640,11 @@ class NotesDisk:
         return False
 
 
+def disk_at(folder: Path) -> NotesDisk:
+    """Return the files of a folder for a single job; no ignore file is read yet."""
+    return NotesDisk(NotesFolder(str(folder), "", "-"))
+
+
 def _rename_to_new(path: str, to: str) -> None:
     """Give a file a free name. exfat-fuse refuses one by saying "no such file"."""
     try:

@@ -6,7 +6,7 @@ parts that read files are imported when there is a folder.
 
 import asyncio
 import os
-from collections.abc import AsyncIterator, Callable, Sequence
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Final, TypeVar
@@ -80,6 +80,8 @@ class NotesFolders(RunningPart):
         self._get_linker = get_linker
         self._used: dict[str, _Used] = {}
         self._changing = asyncio.Lock()
+        self.neighbours: Callable[[], Mapping[str, str]] = dict
+        """See `CycleDeps`; any thread may call it."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Begin with the stored folders."""
@@ -285,6 +287,11 @@ class NotesFolders(RunningPart):
             await self._restart(used, **changes)
         return report_of(used.folder, used.kept)
 
+    async def relocate(self, path: str, to: str, move: Callable[[], object]) -> None:
+        """Give a folder another path, and keep its baseline; `move` runs meanwhile."""
+        used = await self._find(path)
+        await self._restart(used, move, path=to)
+
     def _check_editor(self, editor: EditorChoice) -> None:
         if self._space is not None and editor != NO_EDITOR_FILES:
             detail = Message(
@@ -293,7 +300,9 @@ class NotesFolders(RunningPart):
             )
             raise InvalidError("plugins" if editor.plugins else "settings", detail)
 
-    async def _restart(self, used: _Used, **changes: bool) -> None:
+    async def _restart(
+        self, used: _Used, meanwhile: Callable[[], object] = bool, /, **changes: object
+    ) -> None:
         def change(store: Connection) -> NotesFolder:
             folder = replace(read_notes_folders(store)[used.number], **changes)
             write_notes_folder(store, folder, used.number)
@@ -301,8 +310,14 @@ class NotesFolders(RunningPart):
 
         async with self._changing:  # else two cycles could run for one folder
             await self._end(used)
-            used.folder = await self._owner.run(lambda each: each.write_store(change))
-            self._begin(used)
+            former = used.folder.path
+            try:
+                await asyncio.to_thread(meanwhile)
+                used.folder = await self._owner.run(lambda e: e.write_store(change))
+            finally:
+                if used.folder.path != former:
+                    del self._used[former]
+                self._begin(used)
 
     async def _add_restored(
         self, folder: NotesFolder, others: "Sequence[NotesFolders]"
@@ -367,6 +382,7 @@ class NotesFolders(RunningPart):
             get_linker=self._get_linker,
             space=self._space,
             is_read_only=self._is_read_only,
+            neighbours=lambda: self.neighbours(),  # noqa: PLW0108  # it is set later
         )
 
     def _is_read_only(self) -> bool:

@@ -1,16 +1,23 @@
 """Compares files with known notes, to find those that only have new names."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from pathlib import Path
+
+from msgspec.structs import replace
 
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import BaselineEntry
+from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.interchange.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes_folders.baseline import Baseline
 from daemon.notes_folders.graph.folder_graph import FolderGraph
-from daemon.notes_folders.notes_disk import NotesDisk
+from daemon.notes_folders.note_paths import is_synced
+from daemon.notes_folders.notes_disk import NotesDisk, disk_at
+from daemon.notes_folders.reconcile.actions import FileAction, RemoveNode
 from daemon.notes_folders.reconcile.states import Scanned
 from daemon.sources.renames import BY_LINES, similar
+from daemon.store_and_forward.disk import FolderFaultError
 
 
 class RenamedFiles:
@@ -48,6 +55,24 @@ class RenamedFiles:
             and not BY_LINES.holds(_text(before[each.node]), _text(now[each.path]))
         }
         return self._likely(others, found) if others else {}
+
+    def with_moves(
+        self, actions: list[FileAction], neighbours: Callable[[], Mapping[str, str]]
+    ) -> list[FileAction]:
+        """Return a plan that knows which missing files other spaces have got."""
+        if not any(isinstance(each, RemoveNode) for each in actions):
+            return actions
+        spaces: dict[FileMark, str] = {}
+        for path, space in neighbours().items():
+            with suppress(FolderFaultError):
+                marks = disk_at(Path(path)).scan(is_synced).values()
+                spaces |= {replace(mark, touched_ns=0): space for mark in marks}
+
+        def located(key: NodeKey) -> RemoveNode:
+            mark = replace(self._baseline.entries[key].file, touched_ns=0)
+            return RemoveNode(key, spaces.get(mark))
+
+        return [located(e.node) if isinstance(e, RemoveNode) else e for e in actions]
 
     def _likely(
         self, gone: Mapping[NodeKey, bytes], paths: Iterable[str]

@@ -98,7 +98,7 @@ _HAS_ERASED: Final = (
         " them again: 'fractality folder resume --sync-erased'.",
     ),
 )
-_UNWATCHED: Final = (
+UNWATCHED: Final = (
     Message(
         "notes_folder.unwatched",
         "the system does not report changes of the files; they are found seconds later",
@@ -135,6 +135,10 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     syncs_plugins: bool
     is_restored: bool = False
     """Whether it is paused because it came from a backup."""
+    is_idle: bool = False
+    """Whether all is done that can be; files may be left out."""
+    is_missing: bool = False
+    """Whether the folder or its marker is not there."""
 
 
 def scan_report(
@@ -189,6 +193,9 @@ def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderRepo
         syncs_settings=folder.syncs_settings,
         syncs_plugins=folder.syncs_plugins,
         is_restored=folder.is_restored,
+        is_idle=kept is not None and kept.runner.is_idle,
+        is_missing=kept is not None
+        and kept.runner.fault in (FolderFault.ABSENT, FolderFault.UNMARKED),
     )
 
 
@@ -233,7 +240,7 @@ def _trouble(
         )
     if question := _question(kept.runner.gone, _erased(kept)):
         return question
-    return _UNWATCHED if kept.watcher.is_refused else (None, None)
+    return UNWATCHED if kept.watcher.is_refused else (None, None)
 
 
 def _erased(kept: "KeptFolder") -> list[str]:

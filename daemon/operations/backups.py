@@ -1,4 +1,4 @@
-"""Makes backups: for whoever asks, and by schedule into a folder, thinned out.
+"""Writes backups by schedule into a folder, and thins them out.
 
 Rule: the folder is never made. If it is a disk that is not there now, a new folder in
 its place would only look like a backup.
@@ -11,28 +11,24 @@ import os
 import shutil
 import threading
 import time
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import suppress
 from datetime import UTC, date, datetime
+from functools import partial
+from itertools import chain
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Final
+from typing import Final
 
 import msgspec
 
-from crdt.errors import FractalityError
+from crdt.errors import FractalityError, StoreError
 from crdt.store.key_sources import RECORD_NAME
 from crdt.store.private_files import write_private
-from crdt.store.settings import is_of_shared_space, note_shared_space
-from daemon.home.home import BACKED_UP_NAME, BACKUP_NAME, FILES_NAME
-from daemon.home.space_folders import home_of
+from daemon.home.home import BACKED_UP_NAME, FILES_NAME
+from daemon.operations.backup_writer import BackupWriter, MadeBackup
 from daemon.operations.finding import CheckFailedError
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
-
-if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
-    from crdt.replica.replica import Replica
-    from daemon.owner.owner import Owner
-
 
 OLD_DAYS: Final = 30
 _DAY_SECONDS: Final = 24 * 3600
@@ -65,29 +61,15 @@ def superfluous(days: Iterable[date]) -> set[date]:
     return set(latest_first) - kept
 
 
-def back_up(replica: "Replica", home: Path, now_ms: int) -> IO[bytes]:
-    """Return an open backup whose file is deleted, so that a crash leaves none."""
-    path = home / BACKUP_NAME
-    # A daemon that was killed between the next two steps has left one.
-    path.unlink(missing_ok=True)
-    if home_of(home) != home and not replica.read_store(is_of_shared_space):
-        replica.write_store(note_shared_space)
-    replica.back_up(path, now_ms)
-    try:
-        return open(path, "rb", opener=platform.open_file)
-    finally:
-        path.unlink()
-
-
-def copy_whole(file: IO[bytes], path: Path, is_over: threading.Event) -> None:
-    """Copy a file durably; it appears when it is complete, and nothing else stays.
+def copy_whole(chunks: Iterable[bytes], path: Path, is_over: threading.Event) -> None:
+    """Write a file durably; it appears when it is complete, and nothing else stays.
 
     Raises `OSError`, also if `is_over` is set meanwhile.
     """
     unfinished = path.with_name(path.name + _UNFINISHED)
     try:
         with unfinished.open("wb") as copy:
-            copy.writelines(_chunks(file, is_over))
+            copy.writelines(_until(chunks, is_over))
             copy.flush()
             platform.flush(copy.fileno())
         platform.patiently(lambda: unfinished.replace(path))
@@ -96,8 +78,8 @@ def copy_whole(file: IO[bytes], path: Path, is_over: threading.Event) -> None:
         raise
 
 
-def _chunks(file: IO[bytes], is_over: threading.Event) -> Iterator[bytes]:
-    while chunk := file.read(_CHUNK_BYTES):
+def _until(chunks: Iterable[bytes], is_over: threading.Event) -> Iterator[bytes]:
+    for chunk in chunks:
         if is_over.is_set():
             raise OSError(errno.ECANCELED, "the daemon stops")
         yield chunk
@@ -124,7 +106,8 @@ def copy_attachments(
             size = os.fstat(file.fileno()).st_size
             if shutil.disk_usage(folder).free < size + reserved:
                 raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
-            copy_whole(file, folder / name, is_over)
+            chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
+            copy_whole(chunks, folder / name, is_over)
     _forget_deleted(folder, whole)
 
 
@@ -191,16 +174,16 @@ class ScheduledBackups:
     """Writes one backup a day into a folder, while the daemon runs."""
 
     def __init__(
-        self, folder: Path, home: Path, device: str, owner: "Owner", lock: asyncio.Lock
+        self, folder: Path, device: str, writer: BackupWriter, lock: asyncio.Lock
     ) -> None:
         """`device` is the id of this one; others may use the same folder.
 
         `lock` is held while there is a backup in the home: one at a time has room.
         """
         self._folder = folder.expanduser()
-        self._home = home
         self._stem = f"fractality-{device[:8]}-"
-        self._owner = owner
+        self._writer = writer
+        self._omitted: Sequence[str] = ()
         self._lock = lock
         self._is_over = threading.Event()
         """Set at the end: a daemon stops only when its threads do."""
@@ -235,16 +218,26 @@ class ScheduledBackups:
             await self._back_up(now, held)
         if self._complete_day != now.date():
             # Films may take hours. Whoever asks for a backup meanwhile gets it.
-            await asyncio.to_thread(self._write_attachments, now.date())
+            sources = await self._writer.sources()
+            for each in sources:
+                name = "" if each is sources[0] else f"{each.home.name[:8]}-"
+                await asyncio.to_thread(
+                    self._write_attachments, now.date(), each.home, name
+                )
             self._complete_day = now.date()
+        if self._omitted:
+            message = Message(
+                "backup.spaces_omitted",
+                "it omits shared spaces that could not be read: {spaces}",
+                spaces=", ".join(self._omitted),
+            )
+            raise StoreError(message)
 
     async def _back_up(self, now: datetime, held: Iterable[date]) -> None:
         now_ms = int(now.timestamp() * 1000)
-        async with self._lock:
-            with await self._owner.run(
-                lambda replica: back_up(replica, self._home, now_ms)
-            ) as file:
-                await asyncio.to_thread(self._write, file, now.date(), held)
+        async with self._lock, self._writer.made(now_ms) as made:
+            await asyncio.to_thread(self._write, made, now.date(), held)
+        self._omitted = made.omitted
 
     def _held(self) -> list[date]:
         """Return the days of which the folder has a backup of this device."""
@@ -256,20 +249,25 @@ class ScheduledBackups:
                     held.append(day)
         return held
 
-    def _write(self, file: IO[bytes], day: date, held: Iterable[date]) -> None:
+    def _write(self, made: MadeBackup, day: date, held: Iterable[date]) -> None:
         """Copy a backup into the folder, and delete what is not needed any more."""
-        copy_whole(file, self._path(day), self._is_over)
-        note_backup(self._home)
+        chunks = chain(
+            made.store_chunks(has_attachments=False),
+            made.last_chunks(has_attachments=False),
+        )
+        copy_whole(chunks, self._path(day), self._is_over)
+        for source in made.stores:
+            note_backup(source.home)
         for each in superfluous([*held, day]):
             self._path(each).unlink(missing_ok=True)
 
-    def _write_attachments(self, day: date) -> None:
+    def _write_attachments(self, day: date, home: Path, name: str) -> None:
         """Copy new attachments, as far as they leave room for later backups."""
         reserved = _MOST_KEPT * self._path(day).stat().st_size
         try:
             copy_attachments(
-                self._home,
-                self._folder / f"{self._stem}{FILES_NAME}",
+                home,
+                self._folder / f"{self._stem}{name}{FILES_NAME}",
                 reserved,
                 self._is_over,
             )

@@ -32,8 +32,9 @@ from fractality_client.spaces import (
 _ANSWER_SECONDS: Final = 5.0
 _REPLACE: Final = (
     "Your other spaces are not affected. Copy {folder} to a safe place, and run:"
-    " fractality space leave {id} --force. Then ask an admin for a new invitation, or"
-    " restore a backup: fractality space restore FILE --as MEMBER"
+    " fractality space leave {id} --force. Then run 'fractality space follow {id}' if"
+    " another device of yours has it. Or ask an admin for an invitation, or restore a"
+    " backup: fractality space restore FILE"
 )
 _RESTART: Final = "Restart the daemon. If the space stays closed, check its log."
 
@@ -110,7 +111,7 @@ def _in_space(finding: Finding, space: str) -> Finding:
 
 
 def _backup(folder: Path) -> str:
-    """Return its age. An old one is no fault: most members cannot restore one."""
+    """Return its age. An old one is the fault of the personal backup, which has it."""
     try:
         return backup_age(folder)
     except CheckFailedError as error:

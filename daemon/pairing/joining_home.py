@@ -12,6 +12,7 @@ from typing import TypeVar
 import msgspec
 
 from crdt.errors import ConflictError
+from crdt.graph.records import LAND_KEY
 from crdt.ids import format_id
 from crdt.replica.replica import Replica
 from crdt.store.database import Database
@@ -118,7 +119,10 @@ def check_replaceable(replica: Replica) -> None:
     """Raise `ConflictError` if joining would lose thoughts or devices."""
     members = replica.roster.members.values()
     has_others = sum(not member.is_removed for member in members) > 1
-    if not replica.totals.journal and not has_others:
+    keys = replica.index.keys
+    # The land's node alone may have records of shared spaces, which are written again.
+    has_nodes = len(keys) > bool(keys.number(LAND_KEY))
+    if not (replica.totals.journal and has_nodes) and not has_others:
         return
     held = (
         Message("pairing.has_devices", "has other devices")

@@ -70,6 +70,7 @@ async def recover_home(
         membership.roster.statements,
         found.addresses,
         found.folders,
+        recovery_seed=person.recovery_seed,
     )
     make_private(home)
     with locked(home):

@@ -1,6 +1,7 @@
 """Joins a shared space in two steps, so that the person sees what they agree to.
 
-Rule: this only ever adds a folder. It takes no invitation to a personal space.
+Rule: it takes no invitation to a personal space. A copy that was removed, or that has
+followed by itself meanwhile, goes on with the new key.
 """
 
 import asyncio
@@ -12,6 +13,7 @@ from typing import Final, Generic, TypeVar
 from crdt.errors import ConflictError, FractalityError
 from crdt.ids import format_id
 from crdt.roster.member_names import name_of_device
+from crdt.roster.statement_kinds import Role
 from daemon.home.home_exchange import write_device
 from daemon.pairing.afar import TypedPlace
 from daemon.pairing.joining import (
@@ -22,6 +24,10 @@ from daemon.pairing.joining import (
     join,
 )
 from daemon.pairing.joining_home import new_device_of
+from daemon.spaces.coordinator import SpaceCoordinator
+from daemon.spaces.installing import check_role_fits, install_device
+from daemon.spaces.open_space import is_admitted
+from daemon.spaces.recovering import refusing_relays
 from daemon.spaces.spaces import SharedSpace, SharedSpaces
 from fractality_client.messages import Message
 from transport.pairing.causes import PairingError
@@ -79,9 +85,14 @@ class SpaceJoiner(Generic[Served]):
     """Holds the one invitation that waits for the person's answer."""
 
     def __init__(
-        self, spaces: SharedSpaces[Served], deps: JoinDeps, wall_ms: Callable[[], int]
+        self,
+        spaces: SharedSpaces[Served],
+        coordinator: SpaceCoordinator,
+        deps: JoinDeps,
+        wall_ms: Callable[[], int],
     ) -> None:
         self._spaces = spaces
+        self._coordinator = coordinator
         self._deps = deps
         self._wall_ms = wall_ms
         self._waiting: _Attempt[Served] | None = None
@@ -142,7 +153,7 @@ class SpaceJoiner(Generic[Served]):
         async def agree(proposal: Proposal) -> str:
             if not proposal.role:
                 raise ConflictError(_NOT_SHARED)
-            spaces.check_room(format_id(proposal.space))
+            await self._check(proposal)
             attempt.proposal.set_result(proposal)
             try:
                 return await asyncio.wait_for(attempt.name, LIFETIME_MS / 1000)
@@ -166,4 +177,30 @@ class SpaceJoiner(Generic[Served]):
                 if error.cause in _CAUSES:
                     raise ConflictError(_CAUSES[error.cause]) from None
                 raise
-            return await spaces.add(format_id(joined.keys.space_id), folder)
+            space = format_id(joined.keys.space_id)
+            async with self._coordinator.changing() as person:
+                local = person.state.of(space)
+                local.has_followed = False
+                local.spreads |= not person.others(space, "joined")
+                if space not in spaces:
+                    return await spaces.add(space, folder)
+                return await install_device(
+                    spaces, new_device_of(joined), self._wall_ms()
+                )
+
+    async def _check(self, proposal: Proposal) -> None:
+        """Raise `ConflictError` if this device cannot take an offer."""
+        person, space_id = self._coordinator.person, format_id(proposal.space)
+        held = await person.spaces.find(space_id)
+        space = held.served if held else None
+        # Any member knows the id, and could offer a roster of their own under it.
+        if (
+            space is None
+            or space.identity.person_public_key != proposal.person_public_key
+        ):
+            person.spaces.check_room(space_id)
+            return
+        is_in = is_admitted(space) and not refusing_relays(space)
+        if is_in and not person.state.of(space_id).has_followed:
+            person.spaces.check_room(space_id)
+        await check_role_fits(space, Role(proposal.role))

@@ -2,13 +2,11 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from functools import partial
 from typing import Final
 
 import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
-from crdt.replica.replica import Replica
 from crdt.roster.member_names import check_member
 from crdt.roster.roster import Member, Role
 from crdt.roster.rules import MAX_READERS, readers
@@ -17,6 +15,7 @@ from daemon.attachments.attachments import Attachments
 from daemon.devices.overview import Overview
 from daemon.devices.space_view import SpaceView
 from daemon.pairing.pairing import MemberOffer, Pairing
+from daemon.spaces.installing import has_unaccepted
 from fractality_client.messages import Message
 
 _BY_RIGHTS: Final = [Role.ADMIN, Role.WRITER, Role.READER]
@@ -61,12 +60,24 @@ def offer_for(view: SpaceView, name: str, role: Role | None) -> MemberOffer:
     if role not in (None, member.role):
         message = Message(
             "space.other_role",
-            "{name} is in this space with another role. To change it, remove them and"
-            " invite them again. For another person, choose another name.",
+            "{name} is in this space with another role. To change it, use 'fractality"
+            " space role'. For another person, choose another name.",
             name=member.name,
         )
         raise ConflictError(message)
     return MemberOffer(member.name, member.role)
+
+
+def member_for_admin(view: SpaceView, name: str) -> SpaceMember:
+    """Return a member if this device is an admin, or raise a `RefusedError`."""
+    _check_admin(view)
+    member = _find(view, name)
+    if member is None:
+        message = Message(
+            "space.no_member", "This space has no member named {name}.", name=name
+        )
+        raise NotFoundError(message)
+    return member
 
 
 async def remove_member(devices: Overview, pairing: Pairing, name: str) -> None:
@@ -75,13 +86,7 @@ async def remove_member(devices: Overview, pairing: Pairing, name: str) -> None:
     Each removal changes the key.
     """
     view = devices.mesh.view
-    _check_admin(view)
-    member = _find(view, name)
-    if member is None:
-        message = Message(
-            "space.no_member", "This space has no member named {name}.", name=name
-        )
-        raise NotFoundError(message)
+    member = member_for_admin(view, name)
     if any(each.device == view.identity.device for each in member.devices):
         message = Message(
             "space.remove_self",
@@ -98,16 +103,16 @@ async def check_leaving(devices: Overview, files: Attachments) -> None:
     """Raise `ConflictError` if others would miss this device's copy or its rights."""
     view = devices.mesh.view
     own = view.member(view.identity.device)
-    if own is not None and await devices.owner.run(partial(_has_unaccepted, own)):
+    if await devices.owner.run(has_unaccepted):
         message = Message(
             "space.leave_unsent",
             "This device was removed before all its changes had reached the others."
             " Nothing was deleted. Export what you need, then leave by force.",
         )
         raise ConflictError(message, "force")
-    if own is None or not own.may_write:
+    if own is None or not own.role.may_write:
         return
-    has_written = bool(devices.owner.replica.totals.journal)
+    has_written = own.may_write and bool(devices.owner.replica.totals.journal)
     if has_written and not any(each.is_safe for each in devices.others()):
         message = Message(
             "space.leave_unsynced",
@@ -132,14 +137,6 @@ async def check_leaving(devices: Overview, files: Attachments) -> None:
             " force.",
         )
         raise ConflictError(message, "force")
-
-
-def _has_unaccepted(own: Member, replica: Replica) -> bool:
-    """Whether a removed device has written more than the others accept of it."""
-    if not own.is_removed:
-        return False
-    is_ahead = replica.vector.get(own.device, 0) > (own.accepted_through or 0)
-    return is_ahead or replica.seal_due_ms is not None
 
 
 def _find(view: SpaceView, name: str) -> SpaceMember | None:

@@ -51,7 +51,7 @@ DAMAGED_SPACE: Final = Message(
     "Its store is damaged. To get the space back, leave it, then ask an admin"
     " for a new invitation or restore a backup of it.",
 )
-_FAULT: Final = Message(
+SPACE_FAULT: Final = Message(
     "space.fault", "It had an internal error; see the daemon's log."
 )
 
@@ -119,10 +119,20 @@ class SharedSpaces(RunningPart, Generic[Served]):
             each.stop.set()
         await asyncio.gather(*self._tasks.values())
 
+    def __contains__(self, space: object) -> bool:
+        """Whether this device has a copy of the space with an id."""
+        return space in self._spaces
+
+    @property
+    def held(self) -> list[SharedSpace[Served]]:
+        """All, also those that are still opening. Any thread may ask."""
+        return [*self._spaces.values()]
+
     @property
     def opened(self) -> list[Served]:
         """Those that are open now."""
-        return [x.served for x in self._spaces.values() if x.served is not None]
+        found = [each.served for each in self.held]
+        return [each for each in found if each is not None]
 
     async def all(self) -> list[SharedSpace[Served]]:
         """Return all, once each is open or has failed."""
@@ -132,8 +142,9 @@ class SharedSpaces(RunningPart, Generic[Served]):
     async def find(self, space: str) -> SharedSpace[Served] | None:
         """Return the space with an id, once it is open or has failed."""
         found = self._spaces.get(space)
-        if found is not None:
+        while found is not None and not found.is_settled.is_set():
             await found.is_settled.wait()
+            found = self._spaces.get(space)  # it may be reopening by now
         return found
 
     async def get(self, space: str) -> SharedSpace[Served]:
@@ -187,15 +198,34 @@ class SharedSpaces(RunningPart, Generic[Served]):
                 self._rename(space.folder, folder / space.id)
                 del self._spaces[space.id], self._tasks[space.id]
 
+    async def reopen(
+        self, space: SharedSpace[Served], change: Callable[[Path], None]
+    ) -> SharedSpace[Served]:
+        """Close a space, change its folder in a thread, and open it. Requests wait."""
+        closing = self._tasks[space.id]
+
+        @asynccontextmanager
+        async def opening() -> AsyncIterator[Served]:
+            await closing
+            await asyncio.to_thread(change, space.folder)
+            async with self._open_space(space.folder) as served:
+                yield served
+
+        self._spaces[space.id].stop.set()
+        self._begin(space.folder, opening())
+        return await self.get(space.id)
+
     def _rename(self, folder: Path, to: Path) -> None:
         platform.patiently(lambda: folder.replace(to))
         platform.flush_path(self._folder)
         platform.flush_path(self._home)
 
-    def _begin(self, folder: Path) -> None:
+    def _begin(
+        self, folder: Path, opening: AbstractAsyncContextManager[Served] | None = None
+    ) -> None:
         space = self._spaces[folder.name] = SharedSpace[Served](folder)
         self._tasks[space.id] = asyncio.create_task(
-            _run(space, self._open_space(folder))
+            _run(space, opening or self._open_space(folder))
         )
 
 
@@ -222,7 +252,7 @@ async def _run(
 def _cause(error: Exception) -> str:
     if isinstance(error, DamagedError | WrongKeyError):
         return DAMAGED_SPACE  # their own advice is for the personal space
-    return message_of(error) if isinstance(error, FractalityError) else _FAULT
+    return message_of(error) if isinstance(error, FractalityError) else SPACE_FAULT
 
 
 async def _cancel(tasks: set[asyncio.Task[object]]) -> None:

@@ -4,6 +4,8 @@ They bring members and keys. After that the place is used as by any other device
 """
 
 import asyncio
+from collections.abc import Container
+from itertools import accumulate
 from typing import Final
 
 from crdt.errors import PeerError
@@ -16,6 +18,7 @@ from transport.folder_sync.sealed_file import FileKind
 from transport.link import Link, LinkClosedError
 from transport.relay.failures import RelayError
 from transport.space_sync.frames import (
+    MAX_STATEMENTS_BYTES,
     Bye,
     Condition,
     Farewell,
@@ -31,15 +34,18 @@ ASK_SECONDS: Final = 20.0
 MAX_ASKED_BYTES: Final = 64 * 1024 * 1024
 
 
-async def ask_statements(link: Link, space: SpaceId, roster: Roster) -> list[bytes]:
+async def ask_statements(
+    link: Link, space: SpaceId, roster: Roster, *, gives: bool = False
+) -> list[bytes]:
     """Return the statements that a relay has beyond `roster`, not checked yet.
 
-    This is the beginning of a session in which nothing is given. Closes the link.
-    Raises `RelayError`.
+    This is the beginning of a session in which nothing is given, or with `gives` one
+    frame of statements. Closes the link. Raises `RelayError`.
     """
     # No roster has this fingerprint, so the relay expects the request.
     hello = Hello(space, bytes(8), 0, bytes(32), {}, 0, Condition.PAUSED)
     found, size = list[bytes](), 0
+    has_all, is_kept = False, not gives
     try:
         async with asyncio.timeout(ASK_SECONDS):
             await link.send(encode(hello))
@@ -47,12 +53,17 @@ async def ask_statements(link: Link, space: SpaceId, roster: Roster) -> list[byt
             while size <= MAX_ASKED_BYTES:
                 encoded = await link.receive()
                 size += len(encoded)
-                if isinstance(frame := decode(encoded), Statements):
+                frame = decode(encoded)
+                if isinstance(frame, Statements):
                     found += frame.statements
-                    if frame.is_last:
-                        await link.send(encode(Bye(Farewell.CLOSING)))
-                        return found
-                    await link.send(encode(StatementsKept(bytes(32))))
+                    if not (has_all := frame.is_last):
+                        await link.send(encode(StatementsKept(bytes(32))))
+                elif isinstance(frame, RosterHashes) and gives:
+                    await link.send(encode(_lacking(roster, {*frame.hashes})))
+                is_kept = is_kept or isinstance(frame, StatementsKept)
+                if has_all and is_kept:
+                    await link.send(encode(Bye(Farewell.CLOSING)))
+                    return found
     except (TimeoutError, LinkClosedError):
         raise RelayError(RelayFailure.BROKE_OFF) from None
     except PeerError:
@@ -60,6 +71,12 @@ async def ask_statements(link: Link, space: SpaceId, roster: Roster) -> list[byt
     finally:
         await link.aclose()
     raise RelayError(RelayFailure.MALFORMED)
+
+
+def _lacking(roster: Roster, held: Container[bytes]) -> Statements:
+    new = [each.encoded for each in roster.statements if each.hash not in held]
+    count = sum(size <= MAX_STATEMENTS_BYTES for size in accumulate(map(len, new)))
+    return Statements(tuple(new[:count]), is_last=True)
 
 
 async def find_statements(folder: SealedFolder) -> dict[SpaceId, list[bytes]]:

@@ -11,6 +11,7 @@ from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.graph_view import CommittedView
 from crdt.read_model.meaning.land_reader import LandReader
 from crdt.read_model.meaning.vector_search import VectorSearch
+from daemon.api.service import Service
 from daemon.attachments.attachments import AttachmentDeps, Attachments, files_key
 from daemon.attachments.file_store import FileStore
 from daemon.attachments.in_threads import AttachmentsInThreads
@@ -31,8 +32,10 @@ from daemon.meaning.power import PowerSource
 from daemon.meaning.vector_sharing import VectorSharing
 from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.operations.backup_schedule import BackupSchedule
+from daemon.operations.backup_writer import BackupSource, BackupWriter
 from daemon.operations.backups import ScheduledBackups
 from daemon.operations.erasing import Erasing
+from daemon.spaces.spaces import SharedSpaces
 from daemon.wikilinks.link_reader import LinkReader
 from daemon.wikilinks.wikilinks import Wikilinks
 from daemon.wiring.store import OpenStore
@@ -181,13 +184,29 @@ async def open_notes_folders(
     return folders
 
 
-def make_backup_schedule(store: OpenStore) -> BackupSchedule:
+def make_backup_writer(store: OpenStore, spaces: SharedSpaces[Service]) -> BackupWriter:
+    """Return what backs up a shared space alone, or the personal one with all."""
+
+    async def sources() -> list[BackupSource]:
+        shared = [] if store.personal else await spaces.all()
+        return [
+            BackupSource(store.home, store.owner),
+            *(
+                BackupSource(e.folder, e.served.owner if e.served else None)
+                for e in shared
+            ),
+        ]
+
+    return BackupWriter((store.personal or store).owner, sources)
+
+
+def make_backup_schedule(store: OpenStore, writer: BackupWriter) -> BackupSchedule:
     """Return the schedule of automatic backups."""
     home, device = store.home, format_id(store.held.identity.device)
     return BackupSchedule(
         store.config.backup_folder,
         home,
-        lambda folder, lock: ScheduledBackups(folder, home, device, store.owner, lock),
+        lambda folder, lock: ScheduledBackups(folder, device, writer, lock),
         lambda name: change_settings(home, store.read_config, {"backup_folder": name}),
         store.owner,
     )

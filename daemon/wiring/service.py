@@ -4,7 +4,7 @@ import asyncio
 import os
 from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 
 from msgspec.structs import replace
@@ -24,14 +24,18 @@ from daemon.home.home_exchange import install_joined_device
 from daemon.home.upgrade import upgrade_home
 from daemon.meaning.model_choice import ModelChoice
 from daemon.meaning.model_downloads import ModelDownloads
+from daemon.notes_folders.notes_folders import NotesFolders
 from daemon.owner.owner import Owner
 from daemon.pairing.nearby import nearby_deps
+from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.joining import SpaceJoiner
+from daemon.spaces.recovering import StatementExchange
 from daemon.spaces.spaces import DAMAGED_SPACE, SharedSpaces
 from daemon.version import VERSION
 from daemon.wiring.circles import connect_circles
 from daemon.wiring.graph import (
     make_backup_schedule,
+    make_backup_writer,
     open_attachments,
     open_erasing,
     open_land,
@@ -62,10 +66,13 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
         start.key.key,
         lambda folder: _open_shared(start, common, personal, folder),
     )
-    joiner = SpaceJoiner(spaces, nearby_deps(), start.clocks.wall_ms)
+    coordinator = SpaceCoordinator(start.clocks.awake_ms)
+    joiner = SpaceJoiner(spaces, coordinator, nearby_deps(), start.clocks.wall_ms)
     async with AsyncExitStack() as parts:
         store = await open_store(parts, start, common, None)
-        personal = await _open_service(store, spaces, joiner)
+        personal = await _open_service(store, spaces, joiner, coordinator)
+        await coordinator.begin(personal, spaces)
+        store.listeners.append(coordinator.committed)
         await parts.enter_async_context(spaces)
         parts.push_async_callback(joiner.close)
         yield personal
@@ -91,10 +98,18 @@ async def _open_shared(
         await asyncio.to_thread(_prepare, folder, start.key.key)
         async with AsyncExitStack() as parts:
             store = await open_store(parts, start, common, personal)
-            service = await _open_service(store, personal.spaces, personal.space_joiner)
+            service = await _open_service(
+                store, personal.spaces, personal.space_joiner, personal.coordinator
+            )
+            exchange = StatementExchange(
+                service, start.clocks, personal.coordinator.check_now
+            )
+            service.mesh.register(exchange)
+            await exchange.begin()
             await run_with(
                 parts,
                 _fail_with(store.owner),
+                exchange.run(),
                 service.peering.pairing.keep_time(),
                 service.backups.keep(),
             )
@@ -109,19 +124,35 @@ def _prepare(folder: Path, key: bytes) -> None:
     upgrade_home(folder, key, lambda text, has_steps: None)
 
 
+def _neighbours(
+    own: NotesFolders, personal: Service | None, spaces: SharedSpaces[Service]
+) -> dict[str, str]:
+    """Return the folders of other spaces; only the personal one gets their ids."""
+    return {
+        path: "" if personal else each.space
+        for each in filter(None, (personal, *spaces.opened))
+        if each.notes_folders is not own
+        for path in each.notes_folders.paths
+    }
+
+
 async def _fail_with(owner: Owner) -> None:
     await owner.wait_ended()
     raise StoreError(Message("space.store_failed", "Its store has failed."))
 
 
 async def _open_service(
-    store: OpenStore, spaces: SharedSpaces[Service], joiner: SpaceJoiner[Service]
+    store: OpenStore,
+    spaces: SharedSpaces[Service],
+    joiner: SpaceJoiner[Service],
+    coordinator: SpaceCoordinator,
 ) -> Service:
     """Open the parts of one space."""
     parts, personal = store.parts, store.personal
     access = await open_api_access(store)
     notices = Notices(store.events.is_awaited)
     mesh = await make_mesh(store, notices)
+    mesh.register(coordinator)
     wikilinks = await open_wikilinks(store, mesh)
     link_reader = await open_link_reader(store)
     live = await open_live(store, mesh)
@@ -130,6 +161,7 @@ async def _open_service(
     circles = await connect_circles(store, mesh, meaning)
     attachments = await open_attachments(store, mesh)
     notes = await open_notes_folders(store, attachments, wikilinks)
+    notes.neighbours = partial(_neighbours, notes, personal, spaces)
     peering = await serve_peers(
         store, mesh, notices, circles.circles, attachments, notes=notes
     )
@@ -150,6 +182,7 @@ async def _open_service(
     else:
         downloads, phones = personal.downloads, personal.phones
         is_home_token = personal.is_home_token
+    backup_writer = make_backup_writer(store, spaces)
     database, index = store.database, store.owner.replica.index
     return Service(
         home=store.home,
@@ -157,6 +190,7 @@ async def _open_service(
         personal=personal,
         spaces=spaces,
         space_joiner=joiner,
+        coordinator=coordinator,
         is_home_token=is_home_token,
         space=format_id(store.held.keys.space_id),
         identity=store.held.identity,
@@ -191,5 +225,6 @@ async def _open_service(
         snapshot=lambda: GraphSnapshot(database, index, store.held.identity.device),
         erasing=erasing,
         file_copies=attachments.safe_on,
-        backups=make_backup_schedule(store),
+        backups=make_backup_schedule(store, backup_writer),
+        backup_writer=backup_writer,
     )

@@ -230,6 +230,14 @@ def hardware_address(interface: str, neighbour: str) -> str | None:
     return None
 
 
+def notification_commands(title: str, text: str) -> list[list[str]]:
+    """Return commands of which one may show a notification. Texts have no quotes."""
+    name = "org.freedesktop.Notifications"
+    call = ["busctl", "--user", "--", "call", name, "/" + name.replace(".", "/"), name]
+    values = ["susssasa{sv}i", title, "0", "", title, text, "0", "0", "-1"]
+    return [["notify-send", title, text], [*call, "Notify", *values]]
+
+
 def is_on_battery() -> bool:
     """Whether the machine runs on its battery; False if that is unknown. May wait."""
     return _is_discharging(_POWER_SUPPLIES)

@@ -134,6 +134,11 @@ def hardware_address(interface: str, neighbour: str) -> str | None:
     return found and ":".join(each.zfill(2) for each in found[1].split(":"))
 
 
+def notification_commands(title: str, text: str) -> list[list[str]]:
+    script = f'display notification "{text}" with title "{title}"'
+    return [["/usr/bin/osascript", "-e", script]]
+
+
 def is_on_battery() -> bool:
     return "'Battery Power'" in _output("/usr/bin/pmset", "-g", "batt")
 

@@ -130,6 +130,17 @@ def lower_priority() -> None:
     _kernel.SetPriorityClass(c_void_p(-1), _BELOW_NORMAL)
 
 
+def notification_commands(title: str, text: str) -> list[list[str]]:
+    script = (
+        "Add-Type -AssemblyName System.Windows.Forms, System.Drawing;"
+        " $n = New-Object System.Windows.Forms.NotifyIcon;"
+        " $n.Icon = [System.Drawing.SystemIcons]::Information; $n.Visible = $true;"
+        f" $n.ShowBalloonTip(8000, '{title}', '{text}', 'Info');"
+        " Start-Sleep 8; $n.Dispose()"
+    )
+    return [["powershell", "-NoProfile", "-WindowStyle", "Hidden", "-Command", script]]
+
+
 def is_on_battery() -> bool:
     # `SYSTEM_POWER_STATUS` begins with `ACLineStatus`: 0 offline, 255 unknown.
     status = (ctypes.c_ubyte * 12)()

@@ -65,10 +65,7 @@ def found(page: Page) -> None:
     page.get_by_label("Your name in it").fill("Ada")
     check(page, "new")
     press(page, "Create")
-    expect(page.locator(".words li")).to_have_count(24)
     expect(line(page)).to_contain_text("Only you")
-    check(page, "words")
-    press(page, "I have written them down")
 
 
 def invite_and_join(one: Page, other: Page, address: str) -> None:

@@ -1,5 +1,7 @@
 """Conflicts by the commands and the API of real daemons."""
 
+import re
+
 import pytest
 
 from tests.compat.programs import TODAY, ask
@@ -31,7 +33,8 @@ def test_the_command_lists_and_settles_all(tmp_path):
             contradict(daemon.api, key, *texts)
         listed = TODAY.run(daemon.home, "conflicts").stdout
         assert listed.count("second  - row") == 140
-        assert "\n  one\n  two\n" in TODAY.run(daemon.home, "status").stdout
+        status = TODAY.run(daemon.home, "status").stdout
+        assert re.findall(r"conflict (\w+): ", status) == ["one", "two"]
 
         settle = daemon.home, "conflicts", "one", "--keep", "second"
         assert TODAY.run(*settle).stdout == "Settled 70 conflicts.\n"

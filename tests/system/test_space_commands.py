@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from crdt.keys.phrase import words_in
 from daemon.home.home import has_store
 from daemon.home.setup import change_passphrase, open_key
 from daemon.operations.space_examination import examine_spaces
@@ -37,8 +36,9 @@ def labels(api):
 
 def test_two_people_meet_and_part(daemon, tmp_path):
     """The joiner is asked first, and nobody sees a name of a personal space."""
-    shown = done(daemon, "space", "new", "club", "--as", "Ann")
-    words = " ".join(words_in(shown.partition("this space.\n")[2].partition("To w")[0]))
+    words = CommandLine(daemon.home).json("space", "new", "club", "--as", "Ann")[
+        "words"
+    ]
     assert "club" in done(daemon, "words", "--check", "--space", "club", input=words)
     space = next(each.id for each in list_spaces(daemon.home) if each.name == "club")
     done(daemon, "add", "Minutes", "--space", "club")
@@ -66,7 +66,7 @@ def test_two_people_meet_and_part(daemon, tmp_path):
         assert "laptop" not in done(bob, "devices", "--space", "club")
         assert "Ann, computer" in done(bob, "why", "--space", "club")
 
-        assert "backups" in done(daemon, "space", "remove", "club", "Bob", "--yes")
+        assert "new key" in done(daemon, "space", "remove", "club", "Bob", "--yes")
         assert [each["name"] for each in listed(daemon, space)["members"]] == ["Ann"]
         done(bob, "space", "leave", "club", "--yes")
         assert len(list_spaces(bob.home)) == 1
@@ -142,13 +142,13 @@ def test_a_space_is_backed_up_damaged_and_restored(tmp_path: Path):
     restoring = ["space", "restore", "--as", "Ann"]
     daily.mkdir()
     with serving(home) as daemon:
+        done(daemon, "backup", str(own))
         made = line.json("space", "new", "family", "--as", "Ann")
         space, words = made["space"]["id"], made["words"]
         graph = open_graph(home=home, space="family")
         file = graph.attach(graph.add("Roof").key, "roof.txt", b"tiles")
-        assert "Shared spaces are not included" in done(daemon, "backup", str(own))
         with_all = [str(shared), "--with-attachments", "--space", "family"]
-        assert "removed" in done(daemon, "backup", *with_all)
+        done(daemon, "backup", *with_all)
         inside = line.run("backup", "--schedule", str(home), "--space", "family")
         assert "must not be in the home" in inside.stderr
         done(daemon, "backup", "--schedule", str(daily), "--space", "family")

@@ -62,7 +62,7 @@ def test_a_shared_folder_in_the_vault_stays_apart(tmp_path, is_vault_first):
 
 
 def test_personal_files_are_shared_only_on_purpose(tmp_path):
-    """Then the personal nodes stay as they were; no other nesting is allowed."""
+    """Then the personal nodes go to the trash; no other nesting is allowed."""
     vault = tmp_path / "outer" / "notes"
     family = vault / "family"
     write(family / "trip.md")
@@ -82,7 +82,7 @@ def test_personal_files_are_shared_only_on_purpose(tmp_path):
         (family / "trip.md").unlink()
         write(family / "plan.md")
         assert "plan" in labels(shared)
-        assert labels(daemon.api) == {"trip"}
+        wait_until(lambda: labels(daemon.api) == set())
 
         shutil.rmtree(family)
         write(family / "secret.md")

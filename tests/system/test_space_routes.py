@@ -43,7 +43,13 @@ def send(api: Api, route: Route, space: str | None) -> tuple[int, bytes]:
 
 def held(api: Api) -> list[object]:
     paths = "pins", "programs", "files", "undo", "activity", "daily-notes/template"
-    return [api.space()["digest"], *(api.get(f"/v1/{each}") for each in paths)]
+    # Not the digest: the personal space records each new shared one.
+    listed = (api.get(f"/v1/{each}")["items"] for each in ("nodes", "edges"))
+    graph = [
+        (e.get("key"), e.get("id"), e.get("version")) for each in listed for e in each
+    ]
+    texts = [api.request("GET", node_path(key, "/body")).content for key in "ab"]
+    return [graph, texts, *(api.get(f"/v1/{each}") for each in paths)]
 
 
 @pytest.mark.parametrize("name", ["one", "personal"])

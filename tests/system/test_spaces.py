@@ -130,10 +130,9 @@ def test_a_member_is_removed_with_all_devices(people: list[Daemon]) -> None:
     for daemon in (ben, other):
         wait_until(lambda d=daemon: listed(d, space)["role"] == "removed")
         assert in_space(daemon, space).request("GET", "/v1/nodes/later").status == 404
-    again = ben.api.request("POST", JOINING, invite(ada, space, "Ben", "reader"))
-    assert code_of(again) == (409, "space.already_here")
-    assert ben.api.request("DELETE", people_path).status == 204
     wait_equal(in_space(ada, space), join_space(ada, space, ben, "Ben", "reader"))
+    again = ben.api.request("POST", JOINING, invite(ada, space, "Ben"))
+    assert code_of(again) == (409, "space.already_here")
 
 
 def test_leaving_loses_nothing_unasked(people: list[Daemon]) -> None:

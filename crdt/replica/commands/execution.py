@@ -39,6 +39,7 @@ from crdt.graph.commands import (
     Revive,
     SetAside,
     SetOrigin,
+    TrashMoved,
     Undo,
 )
 from crdt.graph.origin import (
@@ -90,7 +91,7 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return _set_origin(batch, command)
         case DeriveEdges():
             return derive_edges(batch, command)
-        case DeleteNode() | SetAside():
+        case DeleteNode() | SetAside() | TrashMoved():
             return delete_node(batch, command)
         case RestoreNode():
             return _restore(batch, command)

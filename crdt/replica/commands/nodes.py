@@ -22,8 +22,10 @@ from crdt.graph.commands import (
     RestoreNode,
     Revive,
     SetAside,
+    TrashMoved,
 )
 from crdt.graph.origin import (
+    MOVED,
     as_unused,
     as_used,
     is_erased,
@@ -130,13 +132,19 @@ def patch_node(batch: WriteBatch, command: PatchNode) -> Outcome:
     return replace_node(batch, number, before, metadata=metadata, **changed)
 
 
-def delete_node(batch: WriteBatch, command: DeleteNode | SetAside) -> Outcome:
+def delete_node(
+    batch: WriteBatch, command: DeleteNode | SetAside | TrashMoved
+) -> Outcome:
     """Stage that a visible node goes to the trash."""
     number, before = visible_node(batch, command.key)
     if isinstance(command, SetAside):
         return set_aside(batch, number, before)
     # One that was set aside can be visible again by an edit of another device.
-    return to_trash(batch, number, before, as_used(before.metadata))
+    metadata = as_used(before.metadata)
+    if isinstance(command, TrashMoved):
+        deleted_ms = max(before.updated_ms, batch.now_ms)
+        metadata = {**metadata, MOVED: [command.space, deleted_ms]}
+    return to_trash(batch, number, before, metadata)
 
 
 def set_aside(batch: WriteBatch, number: int, before: Node) -> Outcome:

@@ -20,6 +20,7 @@ from typing import Final
 import apsw
 import msgspec
 
+from crdt.graph.origin import MOVED
 from crdt.ids import DeviceId, NodeKey
 from crdt.index.graph_index import TRASHED
 from crdt.read_model.past.node_past import DELETED_BY_SOMEBODY
@@ -77,8 +78,9 @@ class _Stored(msgspec.Struct, frozen=True, array_like=True):
 class MassDeletions:
     """Decides which deletions wait, and knows the answers."""
 
-    def __init__(self, connection: apsw.Connection) -> None:
+    def __init__(self, connection: apsw.Connection, *, is_shared: bool) -> None:
         """Read the questions and answers."""
+        self._is_shared = is_shared
         self._connection = connection
         row = connection.execute(
             "SELECT value FROM setting WHERE name = ?", (_SETTING,)
@@ -218,8 +220,8 @@ class MassDeletions:
         rows = self._connection.execute(
             "SELECT deleted_ms, key FROM node WHERE state = ?1 AND updated_ms >= ?2"
             f" AND deleted_ms >= ?2 AND changed_by = ?3 AND {DELETED_BY_SOMEBODY}"
-            " ORDER BY deleted_ms",
-            (TRASHED, since_ms, number),
+            " AND (?4 OR instr(coalesce(metadata, ''), ?5) = 0) ORDER BY deleted_ms",
+            (TRASHED, since_ms, number, self._is_shared, f'"{MOVED}":'),
         )
         found = (Deletion(time_ms, NodeKey(key)) for time_ms, key in rows)
         return deque(found, maxlen=_MAX_KNOWN)

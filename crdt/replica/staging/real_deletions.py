@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Iterable
 from itertools import chain
 
-from crdt.graph.origin import is_erased, is_made_for_link, is_marked
+from crdt.graph.origin import is_erased, is_made_for_link, is_marked, moved_to
 from crdt.graph.records import Node
 from crdt.read_model.past.node_past import fields_of, write_deleted
 from crdt.replica.staging.mass_deletions import Deletion
@@ -24,6 +24,15 @@ def real_deletions(batch: WriteBatch, trashed: Iterable[Deletion]) -> list[Delet
     """
     once = {each.key: each for each in trashed}
     return [each for each in once.values() if _is_deleted(batch, each)]
+
+
+def without_moved(batch: WriteBatch, deleted: Iterable[Deletion]) -> list[Deletion]:
+    """Return the deletions of a personal space but for moves to shared ones.
+
+    Nothing here can bear that mark out, so these nodes stay listed in the trash.
+    """
+    nodes = ((each, batch.node(batch.index.keys.number(each.key))) for each in deleted)
+    return [each for each, node in nodes if not (node and moved_to(node))]
 
 
 def _is_deleted(batch: WriteBatch, deletion: Deletion) -> bool:

@@ -1,7 +1,7 @@
 """Routes of the person's devices: list, rename and remove them, and sync with them."""
 
 from http import HTTPStatus
-from typing import Literal
+from typing import Final, Literal
 
 import msgspec
 from aiohttp import web
@@ -9,13 +9,18 @@ from aiohttp import web
 from crdt.errors import InvalidError
 from crdt.ids import DeviceId, format_id, parse_id
 from crdt.roster.member_names import name_of_device
+from daemon.api.attention_shapes import AttentionDocument, attention_document
 from daemon.api.devices.outer_address import OuterDocument, outer_document
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.devices.report import DeviceReport
 from daemon.interchange.timestamps import format_time
+from daemon.spaces.person import PersonSpaces
+from daemon.spaces.revoking import invited_by, pending_revocations
 from fractality_client.messages import Message
 from fractality_client.shapes import WithMessages
+
+_REVOKE_SECONDS: Final = 20.0
 
 
 class NamedId(msgspec.Struct, frozen=True):
@@ -57,6 +62,25 @@ class DeviceDocument(WithMessages, frozen=True):
     """Of a relay added here: names of the devices that may not know it yet."""
     keeps_confirmations: bool | None = None
     """Of a linked relay: false if it is too old to tell what devices have got."""
+
+
+class RevokedInSpace(msgspec.Struct, frozen=True):
+    """How far a removal from the personal space has come in a shared one."""
+
+    id: str
+    name: str
+    pending: list[AttentionDocument]
+    """Empty if no revoked device is left in it."""
+    invited: list[str]
+    """Devices of others that it has added; they stay."""
+
+
+class RevokedDevice(DeviceDocument, frozen=True):
+    """A device that has just been removed."""
+
+    paired: list[str] = msgspec.field(default_factory=list)
+    """Other devices of the person that it has paired; they stay."""
+    spaces: list[RevokedInSpace] = msgspec.field(default_factory=list)
 
 
 class DeviceList(msgspec.Struct, frozen=True):
@@ -202,11 +226,30 @@ async def patch_device(call: Call, body: DevicePatch) -> web.Response:
     return json_response(device_document(report))
 
 
-@route("DELETE /v1/devices/{id}", "Remove a device permanently", {200: DeviceDocument})
+@route("DELETE /v1/devices/{id}", "Remove a device permanently", {200: RevokedDevice})
 async def delete_device(call: Call) -> web.Response:
-    """Remove a device permanently; new changes are encrypted with a new key."""
-    report = await call.service.devices.revoke(device_of(call))
-    return json_response(device_document(report))
+    """Remove a device permanently, a personal one from the shared spaces too."""
+    service, device = call.service, device_of(call)
+    document = device_document(await service.devices.revoke(device))
+    revoked = RevokedDevice(**msgspec.structs.asdict(document))
+    if not service.is_shared and not service.mesh.view.is_relay(device):
+        await service.coordinator.wait_settled(_REVOKE_SECONDS)
+        person = service.coordinator.person
+        revoked.paired.extend(invited_by(person, service, device))
+        spaces = {*person.elsewhere(), *(each.id for each in service.spaces.held)}
+        revoked.spaces.extend(_revoked_in(person, e, device) for e in sorted(spaces))
+    return json_response(revoked)
+
+
+def _revoked_in(person: PersonSpaces, space: str, device: DeviceId) -> RevokedInSpace:
+    opened, name = person.opened(space), person.space_name(space)
+    pending = pending_revocations(person, space, opened)
+    return RevokedInSpace(
+        space,
+        name,
+        [attention_document(each, space, name) for each in pending],
+        invited_by(person, opened, device) if opened else [],
+    )
 
 
 @route("GET /v1/peers", "List the links to other devices", {200: PeerList})

@@ -33,6 +33,9 @@ async def list_relays(call: Call) -> web.Response:
 async def post_relay(call: Call, body: RelayContent) -> web.Response:
     """Ask a relay to keep this space, and add it for all devices of the person."""
     report = await call.service.devices.add_relay(body.address)
+    if not call.service.is_shared and "#" in body.address:
+        async with call.service.coordinator.changing() as person:
+            person.state.relays[report.device] = body.address  # for new spaces
     return json_response(device_document(report), HTTPStatus.CREATED)
 
 

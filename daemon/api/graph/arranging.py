@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Annotated, Literal
 import msgspec
 from aiohttp import web
 
+from crdt.errors import ConflictError
 from crdt.graph.commands import PutNode
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
@@ -17,6 +18,7 @@ from daemon.api import shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import document
 from daemon.api.routing import Call, json_response, route
+from fractality_client.messages import Message
 from fractality_client.new_keys import END_BYTES, new_thought_key
 
 if TYPE_CHECKING:
@@ -112,6 +114,7 @@ class PlaceChoice(shapes.Request, frozen=True):
 )
 async def post_move(call: Call, body: MoveContent) -> web.Response:
     """Change paths, and the links that would mean something else; one undo for all."""
+    _check_personal(call, body.to)
     call.service.owner.check_writable()
     step = secrets.token_bytes(REQUEST_BYTES)
 
@@ -181,6 +184,7 @@ async def delete_tree_folder(call: Call, query: TreeFolder) -> web.Response:
 )
 async def post_tree_note(call: Call, body: NewNote) -> web.Response:
     """Make a note with a file, unless its name is taken."""
+    _check_personal(call, body.folder)
     call.service.owner.check_writable()
     step = secrets.token_bytes(REQUEST_BYTES)
 
@@ -248,3 +252,15 @@ async def put_place(call: Call, body: PlaceChoice) -> web.Response:
 
     await call.service.owner.run(change)
     return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+def _check_personal(call: Call, folder: str | None) -> None:
+    """Raise `ConflictError` if a folder of a vault belongs to a shared space."""
+    records = () if call.service.is_shared else call.service.coordinator.person.folders
+    if any(f"{folder}/".startswith(f"{each.vault}/{each.path}/") for each in records):
+        message = Message(
+            "share.folder_of_space",
+            "That folder belongs to a shared space. Nothing was changed. Move the note"
+            " to that space instead.",
+        )
+        raise ConflictError(message)

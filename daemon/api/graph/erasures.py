@@ -16,7 +16,7 @@ from crdt.replica.erasing.erasures import ErasureState
 from crdt.replica.replica import Replica
 from crdt.store.erasures import ErasureKind
 from daemon.api import shapes
-from daemon.api.remnants import Remnant, remnants
+from daemon.api.remnants import Remnant, moved_copies, remnants
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
 from daemon.interchange.timestamps import format_time
@@ -111,6 +111,7 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
                 "erasure.read_only", "This device may not write. Nothing was erased."
             )
         )
+    copies = await moved_copies(service, {each.key for each in nodes})
     kept = set(body.keys if body.versions else ())
     await service.erasing.erase(list(kept), ErasureKind.VERSIONS)
     whole = [each.key for each in nodes if each.key not in kept]
@@ -120,7 +121,7 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
     await service.erasing.scrub()
     is_scrubbed, remains = service.erasing.is_scrubbed, await remnants(service)
     return json_response(
-        ErasureDocument(len(nodes), nodes[:_SHOWN], is_scrubbed, remains)
+        ErasureDocument(len(nodes), nodes[:_SHOWN], is_scrubbed, copies + remains)
     )
 
 

@@ -10,10 +10,11 @@ from aiohttp import web
 from crdt.errors import InvalidError, NotFoundError
 from crdt.graph.commands import RestoreVersion, Undo
 from crdt.graph.derived import without_mark
-from crdt.graph.origin import shown_metadata
+from crdt.graph.origin import moved_to, shown_metadata
 from crdt.ids import DeviceId, NodeKey, format_id, parse_id
 from crdt.read_model.past.history import HistoryEntry, TextExcerpt
 from crdt.replica.replica import Replica
+from crdt.store.phones import Phone
 from daemon.api import shapes
 from daemon.api.graph.nodes import document
 from daemon.api.problems import ProblemError
@@ -103,6 +104,9 @@ class UndoDocument(msgspec.Struct, frozen=True):
     """The first of these nodes."""
     redo: int | None = None
     """After an undo: send it as `step` to take that undo back."""
+    copies_in: list[str] = msgspec.field(default_factory=list)
+    """If it brings back moved notes: the names of the spaces that keep their copies.
+    A shared space does not know the name, which is then empty."""
 
 
 class UndoContent(shapes.Request, frozen=True):
@@ -280,7 +284,12 @@ async def _plan(call: Call, redo: int = 0) -> UndoDocument:
             HTTPStatus.NOT_FOUND, Message("undo.nothing", "There is nothing to undo.")
         )
     plan, nodes = found
+    person = call.service.coordinator.person
+    is_named = not (call.service.is_shared or isinstance(call.holder, Phone))
+    spaces = {moved_to(node) for node in nodes.values()}
+    names = {person.space_name(e) if is_named else "" for e in spaces if e is not None}
     return UndoDocument(
+        copies_in=sorted(names),
         step=plan.step,
         time=format_time(plan.time_ms),
         nodes=len(plan.effects),

@@ -11,6 +11,7 @@ Rules of this file:
 
 import os
 import re
+from collections import Counter
 from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from functools import partial
@@ -21,7 +22,14 @@ import msgspec
 from aiohttp import web
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError, RefusedError
-from crdt.graph.commands import DeleteNode, Executable, ImportNode, PutBody, PutEdge
+from crdt.graph.commands import (
+    DeleteNode,
+    Executable,
+    ImportNode,
+    PutBody,
+    PutEdge,
+    TrashMoved,
+)
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
@@ -54,6 +62,8 @@ class MoveTarget(Request, frozen=True):
 
     to: str
     """The id of a space."""
+    dry_run: bool = False
+    """Only say what would cross."""
 
 
 class MovedNote(msgspec.Struct, frozen=True):
@@ -63,6 +73,8 @@ class MovedNote(msgspec.Struct, frozen=True):
     key: str
     """A new one if the former was taken there, or came from a path or an old label."""
     attachments: int
+    files: list[str]
+    """The names of these attachments."""
 
 
 class _Note(msgspec.Struct, frozen=True):
@@ -86,16 +98,23 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
         if note is None:  # it has just been deleted
             message = Message("node.not_found", "There is no node '{key}'.", key=key)
             raise NotFoundError(message)
+        names = [each.label for each in note.files]
+        if body.dry_run:
+            return json_response(MovedNote(body.to, key, len(names), names))
         node = await _copied(note.node, source, target)
         files = [await _copied(each, source, target) for each in note.files]
-        copy, request = _Note(node, note.text, files), os.urandom(REQUEST_BYTES)
+        copy, request = (
+            _Note(node, _without_paths(note), files),
+            os.urandom(REQUEST_BYTES),
+        )
         new_key = await target.owner.run(
             lambda replica: _write(replica, copy, target.wall_ms(), request)
         )
-        text = f"{node.label}\n{note.text}"
+        text = f"{node.label}\n{copy.text}"
         await target.wikilinks.link_new(new_key, text, request, placeholders=False)
-    await source.owner.run(lambda replica: _trash(replica, note, source.wall_ms()))
-    return json_response(MovedNote(body.to, new_key, len(files)))
+    to = "" if source.is_shared else body.to
+    await source.owner.run(lambda replica: _trash(replica, note, to, source.wall_ms()))
+    return json_response(MovedNote(body.to, new_key, len(names), names))
 
 
 @asynccontextmanager
@@ -121,6 +140,21 @@ def _read(replica: Replica, key: NodeKey) -> _Note | None:
     )
     files = [each for each in ends if each and described_file(each)]
     return _Note(node, body_text(replica, key), files)
+
+
+def _without_paths(note: _Note) -> str:
+    """Return a text without the folders of its attachments, which stay behind."""
+    from daemon.interchange.markdown.links import link_places, replaced  # slow to load
+    from daemon.sources.linking.rewriting import dialect_in
+
+    names = Counter(each.label.casefold() for each in note.files)
+    places = link_places(
+        note.text,
+        lambda link: names[link.target.rpartition("/")[2].casefold()] == 1,
+        dialect_in(note.node),
+        with_definitions=True,
+    )
+    return replaced(note.text, ((*each.folder, "") for each in places))
 
 
 async def _copied(node: Node, source: Service, target: Service) -> Node:
@@ -192,12 +226,12 @@ def _write(replica: Replica, note: _Note, now_ms: int, request: bytes) -> NodeKe
     return keys[0]
 
 
-def _trash(replica: Replica, copied: _Note, now_ms: int) -> None:
+def _trash(replica: Replica, copied: _Note, space: str, now_ms: int) -> None:
     now = _read(replica, copied.node.key)
     if now is None:
         return
     if now != copied:
         raise ConflictError(_CHANGED)
-    (outcome,) = replica.apply([DeleteNode(now.node.key)], now_ms)
+    (outcome,) = replica.apply([TrashMoved(now.node.key, space)], now_ms)
     if isinstance(outcome, RefusedError):
         raise outcome

@@ -346,8 +346,11 @@ async def get_export(call: Call, query: FormatQuery) -> web.StreamResponse:
             left_out = await asyncio.to_thread(
                 graph.left_out, file_format.leaves_out, service.wall_ms()
             )
+            counts: list[tuple[str, int]] = [*left_out.items()]
+            if not service.is_shared and (spaces := await service.spaces.all()):
+                counts.append(("spaces", len(spaces)))
             response.headers["Fractality-Left-Out"] = ", ".join(
-                f"{kind}={count}" for kind, count in left_out.items()
+                f"{kind}={count}" for kind, count in counts
             )
             chunks = file_format.write(graph)
             await send_chunks(call.request, response, chunks, is_in_the_way)

@@ -1,5 +1,6 @@
 """Commands that make, check and restore backups."""
 
+from collections.abc import Sequence
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
@@ -8,16 +9,19 @@ import msgspec
 
 from daemon.cli.asking import ask_new_passphrase, read_words
 from daemon.cli.commands.device import key_options, made_document, print_made
+from daemon.cli.commands.paused import print_paused
 from daemon.cli.commands.transfer import print_saved, refuse_existing, save_answer
 from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line
+from daemon.client import Document
 
 if TYPE_CHECKING:
     from crdt.store.key_sources import KeySource
-    from daemon.first_run.restoring import FoundAttachments
+    from daemon.first_run.restored_files import FoundAttachments
+    from daemon.first_run.restored_spaces import RestoredSpace
 
 _SCHEDULE: Final = "/v1/backup/schedule"
 _SHOWN: Final = 10
@@ -48,8 +52,8 @@ def backup(
 
     Restoring it with 'fractality restore FILE' requires your recovery phrase.
 
-    Shared spaces are not included: back up each with --space. Restoring such a backup
-    with 'fractality space restore' requires the recovery phrase of that space.
+    It includes your shared spaces. With --space it has only that one; restore it with
+    'fractality space restore'.
     """
     if (file is not None) + (schedule is not None) + no_schedule != 1:
         raise click.UsageError(
@@ -57,8 +61,6 @@ def backup(
         )
     if file is None:
         _change_schedule(session, schedule)
-        if schedule is not None:
-            _tell_of_spaces(session)
         return
     client = session.client()
     refuse_existing(file, force=force)
@@ -72,20 +74,12 @@ def backup(
                 f"The backup omits {many(lacking, 'attachment')} that this device does"
                 " not have."
             )
-    elif not session.as_json and items(client.get("/v1/files", {"limit": 1})):
+    elif not session.as_json and any(
+        items(each.get("/v1/files", {"limit": 1})) for _, each in session.clients()
+    ):
         hint("Attachments are not included. To include them, add --with-attachments.")
-    _tell_of_spaces(session)
-
-
-def _tell_of_spaces(session: Session) -> None:
-    if session.shared_id is not None:
-        hint(
-            "Restoring it requires the recovery phrase of this space, not your own."
-            " Every member can open it, also one who was removed: keep it out of their"
-            " reach."
-        )
-    elif session.has_shared_spaces():
-        hint("Shared spaces are not included. To back up one, add --space NAME.")
+    if omitted := answer.header("Fractality-Omitted-Spaces"):
+        hint(f"It omits shared spaces that could not be read: {safe_line(omitted)}")
 
 
 def _change_schedule(session: Session, folder: Path | None) -> None:
@@ -132,7 +126,7 @@ def restore(
         _check(session, file)
         return
     refuse_device(session.home)  # before the person types 24 words
-    made, found = restore_backup(
+    made, found, spaces = restore_backup(
         session.home,
         file,
         read_words(),
@@ -141,7 +135,7 @@ def restore(
         ask_passphrase=ask_new_passphrase,
     )
     if session.as_json:
-        print_json(made_document(made) | {"attachments": msgspec.to_builtins(found)})
+        print_json(made_document(made) | _restored(found, spaces))
         return
     click.echo("Restored the backup. This is now a new device of the same person.")
     print_attachments(found)
@@ -151,6 +145,9 @@ def restore(
         )
     click.echo()
     print_made(session, made)
+    for space in spaces:
+        _print_space(space)
+        print_paused(msgspec.to_builtins(space.paused))
     if all(each.kind != "backup_schedule" for each in made.paused):
         hint("Daily backups are off. To start: fractality backup --schedule FOLDER")
 
@@ -158,14 +155,28 @@ def restore(
 def _check(session: Session, file: Path) -> None:
     from daemon.first_run.restoring import check_backup
 
-    nodes, found = check_backup(file, read_words())
+    main, *spaces = check_backup(file, read_words())
+    nodes, found = main.nodes, main.attachments
     if session.as_json:
-        print_json({"nodes": nodes, "attachments": msgspec.to_builtins(found)})
+        print_json({"nodes": nodes} | _restored(found, spaces))
     else:
         click.echo(f"The graph is intact: {many(nodes, 'node')}.")
         print_attachments(found)
-    if found.is_faulty:
+        for space in spaces:
+            _print_space(space)
+    if any(each.fault or each.attachments.is_faulty for each in (main, *spaces)):
         click.get_current_context().exit(Exit.FAILED)
+
+
+def _restored(found: "FoundAttachments", spaces: Sequence["RestoredSpace"]) -> Document:
+    more = {"spaces": msgspec.to_builtins(spaces)} if spaces else {}
+    return {"attachments": msgspec.to_builtins(found), **more}
+
+
+def _print_space(space: "RestoredSpace") -> None:
+    state = space.fault or f"intact, {many(space.nodes, 'node')}"
+    click.echo(f"\nShared space {safe_line(space.name)}: {state}.")
+    print_attachments(space.attachments)
 
 
 def print_attachments(found: "FoundAttachments") -> None:

@@ -6,7 +6,7 @@ for them.
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Literal, TypeVar
 
 import click
 import msgspec
@@ -18,6 +18,7 @@ from daemon.cli.asking import (
     confirm,
     read_words,
 )
+from daemon.cli.attention_report import attention_title, fetch_attention, stops_sync
 from daemon.cli.commands.paused import print_paused
 from daemon.cli.exits import Exit, start_command
 from daemon.cli.numbers import WholeNumber
@@ -28,6 +29,7 @@ from daemon.cli.text import safe_line
 from daemon.client import connect
 from daemon.home.machine_home import SYSTEM_HOME, give_back
 from daemon.home.space_folders import space_folders
+from daemon.operations.finding import Finding
 from fractality_client.spaces import spaces_of_home
 
 if TYPE_CHECKING:
@@ -53,6 +55,9 @@ def key_options(command: _Command) -> _Command:
             f"--{source}", "key_source", flag_value=source, help=text
         )(command)
     return command
+
+
+_ANSWER_SECONDS: Final = 5.0
 
 
 @click.command(short_help="Create a new identity and its first device.")
@@ -318,6 +323,7 @@ def doctor(session: Session, *, is_rebuild: bool) -> None:
         findings = examine(session.home)
     else:
         findings = examine_space(session.home, session.space)
+    findings += _attention(session)
     names = ("ok", "title", "detail", "fix")
     if session.as_json:
         print_json([{name: getattr(each, name) for name in names} for each in findings])
@@ -326,12 +332,29 @@ def doctor(session: Session, *, is_rebuild: bool) -> None:
             mark = (
                 click.style("✓", fg="green") if each.ok else click.style("✗", fg="red")
             )
+            if each.ok and each.title.startswith("attention, "):
+                mark = click.style("!", fg="yellow")
             detail = pasteable(safe_line(each.detail))
             click.echo(f"{mark} {safe_line(each.title)}: {detail}")
             if each.fix:
                 click.echo(f"    {pasteable(safe_line(each.fix))}")
     if not all(each.ok for each in findings):
         click.get_current_context().exit(Exit.FAILED)
+
+
+def _attention(session: Session) -> list[Finding]:
+    """Return the running daemon's list of what needs attention."""
+    try:
+        client = connect(session.home, _ANSWER_SECONDS, space=session.shared_id)
+        entries = fetch_attention(client) or []
+    except (FractalityError, OSError):  # other findings tell why
+        return []
+    return [
+        Finding(
+            not stops_sync(e), f"attention, {attention_title(e)}", e["cause"], e["fix"]
+        )
+        for e in entries
+    ]
 
 
 def _shared_folders(home: Path) -> list[Path]:
@@ -341,7 +364,7 @@ def _shared_folders(home: Path) -> list[Path]:
         kinds = ("/v1/folders", "/v1/notes-folders")
         spaces = spaces_of_home(home) if space_folders(home) else []
         shared = [each.id for each in spaces if not (each.personal or each.closed)]
-        return [
+        paths = [
             Path(each["path"])
             for space in (None, *shared)
             for kind in kinds
@@ -349,6 +372,8 @@ def _shared_folders(home: Path) -> list[Path]:
         ]
     except FractalityError:  # none is running
         return []
+    # In the service's sandbox, each becomes a mount point, which cannot be renamed.
+    return [each for each in paths if {*paths}.isdisjoint(each.parents)]
 
 
 @click.command(short_help="Start the daemon automatically, in the background.")

@@ -8,6 +8,11 @@ import click
 
 from crdt.errors import NotFoundError
 from daemon.cli.asking import confirm, with_source
+from daemon.cli.attention_report import (
+    fetch_attention,
+    print_entries,
+    print_of_other_spaces,
+)
 from daemon.cli.commands.moving_files import move, rename
 from daemon.cli.output import (
     Column,
@@ -136,6 +141,11 @@ def list_folders(session: Session) -> None:
     for each in found:
         if each["cause"] or each["left_out"] or each.get("remarks"):
             print_why_notes_folder(each)
+    if session.shared_id is not None:  # such as pictures that members do not get
+        entries = fetch_attention(session.client()) or []
+        wanted = "notice", "notes_folder"
+        print_entries([e for e in entries if (e["level"], e["kind"]) == wanted])
+    print_of_other_spaces(session, "notes_folder")
 
 
 @folder.command("configure", short_help="Sync Obsidian's settings and plugins, too.")

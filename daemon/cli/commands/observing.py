@@ -1,10 +1,12 @@
 """Commands that show the state, the events and the token of the running daemon."""
 
 import json
+from collections.abc import Sequence
 from typing import Any, Final
 
 import click
 
+from daemon.cli.attention_report import print_attention
 from daemon.cli.commands.circles.circles import CIRCLE_COLUMNS, circle_row
 from daemon.cli.commands.devices.devices import DEVICE_COLUMNS, device_row
 from daemon.cli.commands.devices.folders import FOLDER_COLUMNS, folder_row
@@ -14,7 +16,6 @@ from daemon.cli.embedding_progress import progress_text
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import (
     hint,
-    pasteable,
     print_fields,
     print_json,
     print_table,
@@ -39,7 +40,10 @@ _TYPE_COLUMN: Final = 18
 @click.command(short_help="Show the status of this device.")
 @pass_session
 def status(session: Session) -> None:
-    """Show the status of this device, its graph, your other devices and circles."""
+    """Show the status of this device, its graph, your other devices and circles.
+
+    It ends with the list of what needs attention, in all your spaces.
+    """
     client = session.client()
     answer = client.get("/v1/status")
     if session.as_json:
@@ -66,6 +70,7 @@ def status(session: Session) -> None:
             fields.append(("", progress))
     print_fields(fields)
     _print_parts(answer)
+    print_attention(answer.get("attention"))
 
 
 def _print_parts(answer: Document) -> None:
@@ -73,16 +78,8 @@ def _print_parts(answer: Document) -> None:
     print_paused(answer.get("paused", ()))
     for step in answer.get("after_upgrade", ()):
         click.echo(f"\n{safe_line(step)}")
-    if count := answer.get("pending_erasures"):
-        click.echo(f"\nOther devices erased content of {many(count, 'node')}.")
-        click.echo(pasteable("'fractality erasures' lists it, and can restore it."))
-    if names := answer.get("conflicts", answer.get("other_versions")):
-        click.echo("\nThere are conflicts. Both versions were kept in:")
-        for name in names:
-            click.echo(f"  {safe_line(name)}")
-        click.echo(pasteable("'fractality conflicts' lists all, and settles them."))
     for space in answer["spaces"]:
-        _print_space(space)
+        _print_space(space, answer.get("attention", ()))
     if answer.get("folders"):
         click.echo()
         print_table(FOLDER_COLUMNS, [folder_row(each) for each in answer["folders"]])
@@ -119,9 +116,11 @@ def _embeddings(embeddings: Document) -> str:
     return ", ".join(safe_line(word) for word in words if word)
 
 
-def _print_space(space: Document) -> None:
+def _print_space(space: Document, attention: Sequence[Document]) -> None:
     state = _STATES.get(space["state"], safe_line(space["state"]))
-    if space["state"] == "synced" and not all(
+    if space["state"] == "synced" and any(e["level"] != "notice" for e in attention):
+        state = "devices have the same graph, but see below"
+    elif space["state"] == "synced" and not all(
         each["online"] for each in space["devices"]
     ):
         is_confirmed = any(each.get("through") for each in space["devices"])

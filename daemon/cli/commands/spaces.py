@@ -2,6 +2,7 @@
 
 import contextlib
 import sys
+import time
 from collections.abc import Callable
 from http import HTTPStatus
 from pathlib import Path
@@ -10,13 +11,15 @@ from urllib.parse import quote
 
 import click
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import ConflictError, FractalityError, InvalidError, NotFoundError
-from daemon.cli.asking import ask_present_passphrase, confirm, read_words
+from daemon.cli.asking import ask_present_passphrase, confirm, read_words, with_source
 from daemon.cli.commands.backups import print_attachments
 from daemon.cli.commands.completion import NODE_KEY
 from daemon.cli.commands.devices.pairing import JOIN_SECONDS, await_joiner
 from daemon.cli.commands.paused import print_paused
+from daemon.cli.crossing_report import embedded_option, print_paths, review_crossing
 from daemon.cli.exits import Exit
 from daemon.cli.output import Column, hint, pasteable, print_json, print_table
 from daemon.cli.session import Session, pass_session
@@ -41,21 +44,12 @@ _ROLES: Final = {
     "writer": "a writer, who can read and write",
     "reader": "a reader, who cannot write",
 }
-_WORDS_PURPOSE: Final = """\
-These 24 words are the recovery phrase of this space, which is shown only once.
-Write them down. They restore a backup of the space, and whoever uses them becomes an
-admin. Nobody needs them to join. Your own recovery phrase does not open this space."""
-
-
-def _member_options(command: _Command) -> _Command:
-    """Add the options that say by which names the other members know this device."""
-    return click.option(
-        "--as",
-        "member",
-        metavar="MEMBER",
-        required=True,
-        help="Your name, as the other members see it.",
-    )(_device_option(command))
+_SYNC_SECONDS: Final = 120
+_relay_option = click.option(
+    "--relay/--no-relay",
+    default=None,
+    help="Let a new space use your relays.  [default: ask, or else not]",
+)
 
 
 def _device_option(command: _Command) -> _Command:
@@ -77,26 +71,108 @@ def space() -> None:
 
 @space.command(short_help="Create a shared space.")
 @click.argument("name")
-@_member_options
+@click.option(
+    "--as",
+    "member",
+    metavar="MEMBER",
+    required=True,
+    help="Your name, as the other members see it.",
+)
+@_device_option
+@_relay_option
 @pass_session
-def new(session: Session, *, name: str, member: str, device: str | None) -> None:
+def new(
+    session: Session, *, name: str, member: str, device: str | None, relay: bool | None
+) -> None:
     """Create the shared space NAME, with you as its admin.
 
-    Its recovery phrase (24 words) is shown only once. It is needed to restore a backup
-    of the space.
+    Your other devices join it too. Your recovery phrase and your backups cover it.
     """
-    from daemon.home.words import words_grid
-
     asked = _given(name=name, member=member, device=device)
-    answer = session.client().call("POST", _SPACES, asked)
+    may_ask = sys.stdin.isatty() and not session.as_json
+    answer = _create(session.client(), asked, relay=relay, may_ask=may_ask)
     if session.as_json:
         print_json(answer)
         return
     made = answer["space"]
-    click.echo(f"Created the space {safe_line(made['name'])}.\n")
-    click.echo(f"{_WORDS_PURPOSE}\n\n{words_grid(answer['words'])}\n")
+    click.echo(f"Created the space {safe_line(made['name'])}.")
     named = _argument(session.client(), made)
     hint(f"To write in it: fractality add --space {named} TEXT")
+    hint(f"To invite somebody: fractality space invite {named} MEMBER")
+
+
+def _create(
+    client: Client, asked: Document, *, relay: bool | None, may_ask: bool
+) -> Document:
+    """Create a space, and offer it the person's relays."""
+    relays = [safe_line(each["name"]) for each in items(client.get("/v1/relays"))]
+    if relay is None and relays and may_ask:
+        relay = confirm(
+            f"Sync it through {', '.join(relays)} too? Members learn that address."
+        )
+    answer: Document = client.call(
+        "POST", _SPACES, asked | ({"relays": True} if relay else {})
+    )
+    for name in relays if relay is None else answer.get("failed_relays", ()):
+        named = _argument(client, answer["space"])
+        address = platform.quote(f"{safe_line(name)}#CODE")
+        hint(
+            "The space does not use your relay yet. To add it with its access code:"
+            f" fractality relay add {address} --space {named}"
+        )
+    return answer
+
+
+@space.command(short_help="Share a folder of your vault.")
+@click.argument("folder", type=click.Path(exists=True, file_okay=False, path_type=Path))
+@click.option("--as", "member", metavar="MEMBER", help="Your name in a new space.")
+@click.option(
+    "--to",
+    metavar="SPACE",
+    help="An existing space.  [default: a new one, named like FOLDER]",
+)
+@embedded_option
+@_relay_option
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+@pass_session
+def share(
+    session: Session,
+    *,
+    folder: Path,
+    member: str | None,
+    to: str | None,
+    with_embedded: bool | None,
+    relay: bool | None,
+    yes: bool,
+) -> None:
+    """Move the notes in FOLDER from your personal space to a shared one.
+
+    FOLDER is inside a notes folder, and stays at its place on all your devices. The
+    command first lists the files; ignored ones are not shared. For a folder that is
+    shared already, it offers the attachments that its notes embed from outside.
+    """
+    client, folder = (
+        replace(session.client(), answer_seconds=_SYNC_SECONDS),
+        folder.resolve(),
+    )
+    asked = _given(path=str(folder), to=to and _shared(client, to)["id"])
+    plan = client.call("POST", f"{_SPACES}/share", asked | {"dry_run": True})
+    if plan["space"] is None and member is None:
+        raise click.UsageError("Specify --as MEMBER for a new space, or --to SPACE.")
+    is_included = review_crossing(plan, with_embedded=with_embedded, may_ask=not yes)
+    _ask(f"Share {safe_line(folder)}?", yes=yes)
+    if plan["space"] is None:
+        wish = _given(name=folder.name, member=member)
+        asked["to"] = _create(client, wish, relay=relay, may_ask=not yes)["space"]["id"]
+    done = client.call(
+        "POST", f"{_SPACES}/share", asked | {"with_embedded": is_included}
+    )
+    if session.as_json:
+        print_json(done)
+        return
+    chosen = _chosen(client, done["space"])
+    named = _argument(client, chosen)
+    click.echo(safe_line(f"Shared {folder} in the space {chosen['name']}."))
     hint(f"To invite somebody: fractality space invite {named} MEMBER")
 
 
@@ -113,10 +189,15 @@ def list_spaces(session: Session) -> None:
         if each["closed"]:
             click.echo(safe_line(f"{each['name']} is closed: {each['closed']}"))
             hint("For a fix: fractality doctor")
+    for each in answer.get("elsewhere", ()):
+        state = "is being joined" if each["following"] else "is not on this device"
+        click.echo(f"{safe_line(each['name'])} {state}.")
+        if not each["following"]:
+            hint(f"To join it: fractality space follow {safe_line(each['id'])}")
 
 
 def _row(found: Document) -> tuple[str, ...]:
-    role = "personal" if found["personal"] else found["role"]
+    role = "personal" if found["personal"] else found["role"] or "joining"
     members = (f"{each['name']} ({each['role']})" for each in found["members"])
     return (
         safe_line(found["name"]),
@@ -127,7 +208,7 @@ def _row(found: Document) -> tuple[str, ...]:
     )
 
 
-@space.command(short_help="Invite a person, or another device of a member.")
+@space.command(short_help="Invite a person.")
 @click.argument("which", metavar="SPACE")
 @click.argument("member")
 @click.option("--read-only", is_flag=True, help="Invite a reader, who cannot write.")
@@ -165,6 +246,11 @@ def invite(
     " is not found automatically.",
 )
 @_device_option
+@click.option(
+    "--folder",
+    type=click.Path(file_okay=False, path_type=Path),
+    help="Sync its notes with this new folder, which may be inside your vault.",
+)
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def join(
@@ -173,14 +259,21 @@ def join(
     code: str | None,
     endpoint: str | None,
     device: str | None,
+    folder: Path | None,
     yes: bool,
 ) -> None:
     """Join a shared space, using the CODE that 'fractality space invite' shows.
 
     The command shows the space, your role and who invites you, and asks before it
-    joins. Your personal space is not changed, and the members see nothing of it.
+    joins. Your other devices follow. The members see nothing of your personal space.
     """
     client = msgspec.structs.replace(session.client(), answer_seconds=JOIN_SECONDS)
+    if folder is not None:  # before the code is spent
+        folder = folder.expanduser().absolute()
+        if not folder.parent.is_dir() or any(folder.glob("[!.]*")):
+            raise InvalidError(
+                "folder", "must be new or empty, in a folder that exists"
+            )
     if code is None:
         code = click.prompt("Code", err=True)
     if endpoint is None and sys.stderr.isatty():
@@ -200,9 +293,90 @@ def join(
     joined = client.call("POST", f"{_JOINING}/accept", _given(device=device))
     if session.as_json:
         print_json(joined)
+    else:
+        click.secho(f"Joined the space {safe_line(joined['name'])}.", fg="green")
+        hint(f"To see its notes: fractality list --space {_argument(client, joined)}")
+    if folder is not None:
+        _add_folder(
+            replace(client, space=joined["id"]), folder, may_ask=not session.as_json
+        )
+
+
+def _add_folder(client: Client, folder: Path, *, may_ask: bool) -> None:
+    """Add a notes folder once the first notes have come, which tell their source."""
+    deadline = time.monotonic() + _SYNC_SECONDS
+    while True:
+        others = [e for e in items(client.get("/v1/devices")) if not e["is_this"]]
+        sources = [each["source"] for each in client.get("/v1/places")["vaults"]]
+        if any(
+            e["last_ack"] and e["digest_equal"] and not e["pending_in"] for e in others
+        ):
+            break
+        if time.monotonic() > deadline:
+            message = (
+                "Its notes have not arrived. Add the folder later: fractality folder"
+                f" add {platform.quote(str(folder))} --space {client.space}"
+            )
+            raise ConflictError(message)
+        time.sleep(0.2)
+
+    def send(source: str | None) -> Document:
+        asked = {
+            "path": str(folder),
+            "source": source,
+            "new_thoughts": len(sources) < 2,
+        }
+        added: Document = client.call("POST", "/v1/notes-folders", asked)
+        return added
+
+    with_source(send, sources[0] if len(sources) == 1 else None, may_ask=may_ask)
+    hint(f"All members can read what you put into {safe_line(folder)}.")
+
+
+@space.command(short_help="Join a space that your other devices are in.")
+@click.argument("which", metavar="SPACE")
+@click.option(
+    "--phrase",
+    is_flag=True,
+    help="If these devices are lost: read your recovery phrase from standard input.",
+)
+@click.option(
+    "--force",
+    is_flag=True,
+    help="Delete a removed copy first, with its unsent changes.",
+)
+@pass_session
+def follow(session: Session, *, which: str, phrase: bool, force: bool) -> None:
+    """Join SPACE on this device, without an invitation.
+
+    Devices do this by themselves, unless they left the space or you joined it with
+    version 0.6.0. An admin's daemon admits the device; nobody is asked.
+    """
+    client = session.client()
+    chosen = _shared(client, which)
+    asked = {"words": read_words() if phrase else None, "force": force}
+    client.call("POST", f"{_SPACES}/{chosen['id']}/follow", asked)
+    if session.as_json:
+        print_json({"id": chosen["id"]})
         return
-    click.secho(f"Joined the space {safe_line(joined['name'])}.", fg="green")
-    hint(f"To see its notes: fractality list --space {_argument(client, joined)}")
+    click.echo(f"Following {safe_line(chosen['name'])}.")
+    hint("To see whether it waits for anything: fractality status")
+
+
+@space.command("role", short_help="Change the role of a member.")
+@click.argument("which", metavar="SPACE")
+@click.argument("member")
+@click.argument("role", type=click.Choice([*_ROLES]))
+@pass_session
+def change_role(session: Session, *, which: str, member: str, role: str) -> None:
+    """Give MEMBER another role in SPACE. They keep their copies and folders."""
+    client = session.client()
+    path = f"{_SPACES}/{_shared(client, which)['id']}/members/{quote(member, safe='')}"
+    answer = client.call("PATCH", path, {"role": role})
+    if session.as_json:
+        print_json(answer)
+        return
+    click.echo(f"{safe_line(member)} is now {_ROLES[role]}.")
 
 
 @space.command(short_help="Remove a member, with all their devices.")
@@ -213,8 +387,7 @@ def join(
 def remove(session: Session, *, which: str, member: str, yes: bool) -> None:
     """Remove MEMBER and all their devices from SPACE, and change its key.
 
-    They get no later changes. They keep what they already have, and can still open
-    backups of the space, also later ones: keep those out of their reach.
+    They get no later changes. They keep what they already have.
     """
     client = session.client()
     chosen = _shared(client, which)
@@ -231,8 +404,7 @@ def remove(session: Session, *, which: str, member: str, yes: bool) -> None:
         return
     click.echo(
         f"Removed {who} from {name}. New changes are encrypted with a new key that they"
-        " do not get.\nThey keep what they already have. They can still open backups of"
-        " this space, also later ones: keep those out of their reach."
+        " do not get.\nThey keep what they already have."
     )
 
 
@@ -246,8 +418,8 @@ def remove(session: Session, *, which: str, member: str, yes: bool) -> None:
 def leave(session: Session, *, which: str, force: bool, yes: bool) -> None:
     """Leave SPACE on this device, and permanently delete this device's copy.
 
-    The other members keep theirs. Notes folders and backups of the space are not
-    deleted. To come back, you need a new invitation.
+    Your other devices and the other members keep theirs. Notes folders and backups are
+    not deleted. To come back, use 'fractality space follow' or a new invitation.
     """
     client = session.client()
     chosen = _shared(client, which)
@@ -263,15 +435,14 @@ def leave(session: Session, *, which: str, force: bool, yes: bool) -> None:
         print_json({"id": chosen["id"]})
         return
     click.echo(f"Left {name}. This device's copy is deleted.")
-    if any(not each["is_me"] for each in chosen["members"]):
-        click.echo("The others list this device until an admin removes it.")
 
 
 @space.command(short_help="Move a note to another space.")
 @click.argument("key", type=NODE_KEY)
 @click.option("--to", metavar="SPACE", required=True, help="The space that gets it.")
+@click.option("--yes", is_flag=True, help="Do not ask about its attachments.")
 @pass_session
-def move(session: Session, *, key: str, to: str) -> None:
+def move(session: Session, *, key: str, to: str, yes: bool) -> None:
     """Copy the note KEY with its attachments to SPACE, and move it to the trash here.
 
     All members of SPACE can then read it. Its history, energy and edges stay here. To
@@ -279,7 +450,12 @@ def move(session: Session, *, key: str, to: str) -> None:
     """
     client = session.client()
     target = _chosen(client, to)
-    moved = client.call("POST", node_path(key, "move"), {"to": target["id"]})
+    path, asked = node_path(key, "move"), {"to": target["id"]}
+    if not session.as_json:
+        names = client.call("POST", path, asked | {"dry_run": True})["files"]
+        print_paths("These attachments go along:", names)
+        _ask("Move it?", yes=yes or not names or not sys.stdin.isatty())
+    moved = client.call("POST", path, asked)
     if session.as_json:
         print_json(moved)
         return
@@ -293,38 +469,50 @@ def move(session: Session, *, key: str, to: str) -> None:
 
 @space.command(short_help="Restore a backup of a shared space.")
 @click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
-@_member_options
+@click.option(
+    "--as",
+    "member",
+    metavar="MEMBER",
+    help="With the phrase of a space: your name in it.",
+)
+@_device_option
 @pass_session
-def restore(session: Session, *, file: Path, member: str, device: str | None) -> None:
-    """Add the shared space in the backup FILE to this home. Stop the daemon first.
+def restore(
+    session: Session, *, file: Path, member: str | None, device: str | None
+) -> None:
+    """Add the shared spaces in the backup FILE that this home lacks.
 
-    The recovery phrase of the space is read from standard input. This device becomes a
-    new admin device of MEMBER. Sync, folders and daily backups of the space start
-    paused. To only verify FILE, use 'fractality restore --check'.
+    Stop the daemon first. Your recovery phrase is read from standard input. A backup
+    that 0.6.0 made needs the phrase of the space, and makes this device an admin. Sync,
+    folders and daily backups of the spaces start paused.
     """
     from daemon.first_run.restoring import restore_space
 
-    made = restore_space(
+    spaces = restore_space(
         session.home,
         file,
-        lambda: read_words("the recovery phrase of the space"),
+        lambda: read_words("your recovery phrase, or that of the space"),
         member=member,
         device=device,
         ask_passphrase=ask_present_passphrase,
     )
     if session.as_json:
-        print_json(msgspec.to_builtins(made))
+        first, *further = msgspec.to_builtins(spaces)
+        print_json(first | {"further": further})
         return
-    click.echo(
-        f"Restored the space {safe_line(made.name)}, with this device as an admin."
-    )
-    print_attachments(made.attachments)
-    print_paused(msgspec.to_builtins(made.paused))
+    for made in spaces:
+        click.echo(f"Restored the space {safe_line(made.name)}.")
+        print_attachments(made.attachments)
+        print_paused(msgspec.to_builtins(made.paused))
 
 
 def _chosen(client: Client, text: str) -> Document:
     """Return the space with this name or id."""
-    found: list[Document] = items(client.get(_SPACES))
+    answer, absent = client.get(_SPACES), {"personal": False, "members": []}
+    found: list[Document] = [
+        *items(answer),
+        *(e | absent for e in answer.get("elsewhere", ())),
+    ]
     wanted = chosen_space(msgspec.convert(found, list[ListedSpace]), text)
     return next(each for each in found if each["id"] == wanted.id)
 

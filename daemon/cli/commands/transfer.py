@@ -31,6 +31,7 @@ from daemon.interchange.chunks import gathered
 from daemon.interchange.note_apps.advice import unread_kinds
 from daemon.packing.folder import Notes, missing_in, unpack
 from fractality_client import platform
+from fractality_client.spaces import spaces_of_home
 
 _Query: TypeAlias = dict[str, str | bool]
 _CHUNK_BYTES: Final = 64 * 1024
@@ -69,6 +70,7 @@ _LEFT_OUT: Final = {
     "history": "history record",
     "region_names": "region name",
     "circles": "circle",
+    "spaces": "shared space",
 }
 _FORMAT_HELP: Final = "a .jsonl, .graphml or .tar file, or a folder for Markdown notes"
 
@@ -274,7 +276,7 @@ def export(session: Session, path: str, *, force: bool) -> None:
         print_json(saved | {name: each for name, each in more.items() if each})
     else:
         print_saved(session, target, written, "Exported to")
-        _print_left_out(left_out)
+        _print_left_out(session, left_out)
         if missing:
             click.echo(_NOT_WRITTEN["missing"], err=True)
             print_failures(missing, len(missing))
@@ -288,10 +290,13 @@ def _left_out(answer: ApiAnswer) -> dict[str, int]:
     return {kind: int(count) for kind, count in pairs}
 
 
-def _print_left_out(counts: Mapping[str, int]) -> None:
+def _print_left_out(session: Session, counts: Mapping[str, int]) -> None:
     if counts:
         parts = (many(n, _LEFT_OUT.get(kind, kind)) for kind, n in counts.items())
         click.echo(f"Omitted: {', '.join(parts)}.", err=True)
+    if "spaces" in counts:
+        names = (e.name for e in spaces_of_home(session.home) if not e.personal)
+        hint(f"To export a shared space, add --space: {safe_line(', '.join(names))}.")
     if "attachments" in counts:
         hint("To keep the attachments, export to a .tar file or a folder.")
 
@@ -322,7 +327,7 @@ def _export_folder(
         others = f" and {many(outcome.others, 'other file')}" if outcome.others else ""
         notes = many(outcome.written, "note")
         click.echo(f"Exported {notes}{others} to {safe_line(folder)}.")
-        _print_left_out(_left_out(answer))
+        _print_left_out(session, _left_out(answer))
         for kind, names in failures.items():
             click.echo(_NOT_WRITTEN[kind], err=True)
             print_failures(names, len(names))

@@ -72,7 +72,8 @@ class GraphChanges:
     def remove(self, actions: Sequence[RemoveNode], then: Followup) -> None:
         """Move the nodes of deleted files to the trash."""
         entries = [self._baseline.entries[each.node] for each in actions]
-        edited = self._graph.remove(entries) if entries else ()
+        moved = {each.node: each.moved_to for each in actions}
+        edited = self._graph.remove(entries, moved) if entries else ()
         for entry in entries:
             if entry.node in edited:
                 then.changing.append(entry.path)

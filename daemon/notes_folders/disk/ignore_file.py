@@ -1,5 +1,7 @@
 """Follows the ignore file of a folder while it is edited."""
 
+import os
+import re
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Final
@@ -9,6 +11,7 @@ from daemon.interchange.ignore_rules import (
     IGNORE_FILE,
     IgnoreFileError,
     IgnoreRules,
+    add_patterns,
     ignore_bytes,
     read_rules,
 )
@@ -51,11 +54,12 @@ class IgnoreFile:
         self._seen: tuple[bytes | str, int] | None = None
         """Another one, and since when the file has it."""
 
-    def read(self) -> None:
-        """Read the file now. Raises `IgnoreFileError`."""
+    def read(self, *, as_shared: bool = False) -> None:
+        """Read the file now, or as if there were a marker. Raises `IgnoreFileError`."""
         stamp = ignore_stamp(self._root)
         rules, remarks = read_rules(self._root), dict[str, str]()
-        for steps, folder in enumerate(_outer_folders(self._root), start=1):
+        around = self._root.parents if as_shared else _outer_folders(self._root)
+        for steps, folder in enumerate(around, start=1):
             if (outer := read_rules(folder)).text:
                 rules.inherit(outer, f"{self._root.relative_to(folder).as_posix()}/")
                 remarks["../" * steps + IGNORE_FILE] = _INHERITED
@@ -80,3 +84,23 @@ class IgnoreFile:
             return False
         self.read()
         return True
+
+
+def keep_ignoring(former: Path, folder: Path) -> None:
+    """Let a renamed shared folder ignore what outer rules did by its former path.
+
+    Raises `IgnoreFileError`, `InvalidError` or `OSError`.
+    """
+    before, after = read_rules(folder), read_rules(folder)
+    for rules, path in ((before, former), (after, folder)):
+        for outer in path.parents:
+            rules.inherit(read_rules(outer), f"{path.relative_to(outer).as_posix()}/")
+    exposed: list[str] = []
+    for parent, folders, files in os.walk(folder):
+        at = "".join(f"{each}/" for each in Path(parent).relative_to(folder).parts)
+        folders[:] = [each for each in folders if not after.ignores_folder(at + each)]
+        exposed += (f"{at}{e}/" for e in folders if before.ignores_folder(at + e))
+        folders[:] = [each for each in folders if not before.ignores_folder(at + each)]
+        paths = (at + each for each in files if not each.startswith("."))
+        exposed += (e for e in paths if before.ignores(e) and not after.ignores(e))
+    add_patterns(folder, ("/" + re.sub(r"[\\*?[ ]", r"\\\g<0>", e) for e in exposed))

@@ -11,8 +11,9 @@ from crdt.graph.commands import (
     Executable,
     RestoreNode,
     SaidItem,
+    TrashMoved,
 )
-from crdt.graph.origin import became, file_time, is_erased, is_mixture
+from crdt.graph.origin import became, file_time, is_erased, is_mixture, moved_to
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.past.node_past import UNDO_REQUEST
@@ -274,10 +275,13 @@ class FolderGraph:
                 lambda replica: self._source.write(replica, notes, contents, gone=gone)
             )
 
-    def remove(self, notes: Sequence[BaselineEntry]) -> set[NodeKey]:
+    def remove(
+        self, notes: Sequence[BaselineEntry], moved: Mapping[NodeKey, str | None]
+    ) -> set[NodeKey]:
         """Move the nodes of notes to the trash, and forget what was agreed on them.
 
-        Returns those that somebody has changed just now; they stay.
+        `moved` has the `moved_to` of each. Returns those that somebody has changed just
+        now; they stay.
         """
 
         def remove(replica: Replica) -> set[NodeKey]:
@@ -293,7 +297,9 @@ class FolderGraph:
                     )
                 else:
                     said = SaidItem(source=self._source.name, item=each.item)
-                    commands += said, DeleteNode(each.node)
+                    key, space = each.node, moved[each.node]
+                    trash = DeleteNode(key) if space is None else TrashMoved(key, space)
+                    commands += said, trash
             gone = [each.node for each in notes if each.node not in changed]
             self._source.write(replica, gone=gone, commands=commands)
             return changed
@@ -389,14 +395,16 @@ class FolderGraph:
         if node is not None and is_mixture(node):
             is_own = first_meetings.has_own_part(replica, self._settings, node)
             return Absence.MIXED if is_own or not is_text else Absence.DELETED
+        is_moved = node is not None and moved_to(node) and not replica.is_shared
+        gone = Absence.MOVED if is_moved else Absence.DELETED
         if is_text:
-            return Absence.DELETED
+            return gone
         if node is not None and node.deleted_ms is None:
             return Absence.NO_FILE
         files = self._editor if is_editor_key(entry.node) else self._files
         file = files.last_file(replica, entry.node)
         is_seen = file is None or supersedes(file, entry.digest, version_in(entry))
-        return Absence.DELETED if is_seen else Absence.UNSEEN
+        return gone if is_seen else Absence.UNSEEN
 
     def _next_version(self, known: Iterable[FileVersion]) -> FileVersion:
         return successor(known, self._settings.mark, self._wall_ms())

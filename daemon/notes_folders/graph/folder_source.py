@@ -12,6 +12,7 @@ from crdt.graph.commands import (
     PutUnlisted,
     SetOrigin,
     TakeItem,
+    TrashMoved,
 )
 from crdt.ids import NodeKey
 from crdt.merging.canvas_merge import MAX_CANVAS_BYTES, is_canvas
@@ -106,7 +107,9 @@ class FolderSource:
             return
         outcomes = replica.apply(asked, self._wall_ms(), beside=agree)
         renamed = (
-            e for e in asked if isinstance(e, SetOrigin | DeleteNode | MergeNode)
+            e
+            for e in asked
+            if isinstance(e, SetOrigin | DeleteNode | TrashMoved | MergeNode)
         )
         self.notes(replica).follow([NodeKey(each.key) for each in renamed])
         unlinked = [

@@ -43,6 +43,8 @@ class RemoveNode(msgspec.Struct, frozen=True):
     """Move the node of a file that is gone to the trash."""
 
     node: NodeKey
+    moved_to: str | None = None
+    """As in `TrashMoved`, if the file is in a folder of another space now."""
 
 
 class FileMoved(msgspec.Struct, frozen=True):

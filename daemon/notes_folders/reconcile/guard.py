@@ -19,7 +19,7 @@ from daemon.notes_folders.reconcile.actions import (
     RemoveNode,
     TakeFile,
 )
-from daemon.notes_folders.reconcile.states import Known, Scanned
+from daemon.notes_folders.reconcile.states import Absence, Known, Scanned
 from daemon.sources.vanishing import IN_FOLDERS
 
 _RECENT_MS: Final = 60_000
@@ -52,7 +52,9 @@ def removals_in(
     found: dict[str, FileAction] = {}
     for each in actions:
         if isinstance(each, RemoveFile | RemoveNode):
-            found[known.baseline.entries[each.node].path] = each
+            is_moved = isinstance(each, RemoveNode) and each.moved_to is not None
+            if not is_moved and known.nodes.absent.get(each.node) is not Absence.MOVED:
+                found[known.baseline.entries[each.node].path] = each
         elif isinstance(each, TakeFile) and not known.is_read_only:
             entry, file = known.baseline.at(each.path), files.get(each.path)
             if entry is None or file is None or entry.node in known.nodes.absent:

@@ -116,7 +116,8 @@ class _Planner:
             node = None
         file = self._files.get(entry.path)
         if self._known.is_ignored(entry.path):
-            if node is not None and self._better_path(node, entry.path) is not None:
+            is_moved = self._nodes.absent.get(key) is Absence.MOVED
+            if is_moved or (node and self._better_path(node, entry.path) is not None):
                 yield Forget(key)
         elif key in self._moved:
             yield file_moved(self._known, key, self._moved[key])

@@ -51,6 +51,8 @@ class Absence(Enum):
     """Why the node of a known file is not among the visible ones."""
 
     DELETED = auto()
+    MOVED = auto()
+    """A shared space has it now."""
     UNSEEN = auto()
     """Whoever deleted it did not know this version of the file."""
     MIXED = auto()

@@ -7,8 +7,9 @@ import type { ScreenProps } from "../screens.ts";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { words as spaceWords } from "../spaces/texts.ts";
-import { changesSafety } from "../shell/sync_status.ts";
+import { changesSafety, stopsSync, useAttention } from "../shell/sync_status.ts";
 import { texts } from "../texts/texts.ts";
+import { Attention } from "./attention.tsx";
 import { Browsers } from "./browsers.tsx";
 import { Deletions } from "./deletions.tsx";
 import { DeviceCard } from "./device_card.tsx";
@@ -28,16 +29,18 @@ export function Devices(_: ScreenProps) {
   const { value, problem, refresh } = useAnswer("GET /v1/devices", {}, changesSafety);
   const status = useAnswer("GET /v1/status", {}, changesSafety);
   const deletions = useAnswer("GET /v1/deletions", {}, changesSafety);
+  const attention = useAttention(2000);
   const land = useLand();
   if (value === null || status.value === null) {
     return <ErrorLine problem={problem ?? status.problem} onRetry={refresh} />;
   }
   const members = value.items.filter((each) => each.is_this || !each.is_removed);
   const devices = members.filter((each) => !isRelay(each));
-  const { main, more } = newsOf(members, texts);
+  const news = newsOf(members, texts);
   const held = deletions.value?.items ?? [];
   const isEmpty = members.length === 1 && status.value.spaces[0]?.nodes === 0;
   const isRemoved = members.some((each) => each.is_this && each.is_removed);
+  const { main, more } = attention?.some(stopsSync) && !isRemoved ? { main: `${texts.shell.attention}.`, more: members.length > 1 ? news.more : null } : news;
   const refreshAll = () => {
     refresh();
     status.refresh();
@@ -47,6 +50,7 @@ export function Devices(_: ScreenProps) {
     <div class="devices">
       <Headline {...(more === null || held.length > 0 ? {} : { more })}>{main}</Headline>
       <Deletions held={held} onAnswer={refreshAll} />
+      {attention && <Attention entries={attention} />}
       <ul class={`devices-all ${devices.length < COLUMNS || spaceId !== null ? "" : "devices-many"}`}>
         {devices.map((each) => (
           <DeviceCard key={each.id} device={each} land={land} onChange={refreshAll} />

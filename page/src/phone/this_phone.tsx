@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Part } from "../devices/parts.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { Button, Headline } from "../shell/pieces.tsx";
+import { Attention } from "../devices/attention.tsx";
 import { useSyncStatus } from "../shell/sync_status.ts";
 import { safety } from "../shell/top_bar.tsx";
 import { hasShared } from "../spaces/current.ts";
@@ -46,6 +47,7 @@ export function ThisPhone() {
         </Part>
         <Part title={status?.device.name ?? words.computer} about={words.computerAbout}>
           {status && link.value && count === 0 && <p>{safety(status)}</p>}
+          {status?.attention && link.value && <Attention entries={status.attention} />}
           <Button onClick={() => setLeaving(true)}>{words.unpair}</Button>
         </Part>
       </div>

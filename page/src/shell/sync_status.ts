@@ -2,10 +2,25 @@
 
 import { useEffect } from "preact/hooks";
 import type { DaemonEvent } from "../api/event_stream.ts";
-import type { Status } from "../api/schema.ts";
+import type { AttentionDocument, Status } from "../api/schema.ts";
 import { type Live, useAnswer } from "../api/use_answer.ts";
+import { usePolling } from "../notes/polling.ts";
 
 const AGAIN_MS = 1500;
+const ATTENTION_MS = 10_000;
+
+export function stopsSync({ level }: AttentionDocument): boolean {
+  return level === "question" || level === "problem";
+}
+
+/** Returns what needs attention in all spaces. No event tells of folders, or of other spaces. */
+export function useAttention(everyMs = ATTENTION_MS): readonly AttentionDocument[] | null {
+  const { value, refresh } = useAnswer("GET /v1/attention", { space: null }, ({ type }) =>
+    /^(?:sync|peer)\./.test(type),
+  );
+  usePolling(refresh, everyMs);
+  return value?.items ?? null;
+}
 
 /** Whether an event tells of a write, or of another device. */
 export function changesSafety({ type }: DaemonEvent): boolean {

@@ -9,14 +9,15 @@ import { texts } from "../texts/texts.ts";
 import { hasTree } from "./beside.ts";
 import { toggleTree } from "./keys.ts";
 import { addressTo } from "./route.ts";
-import { useSyncStatus } from "./sync_status.ts";
+import { stopsSync, useAttention, useSyncStatus } from "./sync_status.ts";
 import { hasUnsaved } from "./unsaved.ts";
 
 export function TopBar() {
   const { value: status } = useSyncStatus(({ type }) => /^(?:circle|consensus)\./.test(type));
   const circle = status?.circles.find(({ state }) => state === "active");
   const unsure = abilities.outbox?.isOnlyHere() ? abilities.outbox.onlyHereText : isReachable.value ? null : texts.shell.noAnswer;
-  const doubt = hasUnsaved.value ? texts.shell.notSaved : unsure;
+  const trouble = useAttention()?.some(stopsSync) ? texts.shell.attention : null;
+  const doubt = hasUnsaved.value ? texts.shell.notSaved : (unsure ?? trouble);
   return (
     <header class="top-bar">
       <div class="top-begin">
@@ -46,7 +47,7 @@ export function TopBar() {
               {circle ? texts.shell.people(circle.name, circle.counts.members) : spaceId === null ? texts.circles.name : texts.shell.spaces}
             </span>
           </a>
-          <a class={`fact ${doubt || isInTrouble(status) ? "fact-trouble" : ""}`} href={addressTo("devices")}>
+          <a class={`fact ${doubt ? "fact-trouble" : ""}`} href={addressTo("devices")}>
             <span>{doubt ?? safety(status)}</span>
           </a>
         </nav>
@@ -68,8 +69,4 @@ export function safety({ spaces }: Status): string {
     return texts.shell.onlyHere;
   }
   return safe === count ? texts.shell.safeOn(count) : texts.shell.safeOnSome(safe, count);
-}
-
-function isInTrouble({ spaces }: Status): boolean {
-  return spaces[0]?.state === "stalled";
 }

@@ -25,8 +25,8 @@ export async function undoByKey(): Promise<void> {
 
 function offer(text: string, step: number, afterwards: () => void = () => undefined): void {
   const undo = async () => {
-    await ask("POST /v1/undo", { body: { step } });
-    tell(texts.undo.done);
+    const done = await ask("POST /v1/undo", { body: { step } });
+    tell(done.copies_in?.length ? texts.undo.copyStays : texts.undo.done);
     afterwards();
   };
   tell(text, { name: texts.common.undo, run: undo, isUndo: true });

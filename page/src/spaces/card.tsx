@@ -5,14 +5,22 @@ import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
 import { pageOf, spaceId } from "../api/space.ts";
 import { Entry } from "../devices/parts.tsx";
-import { Question } from "../shell/dialogs.tsx";
+import { Form, Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
+import { Choice } from "./choice.tsx";
 import { idOf, readSpaces, type Space } from "./current.ts";
-import { InvitationCode, InviteForm, invite, type SpaceInvitation } from "./invite.tsx";
+import {
+  InvitationCode,
+  type InvitedRole,
+  InviteForm,
+  invite,
+  roleOptions,
+  type SpaceInvitation,
+} from "./invite.tsx";
 import { Leave } from "./leave.tsx";
 import { nameOfSpace, roleName, words } from "./texts.ts";
 
@@ -65,6 +73,25 @@ export function SpaceCard({ space }: { space: Space }) {
   );
 }
 
+/** A space that only the person's other devices are in. */
+export function OtherSpaceCard(props: { id: string; name: string; following: boolean }) {
+  const given = { path: { id: props.id }, space: null };
+  const follow = () => ask("POST /v1/spaces/{id}/follow", { ...given, body: {} }).then(readSpaces);
+  const stayOut = () => ask("DELETE /v1/spaces/{id}", given).then(readSpaces);
+  return (
+    <section class="space-card" aria-label={props.name}>
+      <h2 dir="auto">{props.name}</h2>
+      <p class="soft">{props.following ? words.follow.joining : words.follow.offered}</p>
+      <div class="space-ways">
+        {!props.following && <Button onClick={follow}>{words.follow.action}</Button>}
+        <Button kind="text" onClick={stayOut}>
+          {words.follow.stayOut}
+        </Button>
+      </div>
+    </section>
+  );
+}
+
 function Standing({ space }: { space: Space }) {
   const { closed, role, personal, nodes } = space;
   if (closed || role === "removed") {
@@ -74,7 +101,7 @@ function Standing({ space }: { space: Space }) {
   }
   return (
     <p class="soft">
-      {words.nodes(nodes)} {personal && words.personalMeans}
+      {words.nodes(nodes)} {personal ? words.personalMeans : role === null && words.follow.joining}
     </p>
   );
 }
@@ -89,6 +116,12 @@ interface MemberProps {
 function Member({ space, member, onInvited }: MemberProps) {
   const { name, role, is_me: isMe, devices } = member;
   const [isRemoving, setRemoving] = useState(false);
+  const [newRole, setNewRole] = useState<InvitedRole | null>(null);
+  const changeRole = async (to: InvitedRole) => {
+    const path = { id: space.id, name };
+    await ask("PATCH /v1/spaces/{id}/members/{name}", { path, body: { role: to }, space: null });
+    await readSpaces();
+  };
   const remove = async () => {
     const path = { id: space.id, name };
     await ask("DELETE /v1/spaces/{id}/members/{name}", { path, space: null });
@@ -100,6 +133,11 @@ function Member({ space, member, onInvited }: MemberProps) {
       <Button kind="text" onClick={async () => onInvited(await invite(space, name))}>
         {words.invite.device}
       </Button>
+      {!isMe && (
+        <Button kind="text" onClick={() => setNewRole(role as InvitedRole)}>
+          {words.changeRole.command}
+        </Button>
+      )}
       {!isMe && (
         <Button kind="text" onClick={() => setRemoving(true)}>
           {texts.devices.remove}
@@ -114,6 +152,22 @@ function Member({ space, member, onInvited }: MemberProps) {
       <Entry name={name} ways={ways}>
         <p class="faint">{[roleName(role), words.devices(devices.length), state].join(" · ")}</p>
       </Entry>
+      {newRole !== null && (
+        <Form
+          title={words.changeRole.title(name)}
+          action={words.changeRole.command}
+          canSend={newRole !== role}
+          onSend={() => changeRole(newRole)}
+          onClose={() => setNewRole(null)}
+        >
+          <Choice
+            name={words.role}
+            options={roleOptions()}
+            chosen={newRole}
+            onChoose={setNewRole}
+          />
+        </Form>
+      )}
       {isRemoving && (
         <Question
           title={words.remove.title(name, space.name)}

@@ -1,4 +1,4 @@
-// Radio buttons, each with a line that explains it.
+// Radio buttons, each with a line that explains it, and a checkbox.
 
 import { useId } from "preact/hooks";
 
@@ -27,5 +27,22 @@ export function Choice<Value extends string>(props: ChoiceProps<Value>) {
         </label>
       ))}
     </fieldset>
+  );
+}
+
+export function Checkbox(props: {
+  name: string;
+  isOn: boolean;
+  onChange: (isOn: boolean) => void;
+}) {
+  return (
+    <label class="space-check">
+      <input
+        type="checkbox"
+        checked={props.isOn}
+        onChange={({ currentTarget }) => props.onChange(currentTarget.checked)}
+      />
+      {props.name}
+    </label>
   );
 }

@@ -9,6 +9,9 @@ export type Space = Answer<"GET /v1/spaces">["items"][number];
 
 /** The personal space first; null before the daemon has answered. */
 export const spaces = signal<readonly Space[] | null>(null);
+/** The person's spaces that this device is not in. */
+export const elsewhere = signal<Answer<"GET /v1/spaces">["elsewhere"]>([]);
+
 /** Why the daemon has not listed them. */
 export const listProblem = signal<Problem | null>(null);
 
@@ -37,11 +40,12 @@ let requests = 0;
 export async function readSpaces(): Promise<void> {
   const request = ++requests;
   try {
-    const { items } = await ask("GET /v1/spaces", { space: null });
+    const { items, elsewhere: others = [] } = await ask("GET /v1/spaces", { space: null });
     if (items.some(({ id, personal }) => personal && id === spaceId)) {
       location.replace(pageOf(null) + location.hash);
     } else if (request === requests) {
       spaces.value = items;
+      elsewhere.value = others;
     }
   } catch (error) {
     if (!(error instanceof Problem)) {

@@ -15,7 +15,7 @@ import { readSpaces, type Space } from "./current.ts";
 import { roleName, words } from "./texts.ts";
 
 const ROLES = ["writer", "reader", "admin"] as const;
-type InvitedRole = (typeof ROLES)[number];
+export type InvitedRole = (typeof ROLES)[number];
 
 export interface SpaceInvitation extends Opened {
   member: string;
@@ -42,11 +42,6 @@ export function InviteForm({ space, onInvited, onClose }: InviteFormProps) {
   const [role, setRole] = useState<InvitedRole>("writer");
   const member = typed.trim();
   const isMember = space.members.some(({ name }) => name.toLowerCase() === member.toLowerCase());
-  const options = ROLES.map((value) => ({
-    value,
-    name: roleName(value),
-    means: words.roles[value]?.means ?? "",
-  }));
   return (
     <Form
       title={words.invite.title(space.name)}
@@ -59,7 +54,7 @@ export function InviteForm({ space, onInvited, onClose }: InviteFormProps) {
       {isMember ? (
         <p>{words.invite.isMember(member)}</p>
       ) : (
-        <Choice name={words.role} options={options} chosen={role} onChoose={setRole} />
+        <Choice name={words.role} options={roleOptions()} chosen={role} onChoose={setRole} />
       )}
       <p class="soft">{words.invite.means}</p>
     </Form>
@@ -121,4 +116,12 @@ export function InvitationCode({ space, invitation, onClose }: CodeProps) {
       </div>
     </Dialog>
   );
+}
+
+export function roleOptions() {
+  return ROLES.map((value) => ({
+    value,
+    name: roleName(value),
+    means: words.roles[value]?.means ?? "",
+  }));
 }

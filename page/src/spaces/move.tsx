@@ -6,6 +6,7 @@ import { abilities } from "../api/abilities.ts";
 import { ask, Problem } from "../api/client.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { pageOf } from "../api/space.ts";
+import { useReading } from "../api/use_answer.ts";
 import { erasing } from "../erasing/erasing.ts";
 import { Dialog, Form } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
@@ -16,6 +17,7 @@ import { allStored } from "../shell/saving.tsx";
 import { texts } from "../texts/texts.ts";
 import { Choice } from "./choice.tsx";
 import { canEdit, idOf, isWritable, otherSpaces, readSpaces, type Space } from "./current.ts";
+import { Paths } from "./share.tsx";
 import { nameOfSpace, readersOf, words } from "./texts.ts";
 
 const CONFLICT = 409;
@@ -55,6 +57,10 @@ function Target({ node }: { node: NodeDocument }) {
   const [chosen, setChosen] = useState(all.length === 1 ? all[0]?.id : undefined);
   const to = all.find(({ id }) => id === chosen);
   useEffect(() => void readSpaces(), []); // this tab gets no events of the other spaces
+  const files = useReading(`${node.key} ${chosen}`, async () => {
+    const given = { path: { key: node.key }, body: { to: chosen ?? "", dry_run: true } };
+    return chosen === undefined ? [] : (await ask("POST /v1/nodes/{key}/move", given)).files;
+  });
   const move = async (target: Space) => {
     if (!(await allStored())) {
       throw new Problem(words.move.notStored, CONFLICT);
@@ -68,7 +74,7 @@ function Target({ node }: { node: NodeDocument }) {
     <Form
       title={words.move.title(nameOf(node))}
       action={words.move.action}
-      canSend={to !== undefined}
+      canSend={to !== undefined && (files.value ?? files.problem) !== null}
       onSend={async () => to && move(to)}
       onClose={() => (moving.value = null)}
     >
@@ -83,6 +89,7 @@ function Target({ node }: { node: NodeDocument }) {
         onChoose={setChosen}
       />
       <p class="soft">{words.move.means}</p>
+      <Paths paths={files.value ?? []} />
     </Form>
   );
 }

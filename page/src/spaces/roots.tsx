@@ -2,7 +2,8 @@
 
 import { pageOf } from "../api/space.ts";
 import { addressTo } from "../shell/route.ts";
-import { idOf, space, spaces } from "./current.ts";
+import { dropsFor } from "../tree/dragging.ts";
+import { idOf, isWritable, space, spaces } from "./current.ts";
 import { nameOfSpace, words } from "./texts.ts";
 
 export function Roots() {
@@ -20,6 +21,7 @@ export function Roots() {
               href={each === space.value ? addressTo("land") : pageOf(idOf(each))}
               aria-current={each === space.value ? "true" : undefined}
               dir="auto"
+              {...(each !== space.value && isWritable(each) && dropsFor(each))}
             >
               {nameOfSpace(each)}
             </a>

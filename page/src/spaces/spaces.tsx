@@ -5,13 +5,13 @@ import { abilities } from "../api/abilities.ts";
 import { usePolling } from "../notes/polling.ts";
 import type { ScreenProps } from "../screens.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
-import { SpaceCard } from "./card.tsx";
-import { listProblem, readSpaces, spaces } from "./current.ts";
-import { FoundForm, founded, RecoveryWords } from "./found.tsx";
+import { OtherSpaceCard, SpaceCard } from "./card.tsx";
+import { elsewhere, listProblem, readSpaces, spaces } from "./current.ts";
+import { FoundForm } from "./found.tsx";
 import { Join } from "./join.tsx";
 import { words } from "./texts.ts";
 
-const COMMANDS = ["new", "invite", "join", "remove", "leave"]
+const COMMANDS = ["new", "share", "invite", "join", "role", "remove", "leave"]
   .map((name) => `fractality space ${name} …`)
   .join("\n");
 
@@ -19,9 +19,6 @@ export function Spaces(_: ScreenProps) {
   const [isFounding, setFounding] = useState(false);
   useEffect(() => void readSpaces(), []);
   usePolling(readSpaces); // this tab gets no events of the other spaces
-  if (founded.value !== null) {
-    return <RecoveryWords {...founded.value} />;
-  }
   if (spaces.value === null) {
     return <ErrorLine problem={listProblem.value} onRetry={readSpaces} />;
   }
@@ -39,6 +36,9 @@ export function Spaces(_: ScreenProps) {
       <div class="space-cards">
         {spaces.value.map((each) => (
           <SpaceCard key={each.id} space={each} />
+        ))}
+        {elsewhere.value.map((each) => (
+          <OtherSpaceCard key={each.id} {...each} />
         ))}
       </div>
       {isFounding && <FoundForm onClose={() => setFounding(false)} />}

@@ -49,6 +49,7 @@ export const en = {
   },
   undo: {
     done: "Undone.",
+    copyStays: "Undone. The copy in the other space stays, for all its members.",
     last: "Undo the last step?",
     /** What an undo does to a thought, and to how many others. */
     effects: {
@@ -75,6 +76,7 @@ export const en = {
     onlyHere: "Only on this device",
     hereAndRelay: "Here and at the relay",
     safeOn: (count: number) => `Safe on ${count} devices`,
+    attention: "Needs attention",
     safeOnSome: (safe: number, count: number) => `Safe on ${safe} of ${count} devices`,
     people: (name: string, count: number) => (count === 1 ? `${name}, only you` : `${name}, ${count} people`),
     signIn: "Open your land",
@@ -308,6 +310,7 @@ export const en = {
     removeTitle: (name: string) => `Remove ${name} for good?`,
     removeMeans: [
       "It gets nothing new from your other devices, and they accept nothing more from it.",
+      "If you remove it from your personal space, it leaves your shared spaces too. Check their members afterwards.",
       "It erases nothing there: who can open it can still read what it holds.",
       "It cannot come back as the same device. It can join anew, with a code.",
     ],
@@ -368,7 +371,7 @@ export const en = {
       title: "Backup",
       last: (when: string) => `The last one was made ${when}.`,
       none: "There is none yet.",
-      about: "One file, encrypted. Your recovery phrase opens it.",
+      about: "One file with all your spaces, encrypted. Your recovery phrase opens it.",
       make: "Make one now",
       made: "The backup is among your downloads. Keep it on another disk.",
     },
@@ -1114,6 +1117,7 @@ export const later = {
         history: (count: number) => many(count, "one history record", "history records"),
         region_names: (count: number) => many(count, "one region name", "region names"),
         circles: (count: number) => many(count, "one circle", "circles"),
+        spaces: (count: number) => many(count, "one shared space", "shared spaces"),
       },
     },
     backups: {
@@ -1267,7 +1271,7 @@ export const later = {
     shareFiles: {
       title: (space: string) => `Share these files with “${space}”?`,
       inside: (path: string) => `${path} is inside a personal notes folder, and is not empty. All its files become notes of this space, for its present and later members.`,
-      stay: "Your personal thoughts of these files stay, but no longer follow them.",
+      stay: "They leave your personal space, on all your devices.",
       action: "Share the files",
     },
     onlyYou: "Only you can read this",
@@ -1284,7 +1288,7 @@ export const later = {
     nodes: (count: number) => `${many(count, "1 thought", "thoughts")}.`,
     devices: (count: number) => many(count, "1 device", "devices"),
     changed: (when: string, member: string) => `Changed ${member && `by ${member} `}${when}.`,
-    backup: "One file with this space, encrypted. The space's recovery phrase restores it. Keep it away from removed members: they could open it.",
+    backup: "One file with this space, encrypted. Your recovery phrase opens it. Your personal backups include this space too.",
     isYou: "you",
     online: "connected",
     offline: "not connected",
@@ -1304,10 +1308,37 @@ export const later = {
       nameLike: "Such as family or work.",
       member: "Your name in it",
       action: "Create",
-      words: (name: string) => `This is the recovery phrase of “${name}”.`,
-      once: "Write these 24 words on paper. They are shown only once.",
-      purpose:
-        "With a backup or a relay of this space, they restore it and make you its admin. Keep them to yourself: members join by a code. They do not open your personal space.",
+      relays: (names: string) => `Sync it through my relay, ${names}. The members learn that address.`,
+      noRelay: (names: string) => `The relay ${names} was not added. Add it with its access code, under Devices in the new space.`,
+    },
+    share: {
+      command: "Share…",
+      title: (folder: string) => `Share “${folder}”`,
+      action: "Share",
+      newSpace: (name: string) => `A new space, “${name}”`,
+      newMeans: "You invite its members afterwards.",
+      means: "The folder stays in your vault, on all your devices. Its notes move to the space; ignored files do not.",
+      files: (count: number) => `${many(count, "1 file moves", "files move")}:`,
+      embedded: "Copy the attachments that these notes embed from outside:",
+      embeddedNotes: "These embedded notes are outside, and stay there:",
+      moveTo: (space: string) => `Move to “${space}”`,
+      needsFolders: "Dragging needs a notes folder of both spaces on this computer. Use “Move to space…” in the note's menu instead.",
+    },
+    changeRole: {
+      command: "Change role",
+      title: (name: string) => `The role of ${name}`,
+    },
+    follow: {
+      offered: "Another device of yours is in this space.",
+      joining: "This device is joining. That waits until an admin's device has synced.",
+      action: "Join on this device",
+      stayOut: "Stay out",
+    },
+    attention: {
+      title: "Needs attention",
+      none: "Nothing needs attention.",
+      levels: { question: "Question", problem: "Problem", waiting: "Waiting", notice: "Note" },
+      open: "Open",
     },
     invite: {
       command: "Invite a person",
@@ -1331,7 +1362,7 @@ export const later = {
       look: "Show the invitation",
       offer: (name: string) => `Join “${name}”?`,
       inviter: "Invited by",
-      means: "This device gets a copy of the space. The members learn its network address, but nothing of your other spaces.",
+      means: "Your devices get a copy of the space. The members learn their network addresses, but nothing of your other spaces.",
       accept: "Join",
       decline: "Decline",
     },
@@ -1348,7 +1379,7 @@ export const later = {
       title: (name: string) => `Leave “${name}”?`,
       means: [
         "This deletes the copy on this device. If no other device has the space, it is gone.",
-        "The other members keep their copies. Ask an admin to remove you from their list.",
+        "Your other devices and the other members keep their copies.",
       ],
       action: "Leave and delete",
       unknownLoss: "This copy cannot be opened, so it may have changes that no other device has.",

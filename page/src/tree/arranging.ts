@@ -3,6 +3,7 @@
 import { effect, signal } from "@preact/signals";
 import type { NodeDocument } from "../api/schema.ts";
 import { opened } from "../shell/beside.ts";
+import type { Space } from "../spaces/current.ts";
 
 /** A folder, a file, or a thought without a file. A path begins with its source. */
 export interface Arranged {
@@ -14,6 +15,8 @@ export interface Arranged {
 
 export type Arranging =
   | { what: "move"; items: readonly Arranged[]; afterwards?: () => void }
+  | { what: "share"; path: string }
+  | { what: "space"; paths: readonly string[]; to: Space }
   | { what: "rename"; item: Arranged }
   /** Without a folder, the person chooses one first. */
   | { what: "folder" | "note"; folder: string | null };

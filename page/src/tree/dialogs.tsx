@@ -3,6 +3,7 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { Form } from "../shell/dialogs.tsx";
 import { Field } from "../shell/field.tsx";
+import { MoveFiles, ShareFolder } from "../spaces/share.tsx";
 import { type Arranged, type Arranging, arranging } from "./arranging.ts";
 import { FolderPicker } from "./folder_picker.tsx";
 import { makeFolder, makeNote, moveInto, rename, shownName } from "./moves.ts";
@@ -20,6 +21,12 @@ export function ArrangingDialog() {
   }
   if (asked.what === "move") {
     return <Move {...asked} />;
+  }
+  if (asked.what === "share") {
+    return <ShareFolder path={asked.path} onClose={close} />;
+  }
+  if (asked.what === "space") {
+    return <MoveFiles paths={asked.paths} to={asked.to} onClose={close} />;
   }
   if (asked.what === "rename") {
     return <Rename item={asked.item} />;

@@ -1,7 +1,8 @@
-// Drags rows of the folders into another folder.
+// Drags rows of the folders into another folder, or onto another space.
 
 import { attempt } from "../shell/notice.tsx";
-import type { Arranged } from "./arranging.ts";
+import type { Space } from "../spaces/current.ts";
+import { type Arranged, arranging } from "./arranging.ts";
 import { moveInto } from "./moves.ts";
 import { canMove, parentOf } from "./paths.ts";
 import { concerned, isMovable, itemOf, rowAt } from "./selecting.ts";
@@ -47,6 +48,19 @@ export function drop(event: DragEvent): void {
     event.preventDefault();
     void attempt(() => moveInto(items, folder));
   }
+}
+
+/** Returns the handlers of an element that takes rows for a space. */
+export function dropsFor(to: Space) {
+  const accept = (event: DragEvent) => dragged.length > 0 && event.preventDefault();
+  const onDrop = (event: DragEvent) => {
+    if (dragged.length > 0) {
+      event.preventDefault();
+      arranging.value = { what: "space", paths: dragged.map(({ path }) => path), to };
+      endDrag();
+    }
+  };
+  return { onDragEnter: accept, onDragOver: accept, onDrop };
 }
 
 export function endDrag(): void {

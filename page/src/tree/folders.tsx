@@ -2,9 +2,12 @@
 
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
+import { spaceId } from "../api/space.ts";
 import { isTypingAhead } from "../shell/keys.ts";
 import { Menu, type MenuAnchor, type MenuEntry } from "../shell/menu.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { words as spaceWords } from "../spaces/texts.ts";
 import { type Arranged, type Arranging, arranging } from "./arranging.ts";
 import { beginDrag, dragLeave, dragOver, drop, endDrag } from "./dragging.ts";
 import { removeFolder, shownName } from "./moves.ts";
@@ -197,6 +200,8 @@ function entriesOf(row: HTMLElement): MenuEntry[] {
   const folder = item.key === null ? item.path : parentOf(item.path);
   const isOne = items.length === 1;
   const canChange = isMovable(item);
+  const canShare =
+    isOne && canChange && item.key === null && spaceId === null && abilities.canAdminister;
   return [
     isOne && { name: arrange.newNote, run: () => ask({ what: "note", folder }) },
     isOne && { name: arrange.newFolder, run: () => ask({ what: "folder", folder }) },
@@ -208,6 +213,10 @@ function entriesOf(row: HTMLElement): MenuEntry[] {
         run: () => ask({ what: "rename", item }),
       },
     canChange && { name: arrange.move, run: () => ask({ what: "move", items }) },
+    canShare && {
+      name: spaceWords.share.command,
+      run: () => ask({ what: "share", path: item.path }),
+    },
     canChange && {
       name: arrange.select,
       isChecked: selected.value.has(item.path),

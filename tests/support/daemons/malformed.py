@@ -234,11 +234,13 @@ class Example:
 _FIGURES: Final = ("resonance", "score", "circles", "people", "affirm", "dissent")
 CREATING: Final = {"PUT /v1/nodes/{key}": "key", "PUT /v1/networks/{name}": "name"}
 """Routes that make what their path names, and what it is called."""
+_CROSSING: Final = {"with_embedded": (1, None), "dry_run": (1, None)}
 EXAMPLES: Final = {
     "GET /healthz": Example(),
     "GET /metrics": Example(),
     "GET /v1/openapi.json": Example(),
     "GET /v1/status": Example(),
+    "GET /v1/attention": Example(),
     "GET /v1/events": Example(),
     "POST /v1/tickets": Example(document={"path": "/v1/events"}),
     "POST /v1/sessions": Example(),
@@ -335,7 +337,10 @@ EXAMPLES: Final = {
         "a", document={"label": "A", "dry_run": True}
     ),
     "POST /v1/nodes/{key}/move": Example(
-        "a", document={"to": ABSENT_DEVICE}, refusal=404, broken={"to": (1, None)}
+        "a",
+        document={"to": ABSENT_DEVICE},
+        refusal=404,
+        broken={"to": (1, None), "dry_run": (1, None)},
     ),
     "POST /v1/nodes/{key}/unlink": Example("a", document={"to": "a"}),
     "POST /v1/named": Example(content=b"[[b]] #c"),
@@ -398,6 +403,7 @@ EXAMPLES: Final = {
     "POST /v1/spaces": Example(
         document={"name": "family", "member": "Ada"},
         broken={
+            "relays": (1, None),
             "member": (1, None, "", " ", "a, b", "two\nlines", "n" * 41),
             "device": (1, "", "two\nlines", "n" * 255),
         },
@@ -410,6 +416,28 @@ EXAMPLES: Final = {
         broken={"member": (1, None), "role": (1, "", "relay")},
     ),
     "DELETE /v1/spaces/{id}/members/{name}": Example(ABSENT_DEVICE, refusal=404),
+    "PATCH /v1/spaces/{id}/members/{name}": Example(
+        ABSENT_DEVICE,
+        document={"role": "reader"},
+        refusal=404,
+        broken={"role": (1, None, "relay")},
+    ),
+    "POST /v1/spaces/{id}/follow": Example(
+        ABSENT_DEVICE,
+        document={},
+        refusal=404,
+        broken={"words": (1, []), "force": (1, None)},
+    ),
+    "POST /v1/spaces/share": Example(
+        document={"path": "/absent"},
+        refusal=404,
+        broken={"path": (1, None, "", "/a\0"), "to": (1, []), **_CROSSING},
+    ),
+    "POST /v1/spaces/move": Example(
+        document={"paths": ["/absent/a"], "to": "/absent"},
+        refusal=422,
+        broken={"paths": (1, None, [], [""]), "to": (1, None, ""), **_CROSSING},
+    ),
     "POST /v1/spaces/joining": Example(
         document={"code": "7-orbit-ladder", "endpoint": "127.0.0.1:1"}, refusal=404
     ),

@@ -10,6 +10,7 @@ from crdt.keys.space_keys import SpaceKeys
 from crdt.store.database import Database
 from daemon.home.setup import Secrets, load_secrets, open_key
 from tests.support.daemons.secrecy import Lookout
+from tests.support.replicas.remains import unpacked
 
 
 def secrets_of(home: Path, space: str | None = None) -> Secrets:
@@ -40,15 +41,13 @@ def guard_person(lookout: Lookout, home: Path) -> None:
 
 
 def stored(home: Path, space: str) -> Iterator[bytes]:
-    """Yield every value in a member's store, and every envelope in the clear."""
+    """Yield every value in a member's store, also decompressed and decrypted."""
     with _database(home, space) as database:
-        sql = database.writer
+        sql, keys = database.writer, load_secrets(database.writer).keys
         tables = "SELECT name FROM sqlite_schema WHERE sql LIKE 'CREATE TABLE%'"
         for (table,) in sql.execute(tables).fetchall():
             for row in sql.execute(f'SELECT * FROM "{table}"').fetchall():
-                yield msgspec.msgpack.encode(row)
-        envelopes = [each for (each,) in sql.execute("SELECT bytes FROM envelope")]
-        yield from opened(envelopes, load_secrets(sql).keys)
+                yield from unpacked(row, keys)
 
 
 def opened(envelopes: Iterable[bytes], keys: SpaceKeys) -> Iterator[bytes]:

@@ -10,6 +10,7 @@ from crdt.envelopes.envelope import decode, open_payload
 from crdt.errors import PeerError
 from crdt.store.database import DATABASE_NAME, connect
 from daemon.home.setup import load_secrets, open_key
+from fractality_client.spaces import folder_of_space
 from transport.folder_sync.sealed_file import (
     FileKind,
     folder_keys,
@@ -63,10 +64,11 @@ def in_device(device, *markers):
     return {place for each in markers for place in places(store, keys, each)}
 
 
-def in_home(home, *markers):
+def in_home(home, *markers, space=None):
     """Return where the store of a home holds any of the markers; its daemon may run."""
     key = open_key(home, None, environment={}).key
-    with closing(connect(home / DATABASE_NAME, key, is_read_only=True)) as store:
+    path = folder_of_space(home, space) / DATABASE_NAME
+    with closing(connect(path, key, is_read_only=True)) as store:
         store.execute("BEGIN")
         keys = load_secrets(store).keys
         return {place for each in markers for place in places(store, keys, each)}

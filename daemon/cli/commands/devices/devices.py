@@ -5,9 +5,16 @@ from datetime import UTC, datetime
 from typing import Any, Final
 
 import click
+from msgspec.structs import replace
 
 from crdt.errors import ConflictError, NotFoundError
 from daemon.cli.asking import confirm
+from daemon.cli.attention_report import (
+    fetch_attention,
+    print_attention,
+    print_entries,
+    stops_sync,
+)
 from daemon.cli.commands.notes_folders import print_why_notes_folder
 from daemon.cli.exits import Exit
 from daemon.cli.output import (
@@ -22,6 +29,7 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import ago, many, safe_line, size
 from daemon.client import Document
+from fractality_client.connection import Client
 
 DEVICE_COLUMNS: Final = (
     Column("name", wide=True),
@@ -148,8 +156,7 @@ def why(session: Session, device: str | None) -> None:
             print_why_notes_folder(notes)
         for circle in status["circles"]:
             _print_why_circle(circle)
-        if session.shared_id is None and session.has_shared_spaces():
-            hint("Shared spaces are not included. For one of them, add --space NAME.")
+        print_attention(status.get("attention"))
 
 
 def _print_alone(session: Session) -> None:
@@ -243,7 +250,8 @@ def _is_named(device: Document, text: str) -> bool:
 def revoke(session: Session, *, device: str, yes: bool) -> None:
     """Permanently remove DEVICE (a name or an id) from your devices.
 
-    It receives no new changes or keys. The data that it already has stays on it.
+    It receives no new changes or keys, and is removed from your shared spaces too. The
+    data that it already has stays on it.
     """
     client = session.client()
     chosen = chosen_device(items(client.get("/v1/devices")), device)
@@ -261,6 +269,24 @@ def revoke(session: Session, *, device: str, yes: bool) -> None:
         f"Removed {name}. New changes are encrypted with a new key that it does not"
         " get. Your other devices learn of the removal as soon as they connect."
     )
+    _print_added(answer.get("paired"))
+    if session.space is None and (chosen.get("version") or "").startswith("0.6."):
+        hint("If only that device was in a shared space, ask its admin to remove it.")
+    for space in answer.get("spaces", ()):
+        state = (
+            "the removal is pending"
+            if space["pending"]
+            else "it is not a member any more"
+        )
+        click.echo(f"Shared space {safe_line(space['name'])}: {state}.")
+        print_entries(space["pending"])
+        _print_added(space["invited"])
+
+
+def _print_added(names: Sequence[str] | None) -> None:
+    if names:
+        shown = safe_line("; ".join(names))
+        click.echo(f"  It has added these devices. Remove any you do not know: {shown}")
 
 
 _UNKNOWN: Final = "You have no device {!r}. 'fractality devices' lists your devices."
@@ -388,8 +414,8 @@ def _peer_row(peer: Document) -> tuple[str, ...]:
 @click.option(
     "--check",
     is_flag=True,
-    help="Exit with status 1 if a relay or shared folder is missing changes, or a"
-    " notes folder could not be read.",
+    help="Exit with status 1 if a relay or shared folder is missing changes, a"
+    " notes folder could not be read, or there is a question or a problem.",
 )
 @pass_session
 def sync(session: Session, *, change: str | None, check: bool) -> None:
@@ -397,30 +423,55 @@ def sync(session: Session, *, change: str | None, check: bool) -> None:
 
     The command returns once your notes folders have been read and your relays and
     shared folders have all changes, so that you can unplug a USB drive. If that fails,
-    it says why.
+    it says why. It covers all spaces; --pause and --resume apply to one.
     """
-    client = session.client()
     document = {"wait": True} if change is None else {"paused": change == "pause"}
-    answer = client.call("POST", "/v1/sync", document)
-    while True:
-        places, notes = answer.get("places", []), answer.get("notes_folders", [])
-        if not any(each["busy"] for each in (*places, *notes)):
-            break
-        again = {"rescan": False} if notes else {}
-        answer = client.call("POST", "/v1/sync", document | again)
+    clients = session.clients()[: None if change is None else 1]
+    answers = [_synced(client, document) for _, client in clients]
+    attention = fetch_attention(clients[0][1]) if check else None
     if session.as_json:
-        print_json(answer)
-    elif answer["paused"]:
-        click.echo(pasteable("Syncing is paused. To resume: fractality sync --resume"))
-    elif not answer["devices"] and not places:
+        spaces = {
+            c.space: e for (_, c), e in zip(clients[1:], answers[1:], strict=True)
+        }
+        more = {"spaces": spaces or None, "attention": attention}
+        print_json(answers[0] | {k: e for k, e in more.items() if e is not None})
+    else:
+        for (name, _), answer in zip(clients, answers, strict=True):
+            _print_synced(session, name, answer)
+        print_attention(attention)
+    is_complete = all(e["complete"] for answer in answers for e in _awaited(answer))
+    if check and (not is_complete or any(map(stops_sync, attention or ()))):
+        click.get_current_context().exit(Exit.FAILED)
+
+
+def _synced(client: Client, document: Document) -> Document:
+    answer: Document = client.call("POST", "/v1/sync", document)
+    while any(each["busy"] for each in _awaited(answer)):
+        again = {"rescan": False} if answer.get("notes_folders") else {}
+        answer = client.call("POST", "/v1/sync", document | again)
+    return answer
+
+
+def _awaited(answer: Document) -> list[Document]:
+    return [*answer.get("places", ()), *answer.get("notes_folders", ())]
+
+
+def _print_synced(session: Session, space: str | None, answer: Document) -> None:
+    if space is not None:
+        click.secho(f"\nspace {safe_line(space)}", bold=True)
+        session = replace(session, space=space)
+    if answer["paused"]:
+        text = "Syncing is paused. To resume: fractality sync --resume"
+        click.echo(pasteable(session.in_space(text)))
+    elif answer["devices"] or answer.get("places"):
+        _print_plans(answer["devices"], answer.get("places", []))
+    elif space is None:
         _print_alone(session)
     else:
-        _print_plans(answer["devices"], places)
-    for each in () if session.as_json else notes:
+        click.echo("on this device only")
+    for each in answer.get("notes_folders", ()):
         if not each["complete"]:
             _print_lack(f"notes in {each['path']}: not all were read", each)
-    if check and not all(each["complete"] for each in (*places, *notes)):
-        click.get_current_context().exit(Exit.FAILED)
 
 
 def _print_plans(devices: Sequence[Document], places: Sequence[Document]) -> None:

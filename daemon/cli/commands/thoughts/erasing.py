@@ -5,6 +5,7 @@ import time
 import click
 
 from daemon.cli.asking import confirm
+from daemon.cli.attention_report import print_of_other_spaces
 from daemon.cli.commands.completion import NODE_KEY
 from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
@@ -113,4 +114,5 @@ def erasures(session: Session, *, keys: tuple[str, ...], answer: str | None) -> 
         hint("To restore it: fractality erasures --keep [KEY] (or --now)")
     else:
         click.echo("No erasure is pending here.")
+    print_of_other_spaces(session, "erasure")
     _print_remains(state)

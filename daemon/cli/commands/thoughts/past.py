@@ -3,6 +3,7 @@
 import click
 
 from daemon.cli.asking import confirm
+from daemon.cli.attention_report import print_of_other_spaces
 from daemon.cli.commands.completion import NODE_KEY
 from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
@@ -113,6 +114,8 @@ def deletions(session: Session, *, device: str | None, answer: str | None) -> No
     items = client.get("/v1/deletions")["items"]
     if device is None or answer is None:
         _list_deletions(session, items)
+        if not session.as_json:
+            print_of_other_spaces(session, "deletion")
         return
     named = [item for item in items if device in (item["name"], item["device"])]
     if len(named) != 1:
@@ -183,4 +186,9 @@ def _plan(plan: Document) -> str:
         lines.append(f"  … and {plan['nodes'] - len(plan['first']):,} more")
     if plan["edges"]:
         lines.append(f"  removes {many(plan['edges'], 'edge')} that the step created")
+    for name in plan.get("copies_in", ()):
+        space = f"shared space {safe_line(name)}" if name else "other space"
+        lines.append(
+            f"The copy in the {space} stays, for all its members. Erase it there."
+        )
     return "\n".join(lines)

@@ -1,6 +1,7 @@
 """What a device of a shared space shows of others, and offers to them."""
 
-from crdt.roster.roster import Role
+from crdt.roster.roster import Role, Roster
+from daemon.devices.peer_record import PeerRecord
 from daemon.devices.roster_upkeep import rename_device
 from daemon.devices.space_view import SpaceView
 from tests.support.replicas.members import members, tell_roster
@@ -28,3 +29,16 @@ def test_a_reader_offers_no_checkpoint():
     with members(Role.READER, Role.WRITER) as (admin, *others):
         offered = [view_of(each).holdings_for(admin.identity.device) for each in others]
         assert [each.has_checkpoint for each in offered] == [False, True]
+
+
+def test_a_peer_may_name_a_device_before_its_addition_arrives():
+    """Its hello precedes the statements, and it does not repeat that entry."""
+    with members(Role.WRITER) as (founder, new):
+        after, record = founder.replica.roster, PeerRecord()
+        before = Roster.from_statements(after.anchor, after.statements[:1])
+        record.note_unknown({new.replica.identity.device: 3}, before)
+
+        record.follow_roster(before)
+        assert record.vector == {}
+        record.follow_roster(after)
+        assert record.vector == {new.replica.identity.device: 3}

@@ -14,6 +14,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from daemon.operations.backup_writer import BackupSource, BackupWriter
 from daemon.operations.backups import (
     ScheduledBackups,
     copy_attachments,
@@ -55,7 +56,9 @@ class BreakingFile(io.BytesIO):
 def test_half_a_backup_does_not_stay(tmp_path: Path) -> None:
     """On a full disk its remains would take the room of the next one."""
     with pytest.raises(OSError, match="read error"):
-        copy_whole(BreakingFile(bytes(20)), tmp_path / "backup", Event())
+        copy_whole(
+            iter(BreakingFile(bytes(20)).read, b""), tmp_path / "backup", Event()
+        )
 
     assert list(tmp_path.iterdir()) == []
 
@@ -90,7 +93,9 @@ async def keeping(prepare: Callable[[Path, Path], object]) -> AsyncIterator[Keep
             replica = device.replica
             owner = Owner(lambda: replica, lambda: START_MS, lambda: 0, lambda _: None)
             lock = asyncio.Lock()
-            backups = ScheduledBackups(target, device.home, "12345678", owner, lock)
+            sources = [BackupSource(device.home, owner)]
+            writer = BackupWriter(owner, lambda: asyncio.sleep(0, sources))
+            backups = ScheduledBackups(target, "12345678", writer, lock)
             async with asyncio.timeout(60), owner:
                 task = asyncio.create_task(backups.keep())
                 kept = Keeping(files, target, lock, task)

@@ -29,5 +29,5 @@ def test_an_edit_during_a_move_keeps_the_original(tmp_path, edit):
         replica.apply([edit], device.now_ms)
 
         with pytest.raises(ConflictError):
-            _trash(replica, copied, device.now_ms)
+            _trash(replica, copied, "", device.now_ms)
         assert visible_node(replica, "note") is not None

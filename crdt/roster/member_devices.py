@@ -1,0 +1,204 @@
+"""Computes which devices an admin has to add and remove, from the members' requests.
+
+Rules of this file:
+
+1. A request counts only while its author is present, and only for its member's devices.
+2. A device's sponsor is the device of the same member that added it, or asked for it.
+3. A device goes with its sponsor if the sponsor's removal did not know of it.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Container, Iterator
+from functools import cached_property, partial
+from itertools import count
+from typing import Final
+
+from crdt.ids import DeviceId
+from crdt.keys.crypto import device_id
+from crdt.keys.device_names import open_name
+from crdt.keys.space_keys import SpaceKeys
+from crdt.roster.authoring import add, grant
+from crdt.roster.member_names import DEFAULT_DEVICE, member_names, name_of_device
+from crdt.roster.member_requests import (
+    MemberRequest,
+    RequestKind,
+    applicant_of,
+    device_of_key,
+    is_key_of,
+    request_in,
+)
+from crdt.roster.membership import Membership
+from crdt.roster.roster import Roster
+from crdt.roster.rules import Member
+from crdt.roster.statement import Statement
+from crdt.roster.statement_kinds import Add, Remove, Role
+from crdt.vectors import VersionVector
+
+MAX_REQUESTED: Final = 16
+"""A member gets no more devices by request: each takes a place, and statements."""
+_REMOVING: Final = (RequestKind.RETIRE, RequestKind.REVOKE)
+
+
+class MemberDevices:
+    """The devices of all members in one state of a roster, also those that wait."""
+
+    def __init__(self, roster: Roster, keys: SpaceKeys) -> None:
+        """Read all requests."""
+        self.roster: Final = roster
+        self._keys = keys
+        self.members: Final = member_names(roster, keys)
+        self.requests: Final = defaultdict[DeviceId, list[MemberRequest]](list)
+        """Those in effect, by their authors."""
+        self._sponsored = defaultdict[DeviceId, set[DeviceId]](set)
+        self._removals = defaultdict[DeviceId, list[Statement]](list)
+        for statement in roster.statements:
+            self._read(statement)
+        requested = {e for devices in self._sponsored.values() for e in devices}
+        for device, each in roster.members.items():
+            is_own = each.inviter and self._are_siblings(device, each.inviter)
+            if each.inviter and is_own and device not in requested:
+                self._sponsored[each.inviter].add(device)
+
+    def is_present(self, device: DeviceId) -> bool:
+        """Whether a device was added, and not removed."""
+        member = self.roster.member(device)
+        return member is not None and not member.is_removed
+
+    def siblings(self, device: DeviceId) -> set[DeviceId]:
+        """Return the other devices of the same member that are present or wait."""
+        return {
+            each
+            for each in self.members
+            if each != device and self._are_siblings(each, device)
+            if self.is_present(each) or each in self._waiting
+        }
+
+    def next_key(self, device: DeviceId) -> bytes | None:
+        """Return the key for a change of its role; a device of 0.6.0 has none."""
+        keys = (e for e in self.requests[device] if e.kind is RequestKind.NEXT_KEY)
+        return next((each.subject for each in keys), None)
+
+    def brought_in(self, device: DeviceId, kept: Container[DeviceId]) -> set[DeviceId]:
+        """Return a device and all that came through it, unless through a `kept` one."""
+        found, waiting = {device}, [device]
+        while waiting:
+            new = [e for e in self._sponsored[waiting.pop()] - found if e not in kept]
+            found.update(new)
+            waiting += new
+        return found
+
+    def is_expelled(self, device: DeviceId, witness: DeviceId) -> bool:
+        """Whether an admin removed a device unasked, and let `witness` stay."""
+        key = self.next_key(device)
+        is_replaced = key is not None and device_of_key(key) in self.roster.members
+        member = self.roster.member(device)
+        cut = (member.accepted_through if member else None) or 0
+        is_asked = any(
+            each.kind in _REMOVING and each.device == device and each.sequence <= cut
+            for author, requests in self.requests.items()
+            if self._are_siblings(author, device)
+            for each in requests
+        )
+        return not (is_replaced or is_asked) and any(
+            witness in self.roster.members_known_to(each.parents)
+            for each in self._removals[device]
+        )
+
+    @cached_property
+    def unwanted(self) -> set[DeviceId]:
+        """The devices to remove, or not to add."""
+        found = set[DeviceId]()
+        for author in filter(self.is_present, [*self.requests]):
+            requests = self.requests[author]
+            kept = {author, *(e.device for e in requests if e.kind is RequestKind.KEEP)}
+            for each in requests:
+                is_own = self._are_siblings(author, each.device)
+                if each.kind is RequestKind.REVOKE and is_own:
+                    found |= self.brought_in(each.device, kept)
+        for sponsor, removals in self._removals.items():
+            present = {*filter(self.is_present, self._sponsored[sponsor])}
+            for removal in removals if present else ():
+                known = self.roster.members_known_to(removal.parents)
+                for device in present - known.keys():
+                    found |= self.brought_in(device, ())
+        return found
+
+    def retired(self, held: VersionVector) -> set[DeviceId]:
+        """Return the devices that have left, and whose envelopes are all `held`."""
+        return {
+            each.device
+            for author, requests in self.requests.items()
+            for each in requests
+            if each.kind is RequestKind.RETIRE and self.is_present(author)
+            if self._are_siblings(author, each.device)
+            if each.sequence <= held.get(each.device, 0)
+        }
+
+    def additions(self) -> Iterator[tuple[bytes, Member]]:
+        """Yield the key of each device to add, with its sponsor."""
+        refused = self.unwanted | (self.retired({}) - self.roster.members.keys())
+        requests = (each for made in self.requests.values() for each in made)
+        asked = {each.device for each in requests if each.kind is RequestKind.ADD}
+        added = Counter(
+            self.members[each] for each in asked & self.roster.members.keys()
+        )
+        for device, (key, sponsor) in self._waiting.items():
+            has_room = added[self.members[device]] < MAX_REQUESTED
+            if has_room and refused.isdisjoint((device, sponsor.device)):
+                yield key, sponsor
+
+    def free_name(self, sponsor: DeviceId) -> str:
+        """Return a name for a further device of a member."""
+        devices = self.roster.members.values()
+        taken = {open_name(self._keys, e.device, e.sealed_name) for e in devices}
+        member = self.members[sponsor]
+        names = (name_of_device(member, f"{DEFAULT_DEVICE} {n}") for n in count(2))
+        return next(name for name in names if name not in taken)
+
+    @cached_property
+    def _waiting(self) -> dict[DeviceId, tuple[bytes, Member]]:
+        return {
+            each.device: (each.subject, self.roster.members[author])
+            for author, requests in self.requests.items()
+            if self.is_present(author)
+            for each in requests
+            if each.kind is RequestKind.ADD and each.device not in self.roster.members
+        }
+
+    def _read(self, statement: Statement) -> None:
+        author, is_void = statement.author, statement.hash in self.roster.void
+        if isinstance(statement.body, Remove) and not is_void:
+            self._removals[DeviceId(statement.body.device)].append(statement)
+        request, member = request_in(statement, self._keys), self.members.get(author)
+        if request is None or member is None:
+            return
+        if request.has_key:
+            if not is_key_of(request.subject, self._keys.space, member):
+                return
+            if self.members.setdefault(request.device, member) != member:
+                return
+            # Else a removed device could take others along, by asking for them again.
+            if not is_void or self._has_led_to_addition(statement, request.device):
+                self._sponsored[author].add(request.device)
+        if not is_void:
+            self.requests[author].append(request)
+
+    def _has_led_to_addition(self, request: Statement, device: DeviceId) -> bool:
+        later = {request.hash}
+        for each in self.roster.statements:
+            if not later.isdisjoint(each.parents):
+                later.add(each.hash)
+                body = each.body
+                if isinstance(body, Add) and device_id(body.public_key) == device:
+                    return True
+        return False
+
+    def _are_siblings(self, one: DeviceId, other: DeviceId) -> bool:
+        return one in self.members and self.members[one] == self.members.get(other)
+
+
+def with_device(admin: Membership, key: bytes, name: str, role: Role) -> Membership:
+    """Return an admin's membership with a further device, which is granted the keys."""
+    adding = partial(add, applicant=applicant_of(key, name), role=role)
+    granting = partial(grant, device=device_of_key(key))
+    return admin.with_own_statement(adding).with_own_statement(granting)

@@ -1,0 +1,103 @@
+"""Settings that tie shared spaces to the personal one. No backup has them."""
+
+from typing import Final, Literal
+
+import apsw
+import msgspec
+
+from crdt.ids import DeviceId
+from crdt.keys.identity import Identity, decode_identity, encode_identity
+from crdt.roster.rules import Members
+
+_STATE: Final = "device only: spaces"
+_SPONSOR: Final = "device only: sponsor"
+
+
+class LocalSpace(msgspec.Struct, omit_defaults=True):
+    """A device's own knowledge of one space, which no other device can change."""
+
+    devices: set[tuple[DeviceId, DeviceId]] = set()
+    """Each (personal device, its device in the space) that a record has ever shown."""
+    choice: Literal["follow", "out"] | None = None
+    spreads: bool = False
+    """Whether the person's other devices join unasked."""
+    seed: bytes | None = None
+    """Of the key with which this device asks to join."""
+    has_followed: bool = False
+    """Whether it has joined without a code."""
+    cleared: set[DeviceId] = set()
+    """Devices that an admin removed, and the person does not consider lost."""
+    paths: dict[str, str] = {}
+    """By source: the path in the vault on which the disk and the record agreed last."""
+    placed: set[str] = set()
+    """Sources whose folders the daemon has added by itself."""
+
+    def __repr__(self) -> str:
+        return "LocalSpace(…)"
+
+
+class LocalSpaces(msgspec.Struct, omit_defaults=True):
+    """The state in a personal store."""
+
+    spaces: dict[str, LocalSpace] = {}
+    seen: set[DeviceId] = set()
+    revoked: set[DeviceId] = set()
+    """Those of the `seen` personal devices that were ever removed."""
+    recovery_seed: bytes | None = None
+    """From `recover` until the first sync has brought the escrows."""
+    relays: dict[DeviceId, str] = {}
+    """The address with the access code of each relay that was added here."""
+
+    def __repr__(self) -> str:
+        return "LocalSpaces(…)"
+
+    def note_devices(self, members: Members) -> None:
+        """Follow the personal roster. A senior device can void its removal there.
+
+        For shared spaces it stays revoked, with all that it pairs afterwards.
+        """
+        new = [each for each in members.values() if each.device not in self.seen]
+        while (
+            paired := {e.device for e in new if e.inviter in self.revoked}
+            - self.revoked
+        ):
+            self.revoked |= paired
+        self.revoked.update(each.device for each in members.values() if each.is_removed)
+        self.seen.update(members)
+
+    def of(self, space: str) -> LocalSpace:
+        """Return the state of one space."""
+        return self.spaces.setdefault(space, LocalSpace())
+
+
+def read_local_spaces(connection: apsw.Connection) -> LocalSpaces:
+    """Return the state."""
+    value = _read(connection, _STATE)
+    return msgspec.msgpack.decode(value, type=LocalSpaces) if value else LocalSpaces()
+
+
+def write_local_spaces(connection: apsw.Connection, state: LocalSpaces) -> None:
+    """Replace the state, in the caller's transaction."""
+    _write(connection, _STATE, msgspec.msgpack.encode(state))
+
+
+def read_sponsor(connection: apsw.Connection) -> Identity | None:
+    """Return the lost device by whose key a recovered one gets into a shared space."""
+    value = _read(connection, _SPONSOR)
+    return decode_identity(value) if value else None
+
+
+def write_sponsor(connection: apsw.Connection, sponsor: Identity | None) -> None:
+    """Store or delete that device, in the caller's transaction."""
+    _write(connection, _SPONSOR, encode_identity(sponsor) if sponsor else b"")
+
+
+def _read(connection: apsw.Connection, name: str) -> bytes | None:
+    query = "SELECT value FROM setting WHERE name = ?"
+    value: bytes | None = connection.execute(query, (name,)).get
+    return value
+
+
+def _write(connection: apsw.Connection, name: str, value: bytes) -> None:
+    query = "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)"
+    connection.execute(query, (name, value))

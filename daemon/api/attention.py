@@ -1,0 +1,108 @@
+"""The one list of what needs attention, over all spaces that a token may see.
+
+Rule: commands and the web app say that all is well only if this list is empty.
+"""
+
+from typing import Final, get_args
+
+import msgspec
+from aiohttp import web
+
+from crdt.errors import StoreError
+from crdt.store.phones import Phone
+from crdt.store.programs import Program
+from daemon.api.attention_shapes import AttentionDocument, attention_document
+from daemon.api.attention_sources import (
+    conflict_attention,
+    stored_attention,
+    sync_attention,
+)
+from daemon.api.circles.circles import circle_document
+from daemon.api.routing import Call, json_response, route
+from daemon.api.service import Service
+from daemon.operations.attention import Attention, AttentionLevel
+from daemon.spaces.coordinator import SpaceCoordinator
+from daemon.spaces.membership_report import membership_attention
+from daemon.spaces.spaces import SharedSpace
+from fractality_client.messages import Message
+
+_LEVELS: Final = get_args(AttentionLevel)
+_SETTLE_SECONDS: Final = 0.5
+_BUSY: Final = Message("attention.spaces_busy", "shared spaces are being updated")
+_HIDDEN: Final = Message(
+    "attention.hidden", "this space is not in sync; its owner can see why"
+)
+
+
+class AttentionList(msgspec.Struct, frozen=True):
+    """All that needs attention, the most urgent first."""
+
+    items: list[AttentionDocument]
+    next: None = None
+
+
+@route(
+    "GET /v1/attention",
+    "List what needs attention",
+    {200: AttentionList},
+    programs="read",
+    phones=True,
+)
+async def list_attention(call: Call) -> web.Response:
+    """Return the entries of all spaces, or of the one that the request names."""
+    return json_response(AttentionList(await attention_documents(call)))
+
+
+async def attention_documents(call: Call) -> list[AttentionDocument]:
+    """Return the list as the caller may see it."""
+    service, holder = call.service, call.holder
+    own = service.space if service.is_shared else None
+    if isinstance(holder, Program):  # no names of devices, folders or other nodes
+        found = [*sync_attention(service)]
+        if own is not None:
+            found += membership_attention(service.coordinator.person, own, service)
+        levels = sorted({e.level for e in found} - {"notice"}, key=_LEVELS.index)
+        hidden = [Attention(level, "space", "", _HIDDEN) for level in levels[:1]]
+        return [attention_document(each, own, None) for each in hidden]
+    coordinator, documents = service.coordinator, list[AttentionDocument]()
+    if not await coordinator.wait_settled(_SETTLE_SECONDS):
+        documents.append(attention_document(Attention("waiting", "space", "", _BUSY)))
+    if own is None:
+        found = await _of_open(service)
+        for circle in service.circles.all():
+            shown = await circle_document(call, circle)
+            if shown.cause:
+                found.append(
+                    Attention("notice", "circle", shown.name, shown.cause, shown.fix)
+                )
+        documents += map(attention_document, found)
+    held = {each.id: each for each in service.spaces.held}
+    for space in [own] if own else sorted({*held, *coordinator.person.records}):
+        if not isinstance(holder, Phone) or space in holder.spaces:
+            documents += await _of_shared(coordinator, space, held.get(space))
+    return sorted(documents, key=lambda each: _LEVELS.index(each.level))
+
+
+async def _of_shared(
+    coordinator: SpaceCoordinator, space: str, held: SharedSpace[Service] | None
+) -> list[AttentionDocument]:
+    served = held.served if held else None
+    found = await coordinator.attention(space, served)
+    if served is not None:
+        try:
+            found += await _of_open(served)
+        except (StoreError, RuntimeError):  # it closes, and its threads take no work
+            found.append(Attention("waiting", "space", "", _BUSY))
+    elif held is not None and held.is_settled.is_set():
+        fix = Message("attention.closed.fix", "For a fix: fractality doctor")
+        found.append(Attention("problem", "space", "", held.cause, fix))
+    elif held is not None:
+        found.append(Attention("waiting", "space", "", _BUSY))
+    name = coordinator.person.space_name(space)
+    return [attention_document(each, space, name) for each in found]
+
+
+async def _of_open(service: Service) -> list[Attention]:
+    stored = [each async for each in stored_attention(service)]
+    conflicts = await conflict_attention(service)
+    return [*sync_attention(service), *stored, *conflicts]

@@ -1,0 +1,130 @@
+"""Finds what needs attention in one open space."""
+
+from collections.abc import AsyncIterator, Iterator
+from typing import Final
+
+from crdt.graph.origin import item_in
+from daemon.api.service import Service
+from daemon.devices.status import Removed, SyncPaused, explain
+from daemon.home.paused_parts import paused_part
+from daemon.notes_folders.report import UNWATCHED, NotesFolderReport
+from daemon.operations.attention import Attention, AttentionKind, AttentionLevel
+from daemon.operations.backups import OLD_DAYS, backup_age
+from daemon.operations.finding import CheckFailedError
+from fractality_client.messages import Message
+
+_SYNCING: Final = Message("attention.syncing", "changes are on their way")
+_MOST_CONFLICTS: Final = 100
+
+
+def sync_attention(service: Service) -> Iterator[Attention]:
+    """Yield what keeps changes from arriving. This reads only memory."""
+    if service.devices.is_paused:
+        yield Attention("problem", "space", "", *explain(SyncPaused(is_here=True)))
+    elif not service.mesh.view.this_device.is_removed:
+        yield from _devices(service)
+        yield from _shared_folders(service)
+    elif not service.is_shared:  # the coordinator reports a shared one
+        yield Attention("problem", "space", "", *explain(Removed(is_here=True)))
+    for folder in service.notes_folders.reports():
+        yield from _notes_folder(folder)
+
+
+async def stored_attention(service: Service) -> AsyncIterator[Attention]:
+    """Yield the erasures and the trouble with backups."""
+    if count := await service.read(lambda reader: reader.pending_erasures()):
+        cause = Message(
+            "attention.erasures",
+            "other devices erased content of {count} of the nodes; it can be restored"
+            " for a few days",
+            count=count,
+        )
+        fix = Message("attention.erasures.fix", "To list it: fractality erasures")
+        yield Attention("notice", "erasure", "", cause, fix)
+    backups = service.backups
+    if backups.cause is not None:
+        cause = Message(
+            "attention.backup_failed",
+            "the daily backup: {reason}",
+            reason=backups.cause,
+        )
+        yield Attention("notice", "backup", backups.folder or "", cause)
+    elif backups.paused_folder is not None:
+        cause = Message("folder.paused_since_restore", "paused since the restore")
+        command = paused_part("backup_schedule", backups.paused_folder).command
+        yield Attention("notice", "backup", backups.paused_folder, cause, command)
+    elif not service.is_shared:
+        try:
+            backup_age(service.home)
+        except CheckFailedError:
+            cause = Message(
+                "attention.backup_old",
+                "there was no backup in the last {days} days",
+                days=OLD_DAYS,
+            )
+            fix = Message(
+                "attention.backup_old.fix",
+                "For daily ones: fractality backup --schedule FOLDER",
+            )
+            yield Attention("notice", "backup", "", cause, fix)
+
+
+async def conflict_attention(service: Service) -> list[Attention]:
+    """Return the first notes with conflicts."""
+    found = await service.read(lambda reader: reader.conflicts(limit=_MOST_CONFLICTS))
+    names = {e.node.key: item_in(e.node.metadata) or e.node.key for e in found}
+    cause = Message("attention.conflict", "edits conflict; both versions were kept")
+    fix = Message("attention.conflict.fix", "To settle it: fractality conflicts")
+    return [
+        Attention("notice", "conflict", name, cause, fix) for name in names.values()
+    ]
+
+
+def _devices(service: Service) -> Iterator[Attention]:
+    view = service.mesh.view
+    for each in service.devices.others():
+        kind: AttentionKind = "relay" if view.is_relay(each.device) else "device"
+        cause = each.cause or _SYNCING
+        is_synced = each.is_safe and each.is_digest_equal and not each.pending_in
+        if each.device in view.holding.held_deletions:
+            yield Attention("question", "deletion", each.name, cause, each.fix)
+        elif each.has_fault:
+            yield Attention("problem", kind, each.name, cause, each.fix)
+        elif not is_synced or (kind == "relay" and each.link is None):
+            yield Attention("waiting", kind, each.name, cause, each.fix)
+
+
+def _shared_folders(service: Service) -> Iterator[Attention]:
+    for each in service.peering.folders.reports():
+        if each.cause or not each.is_complete:
+            cause = each.cause or _SYNCING
+            yield Attention("waiting", "shared_folder", each.path, cause, each.fix)
+
+
+def _notes_folder(folder: NotesFolderReport) -> Iterator[Attention]:
+    level: AttentionLevel = "problem"
+    if folder.gone or folder.erased:
+        level = "question"
+    elif folder.cause == UNWATCHED[0]:
+        level = "notice"
+    if folder.cause is not None:
+        yield Attention(level, "notes_folder", folder.path, folder.cause, folder.fix)
+    if folder.cause is not None and level != "notice":
+        return
+    if not folder.is_idle:
+        yield Attention("waiting", "notes_folder", folder.path, _SYNCING)
+    if folder.left_out:
+        path, reason = min(folder.left_out.items())
+        cause = Message(
+            "attention.left_out",
+            "it leaves out {count} of its files, such as {name}: {reason}",
+            count=len(folder.left_out),
+            name=path,
+            reason=reason,
+        )
+        fix = Message(
+            "notes_folder.unread_files.fix",
+            "'fractality folder list' names them, with the reasons.",
+        )
+        level = "notice" if folder.is_in_step else "waiting"
+        yield Attention(level, "notes_folder", folder.path, cause, fix)

@@ -1,0 +1,102 @@
+"""Routes that share a folder of a vault, and move files into or out of a shared one."""
+
+import asyncio
+from typing import TYPE_CHECKING, Annotated, Final
+
+import msgspec
+from aiohttp import web
+
+from crdt.errors import NotFoundError
+from daemon.api.routing import Call, json_response, route
+from daemon.api.shapes import Request
+from daemon.spaces.open_space import RunningSpace
+from daemon.spaces.spaces import UNKNOWN_SPACE
+
+if TYPE_CHECKING:
+    from daemon.spaces.sharing import Crossing
+
+_SETTLE_SECONDS: Final = 5.0
+
+
+class ShareContent(Request, frozen=True):
+    """A folder in a personal notes folder, and the space that gets it."""
+
+    path: str
+    """Absolute, or beginning with its source."""
+    to: str | None = None
+    """The id of a space. Null is the folder's own; a dry run needs none."""
+    with_embedded: bool = False
+    """Whether the attachments in `embedded` are copied into the folder."""
+    dry_run: bool = False
+
+
+class FileMoveContent(Request, frozen=True):
+    """Files and folders of a vault, and their new folder in it."""
+
+    paths: Annotated[tuple[str, ...], msgspec.Meta(min_length=1)]
+    to: str
+    with_embedded: bool = False
+    dry_run: bool = False
+
+
+class CrossingDocument(msgspec.Struct, frozen=True):
+    """What goes to another space. Paths are those in the vault."""
+
+    space: str | None
+    """The id of the shared space that gets it, if there is one."""
+    files: list[str]
+    embedded: list[str]
+    """Attachments that its notes embed from outside."""
+    embedded_notes: list[str]
+    """Notes that they embed from outside. These stay where they are."""
+
+
+@route("POST /v1/spaces/share", "Share a folder of a vault", {200: CrossingDocument})
+async def post_share(call: Call, body: ShareContent) -> web.Response:
+    """Move a folder's notes to a shared space, on all of the person's devices."""
+    from daemon.spaces import sharing
+
+    coordinator = call.service.coordinator
+    person = coordinator.person
+    await person.spaces.all()
+    folder = await sharing.disk_path(person, body.path, "path")
+    space = person.opened(body.to) if body.to else sharing.space_at(person, folder)
+    if space is None and (body.to or not body.dry_run):
+        raise NotFoundError(UNKNOWN_SPACE)
+    plan = await sharing.plan_sharing(person, folder, space)
+    if space is not None and not body.dry_run:
+        await sharing.share_folder(person, folder, space)
+        await asyncio.to_thread(plan.finish, with_embedded=body.with_embedded)
+        await sharing.await_scans([space])
+        await coordinator.wait_settled(_SETTLE_SECONDS)
+    return _answer(plan, space)
+
+
+@route(
+    "POST /v1/spaces/move",
+    "Move files into or out of a shared folder",
+    {200: CrossingDocument},
+)
+async def post_file_move(call: Call, body: FileMoveContent) -> web.Response:
+    """Move files on this computer's disk, and keep their pictures working."""
+    from daemon.spaces import sharing
+
+    person = call.service.coordinator.person
+    await person.spaces.all()
+    paths = [await sharing.disk_path(person, each, "paths") for each in body.paths]
+    to = await sharing.disk_path(person, body.to, "to")
+    plan = await sharing.plan_move(person, paths, to)
+    if not body.dry_run:
+        await asyncio.to_thread(plan.vault.move, plan.moves)
+        # A file is known as moved only while it is unchanged.
+        await sharing.await_scans(call.service.covered_spaces())
+        await asyncio.to_thread(plan.finish, with_embedded=body.with_embedded)
+    return _answer(plan, sharing.space_at(person, to))
+
+
+def _answer(plan: "Crossing", space: RunningSpace | None) -> web.Response:
+    notes = [each for each in plan.embedded if each.endswith(".md")]
+    files = sorted({*plan.embedded} - {*notes})
+    return json_response(
+        CrossingDocument(space.space if space else None, [*plan.moves], files, notes)
+    )

@@ -1,0 +1,69 @@
+"""Prints the daemon's list of what needs attention."""
+
+from collections.abc import Sequence
+from http import HTTPStatus
+from itertools import groupby
+from typing import Final
+
+import click
+
+from daemon.cli.output import pasteable
+from daemon.cli.session import Session
+from daemon.cli.shapes import items
+from daemon.cli.text import safe_line
+from daemon.client import Client, Document, ProblemError
+
+_COLOURS: Final = {"question": "red", "problem": "red", "waiting": "yellow"}
+
+
+def fetch_attention(client: Client) -> list[Document] | None:
+    """Return the list; None if an older daemon is running."""
+    try:
+        return items(client.get("/v1/attention"))
+    except ProblemError as error:
+        if error.status != HTTPStatus.NOT_FOUND:
+            raise
+        return None
+
+
+def stops_sync(entry: Document) -> bool:
+    """Whether an entry makes a check fail."""
+    return entry["level"] in ("question", "problem")
+
+
+def attention_title(entry: Document) -> str:
+    """Return what an entry is about."""
+    space = f"space {entry['space_name']}" if entry["space"] else ""
+    kind = entry["kind"].replace("_", " ")
+    subject = "" if kind == "space" else f"{kind} {entry['subject']}".strip()
+    return safe_line(", ".join(filter(None, (space, subject))) or "sync")
+
+
+def print_attention(entries: Sequence[Document] | None) -> None:
+    """Print the list, or that it is empty."""
+    if entries is not None:
+        heading = "Needs attention" if entries else "Nothing needs attention."
+        click.secho(f"\n{heading}", bold=True)
+        print_entries(entries)
+
+
+def print_entries(entries: Sequence[Document]) -> None:
+    """Print some entries; a fix that several share comes once."""
+    for fix, group in groupby(entries, key=lambda each: each["fix"]):
+        for each in group:
+            level = click.style(
+                f"{safe_line(each['level']):8}", fg=_COLOURS.get(each["level"])
+            )
+            click.echo(
+                f"  {level}  {attention_title(each)}: {safe_line(each['cause'])}"
+            )
+        if fix:
+            click.echo(f"            {pasteable(safe_line(fix))}")
+
+
+def print_of_other_spaces(session: Session, kind: str) -> None:
+    """Print the entries of one kind that a command for the personal space omits."""
+    if session.space is None and session.has_shared_spaces():
+        found = fetch_attention(session.client()) or []
+        if entries := [e for e in found if e["space"] and e["kind"] == kind]:
+            print_attention(entries)

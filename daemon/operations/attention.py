@@ -1,0 +1,33 @@
+"""An entry in the one list of what needs the person's attention."""
+
+from typing import Literal, TypeAlias
+
+import msgspec
+
+AttentionLevel: TypeAlias = Literal["question", "problem", "waiting", "notice"]
+"""Sync waits for an answer; is broken; is not complete yet; or is not affected."""
+AttentionKind: TypeAlias = Literal[
+    "space",
+    "device",
+    "relay",
+    "shared_folder",
+    "notes_folder",
+    "circle",
+    "revocation",
+    "deletion",
+    "erasure",
+    "conflict",
+    "backup",
+    "upgrade",
+]
+
+
+class Attention(msgspec.Struct, frozen=True):
+    """One thing in one space."""
+
+    level: AttentionLevel
+    kind: AttentionKind
+    subject: str
+    """The name of a device, a path, or nothing."""
+    cause: str
+    fix: str | None = None

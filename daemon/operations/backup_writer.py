@@ -1,0 +1,150 @@
+"""Makes one backup of the personal space and of shared ones.
+
+Rule: a shared space that fails is named, and does not keep the others out.
+"""
+
+import secrets
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
+from contextlib import ExitStack, asynccontextmanager
+from functools import partial
+from pathlib import Path
+from typing import IO, TYPE_CHECKING, Final
+
+import msgspec
+
+from crdt.errors import StoreError
+from crdt.keys.backup_keys import SpaceBackupKey, seal_backup_key
+from crdt.keys.crypto import KEY_BYTES
+from crdt.roster.escrow import recovery_key_of
+from crdt.store.settings import is_of_shared_space, note_shared_space
+from daemon.home.backup_archive import (
+    END_OF_TAR,
+    ArchiveContents,
+    attachment_chunks,
+    contents_chunks,
+    member_chunks,
+    store_member,
+)
+from daemon.home.home import BACKUP_NAME
+from daemon.home.space_folders import home_of
+from fractality_client import platform
+
+if TYPE_CHECKING:  # 'fractality doctor' does not wait for Yjs and numpy
+    from crdt.replica.replica import Replica
+    from daemon.owner.owner import Owner
+
+_CHUNK_BYTES: Final = 256 * 1024
+
+
+class BackupSource(msgspec.Struct, frozen=True):
+    """The personal space, or a shared one."""
+
+    home: Path
+    owner: "Owner | None"
+    """None if it is closed."""
+
+    @property
+    def space(self) -> str | None:
+        """The id of a shared space."""
+        return None if home_of(self.home) == self.home else self.home.name
+
+
+class MadeBackup(msgspec.Struct, frozen=True):
+    """Open files, and what is needed to put them into one."""
+
+    stores: dict[BackupSource, IO[bytes]] = {}
+    keys: dict[str, list[bytes]] = {}
+
+    @property
+    def omitted(self) -> list[str]:
+        """The shared spaces that have failed."""
+        return [space for space, sealed in self.keys.items() if not sealed]
+
+    def plain(self, *, has_attachments: bool) -> IO[bytes] | None:
+        """Return the only file, if no tar file is needed."""
+        return (
+            None if self.keys or has_attachments else next(iter(self.stores.values()))
+        )
+
+    def store_chunks(self, *, has_attachments: bool) -> Iterator[bytes]:
+        """Yield the first part, for which the files must be open."""
+        if (file := self.plain(has_attachments=has_attachments)) is not None:
+            yield from iter(partial(file.read, _CHUNK_BYTES), b"")
+            return
+        if self.keys:
+            is_personal = any(each.space is None for each in self.stores)
+            yield from contents_chunks(
+                ArchiveContents(is_personal, has_attachments, self.keys)
+            )
+        for source, store in self.stores.items():
+            yield from member_chunks(store_member(source.space), store)
+
+    def last_chunks(self, *, has_attachments: bool) -> Iterator[bytes]:
+        """Yield the rest."""
+        for source in self.stores if has_attachments else ():
+            yield from attachment_chunks(source.home)
+        if self.keys or has_attachments:
+            yield END_OF_TAR
+
+
+class BackupWriter(msgspec.Struct, frozen=True):
+    """Backs up some spaces of one person."""
+
+    personal: "Owner"
+    sources: Callable[[], Awaitable[Sequence[BackupSource]]]
+    """Returns the spaces; the first one must succeed."""
+
+    @asynccontextmanager
+    async def made(self, now_ms: int) -> AsyncIterator[MadeBackup]:
+        """Yield a verified backup, or raise a `FractalityError` or an `OSError`."""
+        made, sources = MadeBackup(), await self.sources()
+        with ExitStack() as files:
+            for source in sources:
+                key = secrets.token_bytes(KEY_BYTES) if source.space else None
+                if source.space:
+                    made.keys[source.space] = []
+                if source.owner is None:
+                    continue
+                write = partial(_back_up, home=source.home, now_ms=now_ms, key=key)
+                try:
+                    made.stores[source] = files.enter_context(
+                        await source.owner.run(write)
+                    )
+                except StoreError:
+                    if source is sources[0]:
+                        raise
+                    continue
+                if source.space and key:
+                    is_alone = source is sources[0]
+                    sealed = self._sealed(key, source.owner.replica, is_alone=is_alone)
+                    made.keys[source.space] = [*sealed]
+            yield made
+
+    def _sealed(
+        self, key: bytes, space: "Replica", *, is_alone: bool
+    ) -> Iterator[bytes]:
+        """Yield the key for the person's phrase, and if `is_alone` for the space's."""
+        readers = [(self.personal.replica, SpaceBackupKey(key, space.identity))]
+        if is_alone:
+            readers.append((space, SpaceBackupKey(key, None)))
+        for replica, each in readers:
+            if (recovery_key := recovery_key_of(replica.roster)) is not None:
+                yield seal_backup_key(
+                    each, recovery_key, replica.identity.person_secret
+                )
+
+
+def _back_up(
+    replica: "Replica", home: Path, now_ms: int, key: bytes | None
+) -> IO[bytes]:
+    """Return an open backup whose file is deleted, so that a crash leaves none."""
+    path = home / BACKUP_NAME
+    # A daemon that was killed between the next two steps has left one.
+    path.unlink(missing_ok=True)
+    if home_of(home) != home and not replica.read_store(is_of_shared_space):
+        replica.write_store(note_shared_space)
+    replica.back_up(path, now_ms, key)
+    try:
+        return open(path, "rb", opener=platform.open_file)
+    finally:
+        path.unlink()

@@ -1,0 +1,240 @@
+"""Keeps this device's shared spaces as the person's records say.
+
+Rules of this file:
+
+1. A step compares states and may be repeated. So a kill loses no intention.
+2. What fails in one space is reported, and holds up no other.
+3. A device that was revoked no longer acts for the person.
+"""
+
+import asyncio
+import logging
+from collections.abc import AsyncIterator, Awaitable, Callable
+from contextlib import asynccontextmanager, suppress
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, Final
+
+from crdt.errors import FractalityError, StoreError
+from crdt.graph.records import LAND_KEY, UNLISTED
+from crdt.replica.results import Committed
+from crdt.store.space_state import read_local_spaces
+from daemon.connections.mesh_listener import MeshListener
+from daemon.faults import logged
+from daemon.operations.attention import Attention
+from daemon.spaces.following import (
+    follow_space,
+    publish_record,
+    sponsor_devices,
+    take_welcome,
+    wants_to_follow,
+)
+from daemon.spaces.installing import install_device
+from daemon.spaces.membership_report import membership_attention
+from daemon.spaces.open_space import (
+    RunningSpace,
+    has_caught_up,
+    is_admitted,
+    wait_while,
+)
+from daemon.spaces.person import PersonSpaces
+from daemon.spaces.recovering import recover_space
+from daemon.spaces.revoking import remove_revoked
+from daemon.spaces.roles import publish_next_key, serve_requests, successor_of
+from daemon.spaces.spaces import SPACE_FAULT, SharedSpaces
+from fractality_client.messages import message_of
+from transport.waiting import wait_at_most
+
+if TYPE_CHECKING:
+    from daemon.spaces.vault_folders import VaultFolders
+
+logger = logging.getLogger(__name__)
+
+_LOOK_SECONDS: Final = 1.0
+_RETRY_MS: Final = 30_000
+
+
+class SpaceCoordinator(MeshListener):
+    """Runs a step whenever a record, a roster or a folder has changed."""
+
+    person: PersonSpaces
+
+    def __init__(self, awake_ms: Callable[[], int]) -> None:
+        """Do nothing before `begin`."""
+        self._awake_ms = awake_ms
+        self._lock = asyncio.Lock()
+        self._has_news = asyncio.Event()
+        self._news = self._commits = 0
+        self._seen: object = None
+        self._reported: dict[str, list[Attention]] = {}
+
+    async def begin(self, personal: RunningSpace, spaces: SharedSpaces[Any]) -> None:
+        """Read the state."""
+        state = await personal.owner.run(lambda e: e.read_store(read_local_spaces))
+        self.person = PersonSpaces(personal, spaces, state)
+        self.person.read()
+
+    def check_now(self) -> None:
+        """Run a step soon."""
+        self._news += 1
+        self._has_news.set()
+
+    sync_now = check_now
+
+    def committed(self, committed: Committed) -> None:
+        """Note a commit of the personal space."""
+        self._commits += bool(committed.events)
+        if any(each.type == UNLISTED[LAND_KEY] for each in committed.events):
+            self.check_now()
+
+    async def run(self) -> None:
+        """Work until this is cancelled. Without spaces, only news wake it."""
+        person = self.person
+        while True:
+            self._has_news.clear()
+            await self._settle()
+            is_used = (
+                person.records or person.spaces.opened or person.state.recovery_seed
+            )
+            await wait_at_most(self._has_news, _LOOK_SECONDS if is_used else None)
+
+    async def _settle(self) -> None:
+        """Run a step if anything has changed since the last one."""
+        async with self._lock:
+            await self.person.spaces.all()
+            if (state := self._state()) != self._seen:
+                await self._step()
+                self._seen = state
+
+    async def wait_settled(self, seconds: float) -> bool:
+        """Wait for the running task to catch up; return whether it has.
+
+        A request must not run a step itself: it may be cancelled halfway.
+        """
+
+        def is_behind() -> bool:
+            if is_changed := self._state() != self._seen:
+                self._has_news.set()
+            return is_changed
+
+        await wait_while(is_behind, seconds)
+        return not is_behind()
+
+    @asynccontextmanager
+    async def changing(self) -> AsyncIterator[PersonSpaces]:
+        """Yield the state for a change by the person; no step runs meanwhile."""
+        async with self._lock:
+            self.person.read()
+            try:
+                yield self.person
+                await self.person.save()
+            finally:
+                self.check_now()
+
+    async def attention(
+        self, space_id: str, space: RunningSpace | None
+    ) -> list[Attention]:
+        """Return what needs attention where a shared space meets the person."""
+        found = [*membership_attention(self.person, space_id, space)]
+        found += self._reported.get(space_id, ())
+        if space is not None and space.notes_folders.paths:
+            found += [each async for each in self._folders.missing_embeds(space)]
+        return found
+
+    @cached_property
+    def _folders(self) -> "VaultFolders":
+        from daemon.spaces.vault_folders import VaultFolders
+
+        return VaultFolders(self.person)
+
+    def _state(self) -> object:
+        """Return all that a step depends on, as far as it is in memory."""
+        person = self.person
+        if not (person.records or person.spaces.opened or person.state.recovery_seed):
+            return self._news
+        spaces = [person.personal, *person.spaces.opened]
+        folders = (e for each in spaces for e in each.notes_folders.reports())
+        return (
+            self._news,
+            self._commits if person.folders else 0,
+            self._awake_ms() // _RETRY_MS,
+            person.state.recovery_seed and has_caught_up(person.personal),
+            person.outdated_devices(),
+            [(e.identity.device, {*e.mesh.connections.linked}) for e in spaces],
+            [
+                e.mesh.view.member_devices.retired(e.mesh.view.holding.vector)
+                for e in spaces[1:]
+            ],
+            [(e.path, e.is_idle, e.is_missing, e.notes) for e in folders],
+        )
+
+    async def _step(self) -> None:
+        person, reported = self.person, dict[str, list[Attention]]()
+        seed = person.state.recovery_seed
+        is_recovering = seed is not None and has_caught_up(person.personal)
+        with suppress(StoreError):  # the personal space reports it
+            person.read()
+        known = {*person.records, *(each.space for each in person.spaces.opened)}
+        for space in sorted(known):
+            found = reported[space] = []
+            if seed and is_recovering and space in person.elsewhere():
+                await _guarded(recover_space(person, space, seed), found)
+            for part in (self._enter, self._revoke, self._serve, self._record):
+                await _guarded(part(space), found)
+            await _guarded(self._arrange(space, found), found)
+        if is_recovering:
+            person.state.recovery_seed = None
+        with suppress(StoreError):  # the next step tries again
+            await person.save()
+        self._reported = reported
+
+    async def _enter(self, space_id: str) -> None:
+        person, space = self.person, self.person.opened(space_id)
+        if space is not None:
+            await take_welcome(person, space)
+        if space is not None and (made := successor_of(space)):
+            await install_device(person.spaces, made, space.wall_ms())
+        elif space is not None and is_admitted(space):
+            local = person.state.of(space_id)
+            local.seed = local.choice = None
+        elif (
+            person.state.recovery_seed is None
+            and is_admitted(person.personal)
+            and wants_to_follow(person, space_id)
+        ):
+            await follow_space(person, space_id)
+
+    async def _revoke(self, space_id: str) -> None:
+        space = self.person.opened(space_id)
+        if space and is_admitted(space) and is_admitted(self.person.personal):
+            await remove_revoked(self.person, space)
+            await sponsor_devices(self.person, space)
+
+    async def _serve(self, space_id: str) -> None:
+        if (space := self.person.opened(space_id)) is not None:
+            await serve_requests(space)
+            await publish_next_key(space)
+
+    async def _record(self, space_id: str) -> None:
+        person, space = self.person, self.person.opened(space_id)
+        is_asking = wants_to_follow(person, space_id)
+        if space and is_admitted(person.personal) and not is_asking:
+            await publish_record(person, space)
+
+    async def _arrange(self, space_id: str, found: list[Attention]) -> None:
+        person, space = self.person, self.person.opened(space_id)
+        has_folders = person.folders or (space and space.notes_folders.paths)
+        if has_folders and is_admitted(person.personal):
+            found += await self._folders.step(space_id, space)
+
+
+async def _guarded(work: Awaitable[None], found: list[Attention]) -> None:
+    try:
+        await work
+    except FractalityError as error:
+        found.append(Attention("problem", "space", "", message_of(error)))
+    except OSError as error:
+        path, cause = str(error.filename or ""), str(error.strerror)
+        found.append(Attention("problem", "notes_folder", path, cause))
+    except Exception as error:  # noqa: BLE001  # it must not end the daemon
+        logger.error("could not update a shared space: %s", logged(error))  # noqa: TRY400  # no content
+        found.append(Attention("problem", "space", "", SPACE_FAULT))

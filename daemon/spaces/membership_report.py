@@ -1,0 +1,93 @@
+"""Says what needs attention about this device's membership of a shared space."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from daemon.operations.attention import Attention
+from daemon.spaces.following import expelled_devices, wants_to_follow
+from daemon.spaces.open_space import RunningSpace, is_admitted
+from daemon.spaces.person import PersonSpaces
+from daemon.spaces.recovering import refusing_relays
+from daemon.spaces.revoking import WAITS_FOR_ADMIN, pending_revocations
+from fractality_client.messages import Message
+
+_REMOVED: Final = Message(
+    "attention.removed", "this device was removed from the space, and gets no changes"
+)
+_REMOVED_FIX: Final = Message(
+    "attention.removed.fix",
+    "What it holds is still here. Join again with an invitation, or with 'fractality"
+    " space follow SPACE' if another device of yours is a member. Or export it, and run"
+    " 'fractality space leave SPACE'.",
+)
+_REFUSED: Final = Message(
+    "attention.relay_says_removed",
+    "the relay says that this device was removed; its changes reach nobody",
+)
+_JOINING: Final = Message("attention.joining", "this device is not in the space yet")
+_JOINING_FIX: Final = Message(
+    "attention.joining.fix",
+    "This waits until one of your devices in the space, and an admin's device with"
+    " Fractality 0.7.0 or later, have synced.",
+)
+_OFFERED: Final = Message(
+    "attention.offered", "another device of yours is in this space, but this one is not"
+)
+_EXPELLED: Final = Message(
+    "attention.expelled",
+    "an admin removed it from this space, so your further devices do not follow",
+)
+_NO_ESCROW: Final = Message(
+    "attention.no_escrow",
+    "its roster is too large for your recovery phrase alone to bring it back",
+)
+
+
+def membership_attention(
+    person: PersonSpaces, space_id: str, space: RunningSpace | None
+) -> Iterator[Attention]:
+    """Yield the entries for a space; `space` is None if it is not open here."""
+    yield from pending_revocations(person, space_id, space)
+    if wants_to_follow(person, space_id):
+        yield Attention("waiting", "space", "", _JOINING, _JOINING_FIX)
+    elif space is not None:
+        yield from _of_open(person, space)
+    elif space_id not in person.spaces and person.state.of(space_id).choice is None:
+        fix = Message(
+            "attention.offered.fix",
+            "To join: 'fractality space follow {id}'. To stay out: 'fractality space"
+            " leave {id}'.",
+            id=space_id,
+        )
+        if person.others(space_id, "joined"):
+            yield Attention("notice", "space", "", _OFFERED, fix)
+
+
+def _of_open(person: PersonSpaces, space: RunningSpace) -> Iterator[Attention]:
+    if space.mesh.view.member(space.identity.device) is None:
+        yield Attention("waiting", "space", "", _JOINING, WAITS_FOR_ADMIN)
+        return
+    if not is_admitted(space):
+        yield Attention("problem", "space", "", _REMOVED, _REMOVED_FIX)
+        return
+    if refusing_relays(space):
+        yield Attention("problem", "space", "", _REFUSED, _REMOVED_FIX)
+    for device in sorted({*expelled_devices(person, space).values()}):
+        fix = Message(
+            "attention.expelled.fix",
+            "If it is lost, revoke it in your personal space. If not: fractality space"
+            " follow {id}",
+            id=space.space,
+        )
+        yield Attention(
+            "notice", "revocation", person.device_name(device), _EXPELLED, fix
+        )
+    own = person.own(space.space)
+    if own is not None and own.state == "joined" and not own.escrow:
+        yield Attention("notice", "backup", "", _NO_ESCROW)
+    if person.state.of(space.space).spreads and (old := person.outdated_devices()):
+        cause = Message(
+            "attention.follow_needs_upgrade",
+            "versions before 0.7.0 do not follow into shared spaces",
+        )
+        yield Attention("notice", "upgrade", ", ".join(old), cause)

@@ -1,0 +1,125 @@
+"""The person's side of their shared spaces: the records, and this device's state."""
+
+from copy import deepcopy
+from functools import partial
+from typing import Any, Final
+
+from crdt.graph.commands import PutUnlisted
+from crdt.graph.records import LAND_KEY, Metadata
+from crdt.ids import DeviceId
+from crdt.roster.roster import Roster
+from crdt.store.sources.note_rules import is_upgraded
+from crdt.store.space_state import LocalSpaces, write_local_spaces
+from daemon.spaces.open_space import RunningSpace
+from daemon.spaces.records import (
+    DeviceRecord,
+    FolderRecord,
+    decode_device_records,
+    decode_folder_records,
+    encode_device_record,
+)
+from daemon.spaces.spaces import SharedSpaces
+
+
+class PersonSpaces:
+    """Reads and writes both in the personal space. One task at a time changes them."""
+
+    def __init__(
+        self, personal: RunningSpace, spaces: SharedSpaces[Any], state: LocalSpaces
+    ) -> None:
+        """`state` is the stored one."""
+        self.personal: Final = personal
+        self.spaces: Final[SharedSpaces[RunningSpace]] = spaces
+        self.device: Final = personal.identity.device
+        self.state: Final = state
+        self._stored = deepcopy(state)
+        self.records: dict[str, dict[DeviceId, DeviceRecord]] = {}
+        self.folders: list[FolderRecord] = []
+
+    @property
+    def roster(self) -> Roster:
+        """That of the personal space."""
+        return self.personal.mesh.view.holding.roster
+
+    def read(self) -> None:
+        """Read the records again."""
+        land = self.personal.reader.land_fields()
+        self.records = decode_device_records(land, self.roster)
+        self.folders = decode_folder_records(land)
+        if self.state.spaces or self.records:
+            self.state.note_devices(self.roster.members)
+        for space, records in self.records.items():
+            self.state.of(space).devices |= {(d, e.device) for d, e in records.items()}
+
+    async def save(self) -> None:
+        """Store the state if it has changed."""
+        if self.state != self._stored:
+            state = deepcopy(self.state)
+            write = partial(write_local_spaces, state=state)
+            await self.personal.owner.run(lambda replica: replica.write_store(write))
+            self._stored = state
+
+    async def write(self, fields: Metadata) -> None:
+        """Change or delete records."""
+        await self.personal.owner.write(PutUnlisted(key=LAND_KEY, metadata=fields))
+        self.read()
+
+    async def publish(self, space: str, record: DeviceRecord) -> None:
+        """Replace this device's record if it has changed."""
+        if record != self.own(space):
+            await self.save()
+            await self.write(
+                encode_device_record(record, space, self.personal.identity)
+            )
+
+    def own(self, space: str) -> DeviceRecord | None:
+        """Return this device's record."""
+        return self.records.get(space, {}).get(self.device)
+
+    def others(self, space: str, state: str) -> dict[DeviceId, DeviceRecord]:
+        """Return the records with a state, of other devices that are not revoked."""
+        return {
+            device: record
+            for device, record in self.records.get(space, {}).items()
+            if device != self.device and not self.is_revoked(device)
+            if record.state == state
+        }
+
+    def is_revoked(self, device: DeviceId) -> bool:
+        """Whether a device was removed from the personal space."""
+        was_removed = device in self.state.revoked and device != self.device
+        return was_removed or self.roster.members[device].is_removed
+
+    def device_name(self, device: DeviceId) -> str:
+        """Return the name of a device in the personal space."""
+        return self.personal.mesh.view.name(self.roster.members[device])
+
+    def opened(self, space: str) -> RunningSpace | None:
+        """Return a shared space if it is open here."""
+        return next((each for each in self.spaces.opened if each.space == space), None)
+
+    def space_name(self, space: str) -> str:
+        """Return the name of a space, or else its id."""
+        if (opened := self.opened(space)) is not None:
+            return opened.identity.person_name
+        return next((each.name for each in self.records.get(space, {}).values()), space)
+
+    def outdated_devices(self) -> list[str]:
+        """Return the names of own devices that are known to ignore the records."""
+        view = self.personal.mesh.view
+        versions = {each: view.record(each).version for each in view.other_devices}
+        return sorted(
+            self.device_name(device)
+            for device, version in versions.items()
+            if version and not is_upgraded(version, since=(0, 7))
+        )
+
+    def elsewhere(self) -> dict[str, DeviceRecord]:
+        """Return a record of each space that only other devices have, or had."""
+        return {
+            space: record
+            for space, records in self.records.items()
+            if space not in self.spaces
+            for device, record in records.items()
+            if record.state != "out" and device != self.device
+        }

@@ -1,0 +1,150 @@
+"""The records of a person's shared spaces, as fields of the personal land's node.
+
+Specification: docs/protocol/memberships.md. Rule: any own device can write any field,
+so a device's record counts only with the signatures of both its keys.
+"""
+
+import base64
+from contextlib import suppress
+from functools import lru_cache
+from typing import Annotated, Final, Literal
+
+import msgspec
+from msgspec.structs import replace
+
+from crdt.errors import FractalityError
+from crdt.graph.origin import PROGRAM
+from crdt.graph.records import Metadata
+from crdt.ids import (
+    DeviceId,
+    SpaceId,
+    format_id,
+    has_control_characters,
+    key_hash,
+    parse_id,
+)
+from crdt.keys.crypto import Domain, device_id, verify_signature
+from crdt.keys.identity import Identity
+from crdt.roster.member_requests import (
+    applicant_of,
+    device_of_key,
+    is_key_of,
+    member_key,
+)
+from crdt.roster.roster import Roster
+
+_DEVICE: Final = f"{PROGRAM}space/"
+_FOLDER: Final = f"{PROGRAM}space folder/"
+_SIGNATURE_BYTES: Final = 64
+
+
+class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
+    """One device of the person in one space."""
+
+    name: str
+    member: str
+    state: Literal["asking", "joined", "out"]
+    key: bytes = b""
+    """Its `member_key` in the space."""
+    proof: bytes = b""
+    """That key's signature of the record's field name."""
+    spreads: bool = False
+    is_recovered: bool = False
+    """Whether it still depends on the key of a lost device, which may be revoked."""
+    sent: Annotated[int, msgspec.Meta(ge=0)] = 0
+    """Of a device that left: its last envelope that another one has."""
+    escrow: bytes = b""
+    escrow_tag: bytes = b""
+    """Changes when the escrow is outdated."""
+    welcomes: dict[DeviceId, bytes] = {}
+    """The sealed `SpaceAccess` for each device that is added, but still asks."""
+
+    @property
+    def device(self) -> DeviceId:
+        """Its id in the space."""
+        return device_of_key(self.key)
+
+
+class FolderRecord(msgspec.Struct, frozen=True):
+    """The place of a space's notes folder in a vault."""
+
+    space: str
+    source: str
+    vault: str
+    """The source of the personal notes folder."""
+    path: str
+    has_new_thoughts: bool
+
+    @property
+    def field(self) -> str:
+        """The name of its field."""
+        return f"{_FOLDER}{self.space}/{key_hash(self.source):016x}"
+
+
+def device_field(space: str, personal: DeviceId) -> str:
+    """Return the name of a record's field."""
+    return f"{_DEVICE}{space}/{format_id(personal)}"
+
+
+def with_key(
+    record: DeviceRecord, space: str, personal: DeviceId, identity: Identity
+) -> DeviceRecord:
+    """Return a record that names a device's identity in the space."""
+    field = device_field(space, personal).encode()
+    return replace(
+        record,
+        key=member_key(identity, SpaceId(parse_id(space)), record.member),
+        proof=identity.signing_key().sign(Domain.SPACE_RECORD, field),
+    )
+
+
+def encode_device_record(record: DeviceRecord, space: str, own: Identity) -> Metadata:
+    """Return the field of this device's record."""
+    field, body = device_field(space, own.device), msgspec.msgpack.encode(record)
+    signature = own.signing_key().sign(Domain.SPACE_RECORD, field.encode() + body)
+    return {field: base64.b64encode(signature + body).decode()}
+
+
+def decode_device_records(
+    land: Metadata, personal: Roster
+) -> dict[str, dict[DeviceId, DeviceRecord]]:
+    """Return the valid records by space, and by present or former personal device."""
+    found: dict[str, dict[DeviceId, DeviceRecord]] = {}
+    authors = {format_id(device): each for device, each in personal.members.items()}
+    for field, value in land.items():
+        if field.startswith(_DEVICE) and isinstance(value, str):
+            space, _, device = field.removeprefix(_DEVICE).partition("/")
+            author = authors.get(device)
+            if author and (record := _verified(space, author.public_key, value)):
+                found.setdefault(space, {})[author.device] = record
+    return found
+
+
+def decode_folder_records(land: Metadata) -> list[FolderRecord]:
+    """Return the folders whose paths stay inside their vaults."""
+    found: list[FolderRecord] = []
+    for field in sorted(name for name in land if name.startswith(_FOLDER)):
+        with suppress(msgspec.ValidationError):
+            record = msgspec.convert(land[field], FolderRecord)
+            parts = record.path.split("/")
+            is_inner = all(part and not part.startswith(".") for part in parts)
+            is_plain = not has_control_characters(record.path)
+            if record.field == field and is_inner and is_plain:
+                found.append(record)
+    return found
+
+
+@lru_cache(maxsize=256)
+def _verified(space: str, author: bytes, value: str) -> DeviceRecord | None:
+    field = device_field(space, device_id(author)).encode()
+    try:
+        space_id, signed = SpaceId(parse_id(space)), base64.b64decode(value)
+        signature, body = signed[:_SIGNATURE_BYTES], signed[_SIGNATURE_BYTES:]
+        verify_signature(Domain.SPACE_RECORD, author, signature, field + body)
+        record = msgspec.msgpack.decode(body, type=DeviceRecord)
+        key = applicant_of(record.key).public_key
+        verify_signature(Domain.SPACE_RECORD, key, record.proof, field)
+    except (FractalityError, msgspec.DecodeError, ValueError, RecursionError):
+        return None
+    is_valid = is_key_of(record.key, space_id, record.member)
+    return record if is_valid and format_id(space_id) == space else None

@@ -1,0 +1,126 @@
+"""Removes a device from a shared space once it is removed from the personal one."""
+
+from collections.abc import Iterator
+from typing import Final
+
+from crdt.ids import DeviceId, format_id
+from crdt.roster.member_requests import MemberRequest, RequestKind, device_of_key
+from daemon.devices.relays import is_relay
+from daemon.operations.attention import Attention
+from daemon.spaces.open_space import RunningSpace, ask_admins, is_admin
+from daemon.spaces.person import PersonSpaces
+from daemon.spaces.records import device_field
+from daemon.spaces.roles import remove_present
+from fractality_client.messages import Message
+
+_STILL_READS: Final = Message(
+    "attention.still_reads", "it is revoked, but can still read this space"
+)
+_UNMATCHED: Final = Message(
+    "attention.unmatched",
+    "it may be a device that you have revoked; versions before 0.7.0 do not tell",
+)
+WAITS_FOR_ADMIN: Final = Message(
+    "attention.waits_for_admin.fix",
+    "This waits until an admin's device with Fractality 0.7.0 or later has synced.",
+)
+_WAITS_FOR_DEVICE: Final = Message(
+    "attention.waits_for_device.fix",
+    "This waits until another of your devices in that space has synced.",
+)
+NO_DEVICE_LEFT: Final = Message(
+    "attention.no_device_left.fix",
+    "No other device of yours is in it. Get it back with 'fractality space follow SPACE"
+    " --phrase'. Or have an admin remove you, then run 'fractality space leave SPACE'.",
+)
+
+
+async def remove_revoked(person: PersonSpaces, space: RunningSpace) -> None:
+    """Remove revoked devices with those that they brought in, or ask the admins to."""
+    if is_admin(space):  # no limit on requests can hold this up
+        remaining = _remaining(person, space)
+        await remove_present(space, set[DeviceId]().union(*remaining.values()))
+    if remaining := _remaining(person, space):
+        kept = sorted(_kept(person, space) - {space.identity.device})
+        requests = [MemberRequest(RequestKind.KEEP, each) for each in kept]
+        requests += (MemberRequest(RequestKind.REVOKE, each) for _, each in remaining)
+        await ask_admins(space, requests)
+    # Devices that are not in the space learn by this that nothing is pending.
+    revoked = {*filter(person.is_revoked, person.records.get(space.space, ()))}
+    if done := revoked - _still_in(person, space):
+        await person.write({device_field(space.space, each): None for each in done})
+
+
+def pending_revocations(
+    person: PersonSpaces, space_id: str, space: RunningSpace | None
+) -> Iterator[Attention]:
+    """Yield the revoked devices that may still read a space."""
+    if space is not None:
+        pending, fix = _still_in(person, space), WAITS_FOR_ADMIN
+        yield from _unmatched(person, space)
+    else:
+        records = person.records.get(space_id, {}).items()
+        pending = {d for d, e in records if person.is_revoked(d) and e.state != "out"}
+        fix = _WAITS_FOR_DEVICE if person.others(space_id, "joined") else NO_DEVICE_LEFT
+    for name in sorted(map(person.device_name, pending)):
+        yield Attention("problem", "revocation", name, _STILL_READS, fix)
+
+
+def invited_by(
+    person: PersonSpaces, space: RunningSpace, device: DeviceId
+) -> list[str]:
+    """Return the present devices that a personal device has added to a space."""
+    view, own, known = space.mesh.view, {device}, set[DeviceId]()
+    if view.is_shared:
+        own = {e for d, e in person.state.of(space.space).devices if d == device}
+        known = _kept(person, space)
+    members = (view.holding.roster.members[e] for e in view.other_devices - known)
+    return sorted(view.name(each) for each in members if each.inviter in own)
+
+
+def _kept(person: PersonSpaces, space: RunningSpace) -> set[DeviceId]:
+    known = person.state.of(space.space).devices
+    return {each for personal, each in known if not person.is_revoked(personal)}
+
+
+def _remaining(
+    person: PersonSpaces, space: RunningSpace
+) -> dict[tuple[DeviceId, DeviceId], set[DeviceId]]:
+    """Return what is present or waits, for each revoked (personal id, id here)."""
+    devices, own = space.mesh.view.member_devices, space.identity.device
+    kept = _kept(person, space) | {own}
+    possible = devices.siblings(own) | space.mesh.view.other_devices
+    found = {
+        (personal, each): devices.brought_in(each, kept) & possible
+        for personal, each in sorted(person.state.of(space.space).devices)
+        if person.is_revoked(personal) and each != own
+    }
+    return {ids: left for ids, left in found.items() if left}
+
+
+def _still_in(person: PersonSpaces, space: RunningSpace) -> set[DeviceId]:
+    present, remaining = (
+        {*space.mesh.view.holding.roster.ranked},
+        _remaining(person, space),
+    )
+    return {personal for (personal, _), left in remaining.items() if left & present}
+
+
+def _unmatched(person: PersonSpaces, space: RunningSpace) -> Iterator[Attention]:
+    """Yield own devices without a record, if they may be revoked ones of 0.6.0."""
+    view, known = space.mesh.view, person.state.of(space.space).devices
+    removed = (e for e in person.roster.members.values() if e.is_removed)
+    if not {e.device for e in removed if not is_relay(e)} - {d for d, _ in known}:
+        return
+    siblings = view.member_devices.siblings(space.identity.device) & view.other_devices
+    matched = {each for _, each in known}
+    next_keys = filter(None, map(view.member_devices.next_key, matched))
+    for each in sorted(siblings - matched - {*map(device_of_key, next_keys)}):
+        fix = Message(
+            "attention.unmatched.fix",
+            "If you still use it, update Fractality there and let it sync. If not, an"
+            " admin removes it: fractality revoke {id}",
+            id=format_id(each),
+        )
+        name = view.name(view.holding.roster.members[each])
+        yield Attention("problem", "revocation", name, _UNMATCHED, fix)

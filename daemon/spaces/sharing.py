@@ -1,0 +1,169 @@
+"""Shares a folder of a vault, and moves files across the edge of a shared one.
+
+Only files are changed here; the notes folders of both spaces then follow them. This
+loads what reads notes, so it is imported on first use.
+"""
+
+import asyncio
+import os
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from pathlib import Path
+from typing import Final
+
+import msgspec
+
+from crdt.errors import ConflictError, InvalidError
+from crdt.ids import has_control_characters
+from crdt.read_model.origins import source_names
+from daemon.access.programs import NotGrantedError
+from daemon.interchange.folder_marker import marked_around
+from daemon.notes_folders.crossing import VaultFiles
+from daemon.notes_folders.other_spaces import check_apart
+from daemon.sources.naming import free_name
+from daemon.spaces.open_space import RunningSpace, vault_around
+from daemon.spaces.person import PersonSpaces
+from fractality_client.messages import Message
+
+_READ_MS: Final = 20_000
+_SILENT_MS: Final = 3_000
+_READ_ONLY: Final = Message(
+    "share.read_only", "You may not write in that space. Nothing was changed."
+)
+
+
+class Crossing(msgspec.Struct, frozen=True):
+    """Files that go to another space. Paths are those in the vault."""
+
+    vault: VaultFiles
+    moves: Mapping[str, str]
+    """The path of each before and afterwards."""
+    folder: str | None
+    """The shared folder that gets them; None for the personal space."""
+    embedded: Sequence[str]
+    """What their notes embed from outside that folder."""
+
+    def finish(self, *, with_embedded: bool) -> None:
+        """Keep the pictures of the notes working, once these have crossed."""
+        copied = self.embedded if with_embedded else ()
+        copies = self.vault.copy_into(self.folder, copied) if self.folder else {}
+        if copies or any(path != to for path, to in self.moves.items()):
+            self.vault.relink(self.moves, copies)
+
+
+def space_at(person: PersonSpaces, path: Path) -> RunningSpace | None:
+    """Return the shared space whose notes folder is or contains a path."""
+    for space in person.spaces.opened:
+        if any(map(path.is_relative_to, space.notes_folders.paths)):
+            return space
+    return None
+
+
+async def disk_path(person: PersonSpaces, text: str, field: str) -> Path:
+    """Return the real path for an absolute one, or one that begins with a source."""
+    source, _, rest = text.partition("/")
+    vaults = person.personal.notes_folders.reports()
+    path = next((Path(e.path, rest) for e in vaults if e.source == source), Path(text))
+    if not path.is_absolute() or has_control_characters(text):
+        raise _outside(field)
+    return Path(await asyncio.to_thread(os.path.realpath, path))
+
+
+async def plan_sharing(
+    person: PersonSpaces, folder: Path, space: RunningSpace | None
+) -> Crossing:
+    """Return what a folder brings to a space, or to a new one. May be refused."""
+    root = _vault(person, folder, "path")
+    if space is not None and space.owner.replica.is_read_only:
+        raise NotGrantedError(_READ_ONLY)
+    others = [each for each in person.spaces.opened if each is not space]
+    foreign = [Path(path) for each in others for path in each.notes_folders.paths]
+
+    def plan() -> Crossing:
+        if not folder.is_dir():
+            raise _outside("path")
+        check_apart(folder, space.space if space else "new", foreign)
+        vault = VaultFiles(root, [folder])
+        files = vault.below(path := vault.path_of(folder))
+        return Crossing(vault, {e: e for e in files}, path, vault.embedded(files, path))
+
+    return await asyncio.to_thread(plan)
+
+
+async def share_folder(person: PersonSpaces, folder: Path, space: RunningSpace) -> None:
+    """Make a folder one of a space, unless it is. Raises a `RefusedError`."""
+    if str(folder) in space.notes_folders.paths:
+        return
+    await await_scans([person.personal])
+    taken = await space.owner.run(lambda each: each.read_store(source_names))
+    taken.update(each.source for each in space.notes_folders.reports())
+    others = (e for e in (person.personal, *person.spaces.opened) if e is not space)
+    await space.notes_folders.add(
+        str(folder),
+        free_name(folder.name[:80], taken),
+        has_new_thoughts=not taken,
+        others=[each.notes_folders for each in others],
+        shares_existing=True,
+    )
+
+
+async def plan_move(person: PersonSpaces, paths: Sequence[Path], to: Path) -> Crossing:
+    """Return what a move into a folder changes. Raises a `RefusedError`."""
+    root = _vault(person, paths[0], "paths")
+    if any(_vault(person, each, "paths") != root for each in (*paths, to / "any")):
+        raise _outside("to")
+    for space in filter(None, (space_at(person, each) for each in (*paths, to))):
+        if space.owner.replica.is_read_only:
+            raise NotGrantedError(_READ_ONLY)
+
+    def plan() -> Crossing:
+        vault, moves = VaultFiles(root), dict[str, str]()
+        for path in paths:
+            files, own = vault.below(vault.path_of(path)), marked_around(path.parent)
+            if not files or any(marked_around(root / each) != own for each in files):
+                detail = Message(
+                    "share.not_movable",
+                    "must be synced files, or folders with such but no shared folder",
+                )
+                raise InvalidError("paths", detail)
+            for each in files:
+                moves[each] = vault.path_of(to / (root / each).relative_to(path.parent))
+        for new, count in Counter(moves.values()).items():
+            if count > 1 or os.path.lexists(root / new):
+                message = Message(
+                    "share.path_taken", "{path} exists. Nothing was moved.", path=new
+                )
+                raise ConflictError(message)
+        shared = marked_around(to)
+        folder = vault.path_of(shared) if shared else None
+        return Crossing(
+            vault, moves, folder, vault.embedded(moves, folder) if folder else ()
+        )
+
+    return await asyncio.to_thread(plan)
+
+
+async def await_scans(spaces: Sequence[RunningSpace]) -> None:
+    """Wait a while until the graphs have what is in their folders."""
+    for each in spaces:
+        each.notes_folders.scan()
+    await asyncio.gather(
+        *(e.notes_folders.scanned(_READ_MS, _SILENT_MS) for e in spaces)
+    )
+
+
+def _vault(person: PersonSpaces, path: Path, field: str) -> Path:
+    vault = vault_around(person.personal, path)
+    if vault is None or any(
+        e.startswith(".") for e in path.relative_to(vault.path).parts
+    ):
+        raise _outside(field)
+    return Path(vault.path)
+
+
+def _outside(field: str) -> InvalidError:
+    detail = Message(
+        "share.outside_vault",
+        "must be inside a personal notes folder on this computer, and not hidden",
+    )
+    return InvalidError(field, detail)

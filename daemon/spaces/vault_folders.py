@@ -1,0 +1,280 @@
+"""Keeps the folders of shared spaces at the same path in the vault on all devices.
+
+Rules of this file:
+
+1. The device that shares a folder clears its twins first, and then writes the record.
+2. Another device adds the folder only when its path has no file that could cross.
+3. A renamed folder is found by its marker. If two devices rename it, the record wins.
+
+This loads what reads notes, so it is imported only if there is such a folder.
+"""
+
+import asyncio
+from collections.abc import AsyncIterator, Callable, Mapping, Sequence
+from contextlib import suppress
+from functools import partial
+from pathlib import Path
+
+import msgspec
+
+from crdt.errors import FractalityError
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import BaselineEntry
+from daemon.interchange.folder_marker import NOT_SHARED, is_marked_for
+from daemon.interchange.ignore_rules import IgnoreRules, read_rules
+from daemon.notes_folders.crossing import MissingEmbeds, files_to_share, marked_folders
+from daemon.notes_folders.disk.ignore_file import keep_ignoring
+from daemon.notes_folders.graph.twins import (
+    SharedPath,
+    baseline_of,
+    clear_twins,
+    shared_hashes,
+    twin_items,
+)
+from daemon.notes_folders.in_owner import in_groups
+from daemon.notes_folders.note_paths import item_at
+from daemon.notes_folders.notes_disk import disk_at
+from daemon.notes_folders.report import NotesFolderReport
+from daemon.operations.attention import Attention
+from daemon.spaces.open_space import RunningSpace, is_admitted, vault_around
+from daemon.spaces.person import PersonSpaces
+from daemon.spaces.records import FolderRecord
+from daemon.store_and_forward.careful_renames import rename_if_free
+from fractality_client import platform
+from fractality_client.messages import Message
+
+
+class VaultFolders:
+    """Brings the records, the disk and the personal graph into agreement."""
+
+    def __init__(self, person: PersonSpaces) -> None:
+        """Do nothing yet."""
+        self._person = person
+        self._personal = person.personal
+        self._embeds: dict[str, tuple[MissingEmbeds, bytes, list[str]]] = {}
+
+    async def step(self, space_id: str, space: RunningSpace | None) -> list[Attention]:
+        """Do what can be done for a space now; return what remains."""
+        if self._personal.owner.replica.installation is not None:
+            return []  # a record may have come before the deletions of its twins
+        records = {e.source: e for e in self._person.folders if e.space == space_id}
+        found: list[Attention | None] = []
+        for folder in space.notes_folders.reports() if space else ():
+            vault = vault_around(self._personal, Path(folder.path))
+            if space and vault and not folder.is_restored:
+                record = records.pop(folder.source, None)
+                found.append(await self._keep(space, folder, vault, record))
+        for record in records.values():
+            await self._clear(SharedPath(space_id, record.vault, record.path), {})
+            if space is not None and is_admitted(space):
+                found.append(await self._place(space, record))
+        recorded = [each for each in self._person.folders if each.space == space_id]
+        found += [await self._not_shared(each) for each in recorded]
+        return [*filter(None, found)]
+
+    async def missing_embeds(self, space: RunningSpace) -> AsyncIterator[Attention]:
+        """Yield the folders whose notes embed attachments that members do not get."""
+        digest = space.owner.replica.totals.digest
+        for folder in space.notes_folders.reports():
+            vault = vault_around(self._personal, Path(folder.path))
+            if vault is None:
+                continue
+            new = MissingEmbeds(Path(vault.path), Path(folder.path))
+            finder, seen, paths = self._embeds.get(folder.path, (new, b"", []))
+            if seen != digest and folder.is_idle:
+                with suppress(FractalityError):  # the folder reports it
+                    paths = await asyncio.to_thread(finder.find)
+                    self._embeds[folder.path] = finder, digest, paths
+            if paths:
+                cause = Message(
+                    "attention.embeds",
+                    "members do not see {count} of the files that its notes embed, such"
+                    " as {name}",
+                    count=len(paths),
+                    name=paths[0],
+                )
+                fix = Message(
+                    "attention.embeds.fix",
+                    "To list and include them: fractality space share {path}",
+                    path=platform.quote(folder.path),
+                )
+                yield Attention("notice", "notes_folder", folder.path, cause, fix)
+
+    async def _keep(
+        self,
+        space: RunningSpace,
+        folder: NotesFolderReport,
+        vault: NotesFolderReport,
+        record: FolderRecord | None,
+    ) -> Attention | None:
+        """Look after a folder that this device has."""
+        if folder.is_missing and not vault.is_missing:
+            await self._find_renamed(space, folder)
+        is_read = folder.is_idle and (vault.is_idle or vault.cause is not None)
+        if not is_read or not is_admitted(space):
+            return None
+        path = item_at(Path(folder.path).relative_to(vault.path).as_posix())
+        if record is None and (outdated := self._person.outdated_devices()):
+            return _waits_for_upgrade(folder.path, outdated)
+        agreed = self._person.state.of(space.space).paths
+        await self._retire(SharedPath(space.space, vault.source, path), folder, vault)
+        own = FolderRecord(
+            space.space, folder.source, vault.source, path, folder.has_new_thoughts
+        )
+        if record is None or agreed.get(folder.source) == record.path != path:
+            await self._person.write({own.field: msgspec.to_builtins(own)})
+        elif record.vault == vault.source and record.path != path:
+            await self._clear(SharedPath(space.space, record.vault, record.path), {})
+            to = await asyncio.to_thread(_free_place, vault, record.path, space.space)
+            if to is None or to.exists():
+                return _occupied(vault, record)
+            await self._relocate(space, folder, to, partial(_rename, folder.path, to))
+            path = record.path
+        agreed[folder.source] = path
+        return None
+
+    async def _find_renamed(
+        self, space: RunningSpace, folder: NotesFolderReport
+    ) -> None:
+        vaults, used = self._personal.notes_folders.paths, space.notes_folders.paths
+
+        def find() -> list[Path]:
+            roots = filter(Path.is_dir, map(Path, vaults))
+            marked = (each for root in roots for each in marked_folders(root))
+            return [
+                e
+                for e in marked
+                if is_marked_for(e, space.space) and str(e) not in used
+            ]
+
+        missing = sum(each.is_missing for each in space.notes_folders.reports())
+        found = await asyncio.to_thread(find)
+        if len(found) == missing == 1:  # a marker does not tell which folder it is
+            await self._relocate(space, folder, found[0], bool)
+
+    async def _relocate(
+        self,
+        space: RunningSpace,
+        folder: NotesFolderReport,
+        to: Path,
+        move: Callable[[], object],
+    ) -> None:
+        def meanwhile() -> None:
+            move()
+            keep_ignoring(Path(folder.path), to)
+
+        await space.notes_folders.relocate(folder.path, str(to), meanwhile)
+        async with self._personal.notes_folders.halted_around(folder.path):
+            pass  # the vault forgets that the former path had a marker
+
+    async def _place(
+        self, space: RunningSpace, record: FolderRecord
+    ) -> Attention | None:
+        """Add a folder that another device has recorded."""
+        local, own = self._person.state.of(space.space), space.notes_folders.reports()
+        vaults = self._personal.notes_folders.reports()
+        vault = next((each for each in vaults if each.source == record.vault), None)
+        is_kept = any(e.source == record.source and not e.is_restored for e in own)
+        # With an agreed path, the person has removed it here.
+        if vault is None or is_kept or record.source in local.paths:
+            return None
+        if vault.is_paused or vault.is_missing or space.devices.is_paused:
+            return None
+        rules = await asyncio.to_thread(read_rules, Path(vault.path))
+        if IgnoreRules(rules.text).ignores_folder(record.path):
+            return None
+        path = await asyncio.to_thread(_free_place, vault, record.path, space.space)
+        if path is None:
+            return _occupied(vault, record)
+        await asyncio.to_thread(path.mkdir, parents=True, exist_ok=True)
+        others = [self._personal, *self._person.spaces.opened]
+        await space.notes_folders.add(
+            str(path),
+            record.source,
+            has_new_thoughts=record.has_new_thoughts,
+            others=[each.notes_folders for each in others if each is not space],
+            shares_existing=True,
+        )
+        local.paths[record.source] = record.path
+        local.placed.add(record.source)
+        return None
+
+    async def _retire(
+        self, place: SharedPath, folder: NotesFolderReport, vault: NotesFolderReport
+    ) -> None:
+        run = self._personal.owner.run
+        if twins := await run(partial(twin_items, place=place)):
+            paths = [path for path in twins.values() if path not in folder.left_out]
+            hashes = await asyncio.to_thread(shared_hashes, Path(folder.path), paths)
+            entries = await run(partial(baseline_of, vault=vault.path))
+            crossed = {
+                key: (hashes[path], entries.get(key))
+                for key, path in twins.items()
+                if path in hashes
+            }
+            await self._clear(place, crossed)
+
+    async def _clear(
+        self,
+        place: SharedPath,
+        crossed: Mapping[NodeKey, tuple[bytes, BaselineEntry | None]],
+    ) -> None:
+        run, now_ms = self._personal.owner.run, self._personal.wall_ms()
+        clear = partial(clear_twins, place=place, crossed=crossed, now_ms=now_ms)
+        for keys in in_groups([*await run(partial(twin_items, place=place))], 500):
+            await run(partial(clear, keys=keys))
+
+    async def _not_shared(self, record: FolderRecord) -> Attention | None:
+        place = SharedPath(record.space, record.vault, record.path + NOT_SHARED)
+        if not await self._personal.owner.run(partial(twin_items, place=place)):
+            return None
+        cause = Message(
+            "attention.not_shared",
+            "these personal notes were at the shared path, and were not shared",
+        )
+        fix = Message(
+            "attention.not_shared.fix",
+            "Copy what the members may read into the shared folder. Then delete or"
+            " rename this one.",
+        )
+        return Attention(
+            "notice", "conflict", f"{place.vault}/{place.path}", cause, fix
+        )
+
+
+def _free_place(vault: NotesFolderReport, path: str, space: str) -> Path | None:
+    """Return the folder at a path of a vault, unless personal files are in it."""
+    folder = Path(vault.path, disk_at(Path(vault.path)).spelt(path))
+    if not platform.allows_path(path) or folder.resolve() != folder:
+        return None
+    return (
+        folder if is_marked_for(folder, space) or not files_to_share(folder) else None
+    )
+
+
+def _rename(folder: str, to: Path) -> None:
+    to.parent.mkdir(parents=True, exist_ok=True)
+    rename_if_free(folder, str(to))
+
+
+def _occupied(vault: NotesFolderReport, record: FolderRecord) -> Attention:
+    cause = Message(
+        "attention.path_occupied",
+        "the shared folder belongs here, but something personal is in its place",
+    )
+    fix = Message("attention.path_occupied.fix", "If this persists, rename that.")
+    path = str(Path(vault.path, record.path))
+    return Attention("waiting", "notes_folder", path, cause, fix)
+
+
+def _waits_for_upgrade(path: str, devices: Sequence[str]) -> Attention:
+    cause = Message(
+        "attention.folder_needs_upgrade",
+        "your other devices keep personal copies of this folder, which drift apart",
+    )
+    fix = Message(
+        "attention.upgrade.fix",
+        "Update Fractality on {devices}.",
+        devices=", ".join(devices),
+    )
+    return Attention("waiting", "upgrade", path, cause, fix)

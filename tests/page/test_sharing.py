@@ -1,0 +1,74 @@
+"""A folder is shared, and trouble is found, without a terminal."""
+
+from playwright.sync_api import expect
+
+from tests.page.test_spaces import check, press
+from tests.support.daemons.browser import signed_in
+from tests.support.daemons.households import (
+    files_of,
+    household,
+    join_with_folder,
+    save,
+    vault,
+    wait_calm,
+    wait_role,
+)
+
+
+def test_a_folder_is_shared_and_a_note_is_dragged_there(browser):
+    """Then a role is changed, and the personal tab shows a problem of the space."""
+    with household() as house:
+        ada, bob = house.first("ada"), house.first("bob")
+        save(
+            ada,
+            {
+                "family/Roof.md": "![[roof.png]] ![[Diary]]\n",
+                "roof.png": "r",
+                "Diary.md": "d",
+                "Idea.md": "i",
+            },
+        )
+        house.keep_vaults(ada, bob)
+        wait_calm(ada)
+        with signed_in(browser, ada.api) as page:
+            if not page.locator(".tree").is_visible():
+                page.locator(".tree-switch").click()
+            page.locator('[data-path="notes"] button').click()
+            page.locator('[data-path="notes/family"]').click(button="right")
+            page.get_by_role("menuitem", name="Share…").click()
+            expect(page.locator(".space-paths")).to_have_text(
+                ["family/Roof.md", "roof.png", "Diary.md"]
+            )
+            page.get_by_label("Copy the attachments").check()
+            page.get_by_label("Your name in it").fill("Ada")
+            check(page, "share")
+            press(page, "Share")
+            expect(page.get_by_role("region", name="family")).to_be_visible()
+            space = ada.api.get("/v1/spaces")["items"][1]["id"]
+            join_with_folder(ada, space, bob)
+
+            page.locator('[data-path="notes/Idea.md"]').drag_to(
+                page.locator(".space-roots .is-shared a")
+            )
+            expect(page.locator(".space-paths")).to_have_text("Idea.md")
+            press(page, "Move")
+            expect(page.get_by_role("dialog")).to_have_count(0)
+            wait_calm(ada, bob)
+            assert {*files_of(bob, "family")} == {
+                "Roof.md",
+                "Idea.md",
+                "attachments/roof.png",
+            }
+
+            check(page, "roles")
+            press(page, "Change role")
+            page.get_by_role("radio", name="Admin").check()
+            page.get_by_role("dialog").get_by_role("button", name="Change role").click()
+            wait_role(bob, space, "admin")
+
+            (vault(ada) / "family").rename(house.folder / "elsewhere")
+            page.get_by_role("link", name="Needs attention").click()
+            expect(page.get_by_role("region", name="Needs attention")).to_contain_text(
+                "not there now"
+            )
+            check(page, "attention")
