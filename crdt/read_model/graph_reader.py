@@ -45,6 +45,7 @@ from crdt.read_model.node_lists import (
     read_liveliest,
     read_recent,
 )
+from crdt.read_model.origins import count_minor
 from crdt.read_model.past.erasure_plan import ErasedNode, ErasureRequest, plan_erasure
 from crdt.read_model.past.history import (
     HistoryEntry,
@@ -253,6 +254,11 @@ class GraphReader(StoreReader):
         """Return open conflicts after a (key, id): all, or those of one node."""
         with store_errors():
             return [*islice(read_conflicts(self._connection, key, after), limit)]
+
+    def minor_nodes(self) -> int:
+        """Return how many visible nodes are tags, placeholders and attachments."""
+        with store_errors():
+            return count_minor(self._connection)
 
     def pending_erasures(self) -> int:
         """Return how many erasures by other devices are in their grace period."""

@@ -9,7 +9,7 @@ import msgspec
 from crdt.graph.derived import DERIVED_MARK
 from crdt.graph.empty_folders import decode_empty_folders
 from crdt.graph.origin import MOVED, Origin, moved_to, origin_of
-from crdt.graph.records import LAND_KEY, Node
+from crdt.graph.records import LAND_KEY, MINOR_TYPES, Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import TRASHED
 from crdt.read_model.rows import NODE_COLUMNS, to_node
@@ -184,3 +184,11 @@ def moved_nodes(connection: apsw.Connection) -> list[Node]:
         (TRASHED, f'"{MOVED}":'),
     )
     return [node for node in map(to_node, rows) if moved_to(node) is not None]
+
+
+def count_minor(connection: apsw.Connection) -> int:
+    """Return how many visible nodes are tags, placeholders and attachments."""
+    query = (
+        "SELECT count(*) FROM node WHERE state = 1 AND type != 'thought' AND type = ?"
+    )
+    return sum(connection.execute(query, (each,)).get for each in MINOR_TYPES)

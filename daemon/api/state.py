@@ -64,6 +64,8 @@ class SpaceStatus(msgspec.Struct, frozen=True):
     state: str
     """`synced`, `syncing`, `behind`, `alone` or `stalled`."""
     devices: list[DeviceDocument]
+    notes: int
+    """The nodes without tags, attachments and the targets of missing links."""
 
 
 class EmbeddingStatus(WithMessages, frozen=True):
@@ -154,6 +156,7 @@ async def get_status(call: Call) -> web.Response:
     identity = service.identity
     attention = await attention_documents(call)
     embedding = await service.meaning.status()
+    minor = await service.read(lambda reader: reader.minor_nodes())
     backed_up = backed_up_ms(service.home)
     circles = await circle_documents(call)
     others = await service.read(
@@ -168,7 +171,7 @@ async def get_status(call: Call) -> web.Response:
             version=VERSION,
             uptime_seconds=(service.wall_ms() - service.started_ms) / 1000,
             at_rest=AtRest(CIPHER, service.key_source),
-            spaces=[_space_status(call)],
+            spaces=[_space_status(call, minor)],
             embeddings=EmbeddingStatus(
                 embedding.state,
                 embedding.model,
@@ -232,13 +235,14 @@ def _paused(call: Call) -> Iterator[PausedPart]:
         yield paused_part("backup_schedule", service.backups.paused_folder)
 
 
-def _space_status(call: Call) -> SpaceStatus:
+def _space_status(call: Call, minor: int) -> SpaceStatus:
     service = call.service
     totals = service.owner.replica.totals
     return SpaceStatus(
         id=service.space,
         name=service.identity.person_name,
         nodes=totals.nodes,
+        notes=max(totals.nodes - minor, 0),
         edges=totals.edges,
         digest=format_digest(int.from_bytes(totals.digest)),
         state=service.devices.state(),

@@ -11,7 +11,7 @@ from typing import Final
 import click
 
 from daemon.cli.exits import Exit
-from daemon.cli.root import SECTIONS, cli
+from daemon.cli.root import ALL_COMMANDS, SECTIONS, cli
 
 _WIDTH: Final = 88
 _INTRODUCTION: Final = """\
@@ -25,8 +25,8 @@ This page shows the `--help` output of every command. For a tutorial, see
 - `--home` goes before the command. `--json` and `--space` can go before or after it.
 - `--space` chooses a [shared space](spaces.md). Commands that do not work in one space
   refuse it.
-- A node's key can usually be shortened to a unique prefix, or replaced by its row
-  number in the last list printed in the same terminal.
+- A node's key can usually be shortened to a unique prefix, or replaced by its title,
+  its file's path, or its row number in the last list printed in the same terminal.
 - Most commands need a running daemon: start it with `fractality run`.
 """
 _EXIT_MEANINGS: Final = {
@@ -45,6 +45,7 @@ def command_reference() -> str:
     root = click.Context(
         cli, info_name="fractality", terminal_width=_WIDTH, **cli.context_settings
     )
+    root.meta[ALL_COMMANDS] = True
     blocks = [_INTRODUCTION, _contents(), _exit_statuses()]
     blocks += ["## Overview\n", _help(root)]
     for title, names in SECTIONS.items():

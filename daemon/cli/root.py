@@ -16,7 +16,7 @@ from click.exceptions import NoSuchCommand
 from crdt.errors import FractalityError
 from daemon.cli.exits import Exit, exit_status, problem, sentence
 from daemon.cli.output import print_json
-from daemon.cli.session import Session, default_home
+from daemon.cli.session import SUGGESTIONS, Session, default_home
 from daemon.cli.space_option import take_space
 from daemon.cli.text import safe_line
 from daemon.client import ProblemError
@@ -112,14 +112,31 @@ _PLACES: Final = {
     name: place for commands in SECTIONS.values() for name, place in commands.items()
 }
 _FIRST_STEPS: Final = (
-    ("fractality run", "Set up this device and start the daemon; leave it running."),
-    ("fractality folder add ~/notes", "In another terminal: sync your Markdown notes."),
-    ("fractality pair", "To add a second computer: show a pairing code."),
-    ("fractality join CODE", "On the second computer, before 'run': enter the code."),
+    ("fractality run", "Set up and start the daemon; leave it running."),
+    ("fractality open", "Open your notes in the browser."),
+    ("fractality folder add DIR", "Sync a folder of Markdown notes."),
+    ("fractality add TEXT", "Write a note."),
+    ("fractality search WORDS", "Find notes."),
+    ("fractality show NOTE", "Print a note, by its title, path or key."),
+    ("fractality status", "See whether anything needs attention."),
+    ("fractality pair", "Show a code for a second computer."),
+    ("fractality join CODE", "Enter that code there, before 'run'."),
+    ("fractality backup FILE", "Write an encrypted backup."),
 )
+_SYNONYMS: Final = {
+    "delete": "rm",
+    "remove": "rm",
+    "new": "add",
+    "find": "search",
+    "ls": "list",
+    "start": "run",
+    "share": "space share",
+}
+ALL_COMMANDS: Final = "fractality.all_commands"
+"""In the `meta` of click: whether the help lists them."""
 _MANUAL: Final = (
-    "Run 'fractality COMMAND --help' for details. The manual is in the source"
-    " repository: start with README.md; docs/commands.md lists all commands."
+    "'fractality COMMAND --help' has details; the manual is README.md and"
+    " docs/commands.md in the source repository."
 )
 _NO_ROOM: Final = (
     "There is no space left on the disk. Everything stored before is safe. Free some"
@@ -155,16 +172,28 @@ class Commands(click.Group):
         try:
             name, command, rest = super().resolve_command(ctx, args)
         except NoSuchCommand as error:
+            if meant := _SYNONYMS.get(error.command_name):
+                ctx.fail(
+                    f"No such command {error.command_name!r}. Did you mean {meant!r}?"
+                )
             raise NoSuchCommand(error.command_name, None, _PLACES, ctx) from None
         if name is not None and command is not None:
             rest = take_space(ctx, name, command, rest)
         return name, command, rest
 
+    def format_help_text(
+        self, ctx: click.Context, formatter: click.HelpFormatter
+    ) -> None:
+        """Write where to begin, before the options."""
+        super().format_help_text(ctx, formatter)
+        with formatter.section("Getting started"):
+            formatter.write_dl(_FIRST_STEPS)
+
     def format_commands(
         self, ctx: click.Context, formatter: click.HelpFormatter
     ) -> None:
-        """Write one list per section."""
-        for title, names in SECTIONS.items():
+        """Write one list per section, if all were asked for."""
+        for title, names in SECTIONS.items() if ctx.meta.get(ALL_COMMANDS) else ():
             found = [(name, self.get_command(ctx, name)) for name in names]
             with formatter.section(title):
                 formatter.write_dl(
@@ -174,12 +203,6 @@ class Commands(click.Group):
                         if each
                     ]
                 )
-
-    def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
-        """Write where to begin. It comes last, since the top scrolls off the screen."""
-        with formatter.section("Getting started"):
-            formatter.write_dl(_FIRST_STEPS)
-        super().format_epilog(ctx, formatter)
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse the global options; `--json` may also stand after the command."""
@@ -216,6 +239,13 @@ class Commands(click.Group):
             ctx.exit(Exit.FAILED)
 
 
+def _help_all(ctx: click.Context, _: click.Parameter, is_asked: bool) -> None:  # noqa: FBT001  # a callback
+    if is_asked and not ctx.resilient_parsing:
+        ctx.meta[ALL_COMMANDS] = True
+        click.echo(ctx.get_help())
+        ctx.exit()
+
+
 @click.group(
     cls=Commands,
     epilog=_MANUAL,
@@ -233,15 +263,20 @@ class Commands(click.Group):
     help="Work in this shared space.  [default: your personal space]",
 )
 @click.option("--json", "as_json", is_flag=True, help="Print results as JSON.")
+@click.option(
+    "--help-all",
+    is_flag=True,
+    is_eager=True,
+    expose_value=False,
+    callback=_help_all,
+    help="List all commands and exit.",
+)
 @click.version_option(package_name="fractality", message="fractality %(version)s")
 @click.pass_context
 def cli(
     ctx: click.Context, *, home: Path | None, space: str | None, as_json: bool
 ) -> None:
-    """Your notes as a knowledge graph: on your own devices, encrypted, usable offline.
-
-    New to Fractality? Begin with 'fractality run', and see "Getting started" below.
-    """
+    """Your notes as a knowledge graph: on your devices, encrypted, usable offline."""
     if os.environ.get("NO_COLOR"):
         ctx.color = False
     ctx.obj = Session(
@@ -262,6 +297,11 @@ def _fail(ctx: click.Context, error: FractalityError) -> NoReturn:
         # The daemon has named the space in its own texts.
         is_own = isinstance(ctx.obj, Session) and not isinstance(error, ProblemError)
         _say(ctx.obj.in_space(text) if is_own else text)
+        if exit_status(error) is Exit.NOT_FOUND and (
+            titles := ctx.meta.get(SUGGESTIONS)
+        ):
+            meant = " or ".join(f"'{safe_line(each)}'" for each in titles)
+            click.echo(f"Did you mean {meant}?", err=True)
     ctx.exit(exit_status(error))
 
 

@@ -2,6 +2,7 @@
 
 from functools import cached_property
 from pathlib import Path
+from typing import Final
 
 import click
 import msgspec
@@ -15,6 +16,9 @@ from daemon.home.space_commands import with_space
 from daemon.home.space_folders import space_folders
 from fractality_client import platform
 from fractality_client.spaces import shared_space_id, spaces_of_home
+
+SUGGESTIONS: Final = "fractality.suggestions"
+"""In the `meta` of click: titles to suggest if a node is not found."""
 
 
 class Session(msgspec.Struct, frozen=True, dict=True):

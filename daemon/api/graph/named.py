@@ -1,15 +1,19 @@
 """Finds the nodes that a text names, by the same rules as its edges follow."""
 
 from functools import partial
-from typing import TYPE_CHECKING, Final
+from pathlib import PurePath
+from typing import TYPE_CHECKING, Annotated, Final
 
 import msgspec
 from aiohttp import web
 
+from crdt.graph.origin import is_unused
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node
 from daemon.api.graph.nodes import read_text
 from daemon.api.routing import Call, json_response, route
+from daemon.api.shapes import Request
 
 if TYPE_CHECKING:
     from daemon.sources.linking.names import GraphNames
@@ -62,6 +66,45 @@ async def post_named(call: Call) -> web.Response:
 async def post_named_by_new(call: Call) -> web.Response:
     """Return what the text of a new thought names, without storing it."""
     return await _named(call, None)
+
+
+class TitleQuery(Request, frozen=True):
+    """What a person calls a node."""
+
+    name: Annotated[str, msgspec.Meta(min_length=1, max_length=4096)]
+    """Its title in any case, or its path: in its source, with it, or on this disk."""
+    limit: Annotated[int, msgspec.Meta(ge=1, le=_MOST)] = 3
+
+
+class TitleMatches(msgspec.Struct, frozen=True):
+    """The nodes with a name. A key means only its own node, also a deleted one."""
+
+    keys: list[str]
+    similar: list[str]
+    """If there are none: titles that are spelled almost so."""
+
+
+@route("GET /v1/named", "Find nodes by their title or path", {200: TitleMatches})
+async def get_named(call: Call, query: TitleQuery) -> web.Response:
+    """Return the nodes with a name, or else suggestions."""
+    name, path = query.name, PurePath(query.name)
+    for folder in call.service.notes_folders.reports():
+        if path.is_relative_to(folder.path):
+            name = f"{folder.source}/{path.relative_to(folder.path).as_posix()}"
+
+    def find(names: "GraphNames") -> TitleMatches:
+        from crdt.read_model.words.titles import keys_called, similar_titles
+
+        read, node = names.graph.read_store, any_node(names.graph, NodeKey(query.name))
+        if node is not None and not is_unused(node):
+            return TitleMatches([node.key], [])
+        if keys := read(partial(keys_called, name=name)):
+            return TitleMatches([*keys[: query.limit]], [])
+        return TitleMatches(
+            [], read(partial(similar_titles, name=name, limit=query.limit))
+        )
+
+    return json_response(await call.service.link_reader.read(find))
 
 
 async def _named(call: Call, key: str | None) -> web.Response:

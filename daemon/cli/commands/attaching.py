@@ -13,6 +13,7 @@ from daemon.attachments.described import FILE_FIELD, UNKNOWN_TYPE
 from daemon.cli.commands.completion import NODE_KEY
 from daemon.cli.commands.transfer import print_saved, refuse_existing, save_answer
 from daemon.cli.output import Column, hint, print_json, print_table
+from daemon.cli.paging import whole_list
 from daemon.cli.progress import counted, progress
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
@@ -133,11 +134,11 @@ def files(
             )
             raise AnswerError(message)
         refuse_existing(target, force=force)
-        with client.stream(f"/v1/files/{described['hash']}") as answer:
-            written = save_answer(answer, target, "Saving")
+        with client.stream(f"/v1/files/{described['hash']}") as content:
+            written = save_answer(content, target, "Saving")
         print_saved(session, target, written, "Saved as")
         return
-    answer = client.get("/v1/files", {"limit": _MOST})
+    answer = whole_list(client, "/v1/files", {"limit": _MOST})
     if session.as_json:
         print_json(answer)
         return

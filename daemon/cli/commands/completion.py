@@ -1,6 +1,8 @@
 """Shell completion: prints the script for a shell, and completes node keys."""
 
+import os
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any, Final, Literal, TypeAlias, TypeVar
 
 import click
@@ -8,9 +10,9 @@ from click.shell_completion import CompletionItem, get_completion_class
 
 from crdt.errors import ConflictError, FractalityError
 from daemon.cli.numbering import key_of_number
-from daemon.cli.session import Session, default_home
+from daemon.cli.session import SUGGESTIONS, Session, default_home
 from daemon.cli.shapes import items, label_of, node_of
-from daemon.client import Client, Query, connect
+from daemon.client import Client, Document, ProblemError, Query, connect
 from fractality_client.spaces import shared_space_id
 
 _TIMEOUT_SECONDS: Final = 0.5
@@ -51,14 +53,14 @@ def completion(shell: Shell) -> None:
 
 
 class NodeKeyType(click.ParamType[str]):
-    """The key of a node, its number in the last list, or how no other key begins."""
+    """A key, a number in the last list, a title, a path, or the start of one key."""
 
     name = "key"
 
     def convert(
         self, value: str, param: click.Parameter | None, ctx: click.Context | None
     ) -> str:
-        """Return the whole key; raise `ConflictError` if several begin so.
+        """Return the whole key; raise `ConflictError` if it may be several.
 
         A key that does not exist is returned as it is: the daemon says so better.
         """
@@ -71,8 +73,23 @@ class NodeKeyType(click.ParamType[str]):
             return value
         if (numbered := key_of_number(client, value)) is not None:
             return numbered
-        if not keys or value in keys_beginning(client, value, in_trash=True):
+        if value in keys_beginning(client, value, in_trash=True):
             return value  # not another one that begins like a node in the trash
+        found = _named(client, value)
+        if found["keys"]:
+            first, *others = dict.fromkeys(
+                found["keys"] + (keys if len(keys) == 1 else [])
+            )
+            if others:
+                message = (
+                    f"{value} may mean several nodes, such as {first} and {others[0]}."
+                    " Use a key. Nothing was changed."
+                )
+                raise ConflictError(message)
+            return str(first)
+        if not keys:
+            ctx.meta.setdefault(SUGGESTIONS, []).extend(found["similar"])
+            return value
         if len(keys) > 1:
             message = (
                 f"Several keys begin with {value}, such as {keys[0]} and {keys[1]}."
@@ -124,6 +141,17 @@ class WholeKeyType(NodeKeyType):
             if value in keys_beginning(client, value, in_trash=in_trash):
                 return value
         return key_of_number(client, value) or value
+
+
+def _named(client: Client, text: str) -> Document:
+    """Return the nodes with a title or a path; a file on this disk comes first."""
+    found: Document = {"keys": [], "similar": []}
+    for name in [os.path.realpath(text), text] if os.path.isfile(text) else [text]:
+        with suppress(ProblemError):  # an older daemon may be running
+            found = client.get("/v1/named", {"name": name, "limit": LOOKED_UP})
+        if found["keys"]:
+            break
+    return found
 
 
 def keys_beginning(client: Client, text: str, *, in_trash: bool = False) -> list[str]:

@@ -8,7 +8,7 @@ import click
 
 from daemon.cli.attention_report import print_attention
 from daemon.cli.commands.circles.circles import CIRCLE_COLUMNS, circle_row
-from daemon.cli.commands.devices.devices import DEVICE_COLUMNS, device_row
+from daemon.cli.commands.devices.devices import DEVICE_COLUMNS, device_row, moment
 from daemon.cli.commands.devices.folders import FOLDER_COLUMNS, folder_row
 from daemon.cli.commands.notes_folders import NOTES_FOLDER_COLUMNS, notes_folder_row
 from daemon.cli.commands.paused import print_paused
@@ -68,9 +68,44 @@ def status(session: Session) -> None:
         fields.append(("embeddings", _embeddings(embeddings)))
         if progress := progress_text(embeddings):
             fields.append(("", progress))
+    click.secho(f"{_summary(answer)}\n", bold=True)
     print_fields(fields)
     _print_parts(answer)
     print_attention(answer.get("attention"))
+
+
+def _summary(answer: Document) -> str:
+    """Return the state in a few sentences."""
+    space, backup = answer["spaces"][0], answer.get("backed_up_at")
+    attention = answer.get("attention", ())
+    others = [each for each in space["devices"] if each["role"] != "relay"]
+    safe = 1 + sum(bool(each["safe"]) for each in others)
+    if not space["devices"]:
+        is_copied = any(each["complete"] for each in answer.get("folders", ()))
+        place = (
+            "on this device and in a shared folder"
+            if is_copied
+            else "only on this device"
+        )
+    elif not others:
+        is_sent = any(each["safe"] for each in space["devices"])
+        place = (
+            "on this device and at a relay" if is_sent else "not all at the relay yet"
+        )
+    elif safe > len(others):
+        place = f"on {safe} devices"
+    else:
+        place = f"complete on {safe} of {len(others) + 1} devices"
+    sentences = [
+        f"{many(space.get('notes', space['nodes']), 'note')}, {place}.",
+        f"Last backup: {moment(backup)}." if backup else "No backup yet.",
+    ]
+    if attention:
+        verb = "needs" if len(attention) == 1 else "need"
+        sentences.append(
+            f"{many(len(attention), 'thing')} {verb} attention; see below."
+        )
+    return " ".join(sentences)
 
 
 def _print_parts(answer: Document) -> None:

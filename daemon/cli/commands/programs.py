@@ -10,6 +10,7 @@ import click
 from crdt.errors import InvalidError, NotFoundError, StoreError
 from daemon.cli.commands.devices.devices import moment
 from daemon.cli.output import Column, hint, pasteable, print_json, print_table
+from daemon.cli.paging import hint_at_limit
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
@@ -133,6 +134,7 @@ def uses(session: Session, *, name: str, limit: int) -> None:
         click.echo(f"{safe_line(name)} has made no requests yet.")
         return
     print_table(_USE_COLUMNS, [_use_row(each) for each in items(answer)])
+    hint_at_limit(answer, limit)
 
 
 @click.command("mcp", short_help="Serve your graph to an AI assistant over MCP.")

@@ -240,6 +240,7 @@ EXAMPLES: Final = {
     "GET /metrics": Example(),
     "GET /v1/openapi.json": Example(),
     "GET /v1/status": Example(),
+    "GET /v1/named": Example(query={"name": "a"}),
     "GET /v1/attention": Example(),
     "GET /v1/events": Example(),
     "POST /v1/tickets": Example(document={"path": "/v1/events"}),

@@ -7,6 +7,7 @@ from daemon.cli.attention_report import print_of_other_spaces
 from daemon.cli.commands.completion import NODE_KEY
 from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
+from daemon.cli.paging import whole_list
 from daemon.cli.session import Session, pass_session
 from daemon.cli.text import many, safe_line, shell_word
 from daemon.client import Client, Document, ProblemError, node_path
@@ -47,7 +48,7 @@ def history(
         answer = client.get(node_path(key, f"history/{shown}"))
         line = _version(answer)
     else:
-        answer = client.get(node_path(key, "history"), {"limit": 1000})
+        answer = whole_list(client, node_path(key, "history"), {"limit": 1000})
         line = "\n".join(_changes(client, answer["items"]))
     if session.as_json:
         print_json(answer)

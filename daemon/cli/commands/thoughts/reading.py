@@ -3,7 +3,7 @@
 import html
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
-from typing import Any, Final, Literal, TypeAlias
+from typing import Final, Literal, TypeAlias
 
 import click
 
@@ -19,6 +19,7 @@ from daemon.cli.output import (
     print_table,
     to_json,
 )
+from daemon.cli.paging import hint_at_limit, pages_of
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import (
     NODE_COLUMNS,
@@ -165,7 +166,7 @@ def list_nodes(
         "limit": _PAGE if everything else limit,
     }
     client = session.client()
-    pages = _pages(client, query)
+    pages = pages_of(client, "/v1/nodes", query)
     if session.as_json:
         _print_pages(pages) if everything else print_json(next(pages))
         return
@@ -198,17 +199,6 @@ def _unless_awaited(client: Client, nothing: str = "No nodes found.") -> str:
         "No nodes here yet: they have not synced from your other devices. To see the"
         " sync status: fractality devices"
     )
-
-
-def _pages(client: Client, query: dict[str, Any]) -> Iterator[Document]:
-    """Yield a list page by page; each page is fetched only when it is needed."""
-    cursor: str | None = None
-    while True:
-        page: Document = client.get("/v1/nodes", {**query, "cursor": cursor})
-        yield page
-        cursor = page["next"]
-        if cursor is None:
-            return
 
 
 def _print_keys(nodes: Iterable[Document]) -> None:
@@ -292,6 +282,7 @@ def search(
         _print_hits(client, hits, is_worded=mode != "vector")
     else:
         hint(_unless_awaited(client, "Nothing found."))
+    hint_at_limit(answer, limit)
     if cause := answer.get("cause"):
         hint(f"Only full-text search was used. {safe_line(cause)}")
 
@@ -385,6 +376,7 @@ def resonant(session: Session, *, key: str, threshold: float, limit: int) -> Non
     columns = (Column("resonance", right=True), *NODE_COLUMNS)
     rows = [(f"{each['resonance']:.2f}", *node_row(node_of(each))) for each in found]
     print_nodes(client, columns, map(node_of, found), rows)
+    hint_at_limit(answer, limit)
 
 
 @click.command(short_help="List a node's neighbours.")
@@ -452,6 +444,7 @@ def neighbours(
     columns = (Column("steps", right=True), *NODE_COLUMNS)
     rows = [(str(each["distance"]), *node_row(node_of(each))) for each in found]
     print_nodes(client, columns, map(node_of, found), rows)
+    hint_at_limit(answer, limit)
 
 
 @click.command(short_help="Find the cheapest path between two nodes.")

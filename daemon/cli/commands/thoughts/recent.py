@@ -1,6 +1,7 @@
 """Commands that list nodes by the time of their last change."""
 
 from datetime import UTC, datetime, time
+from functools import partial
 from typing import Any, Final
 
 import click
@@ -8,6 +9,7 @@ import click
 from daemon.cli.numbering import print_nodes
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import Column, hint, print_json
+from daemon.cli.paging import hint_at_limit, whole_list
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items, label_of
 from daemon.cli.text import ago, safe_line
@@ -46,7 +48,8 @@ def log(session: Session, limit: int) -> None:
 
 def _print_recent(session: Session, query: dict[str, str | int]) -> None:
     client = session.client()
-    answer = client.get("/v1/nodes", {"order": "updated", **query})
+    read = partial(whole_list, client) if "since" in query else client.get
+    answer = read("/v1/nodes", {"order": "updated", **query})
     if session.as_json:
         print_json(answer)
         return
@@ -66,6 +69,8 @@ def _print_recent(session: Session, query: dict[str, str | int]) -> None:
         for node in found
     ]
     print_nodes(client, _COLUMNS, found, rows)
+    if answer["next"]:
+        hint_at_limit(answer, len(found))
 
 
 def _device_names(client: Client, nodes: list[Document]) -> dict[Any, str]:

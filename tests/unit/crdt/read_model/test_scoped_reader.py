@@ -38,6 +38,7 @@ NOT_SCOPED: Final = {
     "erasure_plan",
     "land_fields",
     "pending_erasures",
+    "minor_nodes",
     "pins",
     "trash_start_ms",
     "trends",

@@ -59,13 +59,15 @@ def test_no_summary_is_cut_short():
 
 @pytest.mark.parametrize(("arguments", "status"), [(["--help"], 0), ([], 2)])
 def test_the_help_says_where_to_begin(arguments, status):
-    """The first commands and the manual are on the last screen, which stays visible."""
+    """Ten commands come first, and all the others on request."""
     result = CliRunner().invoke(cli, arguments, prog_name="fractality")
 
-    last_screen = "\n".join(result.output.splitlines()[-23:])
+    assert result.output.partition("Options:")[0].count("\n  fractality ") == 10
+    assert "wisdom" not in result.output
+    assert "wisdom" in CliRunner().invoke(cli, ["--help-all"]).output
     assert result.exit_code == status
     for command in ("run", "folder add", "pair", "join"):
-        assert f"fractality {command} " in last_screen
+        assert f"fractality {command} " in result.output
     for page in ("README.md", "docs/commands.md"):
-        assert page in last_screen
+        assert page in result.output
         assert (REPOSITORY / page).is_file()

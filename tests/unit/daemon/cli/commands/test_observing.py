@@ -93,8 +93,9 @@ def test_a_token_that_does_not_fit_is_told(
 
 def test_status_reads_well(daemon: FakeDaemon, command_line: CommandLine) -> None:
     """Who, where, how protected, how much: on one screen."""
-    shown = command_line.run("status").stdout.splitlines()
+    summary, _, *shown = command_line.run("status").stdout.splitlines()
 
+    assert summary == "2,048 notes, only on this device. No backup yet."
     assert shown[0] == f"person   Ada ({'p' * 26})"
     assert shown[1] == f"device   laptop ({'d' * 26})"
     assert shown[2].startswith("daemon   0.1.0, up 3 h 12 min, port ")
