@@ -102,7 +102,7 @@ class SpaceCoordinator(MeshListener):
         async with self._lock:
             await self.person.spaces.all()
             if (state := self._state()) != self._seen:
-                await self._step()
+                await self._step(state)
                 self._seen = state
 
     async def wait_settled(self, seconds: float) -> bool:
@@ -167,7 +167,7 @@ class SpaceCoordinator(MeshListener):
             [(e.path, e.is_idle, e.is_missing, e.notes) for e in folders],
         )
 
-    async def _step(self) -> None:
+    async def _step(self, state: object) -> None:
         person, reported = self.person, dict[str, list[Attention]]()
         seed = person.state.recovery_seed
         is_recovering = seed is not None and has_caught_up(person.personal)
@@ -180,6 +180,8 @@ class SpaceCoordinator(MeshListener):
                 await _guarded(recover_space(person, space, seed), found)
             for part in (self._enter, self._revoke, self._serve, self._record):
                 await _guarded(part(space), found)
+            if self._state() != state:
+                self._news += 1  # a busy folder is skipped, and may be idle again soon
             await _guarded(self._arrange(space, found), found)
         if is_recovering:
             person.state.recovery_seed = None
