@@ -11,6 +11,7 @@ from daemon.notes_folders.report import UNWATCHED, NotesFolderReport
 from daemon.operations.attention import Attention, AttentionKind, AttentionLevel
 from daemon.operations.backups import OLD_DAYS, backup_age
 from daemon.operations.finding import CheckFailedError
+from daemon.shared_folders.report import ABSENT
 from fractality_client.messages import Message
 
 _SYNCING: Final = Message("attention.syncing", "changes are on their way")
@@ -96,7 +97,10 @@ def _devices(service: Service) -> Iterator[Attention]:
 
 def _shared_folders(service: Service) -> Iterator[Attention]:
     for each in service.peering.folders.reports():
-        if each.cause or not each.is_complete:
+        if each.cause == ABSENT and service.devices.state() == "synced":
+            # A stick is unplugged most of the time, and no device waits for it.
+            yield Attention("notice", "shared_folder", each.path, ABSENT, each.fix)
+        elif each.cause or not each.is_complete:
             cause = each.cause or _SYNCING
             yield Attention("waiting", "shared_folder", each.path, cause, each.fix)
 

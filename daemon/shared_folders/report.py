@@ -12,9 +12,10 @@ from daemon.shared_folders.exchange import FolderStanding
 from daemon.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
 from fractality_client.messages import Message
 
+ABSENT: Final = Message("shared_folder.absent", "the folder is not there now")
 _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
     FolderFault.ABSENT: (
-        Message("shared_folder.absent", "the folder is not there now"),
+        ABSENT,
         Message(
             "shared_folder.absent.fix",
             "Plug in its disk, or start the program that syncs it; syncing then"
