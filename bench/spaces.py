@@ -106,11 +106,13 @@ def _personal_requests(plain: DaemonProcess, shared: DaemonProcess) -> Iterator[
 def _edits(folder: Path) -> Iterator[Figure]:
     """Compare the way of an edit to another person with that to one's own device."""
     with ExitStack() as running:
-        ada, ben = (running.enter_context(_person(folder / x)) for x in ("ada", "ben"))
-        pair(ada, folder / "laptop")
+        # Neither member has a second device, which would follow into the space.
+        names = ("desktop", "ada", "ben")
+        desktop, ada, ben = (running.enter_context(_person(folder / x)) for x in names)
+        pair(desktop, folder / "laptop")
         laptop = DaemonProcess(folder / "laptop", embeddings=False)
         ways = {
-            "one's own device": (ada, running.enter_context(laptop)),
+            "one's own device": (desktop, running.enter_context(laptop)),
             "another person": _share(ada, ben),
         }
         took: dict[str, list[float]] = {name: [] for name in ways}
