@@ -212,6 +212,10 @@ class SourceReading:
     def _digest(self) -> str:
         return f"{_RULES} {self._options.digest}"
 
+    def node_of(self, item: str) -> NodeKey | None:
+        """Return the node of an item in a notes folder, after the first step."""
+        return self._keys.by_item.get(item)
+
     def steps(self, imported: Iterable[Imported]) -> Iterator[ImportStep]:
         """Return the steps for all that a file has; its fault is raised at the end."""
         return self.steps_of(parts(imported))

@@ -4,7 +4,7 @@ What a file gives and what was agreed on it are written in one transaction. So a
 kill nothing is read twice, and no text is merged with itself.
 """
 
-from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 from functools import partial
 from typing import Final, TypeAlias
 
@@ -159,11 +159,12 @@ class FileIntake:
         return self._in_owner(take)
 
     def take_many(
-        self, read: Iterator[ReadNote], name: str
-    ) -> Iterator[tuple[str, RefusedError]]:
+        self, read: Iterator[ReadNote], name: str, paired: Container[NodeKey]
+    ) -> tuple[dict[str, RefusedError], set[str]]:
         """Take many new files of a folder called `name`; links may lead to any of them.
 
-        Yields (item, fault), also for files that are taken in spite of it. `agree`
+        Returns the faults by item, also for files that are taken in spite of them, and
+        the paths that were skipped because a `paired` node has their item. `agree`
         follows.
         """
         options = ReadingOptions(
@@ -171,23 +172,29 @@ class FileIntake:
         )
         request = b"folder %d %d" % (self._source.folder, self._wall_ms())
         reading = SourceReading(options, self._source.linker, self._wall_ms, request)
+        faults, skipped = dict[str, RefusedError](), set[str]()
 
         def files() -> Iterator[ArchivedFile]:
             for each in read:
+                if reading.node_of(each.item) in paired:
+                    skipped.add(each.path)
+                    continue
                 reading.own[each.item] = partial(self._own, each)
                 yield ArchivedFile(each.item, each.content)
 
         for step in reading.steps(reader.commands(files(), reading.known)):
             for refusal in self._in_owner(step).refusals:
-                yield refusal.item, refusal.error
+                faults[refusal.item] = refusal.error
         self._source.forget_notes()  # it knows none of these
+        return faults, skipped
 
-    def agree(self, read: Sequence[ReadNote]) -> list[BaselineEntry]:
+    def agree(
+        self, read: Sequence[ReadNote], paired: Container[NodeKey]
+    ) -> list[BaselineEntry]:
         """Agree on files that `take_many` took as they are; others are left out."""
 
         def agree(replica: Replica) -> list[BaselineEntry]:
-            keys = self._source.notes(replica).keys()
-            found = {keys[e.item]: e for e in read if self._is_taken(replica, keys, e)}
+            found = {k: e for e in read if (k := self._taken_by(replica, e, paired))}
             agreed = [self._agreed(replica, each, key) for key, each in found.items()]
             contents = [(key, each.content) for key, each in found.items()]
             self._source.write(replica, agreed, contents)
@@ -325,16 +332,19 @@ class FileIntake:
         state = now.state if now is not None and is_same else b""
         return BaselineEntry(key, item, read.path, read.mark, digest, state)
 
-    def _is_taken(
-        self, replica: Replica, keys: Mapping[str, NodeKey], read: ReadNote
-    ) -> bool:
-        """Whether the graph has taken a file with just these bytes."""
+    def _taken_by(
+        self, replica: Replica, read: ReadNote, paired: Container[NodeKey]
+    ) -> NodeKey | None:
+        """Return the node that has taken a file with just these bytes."""
         item = item_at(read.path)
         given = replica.read_store(
             partial(read_given, source=self._source.name, item=item)
         )
-        digest = content_digest(read.content)
-        return item in keys and given is not None and given.content == digest
+        if given is None or given.content != content_digest(read.content):
+            return None
+        key = self._source.notes(replica).keys().get(item)
+        # A node with another file may have been renamed to this item since.
+        return replica.index.keys.key(given.node) if key in paired else key
 
 
 def _agreement(

@@ -1,6 +1,6 @@
 """Notes: they are read whole, and the graph merges their texts."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Generator, Iterable, Iterator, Sequence
 from typing import Final
 
 from crdt.errors import InvalidError
@@ -52,8 +52,8 @@ class NoteHandler:
         failed: dict[str, TakeResult] = {}
         new = {e.path: e for e in files if not e.entry and e.item == item_at(e.path)}
         if len(new) > _SINGLE:
-            yield from self._take_many([*new.values()], failed)
-            files = [each for each in files if each.path not in new]
+            skipped = yield from self._take_many([*new.values()], failed)
+            files = [e for e in files if e.path not in new or e.path in skipped]
         for group in in_groups(files):
             notes = [*self._notes(group, failed)]
             taken = self._graph.intake.take(notes, self._baseline.entries)
@@ -110,13 +110,17 @@ class NoteHandler:
 
     def _take_many(
         self, files: Sequence[IncomingFile], failed: dict[str, TakeResult]
-    ) -> Iterator[tuple[str, TakeResult]]:
-        intake = self._graph.intake
-        faults = dict(intake.take_many(self._notes(files, failed), self._disk.name))
+    ) -> Generator[tuple[str, TakeResult], None, set[str]]:
+        """Import new notes; return the paths that must be taken one by one."""
+        intake, paired = self._graph.intake, self._baseline.entries
+        notes = self._notes(files, failed)
+        faults, skipped = intake.take_many(notes, self._disk.name, paired)
+        files = [each for each in files if each.path not in skipped]
         for group in in_groups([e for e in files if e.path not in failed], _MANY):
-            for entry in intake.agree([*self._notes(group, failed)]):
+            for entry in intake.agree([*self._notes(group, failed)], paired):
                 faults.pop(entry.item, None)  # it was taken, so that was a remark
                 yield entry.path, TakenFile(entry)
         failed |= {
             each.path: faults[each.item] for each in files if each.item in faults
         }
+        return skipped

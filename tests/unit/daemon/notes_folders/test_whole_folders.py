@@ -72,10 +72,16 @@ def test_an_untouched_folder_follows_however_much_it_missed(seed):
         assert found == [(laptop.read(), laptop.folders())] * 2
 
 
-@pytest.mark.parametrize("suffix", ["md", "png"])
-@pytest.mark.parametrize("ticks", range(0, 16, 2))
-def test_a_rename_that_arrives_during_a_step_takes_no_new_file(suffix, ticks):
+@pytest.mark.parametrize(
+    ("suffix", "in_bulk"), [("md", False), ("md", True), ("png", False)]
+)
+@pytest.mark.parametrize("ticks", range(30))
+def test_a_rename_that_arrives_during_a_step_takes_no_new_file(
+    suffix, in_bulk, ticks, monkeypatch
+):
     """The node keeps its own file, although a new one has its new name."""
+    if in_bulk:
+        monkeypatch.setattr("daemon.notes_folders.kinds.notes._SINGLE", 0)
     with with_folders(2) as (one, other):
         one.write(f"a.{suffix}", "first\n")
         exchange(one, other)
