@@ -71,7 +71,7 @@ async def post_named_by_new(call: Call) -> web.Response:
 class TitleQuery(Request, frozen=True):
     """What a person calls a node."""
 
-    name: Annotated[str, msgspec.Meta(min_length=1, max_length=4096)]
+    name: Annotated[str, msgspec.Meta(pattern=r"\S", max_length=4096)]
     """Its title in any case, or its path: in its source, with it, or on this disk."""
     limit: Annotated[int, msgspec.Meta(ge=1, le=_MOST)] = 3
 
