@@ -165,18 +165,18 @@ class Phone:
         expect(self.page.get_by_role("main")).to_contain_text(text)
 
     def type(self, text: str) -> None:
-        self.tab("Say")
-        self.page.get_by_role("textbox", name="Say or find").fill(text)
+        self.tab("Search")
+        self.page.get_by_role("textbox", name="Search notes").fill(text)
 
     def capture(self, text: str) -> None:
         self.type(text)
         self.page.locator("#say-new").click()
-        expect(self.page.get_by_role("textbox", name="Say or find")).to_be_empty()
+        expect(self.page.get_by_role("textbox", name="Search notes")).to_be_empty()
 
     def take_photo(self, text: str, picture: Any) -> None:
         self.type(text)
         self.page.get_by_label("Take a photo").set_input_files(picture)
-        expect(self.page.get_by_role("textbox", name="Say or find")).to_be_empty()
+        expect(self.page.get_by_role("textbox", name="Search notes")).to_be_empty()
 
     def open_kept(self) -> None:
         """Open what was just kept, by the notice."""

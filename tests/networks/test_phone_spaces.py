@@ -34,11 +34,11 @@ def allow_in_page(home: PhoneHome) -> None:
         signed_in(browser, desk.api) as page,
     ):
         page.goto(f"http://127.0.0.1:{desk.api.port}/#/devices")
-        page.get_by_label("May use family").check()
+        page.get_by_label("Can use family").check()
         wait_until(
             lambda: any(x["spaces"] for x in desk.api.get("/v1/sessions")["items"])
         )
-        page.get_by_label("May use family").scroll_into_view_if_needed()
+        page.get_by_label("Can use family").scroll_into_view_if_needed()
         keep_picture(page, "phone-allowed")
 
 
@@ -74,7 +74,7 @@ def test_a_phone_keeps_its_spaces_apart(home: PhoneHome) -> None:
     phone.capture("For all again")
     switch(phone, "Personal")
     phone.go_to(home.lab.home)
-    phone.wait_until_it_says("Your computer has all that you wrote here.")
+    phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
     assert labels_in(home, space) == ["List", "For all", "For all again"]
     assert home.labels() == ["List", "For me"]
     write_after_denial(home, phone)

@@ -228,7 +228,7 @@ def test_a_code_is_typed_and_confirmed_on_the_command_line(home: PhoneHome) -> N
             other.open()
             other.type_code(typed)
             expect(other.page.get_by_role("alert")).to_contain_text(
-                "No computer has answered"
+                "No computer answered"
             )
             adding.stdin.write("y\n")
             adding.stdin.close()
@@ -279,7 +279,7 @@ def test_what_is_caught_in_flight_mode_arrives_once(home: PhoneHome) -> None:
     phone.kill()
     desk.start()
     phone.open()
-    phone.wait_until_it_says("Your computer has all that you wrote here.")
+    phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
 
     assert home.labels() == ["Ask the miller about #rye", "The wheel"]
     first = node_called(desk.api, "Ask the miller about #rye")
@@ -335,7 +335,7 @@ def test_a_note_is_found_offline_and_edited_on_both_sides(home: PhoneHome) -> No
 
     phone.go_to(home.lab.home)
     phone.open()
-    phone.wait_until_it_says("Your computer has all")
+    phone.wait_until_it_says("is synced to your computer")
     both = "The oven is hot at 11:00.\n\nThe oven is hot at 12:00.\n"
     assert home.text("bread") == f"Yeast, fresh\nFlour\nSalt\n\n{both}"
     assert desk.api.get(node_path("bread"))["label"] == "Rye bread"
@@ -407,7 +407,7 @@ def test_a_phone_that_was_set_back_loses_nothing(home: PhoneHome) -> None:
     """Its next entry has a number that the daemon has taken already."""
     phone = home.paired_phone()
     phone.capture("Before")
-    phone.wait_until_it_says("Your computer has all")
+    phone.wait_until_it_says("is synced to your computer")
     phone.fly()
     phone.page.evaluate(
         """() => new Promise((done) => {
@@ -424,7 +424,7 @@ def test_a_phone_that_was_set_back_loses_nothing(home: PhoneHome) -> None:
     assert [each["number"] for each in phone.stored("outbox")] == [1]
 
     phone.go_to(home.lab.home)
-    phone.wait_until_it_says("Your computer has all")
+    phone.wait_until_it_says("is synced to your computer")
 
     assert home.labels() == ["Before", "After"]
 
@@ -452,11 +452,11 @@ def test_a_share_is_kept_once_the_person_has_seen_it(home: PhoneHome) -> None:
     keep_picture(phone.page, "phone-shared")
     phone.kill()
 
-    phone.open().get_by_role("dialog").get_by_role("button", name="Keep").click()
+    phone.open().get_by_role("dialog").get_by_role("button", name="Save").click()
     phone.open_kept()
     expect(phone.page.locator(".sheet")).to_contain_text("Only on this phone.")
     phone.go_to(home.lab.home)
-    phone.wait_until_it_says("Your computer has all")
+    phone.wait_until_it_says("is synced to your computer")
 
     assert home.labels() == ["Water wheels"]
     key = node_called(home.desk.api, "Water wheels")["key"]
@@ -474,7 +474,7 @@ def test_it_keeps_no_more_than_the_person_has_set(home: PhoneHome) -> None:
     phone = home.paired_phone()
     phone.wait_stored("notes", lambda notes: sum("text" in x for x in notes) == 8)
 
-    phone.tab("Land")
+    phone.tab("Graph")
     phone.wait_stored("answers", lambda kept: "/v1/land/names" in str(kept))
     phone.tab("Devices")
     phone.page.get_by_role("button", name="1 MB").click()
@@ -485,11 +485,11 @@ def test_it_keeps_no_more_than_the_person_has_set(home: PhoneHome) -> None:
     phone.fly()
     phone.close()
     phone.open()
-    phone.tab("Land")
-    expect(phone.page.get_by_role("group", name="Your land")).to_contain_text("Note")
+    phone.tab("Graph")
+    expect(phone.page.get_by_role("group", name="Graph")).to_contain_text("Note")
     lacking = next(f"note-{x}" for x in range(8) if f"note-{x}" not in kept)
     phone.page.goto(f"{APP}#/thought/{lacking}")
-    expect(phone.page.locator(".sheet")).to_contain_text("not kept on this phone")
+    expect(phone.page.locator(".sheet")).to_contain_text("not available offline")
 
 
 @pytest.mark.parametrize("nats", ["cone:sym"])
@@ -529,7 +529,7 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
     phone.capture("While the desk sleeps")
     phone.take_photo("The wheel", picture)
     phone.wait_stored("outbox", are_left)
-    phone.wait_until_it_says("2 thoughts are only on this phone.")
+    phone.wait_until_it_says("2 notes are only on this phone.")
     phone.kill()
     assert (
         sql(
@@ -542,7 +542,7 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
     wait_until(lambda: sql(relay, "SELECT count(*) FROM box_item") == 0, 60)
     assert photo_of(desk.api, "The wheel") == picture["buffer"]
     phone.open()
-    phone.wait_until_it_says("Your computer has all")
+    phone.wait_until_it_says("is synced to your computer")
     assert home.labels() == ["Bread", "While the desk sleeps", "The wheel"]
 
     phone.fly()
@@ -552,12 +552,12 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
     phone.go_to(home.lab.home)
     expect(phone.page.get_by_role("main")).to_contain_text("This phone was signed out")
     expect(phone.page.get_by_role("main")).to_contain_text(
-        "1 thought is only on this phone"
+        "1 note is only on this phone"
     )
     assert "After the end" not in home.labels()
 
     phone.pair()
-    phone.wait_until_it_says("Your computer has all")
+    phone.wait_until_it_says("is synced to your computer")
     assert home.labels()[3:] == ["After the end"]
 
 
@@ -617,7 +617,7 @@ def test_a_relay_that_tampers_changes_and_loses_nothing(home: PhoneHome) -> None
     phone.start().route_web_socket("**/v1/pass", pass_on)
     phone.page.goto(APP)
     wait_until(lambda: phone.page.evaluate("1") and not plan and len(ended) >= 6, 120)
-    phone.wait_until_it_says("Your computer has all")
+    phone.wait_until_it_says("is synced to your computer")
 
     assert home.labels() == ["First", "Second", "Third"]
     assert not any(b"Second" in each or b"/v1/" in each for each in seen)
@@ -635,7 +635,7 @@ def test_what_was_erased_leaves_a_phone_that_was_off(home: PhoneHome) -> None:
     phone.wait_stored("notes", has_text("bank"))
     phone.read("4711")
     phone.wait_stored("answers", lambda kept: "/v1/nodes/bank/" in str(kept))
-    phone.tab("Say")
+    phone.tab("Search")
     phone.close()
 
     assert api.request("POST", "/v1/erasures", {"keys": ["bank"]}).status == 200

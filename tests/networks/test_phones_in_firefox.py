@@ -79,7 +79,7 @@ def test_it_pairs_catches_offline_and_links_through_the_relay(lab: Lab) -> None:
         assert api.request("POST", "/v1/phones", {"check": check}).status == 204
         firefox.use(".say textarea")
         firefox.go("devices")
-        firefox.wait_for("Now there are 1.")
+        firefox.wait_for("Stored now: 1.")
         firefox.run("return navigator.serviceWorker.ready.then(() => 1)")
         phone.fly()
         firefox.quit()

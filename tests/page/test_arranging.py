@@ -50,7 +50,7 @@ def rows_of(page):
 
 
 def pick(page, typed):
-    page.get_by_label("Find or name a folder").fill(typed)
+    page.get_by_label("Find or create a folder").fill(typed)
     expect(page.get_by_role("dialog").get_by_role("option").first).to_contain_text(
         typed
     )
@@ -62,7 +62,7 @@ def test_a_vault_is_found_by_browsing(browser, api, vault):
     """A pasted path leads there, too. Then one chooses where new notes go."""
     with signed_in(browser, api) as page:
         dialog = page.get_by_role("dialog")
-        page.get_by_role("link", name="Bring").click()
+        page.get_by_role("link", name="Import notes").click()
         page.get_by_role("button", name="Choose a notes folder").click()
         expect(dialog.get_by_label("Path")).not_to_have_value("")
         dialog.get_by_label("Path").fill(f'"{vault.parent}"')
@@ -72,7 +72,7 @@ def test_a_vault_is_found_by_browsing(browser, api, vault):
         dialog.get_by_role("button", name="Home").click()
         expect(dialog).to_contain_text("This folder is a vault")
         dialog.get_by_role("button", name="Keep in sync").click()
-        expect(page.get_by_text("In sync: 5 notes")).to_be_visible()
+        expect(page.get_by_text("Up to date: 5 notes")).to_be_visible()
         expect(page.get_by_text("ignored: attachmentFolderPath")).to_be_visible()
         page.get_by_role("listitem", name="New notes").get_by_role("button").click()
         pick(page, "Inbox")
@@ -149,7 +149,7 @@ def test_a_folder_is_picked_by_its_name(browser, api, vault):
 
         for typed, path in (("Projects/Shed", "Projects/Shed"), ("Gate", "Inbox/Gate")):
             page.keyboard.press("Control+o")
-            page.get_by_role("textbox", name="Say or find").fill(typed)
+            page.get_by_role("textbox", name="Search notes").fill(typed)
             page.keyboard.press("Control+Enter")
             expect(title(page)).to_have_text(path.split("/")[1])
             has(vault, f"{path}.md")

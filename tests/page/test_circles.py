@@ -81,13 +81,12 @@ def test_everything_fits(
         page.get_by_role("link", name=link).click()
         news = page.get_by_role("heading", level=1)
         expect(news).to_have_text(
-            "Five thoughts resonate among three people."
-            " On one of them you are of two minds."
+            "Five topics among three people. Opinion is divided on one of them."
         )
         for part, seen in (
-            ("What resonates", page.get_by_role("complementary")),
-            ("People (3)", page.get_by_text("Invited by you.").first),
-            ("What you told (5)", page.get_by_text("It resonates.").first),
+            ("Topics", page.get_by_role("complementary")),
+            ("Members (3)", page.get_by_text("Invited by you.").first),
+            ("Your posts (5)", page.get_by_text("Part of a topic.").first),
         ):
             page.get_by_role("link", name=part).click()
             expect(seen).to_be_visible()
@@ -103,8 +102,8 @@ def test_a_thought_says_who_says_nearly_the_same(
     with signed_in(browser, api, color_scheme="dark") as page:
         page.goto(f"http://127.0.0.1:{api.port}/#/thought/said-0")
 
-        echo = page.get_by_role("region", name="Resonates in The old mill")
-        expect(echo).to_contain_text("3 people say nearly this")
+        echo = page.get_by_role("region", name="Similar posts in The old mill")
+        expect(echo).to_contain_text("3 people posted something similar")
         expect(echo).to_contain_text("1 agrees, 2 disagree.")
         keep_picture(page, "thought-echo-dark")
         echo.get_by_role("link").click()
@@ -120,7 +119,7 @@ def test_time_tells_what_moves_among_people(browser: Browser, circle: Circle) ->
 
         moved = page.get_by_role("region", name="In your circles")
         expect(moved.get_by_role("link")).to_have_count(len(SAID))
-        expect(moved).to_contain_text("New this week: 3 people say it")
+        expect(moved).to_contain_text("New this week: 3 people posted about it")
         keep_picture(page, "time-circles-light")
         moved.get_by_role("link", name="Swim in the").click()
 
@@ -132,7 +131,7 @@ def test_the_land_shows_what_others_say_too(browser: Browser, circle: Circle) ->
     with signed_in(browser, circle.members[0].api, locale="de-DE") as page:
         expect(page.locator(".land-echoes circle")).to_have_count(len(SAID))
         keep_picture(page, "land-echoes")
-        page.get_by_role("link", name="The old mill, 3 Menschen").click()
+        page.get_by_role("link", name="The old mill, 3 Personen").click()
         news = page.get_by_role("heading", level=1)
         expect(news).to_contain_text("Bei einem davon seid ihr geteilter Meinung.")
         keep_picture(page, "circle-german")
@@ -151,8 +150,8 @@ def test_a_vote_is_seen_by_all(browser: Browser, circle: Circle) -> None:
         expect(texts).to_contain_text("2 agree, 1 disagrees.")
         vote(circle, 1, "Swim in the pond again", "dissent")
         expect(texts).to_contain_text("1 agrees, 2 disagree.")
-        texts.get_by_role("button", name="Take it back").click()
-        expect(texts).to_contain_text("1 agrees, 1 disagrees, 1 has not said.")
+        texts.get_by_role("button", name="Withdraw").click()
+        expect(texts).to_contain_text("1 agrees, 1 disagrees, 1 has not voted.")
 
 
 def test_what_left_can_be_taken_back(browser: Browser, circle: Circle) -> None:
@@ -161,19 +160,19 @@ def test_what_left_can_be_taken_back(browser: Browser, circle: Circle) -> None:
     assert api.put_node("lime", text).status == 201
     with signed_in(browser, api) as page:
         page.get_by_role("link", name="The old mill, 3 people").click()
-        page.get_by_role("link", name="See what left").click()
+        page.get_by_role("link", name="See what you posted").click()
         page.get_by_role("button", name=text).click()
-        question = page.get_by_role("dialog", name="Tell The old mill?")
+        question = page.get_by_role("dialog", name="Post to The old mill?")
         expect(question.get_by_role("blockquote")).to_have_text(text)
         assert text not in circle.texts(0)
-        question.get_by_role("button", name="Tell them").click()
+        question.get_by_role("button", name="Publish post").click()
         told = (
-            page.get_by_role("listitem").filter(has_text="Told").filter(has_text=text)
+            page.get_by_role("listitem").filter(has_text="Posted").filter(has_text=text)
         )
         expect(told).to_be_visible()
         wait_until(lambda: text in circle.texts(1))
 
-        told.get_by_role("button", name="Take it back").click()
+        told.get_by_role("button", name="Withdraw").click()
 
         expect(told).to_be_hidden()
         wait_until(lambda: text not in circle.texts(1))
@@ -188,27 +187,29 @@ def test_somebody_comes_and_goes(browser: Browser, circle: Circle) -> None:
         signed_in(browser, newcomer.api, NARROW, color_scheme="light") as other,
     ):
         page.get_by_role("link", name="The old mill, 3 people").click()
-        page.get_by_role("link", name="People (3)").click()
-        page.get_by_role("button", name="Make a ticket").click()
-        ticket = page.get_by_role("textbox", name="Ticket").input_value()
+        page.get_by_role("link", name="Members (3)").click()
+        page.get_by_role("button", name="Create invitation").click()
+        ticket = page.get_by_role("textbox", name="Invitation").input_value()
 
         other.get_by_role("link", name="Circles").click()
         news = other.get_by_role("heading", level=1)
-        expect(news).to_contain_text("You are in no circle yet.")
+        expect(news).to_contain_text("No circles yet.")
         keep_picture(other, "circle-none-narrow-light")
-        other.get_by_role("textbox", name="Their ticket").fill(ticket)
-        other.get_by_role("textbox", name="Your name there").first.fill(LONG_ALIAS)
+        other.get_by_role("textbox", name="Invitation").fill(ticket)
+        other.get_by_role("textbox", name="Your name in the circle").first.fill(
+            LONG_ALIAS
+        )
         other.get_by_role("button", name="Join").click()
         expect(
-            other.get_by_text("This device does not check")
+            other.get_by_text("This device does not verify")
         ).to_be_visible()  # it has no model
-        expect(other.get_by_role("link", name="People (4)")).to_be_visible()
-        expect(news).to_contain_text("thoughts resonate among four people.")
+        expect(other.get_by_role("link", name="Members (4)")).to_be_visible()
+        expect(news).to_contain_text("topics among four people.")
         keep_picture(other, "circle-joined-narrow-light")
 
         member = page.get_by_role("listitem").filter(has_text=LONG_ALIAS)
-        decide(page, member.get_by_role("button", name="Vouch"), "Vouch")
-        expect(member).to_contain_text("A founder vouches.")
+        decide(page, member.get_by_role("button", name="Verify"), "Verify")
+        expect(member).to_contain_text("Verified by a founder.")
         keep_picture(page, "circle-long-alias")
         decide(page, member.get_by_role("button", name="Remove"), "Remove")
         expect(member).to_contain_text("Was removed.")
@@ -235,29 +236,29 @@ def test_an_open_circle_says_who_reads_it(browser: Browser) -> None:
         signed_in(browser, ben.api) as other,
     ):
         page.get_by_role("link", name="Circles").click()
-        page.get_by_role("textbox", name="Its name").fill("Town hall")
-        page.get_by_role("radio", name="What is close, in many languages").check()
-        page.get_by_text("Let everybody read it, or admit guests…").click()
-        page.get_by_role("textbox", name="Address of a relay").fill(relay.invitation)
-        page.get_by_role("button", name="Found it, open to all").click()
+        page.get_by_role("textbox", name="Circle name").fill("Town hall")
+        page.get_by_role("radio", name="Similar posts, in many languages").check()
+        page.get_by_text("Make it public, or admit guests…").click()
+        page.get_by_role("textbox", name="Relay address").fill(relay.invitation)
+        page.get_by_role("button", name="Create public circle").click()
         expect(page.get_by_text(f"The relay {relay.name} reads all")).to_be_visible()
         (made,) = ada.api.get("/v1/circles")["items"]
         assert (made["mode"], made["preset"]) == ("open", "multilingual")
         ticket = ada.api.request("POST", f"/v1/circles/{made['id']}/invites", {})
 
         other.get_by_role("link", name="Circles").click()
-        field = other.get_by_role("textbox", name="Their ticket")
+        field = other.get_by_role("textbox", name="Invitation")
         field.fill(ticket.document["ticket"])
         other.get_by_role("button", name="Join").click()
         question = other.get_by_role("dialog", name="A relay reads this circle")
         expect(question).to_contain_text("reads all thoughts, votes and pseudonyms")
         assert ben.api.get("/v1/circles")["items"] == []
-        question.get_by_role("button", name="I accept that, and join").click()
+        question.get_by_role("button", name="Accept and join").click()
         expect(other.get_by_text(f"The relay {relay.name} reads all")).to_be_visible()
         news = other.get_by_role("heading", level=1)
-        expect(news).to_contain_text("Nobody has told anything here yet.")
+        expect(news).to_contain_text("No posts yet.")
         keep_picture(other, "circle-open")
 
-        other.get_by_role("link", name="People (2)").click()
+        other.get_by_role("link", name="Members (2)").click()
         decide(other, other.get_by_role("button", name="Leave this circle…"), "Leave")
         expect(news).to_contain_text("You have left this circle.")

@@ -22,13 +22,13 @@ def test_what_is_close_in_meaning_is_linked(browser: Browser) -> None:
             wait_until(lambda: api.get("/v1/status")["embeddings"]["queued"] == 0)
             with signed_in(browser, api, color_scheme="dark") as page:
                 page.goto(f"http://127.0.0.1:{api.port}/#/thought/roof")
-                close = page.get_by_role("region", name="Close in meaning, not linked")
+                close = page.get_by_role("region", name="Related notes")
                 expect(close.get_by_role("listitem")).to_have_count(1)
                 keep_picture(page, "thought-close-dark")
 
                 close.get_by_role("button", name="Link").click()
 
-                linked = page.get_by_role("region", name="Linked", exact=True)
+                linked = page.get_by_role("region", name="Linked notes", exact=True)
                 offer = linked.get_by_role("link", name="Who pays for the new windows?")
                 expect(offer).to_contain_text("related")
                 expect(close).to_be_hidden()

@@ -44,18 +44,18 @@ def test_it_is_asked_in_the_page(browser: Browser, town) -> None:
     _, (_, ben, _) = town
     with signed_in(browser, ben.api, color_scheme="dark") as page:
         page.goto(f"http://127.0.0.1:{ben.api.port}/#/thought/path")
-        choose_action(page, "Ask a map…")
+        choose_action(page, "Search a collective map…")
         expect(page.get_by_text("The relay sees your address")).to_be_visible()
         page.get_by_role("button", name="Fetch and compare").click()
         expect(page.get_by_role("dialog")).to_contain_text(
-            "Similar texts by 9 people in 3 circles."
+            "Similar posts by 9 people in 3 circles."
         )
         holders = page.get_by_role("list", name="What each circle says")
-        expect(holders).to_contain_text("west: No vote yet.")
+        expect(holders).to_contain_text("west: No votes yet.")
         assert barriers(page) == []
         keep_picture(page, "asking-a-map")
-        page.get_by_role("button", name="Keep: ").click()
-        expect(page.get_by_role("dialog")).to_contain_text("It is in your graph")
+        page.get_by_role("button", name="Save as a note: ").click()
+        expect(page.get_by_role("dialog")).to_contain_text("Saved as a note")
 
 
 def test_a_kept_node_says_what_its_votes_count(browser: Browser, town) -> None:
@@ -68,11 +68,11 @@ def test_a_kept_node_says_what_its_votes_count(browser: Browser, town) -> None:
         page.goto(f"http://127.0.0.1:{cleo.api.port}/#/thought/{kept['key']}")
         page.get_by_role("button", name="Properties").click()
         properties = page.get_by_role("group", name="Properties")
-        expect(properties).to_contain_text("north: No vote yet.")
-        expect(properties).not_to_contain_text("not votes on this text")
+        expect(properties).to_contain_text("north: No votes yet.")
+        expect(properties).not_to_contain_text("not votes on this post")
         keep_picture(page, "kept-from-a-map")
         page.goto(f"http://127.0.0.1:{cleo.api.port}/#/thought/old")
-        expect(properties).to_contain_text("not votes on this text")
+        expect(properties).to_contain_text("not votes on this post")
         assert barriers(page) == []
         keep_picture(page, "kept-by-0.5.0")
 

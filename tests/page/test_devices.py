@@ -52,13 +52,13 @@ def on_devices(
 def join(page: Page, code: str, address: str) -> None:
     """Make an empty or removed device join the one that shows a code."""
     keep_picture(page, "devices-alone-narrow-dark")
-    page.get_by_role("button", name="Join another device").click()
-    form = page.get_by_role("dialog", name="Join another device")
-    form.get_by_label("The code").fill(code)
-    form.get_by_label("Its address").fill(address)
-    form.get_by_label("Name of this device").fill("phone")
+    page.get_by_role("button", name="Enter a code instead").click()
+    form = page.get_by_role("dialog", name="Connect to another device")
+    form.get_by_label("Pairing code").fill(code)
+    form.get_by_label("Address, if").fill(address)
+    form.get_by_label("Device name").fill("phone")
     keep_picture(page, "devices-join-narrow-dark")
-    form.get_by_role("button", name="Join").click()
+    form.get_by_role("button", name="Connect").click()
 
 
 def test_two_devices_are_paired_by_clicks(browser: Browser, tmp_path: Path) -> None:
@@ -74,8 +74,8 @@ def test_two_devices_are_paired_by_clicks(browser: Browser, tmp_path: Path) -> N
             ):
                 news = here.get_by_role("heading", level=1)
                 expect(news).to_contain_text("Everything is only on this device.")
-                here.get_by_role("button", name="Show a code").click()
-                invitation = here.get_by_role("listitem", name="Another device")
+                here.get_by_role("button", name="Show pairing code").click()
+                invitation = here.get_by_role("listitem", name="Add a computer")
                 expect(invitation).to_contain_text("for 10 more minutes")
                 expect(invitation.get_by_role("img")).to_have_count(0)  # for no phone
                 keep_picture(here, "devices-code-light")
@@ -85,12 +85,12 @@ def test_two_devices_are_paired_by_clicks(browser: Browser, tmp_path: Path) -> N
 
                 for page in (here, there):
                     expect(page.get_by_role("heading", level=1)).to_have_text(
-                        "Everything is safe on two devices."
+                        "Everything is synced to two devices."
                     )
                     bar = page.get_by_role("banner")
-                    expect(bar).to_contain_text("Safe on 2 devices")
+                    expect(bar).to_contain_text("Synced to 2 devices")
                 wait_in_step(laptop, phone)
-                there.get_by_role("link", name="Alive", exact=True).click()
+                there.get_by_role("link", name="Activity", exact=True).click()
                 expect(there.get_by_role("link", name="Who pays")).to_be_visible()
                 there.get_by_role("link", name="Devices", exact=True).click()
                 expect(there.locator(".device canvas").first).to_be_visible()
@@ -98,8 +98,8 @@ def test_two_devices_are_paired_by_clicks(browser: Browser, tmp_path: Path) -> N
 
                 card = here.get_by_role("listitem", name="phone")
                 card.get_by_role("button", name="Remove").click()
-                question = here.get_by_role("dialog", name="Remove phone for good?")
-                expect(question).to_contain_text("It erases nothing there")
+                question = here.get_by_role("dialog", name="Remove phone permanently?")
+                expect(question).to_contain_text("Nothing on it is erased")
                 keep_picture(here, "devices-remove-light")
                 question.get_by_role("button", name="Remove").click()
 
@@ -121,8 +121,8 @@ def test_a_removed_device_joins_anew_by_clicks(
             on_devices(browser, laptop.api) as here,
             on_devices(browser, phone.api) as there,
         ):
-            here.get_by_role("button", name="Show a code").click()
-            invitation = here.get_by_role("listitem", name="Another device")
+            here.get_by_role("button", name="Show pairing code").click()
+            invitation = here.get_by_role("listitem", name="Add a computer")
             expect(invitation).to_contain_text("more minutes")
             code = invitation.get_by_role("heading").inner_text()
 
@@ -148,21 +148,25 @@ def test_what_a_device_lacks_is_named(browser: Browser, tmp_path: Path) -> None:
             for label in LATE:
                 expect(card.get_by_role("link", name=label)).to_be_visible()
             news = page.get_by_role("heading", level=1)
-            expect(news).to_contain_text("Everything is safe on two devices. studio-pc")
+            expect(news).to_contain_text(
+                "Everything is synced to two devices. studio-pc"
+            )
             expect(card.locator("circle")).to_have_count(len(LATE))
             keep_picture(page, "devices-lacking-dark")
             with on_devices(browser, laptop.api, NARROW, language="de-DE") as other:
                 german = other.get_by_role("heading", level=1)
-                expect(german).to_contain_text("Alles ist sicher auf zwei Geräten.")
+                expect(german).to_contain_text(
+                    "Alles ist auf zwei Geräten synchronisiert."
+                )
                 keep_picture(other, "devices-lacking-narrow-light-german")
-            card.get_by_role("button", name="Try now").click()
+            card.get_by_role("button", name="Sync now").click()
             expect(page.get_by_role("status")).to_contain_text("studio-pc: ")
 
             start(studio)
 
-            expect(news).to_have_text("Everything is safe on three devices.")
-            page.get_by_role("button", name="Show a code").click()
-            invitation = page.get_by_role("listitem", name="Another device")
+            expect(news).to_have_text("Everything is synced to three devices.")
+            page.get_by_role("button", name="Show pairing code").click()
+            invitation = page.get_by_role("listitem", name="Add a computer")
             invitation.get_by_text("more minutes").scroll_into_view_if_needed()
             keep_picture(page, "devices-code-dark")
 
@@ -180,7 +184,7 @@ def test_a_mass_deletion_waits_for_an_answer(browser: Browser, tmp_path: Path) -
 
         with on_devices(browser, laptop.api) as page:
             question = page.get_by_role("alert")
-            expect(question).to_contain_text("phone deleted 30 of 42 thoughts at once.")
+            expect(question).to_contain_text("phone deleted 30 of 42 notes at once.")
             keep_picture(page, "devices-deletion-light")
             question.get_by_role("button", name="No, keep them everywhere").click()
             expect(question).to_have_count(0)
@@ -196,10 +200,10 @@ def test_a_program_gets_access_and_loses_it(browser: Browser, mill: Api) -> None
         page.get_by_role("button", name="Give access…").click()
         form = page.get_by_role("dialog", name="Give a program access")
         form.get_by_label("Name").fill("diary")
-        form.get_by_label("Only thoughts of these types").fill("diary, thought")
+        form.get_by_label("Only notes of these types").fill("diary, thought")
         keep_picture(page, "devices-program-dark")
         form.get_by_role("button", name="Give access").click()
-        shown = page.get_by_role("dialog", name="The token of diary")
+        shown = page.get_by_role("dialog", name="Token for diary")
         program = Api(mill.port, shown.locator("code").inner_text())
         settings = json.loads(shown.locator("pre").inner_text())
         assert settings["mcpServers"]["fractality"]["args"][2:] == ["mcp", "diary"]
@@ -208,13 +212,13 @@ def test_a_program_gets_access_and_loses_it(browser: Browser, mill: Api) -> None
         assert program.get(node_path("roof"))["key"] == "roof"
 
         entry = page.get_by_role("listitem", name="diary")
-        expect(entry).to_contain_text("May read: only the types diary, thought")
-        entry.get_by_role("button", name="What it did").click()
-        uses = page.get_by_role("dialog", name="What diary did")
+        expect(entry).to_contain_text("Can read: only the types diary, thought")
+        entry.get_by_role("button", name="Access log").click()
+        uses = page.get_by_role("dialog", name="Access log of diary")
         expect(uses.get_by_role("link", name="roof")).to_be_visible()
         page.keyboard.press("Escape")
-        entry.get_by_role("button", name="Take away").click()
-        page.get_by_role("dialog").get_by_role("button", name="Take away").click()
+        entry.get_by_role("button", name="Revoke").click()
+        page.get_by_role("dialog").get_by_role("button", name="Revoke").click()
 
         expect(entry).to_have_count(0)
         assert program.request("GET", node_path("roof")).status == 401
@@ -228,7 +232,7 @@ def test_a_relay_is_added_and_removed_by_clicks(
         fill(laptop.api)
         with on_devices(browser, laptop.api) as page:
             part = page.get_by_role("region", name="Relays")
-            field = part.get_by_label("Address of a relay")
+            field = part.get_by_label("Relay address")
             field.fill(relay.address + "x")
             part.get_by_role("button", name="Add").click()
             notice = page.get_by_role("status")
@@ -237,16 +241,16 @@ def test_a_relay_is_added_and_removed_by_clicks(
             part.get_by_role("button", name="Add").click()
 
             entry = part.get_by_role("listitem")
-            expect(entry).to_contain_text("Has everything")
+            expect(entry).to_contain_text("Up to date")
             expect(field).to_have_value("")
             news = page.get_by_role("heading", level=1)
-            expect(news).to_have_text("Everything is on this device and at the relay.")
+            expect(news).to_have_text("Everything is on this device and the relay.")
             entry.scroll_into_view_if_needed()
             keep_picture(page, "devices-relay-light")
 
             entry.get_by_role("button", name="Remove").click()
             question = page.get_by_role("dialog")
-            expect(question).to_contain_text("for good")
+            expect(question).to_contain_text("permanently")
             keep_picture(page, "devices-relay-remove-light")
             question.get_by_role("button", name="Remove").click()
             expect(entry).to_have_count(0)
@@ -258,7 +262,7 @@ def test_folder_backup_and_name(browser: Browser, mill: Api, tmp_path: Path) -> 
     folder = tmp_path / "drop"
     folder.mkdir()
     with on_devices(browser, mill) as page:
-        page.get_by_label("Path of a folder").fill(str(folder))
+        page.get_by_label("Path of a transfer folder").fill(str(folder))
         page.get_by_role("button", name="Use", exact=True).click()
         entry = page.get_by_role("listitem", name=str(folder))
         expect(entry).to_be_visible()
@@ -266,11 +270,11 @@ def test_folder_backup_and_name(browser: Browser, mill: Api, tmp_path: Path) -> 
         expect(entry).to_have_count(0)
 
         part = page.get_by_role("region", name="Backup")
-        expect(part).to_contain_text("There is none yet.")
+        expect(part).to_contain_text("No backup yet.")
         with page.expect_download() as download:
-            part.get_by_role("button", name="Make one now").click()
+            part.get_by_role("button", name="Back up now").click()
         assert download.value.path().stat().st_size > 1000
-        expect(part).to_contain_text("The last one was made")
+        expect(part).to_contain_text("Last backup:")
 
         page.get_by_role("button", name="Rename").click()
         question = page.get_by_role("dialog")
@@ -296,7 +300,9 @@ def test_a_device_that_is_off_is_in_step_by_the_relay(
         assert phone.stop() == 0
         fill(laptop.api)
         with on_devices(browser, laptop.api) as page:
-            expect(page.get_by_role("banner")).to_contain_text("Here and at the relay")
+            expect(page.get_by_role("banner")).to_contain_text(
+                "On this device and the relay"
+            )
             keep_picture(page, "devices-at-relay-light")
         assert laptop.stop() == 0
         start(phone)
@@ -306,11 +312,11 @@ def test_a_device_that_is_off_is_in_step_by_the_relay(
 
         with on_devices(browser, start(laptop).api) as page:
             card = page.get_by_role("listitem", name="phone")
-            expect(card).to_contain_text("In sync, through 127.0.0.1")
-            expect(page.get_by_role("banner")).to_contain_text("Safe on 2 devices")
+            expect(card).to_contain_text("Up to date, through 127.0.0.1")
+            expect(page.get_by_role("banner")).to_contain_text("Synced to 2 devices")
             keep_picture(page, "devices-in-step-by-relay-light")
         with on_devices(browser, laptop.api, NARROW, "dark", "de-DE") as page:
             card = page.get_by_role("listitem", name="phone")
-            expect(card).to_contain_text("Auf demselben Stand, über 127.0.0.1")
+            expect(card).to_contain_text("Aktuell, über 127.0.0.1")
             card.scroll_into_view_if_needed()
             keep_picture(page, "devices-in-step-by-relay-narrow-dark")

@@ -81,7 +81,7 @@ def load_anew(engine: Engine, address: str) -> None:
 
 def first_run(engine: Engine, api: Api) -> None:
     engine.open(one_time_address(api))
-    click(engine, showing("button", "I begin here"))
+    click(engine, showing("button", "Start empty"))
     listed = "[...document.querySelectorAll('main li')].map((each) => each.innerText)"
     words = until(engine, f"{listed}.length === 24 && {listed}")
     click(engine, showing("button", "I have written them down"))
@@ -90,7 +90,7 @@ def first_run(engine: Engine, api: Api) -> None:
     for label in until(engine, f"{asked}.length === 3 && {asked}"):
         click(engine, f"{showing('label', label)}?.control")
         engine.type(words[int(label.split()[1]) - 1])
-    click(engine, showing("button", "Begin"))
+    click(engine, showing("button", "Confirm"))
     until(engine, f"!!{FIELD}")
 
 

@@ -119,7 +119,7 @@ def test_what_another_device_erased_is_brought_back_or_erased_now(browser, tmp_p
         expect(page.get_by_text("Kept", exact=True)).to_have_count(0)
         keep_picture(page, "pending-erasures")
         assert barriers(page) == []
-        press(card, "Bring back")
+        press(card, "Restore")
         expect(card).to_have_count(0)
         body = desk.api.request("GET", node_path("kept", "/body"))
         assert body.content == b"The text of kept"

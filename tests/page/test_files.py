@@ -47,7 +47,7 @@ def test_a_picture_is_added_and_shown(browser: Browser, mill: Api) -> None:
     """It is there after a moment, also after a reload; one undo takes it back."""
     with signed_in(browser, mill, color_scheme="dark") as page:
         page.goto(f"http://127.0.0.1:{mill.port}/#/thought/trout")
-        files = page.get_by_role("region", name="Files")
+        files = page.get_by_role("region", name="Attachments")
         chosen = FilePayload(name="sunset.png", mimeType="image/png", buffer=picture())
         files.locator("input").set_input_files(chosen)
 
@@ -72,11 +72,11 @@ def names(api: Api) -> list[str]:
 def test_thoughts_share_a_file(browser: Browser, mill: Api) -> None:
     """It stays one node. A thought has it once, and an undo takes it from only one."""
     with signed_in(browser, mill) as page:
-        files = page.get_by_role("region", name="Files")
+        files = page.get_by_role("region", name="Attachments")
         image = files.get_by_role("img", name="walls.png")
         chosen = FilePayload(name="walls.png", mimeType="image/png", buffer=picture())
         page.goto(f"http://127.0.0.1:{mill.port}/#/thought/grant")
-        for said in ("walls.png is added.", "walls.png is here already."):
+        for said in ("Attached walls.png.", "walls.png is already attached."):
             files.locator("input").set_input_files(chosen)
             expect(page.get_by_role("status").filter(has_text=said)).to_be_visible()
         expect(image).to_have_count(1)
@@ -109,7 +109,7 @@ def test_many_files_hide_no_link(browser: Browser, mill: Api) -> None:
     assert mill.batch(commands).lines[-1]["failed"] == 0
     with signed_in(browser, mill) as page:
         page.goto(f"http://127.0.0.1:{mill.port}/#/thought/album")
-        linked = page.get_by_role("region", name="Linked")
+        linked = page.get_by_role("region", name="Linked notes")
         linked.get_by_role("button", name="Show more").click()
         expect(linked.get_by_role("link", name="Take the slow train")).to_be_visible()
         expect(linked.get_by_role("button", name="Show")).to_have_count(0)
@@ -124,7 +124,7 @@ def test_a_text_shows_its_pictures(browser: Browser, mill: Api) -> None:
     """Each stands at its place, only there, and is large after a click."""
     with signed_in(browser, mill, color_scheme="dark") as page:
         page.goto(f"http://127.0.0.1:{mill.port}/#/thought/rye")
-        files = page.get_by_role("region", name="Files")
+        files = page.get_by_role("region", name="Attachments")
         chosen = FilePayload(name="dough.png", mimeType="image/png", buffer=picture())
         files.locator("input").set_input_files(chosen)
         expect(files.get_by_role("img", name="dough.png")).to_be_visible()
@@ -152,7 +152,7 @@ def test_a_pasted_page_is_saved_not_shown(browser: Browser, mill: Api) -> None:
     """Any file can be pasted; one that could run something is only offered."""
     with signed_in(browser, mill) as page:
         page.goto(f"http://127.0.0.1:{mill.port}/#/thought/quince")
-        files = page.get_by_role("region", name="Files")
+        files = page.get_by_role("region", name="Attachments")
         expect(files).to_be_visible()
         page.evaluate(PASTE, "<script>alert(1)</script>")
 

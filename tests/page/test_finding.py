@@ -74,7 +74,7 @@ def test_a_twin_is_made_only_knowingly(browser: Browser, orchard: Api) -> None:
     with signed_in(browser, orchard) as page:
         find(page, "Row 3")
         page.keyboard.press("Control+Enter")
-        second = page.get_by_role("button", name="Keep as a second thought")
+        second = page.get_by_role("button", name="Create another note")
         expect(second).to_have_attribute("aria-current", "true")
         assert count_of(orchard, "Row 3") == 1
 
@@ -91,8 +91,8 @@ def test_all_hits_are_seen_and_filtered(browser: Browser, orchard: Api) -> None:
         found = find(page, "red apple")
         held: list[Route] = []
         page.route("**/v1/search?*limit=30", held.append)
-        found.get_by_role("button", name="Show all hits").click()
-        found.get_by_role("button", name="Show more hits").click()
+        found.get_by_role("button", name="Show all results").click()
+        found.get_by_role("button", name="Show more results").click()
         wait_until(lambda: page.evaluate("1") and held)
         held[0].continue_()
         expect(found.get_by_role("link")).to_have_count(40)

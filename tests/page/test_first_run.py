@@ -46,9 +46,9 @@ def test_a_new_person_begins_by_clicks(browser: Browser, tmp_path: Path) -> None
         beginning(tmp_path / "home") as daemon,
         first_page(browser, daemon.api) as page,
     ):
-        expect(page.get_by_role("button", name="I begin here")).to_be_visible()
+        expect(page.get_by_role("button", name="Start empty")).to_be_visible()
         keep_picture(page, "first-run-dark")
-        page.get_by_role("button", name="I begin here").click()
+        page.get_by_role("button", name="Start empty").click()
         expect(page.get_by_role("listitem")).to_have_count(24)
         words = page.get_by_role("listitem").all_inner_texts()
         keep_picture(page, "first-run-words-dark")
@@ -57,16 +57,16 @@ def test_a_new_person_begins_by_clicks(browser: Browser, tmp_path: Path) -> None
 
         for field in page.get_by_label("Word ").all():
             field.fill("wrong")
-        page.get_by_role("button", name="Begin").click()
+        page.get_by_role("button", name="Confirm").click()
         expect(page.get_by_role("alert")).to_contain_text("check what you wrote")
         for field in page.get_by_label("Word ").all():
             number = field.evaluate("field => field.labels[0].innerText")
             field.fill(words[int(number.split()[1]) - 1])
         keep_picture(page, "first-run-answers-dark")
-        page.get_by_role("button", name="Begin").click()
+        page.get_by_role("button", name="Confirm").click()
 
-        page.get_by_role("textbox", name="Say or find").fill("Close the roof")
-        page.get_by_role("button", name="Keep").click()
+        page.get_by_role("textbox", name="Search notes").fill("Close the roof")
+        page.get_by_role("button", name="Create note").click()
         expect(page.get_by_role("heading", name="Close the roof")).to_be_visible()
         assert daemon.api.get("/v1/nodes")["items"][0]["label"] == "Close the roof"
 
@@ -79,21 +79,21 @@ def test_a_device_joins_by_clicks(browser: Browser, tmp_path: Path) -> None:
         first_page(browser, daemon.api, NARROW, "light") as page,
     ):
         laptop.api.put_node("roof", "Close the roof")
-        expect(page.get_by_role("button", name="another device")).to_be_visible()
+        expect(page.get_by_role("button", name="my other computer")).to_be_visible()
         keep_picture(page, "first-run-narrow-light")
-        page.get_by_role("button", name="another device").click()
-        code = page.get_by_label("The code")
+        page.get_by_role("button", name="my other computer").click()
+        code = page.get_by_label("Pairing code")
         code.fill("7-orbit")
-        page.get_by_role("button", name="Join").click()
+        page.get_by_role("button", name="Connect").click()
         expect(page.get_by_role("alert")).to_be_visible()
-        expect(page.get_by_role("button", name="Join")).to_be_focused()
+        expect(page.get_by_role("button", name="Connect")).to_be_focused()
         keep_picture(page, "first-run-join-narrow-light")
 
         code.fill(laptop.api.request("POST", "/v1/pairing").document["code"])
-        page.get_by_label("Its address").fill(place(laptop))
-        page.get_by_role("button", name="Join").click()
+        page.get_by_label("Address, if").fill(place(laptop))
+        page.get_by_role("button", name="Connect").click()
 
-        page.get_by_role("link", name="Alive", exact=True).click()
+        page.get_by_role("link", name="Activity", exact=True).click()
         wait_until(lambda: b"Close the roof" in daemon.api.export())
         expect(page.get_by_role("link", name="Close the roof").first).to_be_visible()
 
@@ -109,11 +109,11 @@ def test_a_backup_comes_back_by_clicks(browser: Browser, tmp_path: Path) -> None
         beginning(tmp_path / "home") as daemon,
         first_page(browser, daemon.api, colours="light") as page,
     ):
-        page.get_by_role("button", name="I have a backup").click()
-        page.get_by_label("The file").set_input_files(
+        page.get_by_role("button", name="Restore a backup").click()
+        page.get_by_label("Backup file").set_input_files(
             {"name": "backup", "mimeType": "application/x", "buffer": backup}
         )
-        button = page.get_by_role("button", name="Bring it back")
+        button = page.get_by_role("button", name="Restore")
         page.get_by_label("Your recovery phrase").fill(typed.replace("24. ", "24. x "))
         expect(button).to_be_disabled()
         page.get_by_label("Your recovery phrase").fill(typed)

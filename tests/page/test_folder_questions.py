@@ -32,7 +32,7 @@ def test_missing_and_erased_files_are_named_and_answered(browser, tmp_path):
             expect(page.get_by_text("cup.png", exact=True).last).to_be_visible()
             keep_picture(page, "folder-gone")
             assert barriers(page) == []
-            page.get_by_role("button", name="Bring them back").click()
+            page.get_by_role("button", name="Restore them").click()
             wait_until(lambda: read(folder) == FILES)
 
             ada.api.request("POST", "/v1/erasures", {"keys": ["Wifi"]})

@@ -62,7 +62,7 @@ def test_a_guest_votes_changes_withdraws_and_proposes(name, tmp_path):
         click(engine, showing("a", "Propose"))
         click(engine, "document.querySelector('textarea')")
         engine.type("a fountain")
-        click(engine, showing("button", "Propose it"))
+        click(engine, showing("button", "Send proposal"))
         says(engine, "Sent.")
         keep_picture(engine, f"{name}-propose")
         (proposal,) = round_.ask("GET", "guests/proposals")["items"]

@@ -81,9 +81,9 @@ def test_two_tabs_are_one_guest(browser, town):
         says(page, "2 votes saved.")
         shown = page.get_by_role("blockquote").inner_text()
         tap(page, "Pass")
-        says(page, "You have voted on every text.")
+        says(page, "You have voted on every post.")
         look(page, "all-voted")
-        tap(page, "Take back the last vote")
+        tap(page, "Undo last vote")
         expect(page.get_by_role("blockquote")).to_have_text(shown)
         says(page, "2 votes saved.")
         assert round_.stances() == ["affirm", "dissent"]
@@ -192,7 +192,7 @@ def test_each_of_many_texts_comes_once(browser, town):
                 page.reload()
             expect(page.get_by_text(f"{left} left", exact=True)).to_be_visible()
             page.get_by_role("button", name="I agree").dispatch_event("click")
-        says(page, "You have voted on every text.")
+        says(page, "You have voted on every post.")
         says(page, "60 votes saved.")
     assert round_.stances() == ["affirm"] * 60
 
@@ -226,7 +226,7 @@ def test_a_vote_on_a_hidden_text_is_not_called_saved(browser, town):
         wait_until(lambda: len(round_.at.texts()) == 1)
         tap(page, "I agree")
         follow(page, "Your votes")
-        says(page, "This text was removed, so the vote does not count.")
+        says(page, "This post was removed, so the vote does not count.")
         expect(page.get_by_role("main")).not_to_contain_text("saved")
 
 
@@ -236,13 +236,13 @@ def test_a_proposal_stays_text(browser, town):
     with as_guest(browser, round_.at.url) as page:
         says(page, "There is nothing to vote on yet.")
         look(page, "empty")
-        follow(page, "Propose a text")
-        field = page.get_by_role("textbox", name="Your text")
+        follow(page, "Propose a post")
+        field = page.get_by_role("textbox", name="Your post")
         field.fill("ä" * 141)
         says(page, "282 of 280 bytes")
-        expect(page.get_by_role("button", name="Propose it")).to_be_disabled()
+        expect(page.get_by_role("button", name="Send proposal")).to_be_disabled()
         field.fill(HOSTILE.replace(" ", "\n\u202e", 1))
-        tap(page, "Propose it")
+        tap(page, "Send proposal")
         says(page, "A founder must accept it before others see it.")
         look(page, "propose")
 
@@ -257,7 +257,7 @@ def test_a_proposal_stays_text(browser, town):
 def test_it_works_without_storage(browser, square):
     """And says what that means."""
     with as_guest(browser, square.at.url, NO_STORAGE) as page:
-        says(page, "This browser lets the page store nothing.")
+        says(page, "This browser blocks storage for this page.")
         tap(page, "I agree")
         says(page, "1 vote saved.")
         look(page, "no-storage")

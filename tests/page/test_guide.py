@@ -54,7 +54,7 @@ def test_a_day_by_keys(browser: Browser, notes: Api) -> None:
         keep_picture(page, "finding")
 
         page.keyboard.press("Enter")
-        page.get_by_role("button", name="I see").press("Enter")
+        page.get_by_role("button", name="Got it").press("Enter")
         page.emulate_media(color_scheme="light")
         page.set_viewport_size({"width": 1280, "height": 860})
         page.keyboard.press("Alt+w")

@@ -24,7 +24,7 @@ def test_a_name_on_the_land_leads_to_its_thought(
 ) -> None:
     """The land flies to the thought that is open, and shows what it is linked to."""
     with signed_in(browser, mill, size, color_scheme="dark") as page:
-        land = page.get_by_role("group", name="Your land")
+        land = page.get_by_role("group", name="Graph")
         name = land.get_by_role("link", name="Who pays for the new")
         expect(name).to_be_visible()
         keep_picture(page, f"land-dark-{size[0]}")
@@ -42,7 +42,7 @@ def test_a_name_on_the_land_leads_to_its_thought(
 def test_the_land_is_moved_by_keys(browser: Browser, mill: Api) -> None:
     """Arrow keys go from name to name, and Enter opens one."""
     with signed_in(browser, mill, WIDE, color_scheme="light") as page:
-        land = page.get_by_role("group", name="Your land")
+        land = page.get_by_role("group", name="Graph")
         expect(land.get_by_role("link", name="Who pays")).to_be_visible()
         keep_picture(page, "land-light")
         land.get_by_role("link").first.focus()
@@ -61,7 +61,7 @@ def test_from_a_thought_one_comes_back_to_the_land(browser: Browser, mill: Api) 
     """Closing it shows what was seen before; a button shows all of the land."""
     with signed_in(browser, mill, WIDE, color_scheme="light") as page:
         name = page.get_by_role("group").get_by_role("link", name="Who pays")
-        whole = page.get_by_role("button", name="Whole land")
+        whole = page.get_by_role("button", name="Whole graph")
         expect(name).to_be_visible()
         before = name.bounding_box()
 
@@ -88,7 +88,7 @@ def test_from_a_thought_one_comes_back_to_the_land(browser: Browser, mill: Api) 
 def test_names_on_the_land_follow_changes(browser: Browser, mill: Api) -> None:
     """A thought that gets another name has it there, too; the others keep theirs."""
     with signed_in(browser, mill, WIDE, color_scheme="dark") as page:
-        land = page.get_by_role("group", name="Your land")
+        land = page.get_by_role("group", name="Graph")
         expect(land.get_by_role("link", name="Father tells")).to_be_visible()
 
         mill.request("PATCH", node_path("father"), {"label": "Father whistles again"})
@@ -122,7 +122,7 @@ def test_regions_are_named_after_what_is_said_there(
 ) -> None:
     """The picture of a full land, as the README shows it."""
     with signed_in(browser, full, WIDE, color_scheme="dark") as page:
-        land = page.get_by_role("group", name="Your land")
+        land = page.get_by_role("group", name="Graph")
         regions = land.locator(".land-region")
         expect(regions.nth(1)).to_be_visible()
         keep_picture(page, "land-full-dark")

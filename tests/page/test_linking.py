@@ -42,8 +42,8 @@ def test_a_link_has_its_edge_as_long_as_it_stands(browser: Browser, api: Api) ->
     with signed_in(browser, api, color_scheme="light") as page:
         opened(page, api, "plan").click()
         page.keyboard.insert_text("First this. Then see [[Fresh target]] for more.")
-        around = page.get_by_role("region", name="Linked")
-        expect(around.get_by_role("link", name="Fresh")).to_contain_text("not written")
+        around = page.get_by_role("region", name="Linked notes")
+        expect(around.get_by_role("link", name="Fresh")).to_contain_text("not created")
 
         page.get_by_role("link", name="Close").click()
         expect(page.locator(".sheet")).to_be_hidden()
@@ -88,7 +88,7 @@ def test_a_rename_offers_to_change_the_links(browser: Browser, api: Api) -> None
         page.get_by_role("button", name="Rename").click()
         page.keyboard.type("The dam")
         page.keyboard.press("Enter")
-        expect(page.get_by_role("button", name="Change the links")).to_be_focused()
+        expect(page.get_by_role("button", name="Update links")).to_be_focused()
         keep_picture(page, "rename-dark")
         assert barriers(page) == []
 
@@ -115,7 +115,7 @@ def test_the_cross_takes_the_link_from_the_text(browser: Browser, api: Api) -> N
             "Buy Nails today.",
             set(),
         )
-        expect(page.get_by_role("button", name="Link a thought")).to_be_focused()
+        expect(page.get_by_role("button", name="Add link")).to_be_focused()
         choose_action(page, "Delete")
         expect(page.get_by_role("main")).to_be_focused()
 

@@ -20,7 +20,7 @@ def empty() -> Iterator[Api]:
 
 def open_list(page: Page, name: str) -> None:
     """Go to a list as a person does who is on the land."""
-    page.get_by_role("link", name="Today and all other lists").click()
+    page.get_by_role("link", name="All activity").click()
     lists = page.get_by_role("navigation", name="Lists")
     lists.get_by_role("link", name=name).click()
 
@@ -28,19 +28,19 @@ def open_list(page: Page, name: str) -> None:
 def test_several_are_tagged_by_keyboard(browser: Browser, mill: Api) -> None:
     """Keys mark thoughts; one tag goes to all of them, and one undo takes it back."""
     with signed_in(browser, mill, WIDE, color_scheme="dark") as page:
-        open_list(page, "By time")
+        open_list(page, "By date")
         expect(page.get_by_role("heading", name="Today")).to_be_visible()
         page.get_by_role("checkbox").first.focus()
         for key in ("Space", "ArrowDown", "ArrowDown", "x"):
             page.keyboard.press(key)
-        expect(page.get_by_role("status").get_by_text("2 marked")).to_be_visible()
+        expect(page.get_by_role("status").get_by_text("2 selected")).to_be_visible()
         keep_picture(page, "lists-marked-dark")
 
         page.get_by_role("button", name="Tag…").press("Enter")
         page.keyboard.type("#Later")
         page.keyboard.press("Enter")
 
-        said = page.get_by_role("status").filter(has_text="2 thoughts have the tag.")
+        said = page.get_by_role("status").filter(has_text="2 notes tagged.")
         expect(said).to_be_visible()
         assert len(mill.get("/v1/edges", to="tag:later")["items"]) == 2
         expect(page.get_by_role("checkbox").nth(3)).to_be_focused()
@@ -59,8 +59,8 @@ def test_thoughts_are_moved_and_merged(browser: Browser, mill: Api) -> None:
         for name in ("The loft", "The attic"):
             page.get_by_role("checkbox", name=name).check()
         page.get_by_role("button", name="Move…").click()
-        move = page.get_by_role("dialog", name="Move 2 thoughts")
-        move.get_by_label("Below another thought").fill("old mill")
+        move = page.get_by_role("dialog", name="Move 2 notes")
+        move.get_by_label("Under another note").fill("old mill")
         keep_picture(page, "lists-move-light")
         move.get_by_role("button", name="The old mill by the river").click()
         expect(move).to_be_hidden()
@@ -80,7 +80,7 @@ def test_thoughts_are_moved_and_merged(browser: Browser, mill: Api) -> None:
 def test_what_was_deleted_comes_back(browser: Browser, mill: Api) -> None:
     """The trash has it, and gives it back."""
     with signed_in(browser, mill, NARROW, color_scheme="light") as page:
-        page.get_by_role("link", name="Alive", exact=True).click()
+        page.get_by_role("link", name="Activity", exact=True).click()
         mark = page.get_by_role("checkbox", name="Take the slow train to the sea")
         mark.check()
         keep_picture(page, "lists-marked-narrow-light")
@@ -92,7 +92,7 @@ def test_what_was_deleted_comes_back(browser: Browser, mill: Api) -> None:
         keep_picture(page, "lists-trash-narrow-light")
         page.get_by_role("button", name="Restore").click()
 
-        expect(page.get_by_text("The thought is back.")).to_be_visible()
+        expect(page.get_by_text("Note restored.")).to_be_visible()
         expect(mark).to_be_hidden()
         assert mill.request("GET", node_path("train")).status == 200
 
@@ -106,7 +106,7 @@ def test_a_list_is_limited_to_what_it_has(browser: Browser, empty: Api) -> None:
         open_list(page, "Today")
         choice = page.get_by_role("combobox", name="All types")
         expect(choice.get_by_role("option")).to_have_text(
-            ["All types", "plan", "thought"]
+            ["All types", "plan", "quick note"]
         )
         choice.select_option("plan")
         expect(page.get_by_role("link", name="Roof")).to_be_hidden()
@@ -114,15 +114,15 @@ def test_a_list_is_limited_to_what_it_has(browser: Browser, empty: Api) -> None:
 
         page.get_by_role("link", name="Trash").click()
 
-        expect(page.get_by_role("checkbox", name="Mark: Old")).to_be_visible()
+        expect(page.get_by_role("checkbox", name="Select: Old")).to_be_visible()
         expect(choice).to_have_count(0)
 
 
 def test_hidden_lists_rest(browser: Browser, empty: Api) -> None:
     """Behind another screen they ask nothing; on the way back they show the newest."""
     with signed_in(browser, empty, WIDE) as page:
-        open_list(page, "By time")
-        expect(page.get_by_role("heading", name="No thought yet.")).to_be_visible()
+        open_list(page, "By date")
+        expect(page.get_by_role("heading", name="No notes yet")).to_be_visible()
         asked = list[str]()
         page.on("request", lambda request: asked.append(request.url))
 
@@ -130,16 +130,16 @@ def test_hidden_lists_rest(browser: Browser, empty: Api) -> None:
 
         expect(page.get_by_role("link", name="Close the roof")).to_be_visible()
         assert [url for url in asked if "/v1/activity" in url or "limit=9" in url] == []
-        page.get_by_role("link", name="Land").first.click()
-        lists = page.get_by_role("region", name="Alive now")
+        page.get_by_role("link", name="Graph").first.click()
+        lists = page.get_by_role("region", name="Recently active")
         expect(lists.get_by_role("link", name="Close the roof")).to_be_visible()
 
 
 def test_a_long_list_goes_on(browser: Browser, empty: Api) -> None:
     """Nothing is there at first; of many thoughts, more come as one scrolls."""
     with signed_in(browser, empty, WIDE, color_scheme="dark") as page:
-        open_list(page, "By time")
-        expect(page.get_by_role("heading", name="No thought yet.")).to_be_visible()
+        open_list(page, "By date")
+        expect(page.get_by_role("heading", name="No notes yet")).to_be_visible()
         keep_picture(page, "lists-empty-dark")
         labels = [f"Thought {number}" for number in range(450)]
         empty.batch({"op": "put_node", "key": each, "label": each} for each in labels)

@@ -9,7 +9,7 @@ from tests.support.replicas.replicas import scratch_folder
 
 def expect_thought(page: Page, label: str) -> None:
     """Wait until the page shows a thought among those that are alive."""
-    alive = page.get_by_role("region", name="Alive now")
+    alive = page.get_by_role("region", name="Recently active")
     expect(alive.get_by_role("link", name=label)).to_be_visible()
 
 
@@ -36,14 +36,14 @@ def test_it_goes_on_after_the_daemon_was_away(browser: Browser) -> None:
         port = str(daemon.api.port)
         try:
             with signed_in(browser, daemon.api) as page:
-                expect(page.get_by_text("Nothing yet.")).to_be_visible()
+                expect(page.get_by_text("Create your first one.")).to_be_visible()
                 daemon.stop()
-                expect(page.get_by_text("The daemon does not answer.")).to_be_visible()
+                expect(page.get_by_text("Fractality is not running.")).to_be_visible()
 
                 daemon.start("--port", port).api.put_node("roof", "Close the roof")
 
                 expect_thought(page, "Close the roof")
-                expect(page.get_by_text("The daemon does not answer.")).to_be_hidden()
+                expect(page.get_by_text("Fractality is not running.")).to_be_hidden()
         finally:
             if daemon.process is not None:
                 daemon.kill()

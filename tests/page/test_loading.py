@@ -82,5 +82,5 @@ def test_a_new_line_typed_before_the_field_keeps_nothing(
         page.keyboard.press("Shift+Enter")
         held[0].continue_()
 
-        field = page.get_by_role("textbox", name="Say or find")
+        field = page.get_by_role("textbox", name="Search notes")
         expect(field).to_have_value("Bank meeting\n")

@@ -100,7 +100,7 @@ def test_the_whole_window_is_remembered(browser: Browser, notes: Api) -> None:
     """Its lines stay short enough to read, and one key shows the land again."""
     with signed_in(browser, notes) as page:
         text = open_note(page, notes, "costs")
-        page.get_by_role("button", name="The whole window").click()
+        page.get_by_role("button", name="Expand note").click()
         page.reload()
 
         expect(text).to_be_visible()

@@ -128,7 +128,7 @@ def test_thirty_topics_by_keyboard(browser, api):
             "PUT", node_path(keys["Two offers"], "/body"), content=b"Both in May."
         )
         expect(topic(page, "Two offers")).to_have_attribute(
-            "aria-description", "has a text"
+            "aria-description", "has text"
         )
         expect(page.get_by_text("from there")).to_be_visible()
         lights = [

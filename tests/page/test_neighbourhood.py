@@ -24,8 +24,8 @@ def test_one_and_two_steps(browser, api):
     with signed_in(browser, api) as page:
         page.goto(f"http://127.0.0.1:{api.port}/#/thought/Roof")
         page.get_by_role("button", name="Actions").click()
-        page.get_by_role("menuitem", name="Show the neighbourhood").click()
-        expect(page.get_by_role("tree", name="Neighbourhood: Roof")).to_be_focused()
+        page.get_by_role("menuitem", name="Open local graph").click()
+        expect(page.get_by_role("tree", name="Local graph: Roof")).to_be_focused()
         assert (
             outline_of(page) == "Roof\n  #house\n  Beams\n  Grant\n  Roofers\n  Slate\n"
         )
@@ -35,7 +35,7 @@ def test_one_and_two_steps(browser, api):
         for label, description in (
             ("Beams", "link and backlink"),
             ("Grant", "backlink"),
-            ("Roofers", "link, not written yet"),
+            ("Roofers", "link, not created yet"),
         ):
             expect(topic(page, label)).to_have_attribute(
                 "aria-description", description

@@ -85,10 +85,10 @@ def test_the_text_comes_first(browser: Browser, notes: Api, size, options) -> No
         keep_picture(page, f"note-first-{size[0]}")
 
         page.get_by_role("button", name="Properties (6)").click()
-        page.get_by_role("button", name="Named in one text").click()
+        page.get_by_role("button", name="1 backlink").click()
         page.reload()
         expect(page.get_by_role("textbox", name="field 5")).to_have_value("value")
-        expect(page.get_by_role("button", name="Named in one text")).to_be_visible()
+        expect(page.get_by_role("button", name="1 backlink")).to_be_visible()
         expect(mention).to_be_hidden()
 
         button = page.get_by_role("button", name="Actions")

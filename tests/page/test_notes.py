@@ -62,7 +62,7 @@ def test_a_folder_is_imported_and_exported(
     }
     folder = written(tmp_path / "Mill notes", files | others)
     with signed_in(browser, api) as page:
-        page.get_by_role("link", name="Or bring your notes").click()
+        page.get_by_role("link", name="Import notes").click()
         choose(page, "Import a copy of a folder", folder)
         expect(report(page, "Mill notes")).to_contain_text("4 new.3 files left out")
         assert barriers(page) == []
@@ -79,7 +79,9 @@ def test_a_folder_is_imported_and_exported(
         for path in ("Mühle/Dach.md", "Mühle/plan.png", "Salt.md"):
             (folder / path).unlink()
         drop(page, folder)
-        expect(report(page, "Mill notes")).to_contain_text("3 of 4 are gone from there")
+        expect(report(page, "Mill notes")).to_contain_text(
+            "3 of 4 are missing from the source"
+        )
         page.get_by_role("button", name="Move them to the trash").click()
         expect(report(page, "Mill notes")).to_contain_text("3 moved to the trash")
         report(page, "Mill notes").get_by_role("button", name="Undo").click()
@@ -118,23 +120,25 @@ def test_a_notes_folder_asks_on_the_page(
     with signed_in(browser, api) as page:
         open_notes(page, api)
         part = page.get_by_role("region", name="Notes folders")
-        part.get_by_role("checkbox", name="New thoughts").uncheck()
+        part.get_by_role("checkbox", name="Save new notes").uncheck()
         part.get_by_role("textbox").fill(f'"{folder}"')
         page.keyboard.press("Enter")
-        expect(part).to_contain_text("In sync: 2 notes.")
+        expect(part).to_contain_text("Up to date: 2 notes.")
         part.get_by_role("button", name="Pause").click()
         expect(part).to_contain_text("Paused on this device.")
         for file in folder.glob("*.md"):
             file.unlink()
-        part.get_by_role("button", name="Go on").click()
+        part.get_by_role("button", name="Resume").click()
         expect(part).to_contain_text("2 of 2 files are gone")
         keep_picture(page, "folder-asks")
 
         page.get_by_role("link", name="Fractality, Land").click()
-        page.get_by_role("link", name="The notes folder “boats” needs you.").click()
-        part.get_by_role("button", name="Bring them back").click()
+        page.get_by_role(
+            "link", name="The notes folder “boats” needs attention."
+        ).click()
+        part.get_by_role("button", name="Restore them").click()
 
-        expect(part).to_contain_text("In sync: 2 notes.")
+        expect(part).to_contain_text("Up to date: 2 notes.")
         assert (folder / "Sail.md").read_bytes() == b"Linen."
 
 
@@ -152,19 +156,19 @@ def test_the_page_asks_where_notes_belong(
         expect(report(page, "bees")).to_contain_text("2 new.")
         choose(page, "Import a copy of a folder", folders[1])
         part = page.get_by_role("region", name="Notes folders")
-        expect(report(page, "honey")).to_contain_text("Nothing was changed yet.")
-        part.get_by_role("checkbox", name="New thoughts").uncheck()
+        expect(report(page, "honey")).to_contain_text("Nothing has changed yet.")
+        part.get_by_role("checkbox", name="Save new notes").uncheck()
         part.get_by_role("textbox").fill(str(folders[2]))
         page.keyboard.press("Enter")
-        expect(part).to_contain_text("Nothing was changed yet.")
+        expect(part).to_contain_text("Nothing has changed yet.")
         keep_picture(page, "which-source")
         assert barriers(page) == []
 
-        report(page, "honey").get_by_role("button", name="Keep it apart").click()
+        report(page, "honey").get_by_role("button", name="Keep separate").click()
         expect(report(page, "honey")).to_contain_text("2 new.")
-        part.get_by_role("button", name="It belongs to “bees”").click()
+        part.get_by_role("button", name="Sync with “bees”").click()
 
-        expect(part).to_contain_text("In sync: 3 notes.")
+        expect(part).to_contain_text("Up to date: 3 notes.")
         assert (folders[2] / "bees.md").read_bytes() == b"bees"
 
 
@@ -179,5 +183,5 @@ def test_backups_are_set_up(browser: Browser, api: Api, tmp_path: Path) -> None:
         part.get_by_role("textbox").fill(str(tmp_path))
         page.keyboard.press("Enter")
 
-        expect(part).to_contain_text("The last one was made")
+        expect(part).to_contain_text("Last backup:")
         assert len([*tmp_path.glob("*.backup")]) == 1

@@ -55,8 +55,8 @@ def test_an_author_is_asked_about_the_label(browser, circle):
     with signed_in(browser, api) as page:
         go(page, circle, "told")
         page.get_by_role("button", name="should never").click()
-        page.get_by_role("button", name="Tell them").click()
-        question = page.get_by_role("dialog", name="Others say nearly the same")
+        page.get_by_role("button", name="Publish post").click()
+        question = page.get_by_role("dialog", name="Others posted something similar")
         expect(question.get_by_role("blockquote")).to_have_text(MILL)
         expect(page.locator("h1")).to_contain_text("Nobody has voted yet.")
         keep_picture(page, "opinions-ask")
@@ -75,7 +75,7 @@ def test_all_that_was_told_can_be_found_and_voted_on(browser, circle):
         rows = page.get_by_role("main").get_by_role("listitem")
         expect(rows).to_have_count(5)
         expect(rows.filter(has_text=HOSTILE)).to_be_visible()
-        page.get_by_role("searchbox", name="Search what was told").fill("HOUR bus")
+        page.get_by_role("searchbox", name="Search posts").fill("HOUR bus")
         expect(rows).to_have_count(1)
 
         rows.get_by_role("button", name="Pass").click()
@@ -96,7 +96,7 @@ def test_a_round_shows_one_text_after_another(browser, circle):
         expect(shown).to_have_text(BUS)
         page.get_by_role("button", name="I disagree").click()
         expect(shown).not_to_have_text(BUS)
-        page.get_by_role("button", name="Take back the last vote").click()
+        page.get_by_role("button", name="Undo last vote").click()
         expect(shown).to_have_text(BUS)
 
         for left in (4, 3, 2, 1):
@@ -117,10 +117,10 @@ def test_the_report_fits_and_has_no_barriers(browser, circle, size, scheme):
     with signed_in(browser, circle.members[0].api, size, color_scheme=scheme) as page:
         for part, seen in (
             ("all", "2 for, 1 against, 0 passed."),
-            ("round", "See what the circle thinks"),
+            ("round", "See the results"),
             (
                 "report",
-                "3 people gave 15 votes. Too few have voted to tell sides apart",
+                "3 people cast 15 votes. Too few votes to find opinion groups",
             ),
         ):
             go(page, circle, part)
@@ -142,8 +142,8 @@ def test_sides_and_facets_are_shown(browser, circle):
         page.route("**/report", lambda route: route.fulfill(json=report))
         page.route(f"**/consensus/{node['key']}", lambda x: x.fulfill(json=detail))
         for part, seen in (
-            ("report", "two sides: A with 16 people, and B with 10."),
-            (node["key"], "12 people talk about it. On this text:"),
+            ("report", "two opinion groups: A with 16 people, and B with 10."),
+            (node["key"], "12 people posted about it. On this post:"),
         ):
             go(page, circle, part)
             expect(page.get_by_role("main")).to_contain_text(seen)
@@ -170,7 +170,7 @@ def test_the_consensus_opens_as_a_mind_map(browser, circle):
             expect(item).to_have_attribute(
                 "aria-description", votes.format(**each["votes"])
             )
-        assert f"  Texts in no topic\n    {BUS}" in outline_of(page).replace(
+        assert f"  Posts without a topic\n    {BUS}" in outline_of(page).replace(
             f"    {HOSTILE}\n", ""
         )
         page.get_by_role("button", name="Outline").click()

@@ -93,7 +93,7 @@ def test_a_link_to_no_note_changes_only_what_was_asked(browser, vault):
     api, notes = vault
     with signed_in(browser, api) as page:
         open_note(page, api, "Trip").get_by_role("link", name="Packing list").click()
-        page.get_by_role("button", name="A new one").click()
+        page.get_by_role("button", name="Create note").click()
         expect(page.get_by_role("heading", level=1)).to_have_text("Packing list")
         open_note(page, api, "Trip").get_by_role("link", name="Ferry").click()
         question = page.get_by_role("dialog")
@@ -136,12 +136,12 @@ def test_safety_ends_with_the_first_unsynced_edit(browser, tmp_path, edit):
             page.reload()
             while sum(url.endswith("/v1/nodes/essay") for url in asked) < 2:
                 page.wait_for_event("requestfinished")
-            expect(bar).to_contain_text("Safe on 2 devices")
+            expect(bar).to_contain_text("Synced to 2 devices")
             if edit == "text":
                 text.press("x")
             else:
                 laptop.api.put_edge("essay", "plan")
-            expect(bar).to_contain_text("Safe on 1 of 2 devices")
+            expect(bar).to_contain_text("Synced to 1 of 2 devices")
             keep_picture(page, f"unsynced-{edit}")
             start(desk)
-            expect(bar).to_contain_text("Safe on 2 devices")
+            expect(bar).to_contain_text("Synced to 2 devices")

@@ -23,7 +23,7 @@ def test_a_thought_is_found_or_kept(browser: Browser, mill: Api) -> None:
         page.keyboard.press("/")
         page.keyboard.type("Who pays for the roof")
 
-        before = page.get_by_role("region", name="You have said before")
+        before = page.get_by_role("region", name="Results")
         expect(before.get_by_role("link", name="Who pays for the new")).to_be_visible()
         keep_picture(page, "say-dark")
 
@@ -57,15 +57,15 @@ def test_what_a_thought_names_is_shown_and_linked(browser: Browser, mill: Api) -
         page.keyboard.press("/")
         page.keyboard.type("Ask [[Anna]] for [[the old mill by the river]] #Roof")
 
-        said = page.get_by_role("region", name="Say or find a thought")
+        said = page.get_by_role("region", name="Search notes")
         told = said.get_by_role("status")
-        for name in ("Will be linked with", "The old mill by the river", "#roof"):
+        for name in ("Will link to", "The old mill by the river", "#roof"):
             expect(told).to_contain_text(name)
         expect(told).to_contain_text("No link to “Anna” yet")
         keep_picture(page, "say-named-light")
         page.keyboard.press("Enter")
 
-        linked = page.get_by_role("region", name="Linked")
+        linked = page.get_by_role("region", name="Linked notes")
         expect(linked.get_by_role("link", name="The old mill")).to_be_visible()
         expect(linked.get_by_role("link", name="#roof")).to_be_visible()
 
@@ -82,7 +82,7 @@ def test_the_first_line_is_the_title(browser: Browser, mill: Api) -> None:
 
         expect(page.locator(".sheet h1")).to_have_text("Bank meeting")
         expect(page.locator(".cm-line")).to_contain_text(["the rate", "the deed"])
-        linked = page.get_by_role("region", name="Linked")
+        linked = page.get_by_role("region", name="Linked notes")
         expect(linked.get_by_role("link", name="#money")).to_be_visible()
         keep_picture(page, "say-lines-light")
 
@@ -113,11 +113,11 @@ def test_a_circle_is_told_only_after_the_question(
         ]
 
     with signed_in(browser, thinking, WIDE, color_scheme="light") as page:
-        for answer, text in (("Keep it here", "A secret"), ("Tell them", "A wish")):
+        for answer, text in (("Keep private", "A secret"), ("Publish post", "A wish")):
             page.keyboard.press("/")
             page.get_by_role("textbox").fill(text)
-            page.get_by_role("button", name="Keep and tell The old mill…").click()
-            question = page.get_by_role("dialog", name="Tell The old mill?")
+            page.get_by_role("button", name="Create and post to The old mill…").click()
+            question = page.get_by_role("dialog", name="Post to The old mill?")
             expect(question.get_by_role("blockquote")).to_have_text(text)
             keep_picture(page, "tell-light")
             question.get_by_role("button", name=answer).click()
@@ -135,7 +135,7 @@ def test_the_enter_that_ends_a_composition_keeps_nothing(
         { key: "Enter", keyCode, bubbles: true, cancelable: true }))"""
     with signed_in(browser, mill) as page:
         page.keyboard.press("/")
-        field = page.get_by_role("textbox", name="Say or find")
+        field = page.get_by_role("textbox", name="Search notes")
         field.fill("roof")
         expect(page.locator(".say-hit").first).to_be_visible()
 

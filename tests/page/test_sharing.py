@@ -40,7 +40,7 @@ def test_a_folder_is_shared_and_a_note_is_dragged_there(browser):
                 ["family/Roof.md", "roof.png", "Diary.md"]
             )
             page.get_by_label("Copy the attachments").check()
-            page.get_by_label("Your name in it").fill("Ada")
+            page.get_by_label("Your name in the space").fill("Ada")
             check(page, "share")
             press(page, "Share")
             expect(page.get_by_role("region", name="family")).to_be_visible()

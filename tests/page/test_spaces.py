@@ -62,7 +62,7 @@ def found(page: Page) -> None:
     open_spaces(page)
     press(page, "New space")
     page.get_by_label("Name of the space").fill("family")
-    page.get_by_label("Your name in it").fill("Ada")
+    page.get_by_label("Your name in the space").fill("Ada")
     check(page, "new")
     press(page, "Create")
     expect(line(page)).to_contain_text("Only you")
@@ -73,14 +73,14 @@ def invite_and_join(one: Page, other: Page, address: str) -> None:
     press(one, "Invite a person")
     one.get_by_label("Their name").fill("Ben")
     check(one, "invite")
-    press(one, "Show a code")
+    press(one, "Show pairing code")
     code = one.locator(".space-code").inner_text()
     check(one, "code")
 
     open_spaces(other)
     press(other, "Join a space")
     other.get_by_label("Code", exact=True).fill(code)
-    other.get_by_label("Its address").fill(address)
+    other.get_by_label("Address, if").fill(address)
     check(other, "join")
     press(other, "Show the invitation")
     offer = other.get_by_role("dialog", name="Join “family”?")
@@ -161,7 +161,7 @@ def test_two_people_write_together(browser: Browser, people: list[Daemon]) -> No
         expect(other.locator(".sheet-foot")).to_contain_text("Changed by Ada")
         type_at_once(one, other, of_ada, of_ben)
         assert body_of(ada.api, "holiday") == "A tent is the secret present."
-        choose_action(one, "Earlier versions")
+        choose_action(one, "History")
         expect(one.locator(".past li", has_text="Ben").first).to_be_visible()
         check(one, "history")
         press(one, "Close")
@@ -188,10 +188,10 @@ def test_two_people_write_together(browser: Browser, people: list[Daemon]) -> No
 
 def expect_no_edits(reader: Page) -> None:
     """Neither the open note nor its menu offers a change."""
-    edits = re.compile(r"^(Rename|Add|Pulse|Pin|Move|Delete|Erase|Link)")
+    edits = re.compile(r"^(Rename|Add|Attach|Pulse|Pin|Move|Delete|Erase|Link)")
     expect(reader.get_by_role("button", name=edits)).to_have_count(0)
     reader.locator(".sheet-bar [aria-haspopup=menu]").click()
-    expect(reader.get_by_role("menuitem", name="Earlier versions")).to_be_visible()
+    expect(reader.get_by_role("menuitem", name="History")).to_be_visible()
     expect(reader.get_by_role("menu").get_by_label(edits)).to_have_count(0)
     reader.keyboard.press("Escape")
 
@@ -199,7 +199,7 @@ def expect_no_edits(reader: Page) -> None:
 def remove_ben(admin: Page) -> None:
     """Go from the devices of the space to its members, and remove Ben."""
     expect(admin.get_by_role("listitem", name="Ben, computer")).to_be_visible()
-    expect(admin.get_by_role("button", name="Show a code")).to_have_count(0)
+    expect(admin.get_by_role("button", name="Show pairing code")).to_have_count(0)
     expect(admin.get_by_role("link", name="Circles")).to_have_count(0)
     check(admin, "devices")
     line(admin).click()
@@ -221,9 +221,9 @@ def test_a_reader_is_removed_and_leaves(browser: Browser, people: list[Daemon]) 
         signed_in(browser, ben.api, NARROW, color_scheme="dark") as reader,
     ):
         visit(reader, ben, space, "say")
-        reader.get_by_role("textbox", name="Find a thought").fill("train")
+        reader.get_by_role("textbox", name="Search notes").fill("train")
         expect(reader.locator(".say-hit", has_text="Holiday")).to_be_visible()
-        expect(reader.get_by_role("button", name="Keep as")).to_have_count(0)
+        expect(reader.get_by_role("button", name="Create note")).to_have_count(0)
         reader.keyboard.press("Enter")
         text = reader.get_by_role("textbox", name="Text")
         expect(text).not_to_be_editable()

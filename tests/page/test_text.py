@@ -34,7 +34,7 @@ def test_what_one_writes_another_device_shows(browser: Browser) -> None:
             expect(text).to_contain_text("Red tiles again.")
             expect(text).to_contain_text("laptop")
             foot = other.get_by_role("region", name="Who pays").locator("footer")
-            expect(foot).to_contain_text("Safe on 2 devices. Changed on laptop")
+            expect(foot).to_contain_text("Synced to 2 devices. Changed on laptop")
             keep_picture(other, "thought-written-light")
 
 
@@ -48,7 +48,7 @@ def test_a_thought_and_a_tag_are_named(browser: Browser, mill: Api) -> None:
         page.keyboard.type(". #Money")
         page.get_by_role("option", name="#money").click()
 
-        linked = page.get_by_role("region", name="Linked")
+        linked = page.get_by_role("region", name="Linked notes")
         expect(linked.get_by_role("link", name="The town has a grant")).to_be_visible()
         expect(linked.get_by_role("link", name="#money")).to_be_visible()
         page.get_by_role("heading", level=1).focus()
@@ -114,10 +114,10 @@ def test_a_name_without_a_key_is_found(browser: Browser, mill: Api) -> None:
         wait_until(lambda: ("link", "train") in linked_with(mill, "ovens"))
         text = open_text(page, mill, "ovens")
         text.get_by_text("Ben's cat").click()
-        question = page.get_by_role("dialog", name="Which thought is “Ben's cat”?")
+        question = page.get_by_role("dialog", name="Create “Ben's cat”?")
         expect(question).to_be_visible()
         keep_picture(page, "thought-unclear-light")
-        question.get_by_role("button", name="A new one").click()
+        question.get_by_role("button", name="Create note").click()
 
         expect(title).to_have_text("Ben's cat")
         body = node_path("ovens", "/body")

@@ -13,7 +13,7 @@ HOSTILE: Final = "<img src=x onerror=alert(1)>"
 def test_a_thought_is_read_and_pulsed(browser: Browser, mill: Api) -> None:
     """Its text and links are there, and a pulse is seen at once, also in the list."""
     with signed_in(browser, mill, WIDE, color_scheme="dark") as page:
-        alive = page.get_by_role("region", name="Alive now")
+        alive = page.get_by_role("region", name="Recently active")
         keep_picture(page, "lists-dark")
         alive.get_by_role("link", name="Who pays for the new roof?").click()
 
@@ -22,12 +22,12 @@ def test_a_thought_is_read_and_pulsed(browser: Browser, mill: Api) -> None:
         expect(sheet.get_by_role("link", name="A bakery could")).to_contain_text(
             "answers this"
         )
-        expect(sheet).to_contain_text("18 ATP")
+        expect(sheet).to_contain_text("Energy 18")
         keep_picture(page, "thought-dark")
 
         sheet.get_by_role("button", name="Pulse").click()
 
-        expect(sheet).to_contain_text("19 ATP")
+        expect(sheet).to_contain_text("Energy 19")
         page.keyboard.press("Escape")
         expect(sheet).to_be_hidden()
 
@@ -50,7 +50,7 @@ def test_a_label_is_text(browser: Browser, mill: Api) -> None:
     """A label that looks like HTML is shown as it was written."""
     mill.put_node("hostile", HOSTILE)
     with signed_in(browser, mill, NARROW, color_scheme="light") as page:
-        page.get_by_role("link", name="Alive", exact=True).click()
+        page.get_by_role("link", name="Activity", exact=True).click()
         expect(page.get_by_role("link", name="Who pays")).to_be_visible()
         keep_picture(page, "lists-narrow-light")
 
@@ -67,7 +67,7 @@ def test_a_page_of_before_an_update_says_why(browser: Browser, mill: Api) -> Non
         with page.expect_event("requestfailed", lambda each: "de-messages" in each.url):
             page.goto(f"http://127.0.0.1:{mill.port}/#/thought/nowhere")
 
-        gone = page.get_by_role("heading", name="Dieser Gedanke ist nicht hier")
+        gone = page.get_by_role("heading", name="Notiz nicht gefunden")
         expect(gone).to_be_visible()
 
 

@@ -38,7 +38,7 @@ def test_a_thought_is_renamed_in_place(browser: Browser, mill: Api) -> None:
         page.keyboard.press("End")
         page.keyboard.type(" Elz")
         page.keyboard.press("Enter")
-        expect(page.get_by_role("status")).to_contain_text("new name")
+        expect(page.get_by_role("status")).to_contain_text("Note renamed")
         assert mill.get(node_path("mill"))["label"] == "The old mill by the river Elz"
 
         undo(page)
@@ -59,7 +59,7 @@ def test_ctrl_z_does_what_the_notice_offers(browser: Browser, mill: Api) -> None
         page.keyboard.press("Control+a")
         page.keyboard.type("Father whistles")
         page.keyboard.press("Enter")
-        expect(said).to_contain_text("new name")
+        expect(said).to_contain_text("Note renamed")
 
         page.keyboard.press("Control+z")
 
@@ -68,7 +68,7 @@ def test_ctrl_z_does_what_the_notice_offers(browser: Browser, mill: Api) -> None
         mill.request("PATCH", node_path("father"), {"label": "Father sleeps"})
         expect(title).to_have_text("Father sleeps")
         page.keyboard.press("Control+z")
-        expect(said).to_contain_text("Undo the last change of “Father sleeps”?")
+        expect(said).to_contain_text("Undo the last change to “Father sleeps”?")
         keep_picture(page, "undo-light")
         page.keyboard.press("Control+z")
         expect(title).to_have_text("Father tells the flood backwards")
@@ -77,8 +77,8 @@ def test_ctrl_z_does_what_the_notice_offers(browser: Browser, mill: Api) -> None
 def test_a_link_is_made_and_removed(browser: Browser, mill: Api) -> None:
     """A thought is found by its words; one click links it, another one removes it."""
     with signed_in(browser, mill, color_scheme="light") as page:
-        linked = opened(page, mill, "quince").get_by_role("region", name="Linked")
-        linked.get_by_role("button", name="Link a thought").click()
+        linked = opened(page, mill, "quince").get_by_role("region", name="Linked notes")
+        linked.get_by_role("button", name="Add link").click()
         page.keyboard.type("ovens")
         linked.get_by_role("button", name="Who still builds brick ovens?").click()
 
@@ -97,22 +97,22 @@ def test_a_link_is_made_and_removed(browser: Browser, mill: Api) -> None:
 def test_a_link_says_how_thoughts_belong_together(browser: Browser, mill: Api) -> None:
     """One chooses a relation that is in use, or writes a new one."""
     with signed_in(browser, mill) as page:
-        linked = opened(page, mill, "sunday").get_by_role("region", name="Linked")
-        add = linked.get_by_role("button", name="Link a thought")
+        linked = opened(page, mill, "sunday").get_by_role("region", name="Linked notes")
+        add = linked.get_by_role("button", name="Add link")
         add.click()
-        relation = linked.get_by_label("How they belong together")
+        relation = linked.get_by_label("Link type")
         relation.select_option("answers")
-        linked.get_by_label("Find a thought").fill("trout")
+        linked.get_by_label("Find a note").fill("trout")
         linked.get_by_role("button", name="A trout below the footbridge").click()
         answered = linked.get_by_role("link", name="A trout below the footbridge")
         expect(answered).to_contain_text("this answers it")
 
         add.click()
-        relation.select_option("Otherwise…")
-        expect(linked.get_by_label("In your own word")).to_be_focused()
+        relation.select_option("Other…")
+        expect(linked.get_by_label("Custom type")).to_be_focused()
         page.keyboard.type("feeds")
         keep_picture(page, "thought-relation-dark")
-        linked.get_by_label("Find a thought").fill("brick ovens")
+        linked.get_by_label("Find a note").fill("brick ovens")
         linked.get_by_role("button", name="Who still builds brick ovens?").click()
 
         fed = linked.get_by_role("link", name="Who still builds brick ovens?")
@@ -142,7 +142,7 @@ def test_an_earlier_version_comes_back(browser: Browser, mill: Api) -> None:
     mill.request("PUT", node_path("rye", "/body"), content=b"Who knows?")
     with signed_in(browser, mill, color_scheme="dark") as page:
         sheet = opened(page, mill, "rye")
-        choose_action(page, "Earlier versions")
+        choose_action(page, "History")
         dialog = page.get_by_role("dialog")
         dialog.get_by_role("button", name="Text changed").first.click()
         expect(dialog).to_contain_text("in the cellar")
@@ -152,7 +152,7 @@ def test_an_earlier_version_comes_back(browser: Browser, mill: Api) -> None:
         page.evaluate(EVENTS_WERE_LOST)
         expect(dialog.get_by_role("listitem")).to_have_count(count + 1)
 
-        dialog.get_by_role("button", name="Make it so again").click()
+        dialog.get_by_role("button", name="Restore this version").click()
 
         expect(sheet.get_by_role("textbox", name="Text")).to_have_text(
             "Let it rest in the cellar."

@@ -24,7 +24,7 @@ def test_the_land_is_lit_as_it_was(
 ) -> None:
     """The handle is moved by keys. What is alive now had no light of its own then."""
     with signed_in(browser, lived, size, color_scheme=colours) as page:
-        land = page.get_by_role("group", name="Your land")
+        land = page.get_by_role("group", name="Graph")
         handle = page.get_by_role("slider")
         late = land.get_by_role("link", name="Mill roof")
         expect(late).to_be_visible()
@@ -36,7 +36,7 @@ def test_the_land_is_lit_as_it_was(
 
         expect(late).to_be_hidden()
         if size == WIDE:
-            then = page.get_by_role("region", name="Alive: ")
+            then = page.get_by_role("region", name="Active on ")
             expect(then.get_by_role("link").first).to_contain_text("Garden")
         keep_picture(page, f"time-then-{colours}-{size[0]}")
         page.get_by_role("button", name="Back to now").click()
@@ -51,26 +51,26 @@ def test_ridges_and_patterns_are_said_in_words(
     with signed_in(browser, lived, size, color_scheme=colours) as page:
         page.goto(f"{page.url}#/time")
 
-        title = page.get_by_role("heading", name="This week you came back to")
+        title = page.get_by_role("heading", name="This week you were most active in")
         expect(title).to_contain_text("Mill")
-        ridges = page.get_by_role("list", name="Regions of the land")
+        ridges = page.get_by_role("list", name="Activity by region of the graph")
         expect(ridges.get_by_role("img")).to_have_count(7)
         expect(ridges.get_by_role("listitem").last).to_contain_text("Mill")
         rising = page.get_by_role("region", name="Rising")
-        expect(rising.get_by_text("to be expected").first).to_be_visible()
+        expect(rising.get_by_text("expected").first).to_be_visible()
         keep_picture(page, f"time-{colours}-{size[0]}")
 
 
 def test_time_begins_empty(browser: Browser, api: Api) -> None:
     """Without a past there is no strip, and the screen says what will stand there."""
     with signed_in(browser, api, WIDE, color_scheme="light") as page:
-        expect(page.get_by_text("Nothing yet.")).to_be_visible()
+        expect(page.get_by_text("Create your first one.")).to_be_visible()
         expect(page.get_by_role("slider")).to_be_hidden()
         page.goto(f"{page.url}#/time")
 
-        expect(page.get_by_role("heading", name="Time begins here.")).to_be_visible()
+        expect(page.get_by_role("heading", name="No patterns yet.")).to_be_visible()
         lists = page.get_by_role("navigation", name="Lists")
-        here = lists.get_by_role("link", name="Twelve weeks")
+        here = lists.get_by_role("link", name="Patterns")
         expect(here).to_have_attribute("aria-current", "page")
         keep_picture(page, "time-empty-light")
         lists.get_by_role("link", name="Today").click()

@@ -52,10 +52,10 @@ def test_a_daemon_that_hangs_is_noticed(browser: Browser, daemon: Daemon) -> Non
         card, foot = card_of(page), page.locator(".sheet footer")
         with daemon.standing_still():
             page.keyboard.press("Backspace")
-            expect(card).to_contain_text("You have only deleted")
+            expect(card).to_contain_text("only unsaved changes are deletions")
             page.keyboard.type(" or slate")
 
-            expect(foot).to_have_text("Something that you wrote is not saved.")
+            expect(foot).to_have_text("Some of your changes are not saved.")
             assert page.evaluate(HOLDS_BACK)
             lost = card.get_by_role("textbox", name="Not saved in “Roof”")
             expect(lost).to_have_value(" or slate")
@@ -77,7 +77,7 @@ def test_all_is_saved_when_the_daemon_is_back(browser: Browser, daemon: Daemon) 
         text = open_note(page, daemon.api, "mill", "!")
         port = str(daemon.api.port)
         daemon.kill()
-        expect(page.locator(".sheet footer")).to_contain_text("is not saved until")
+        expect(page.locator(".sheet footer")).to_contain_text("are not saved until")
 
         page.keyboard.press("Backspace")
         page.keyboard.type(", new roof")
@@ -91,7 +91,7 @@ def test_all_is_saved_when_the_daemon_is_back(browser: Browser, daemon: Daemon) 
         expect(card.get_by_role("button", name="Copied")).to_be_visible()
         assert page.evaluate("navigator.clipboard.readText()") == ", new roof"
         text.evaluate(PASTE_FILE)
-        expect(card.get_by_role("button", name="Save to the disk")).to_be_visible()
+        expect(card.get_by_role("button", name="Download")).to_be_visible()
         keep_picture(page, "unsaved-light")
         page.keyboard.press("Escape")
         expect(page.locator(".sheet")).to_be_hidden()
@@ -118,8 +118,8 @@ def test_words_for_a_deleted_thought_stay(browser: Browser, daemon: Daemon) -> N
         api = daemon.start("--port", port).api
 
         card = card_of(page)
-        expect(card).to_contain_text("The thought was deleted meanwhile.")
-        card.get_by_role("button", name="Keep as a new thought").click()
+        expect(card).to_contain_text("The note was deleted in the meantime.")
+        card.get_by_role("button", name="Save as a new note").click()
 
         expect(page.get_by_role("heading", level=1)).to_have_text("Ask Ben for planks")
         expect(card).to_be_hidden()
@@ -142,7 +142,7 @@ def test_words_for_a_renewed_text_stay(browser: Browser, daemon: Daemon) -> None
         socket.close(code=4410)
 
         card = card_of(page)
-        expect(card).to_contain_text("The text was put together anew")
+        expect(card).to_contain_text("text was rebuilt")
         expect(card.get_by_role("textbox")).to_have_value(" Slowly.")
         expect(text).to_have_text("It turns.")
         card.get_by_role("button", name="Discard").click()

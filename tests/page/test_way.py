@@ -48,7 +48,7 @@ def test_notes_come_first(browser: Browser, vault: Api) -> None:
             vault.request("POST", node_path(key, "/pulse"), {"energy": 9}).status == 200
         )
     with signed_in(browser, vault) as page:
-        alive = page.get_by_role("region", name="Alive now")
+        alive = page.get_by_role("region", name="Recently active")
         expect(alive.get_by_role("link")).to_have_count(4)
         expect(alive).not_to_contain_text(re.compile("Tiles|png|#house"))
         expect(page.locator(".land-name").first).to_have_text(
@@ -99,7 +99,7 @@ def test_a_narrow_tree_makes_room(browser: Browser, vault: Api) -> None:
 def test_a_thought_has_an_address_and_a_title(browser: Browser, vault: Api) -> None:
     """A new tab finds it by the address, which has no word of it."""
     with signed_in(browser, vault) as page:
-        link = page.get_by_role("region", name="Alive now").get_by_role(
+        link = page.get_by_role("region", name="Recently active").get_by_role(
             "link", name="The roof"
         )
         address = f"#/t/{key_hash('Mill/The roof'):016x}"
@@ -129,8 +129,8 @@ def test_what_one_edits_comes_alive(browser: Browser, vault: Api) -> None:
     before = atp()
     with signed_in(browser, vault) as page:
         page.goto(f"http://127.0.0.1:{vault.port}/#/thought/Bread")
-        page.get_by_role("button", name="I see").click()
-        expect(page.get_by_text("Energy says how alive")).to_be_hidden()
+        page.get_by_role("button", name="Got it").click()
+        expect(page.get_by_text("Energy shows how active")).to_be_hidden()
         page.get_by_role("textbox", name="Text").click()
         page.keyboard.type(" Salt.")
         wait_until(
@@ -203,13 +203,17 @@ def test_commands_and_keys_are_listed(browser: Browser, vault: Api) -> None:
     """Both can be read by everybody."""
     with signed_in(browser, vault, color_scheme="dark") as page:
         page.keyboard.press("?")
-        expect(page.get_by_role("dialog", name="Keys")).to_contain_text("Bold")
+        expect(page.get_by_role("dialog", name="Keyboard shortcuts")).to_contain_text(
+            "Bold"
+        )
         assert barriers(page) == []
         keep_picture(page, "keys")
         page.get_by_role("button", name="Close").click()
 
         page.keyboard.press("Control+p")
-        expect(page.get_by_role("option", selected=True)).to_contain_text("Say or find")
+        expect(page.get_by_role("option", selected=True)).to_contain_text(
+            "Search notes"
+        )
         assert barriers(page) == []
         keep_picture(page, "palette")
         page.keyboard.type("go to")

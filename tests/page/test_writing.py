@@ -137,7 +137,7 @@ def test_pasted_web_text_keeps_its_links(browser: Browser, api: Api) -> None:
         expect_body(api, "web", written)
 
         text.evaluate(GIVE, {"html": "", "plain": "Too much. " * 420_000})
-        expect(page.get_by_text("a text can have at most 4 MiB")).to_be_visible()
+        expect(page.get_by_text("a note can hold at most 4 MiB")).to_be_visible()
         page.keyboard.type("!")
         expect_body(api, "web", f"{written}!")
 
@@ -150,7 +150,7 @@ def edit_properties(page: Page) -> None:
     page.get_by_role("checkbox", name="done").click()
     page.get_by_role("button", name="Remove old").click()
     page.get_by_role("button", name="Remove next").click()
-    expect(page.get_by_text("“next” is removed.")).to_be_visible()
+    expect(page.get_by_text("Removed “next”.")).to_be_visible()
     page.get_by_role("button", name="Add a property").click()
     write(page, "count\t400\n")
     expect(page.get_by_role("textbox", name="count")).to_have_value("400")

@@ -38,41 +38,41 @@ test("the headline says where everything is safe, and who lacks what", () => {
     const { main, more } = newsOf([here, ...others], en);
     return [main, more];
   };
-  assert.deepEqual(news(phone), ["Everything is safe on two devices.", null]);
-  assert.deepEqual(news(phone, studio), ["Everything is safe on two devices.", "Studio PC lacks 14 changes."]);
-  assert.deepEqual(news(studio), ["Your latest changes are only on this device.", "Studio PC lacks 14 changes."]);
-  assert.deepEqual(news(device("r", { role: "relay" })), ["Everything is on this device and at the relay.", null]);
-  assert.deepEqual(news(phone, device("r", { role: "relay" })), ["Everything is safe on two devices.", null]);
+  assert.deepEqual(news(phone), ["Everything is synced to two devices.", null]);
+  assert.deepEqual(news(phone, studio), ["Everything is synced to two devices.", "Studio PC is missing 14 changes."]);
+  assert.deepEqual(news(studio), ["Your latest changes are only on this device.", "Studio PC is missing 14 changes."]);
+  assert.deepEqual(news(device("r", { role: "relay" })), ["Everything is on this device and the relay.", null]);
+  assert.deepEqual(news(phone, device("r", { role: "relay" })), ["Everything is synced to two devices.", null]);
   assert.deepEqual(news(device("gone", { is_removed: true }))[0], "Everything is only on this device.");
-  assert.equal(news(device("Phone", { pending_in: 3 }))[1], "This device still lacks 3 changes.");
+  assert.equal(news(device("Phone", { pending_in: 3 }))[1], "This device is still missing 3 changes.");
 });
 
 test("nothing is called complete that was not acknowledged", () => {
   const told = (more: Partial<DeviceDocument>) => standingOf(device("Phone", more), en).text;
-  assert.equal(told({}), "Has everything");
-  assert.equal(told({ safe: false }), "Has not said yet what it holds");
-  assert.equal(told({ safe: false, pending_out: 1 }), "Is getting one change");
-  assert.equal(told({ safe: false, pending_out: 2, online: false }), "Lacks 2 changes");
-  assert.equal(told({ digest_equal: false }), "Shows something else than this device");
+  assert.equal(told({}), "Up to date");
+  assert.equal(told({ safe: false }), "Sync status unknown");
+  assert.equal(told({ safe: false, pending_out: 1 }), "Syncing one change");
+  assert.equal(told({ safe: false, pending_out: 2, online: false }), "Missing 2 changes");
+  assert.equal(told({ digest_equal: false }), "Out of sync");
 });
 
 test("what comes by itself is no trouble", () => {
   const connecting = { cause: "about to connect", online: false };
   const joined = { last_ack: null, safe: false, pending_out: 81 };
   const told = (more: Partial<DeviceDocument>) => Object.values(standingOf(device("Phone", more), en));
-  assert.deepEqual(told(joined), ["Is getting its first copy", false]);
-  assert.deepEqual(told({ safe: false, pending_out: 2 }), ["Is getting 2 changes", false]);
-  assert.deepEqual(told({ ...joined, ...connecting, fix: "Start it." }), ["Waits for its first copy", false]);
-  assert.deepEqual(told({ safe: false, pending_out: 2, ...connecting }), ["Lacks 2 changes", true]);
+  assert.deepEqual(told(joined), ["Syncing for the first time", false]);
+  assert.deepEqual(told({ safe: false, pending_out: 2 }), ["Syncing 2 changes", false]);
+  assert.deepEqual(told({ ...joined, ...connecting, fix: "Start it." }), ["Waiting for its first sync", false]);
+  assert.deepEqual(told({ safe: false, pending_out: 2, ...connecting }), ["Missing 2 changes", true]);
   const { main, more } = newsOf([here, device("Phone", joined)], en);
-  assert.deepEqual([main, more], ["Everything is only on this device.", "Phone is getting its first copy."]);
+  assert.deepEqual([main, more], ["Everything is only on this device.", "Phone is syncing for the first time."]);
 });
 
 test("the way to a device is told in plain words", () => {
   const told = (more: Partial<DeviceDocument>, texts = en) => wayOf(device("Phone", more), texts);
-  assert.equal(told({ link: "tcp" }), "Connected directly, by TCP");
+  assert.equal(told({ link: "tcp" }), "Connected directly (TCP)");
   assert.equal(told({ link: "relay" }, de), "Über das Relay verbunden, das nicht mitlesen kann");
   assert.equal(told({ link: "relay", role: "relay" }), null);
-  assert.equal(told({ link: null, through: "relay.example:7375" }), "In sync, through relay.example:7375");
+  assert.equal(told({ link: null, through: "relay.example:7375" }), "Up to date, through relay.example:7375");
   assert.equal(told({ link: null }), null);
 });

@@ -10,5 +10,5 @@ test("a text is read without keys and signs", () => {
 
 test("each thought is called something", () => {
   assert.equal(nameOf({ label: "Bees in the [[Garden]]" }), "Bees in the Garden");
-  assert.equal(nameOf({ label: "" }), "Without a name");
+  assert.equal(nameOf({ label: "" }), "Untitled");
 });

@@ -13,7 +13,7 @@ test("times are said as people say them", () => {
 
 test("relations are said as people say them", () => {
   const { outgoing, incoming } = en.thought;
-  assert.deepEqual([outgoing("child"), incoming("child")], ["part of this", "this is part of it"]);
+  assert.deepEqual([outgoing("child"), incoming("child")], ["child", "parent"]);
   assert.deepEqual([outgoing("belongs_to"), incoming("answers")], ["this belongs to it", "answers this"]);
   assert.deepEqual([outgoing("source"), incoming("source")], ["source", "this is its source"]);
   assert.equal(outgoing("constructor"), "constructor"); // people name types as they like
