@@ -1,6 +1,7 @@
 """All visible edges of one type at once, for trees of a whole graph."""
 
 import numpy as np
+from numpy.typing import ArrayLike
 
 from crdt.index.adjacency import PRESENT
 from crdt.index.graph_index import VISIBLE, GraphIndex
@@ -28,7 +29,12 @@ class EdgesOfType:
 
     def tops(self) -> list[int]:
         """Return the nodes that have others below them, and none above."""
-        found: list[int] = np.setdiff1d(self._above, self._below).tolist()
+        return self.without_above(np.flatnonzero(self._counts))
+
+    def without_above(self, nodes: ArrayLike) -> list[int]:
+        """Return those of some nodes that have none above them, in the same order."""
+        given = np.asarray(nodes, np.intp)
+        found: list[int] = given[~np.isin(given, self._below, kind="table")].tolist()
         return found
 
     def below(self, node: int) -> list[int]:

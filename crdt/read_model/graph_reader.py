@@ -50,7 +50,9 @@ from crdt.read_model.past.erasure_plan import ErasedNode, ErasureRequest, plan_e
 from crdt.read_model.past.history import (
     HistoryEntry,
     NodeVersion,
+    derived_changes,
     read_entries,
+    read_trashed,
     read_version,
 )
 from crdt.read_model.past.node_past import FieldsBefore
@@ -71,6 +73,7 @@ from crdt.read_model.words.hits import Hit, find_hits
 from crdt.store.bodies import body_updates_since, load_body
 from crdt.store.database import Database, StoreReader, store_errors
 from crdt.store.erasures import ErasureKind, all_pending
+from crdt.store.unconfirmed_phrase import read_unconfirmed_phrase
 from crdt.vectors import VersionVector
 from fractality_client.messages import Message
 
@@ -217,16 +220,26 @@ class GraphReader(StoreReader):
             return active_days(self._connection, since_ms, until_ms, by_node=by_node)
 
     def history(
-        self, key: str, *, limit: int, before: int = sys.maxsize
+        self,
+        key: str,
+        *,
+        limit: int,
+        before: int = sys.maxsize,
+        with_derived: bool = True,
     ) -> list[HistoryEntry]:
         """Return what happened to a node, the latest first, or raise `NotFoundError`.
 
         The node can be in the trash. The ids of the changes are below `before`.
+        Edges that follow from its text count as changes only `with_derived`.
         """
         with store_errors():
+            number = self._known(key)
             return read_entries(
                 self._connection,
-                self._known(key),
+                number,
+                ignored_edges=frozenset()
+                if with_derived
+                else derived_changes(self._connection, self._index, number),
                 before=before,
                 limit=limit,
                 may_read=self._may_read,
@@ -237,6 +250,16 @@ class GraphReader(StoreReader):
         with store_errors():
             number = self._known(key)
             return read_version(self._connection, self._index, number, change)
+
+    def trashed(self, key: str) -> tuple[Node, str]:
+        """Return a node in the trash and its text, or raise `NotFoundError`."""
+        with store_errors():
+            return read_trashed(self._connection, self._known(key))
+
+    def unconfirmed_phrase(self) -> str | None:
+        """Return the recovery phrase, None once the person has confirmed it."""
+        with store_errors():
+            return read_unconfirmed_phrase(self._connection)
 
     def erasure_plan(self, request: ErasureRequest) -> list[ErasedNode]:
         """Return the nodes that an erasure concerns, or raise `NotFoundError`."""

@@ -153,6 +153,17 @@ def read_files(connection: apsw.Connection, prefix: str) -> list[tuple[str, Node
     return [(path, NodeKey(key)) for path, key in rows if path.startswith(prefix)]
 
 
+def newest_without_file(connection: apsw.Connection, limit: int) -> list[int]:
+    """Return written nodes that `read_files` leaves out, the latest change first."""
+    rows = connection.execute(
+        "SELECT id FROM node WHERE state = 1 AND +type NOT IN (?, ?, ?)"
+        f" AND ({_HAS_ORIGIN} AND {_ITEM} LIKE '%.md') IS NOT TRUE"
+        " ORDER BY updated_ms DESC LIMIT ?",
+        (*MINOR_TYPES, limit),
+    )
+    return [number for (number,) in rows]
+
+
 def read_empty_folders(connection: apsw.Connection) -> list[str]:
     """Return the folders that exist also without a file, as `read_files` names them.
 

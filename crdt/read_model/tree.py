@@ -14,10 +14,11 @@ from crdt.ids import KEY_END, NodeKey
 from crdt.index.edges_of_type import EdgesOfType
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.mind_map import ordered_children
-from crdt.read_model.origins import read_empty_folders, read_files
+from crdt.read_model.origins import newest_without_file, read_empty_folders, read_files
 
-TreeKind: TypeAlias = Literal["folder", "parent", "tag"]
+TreeKind: TypeAlias = Literal["folder", "parent", "tag", "unfiled"]
 _TAG: Final = "tag:"
+_MAX_UNFILED: Final = 1000
 _NOTE: Final = ".md"
 _DIGITS: Final = re.compile(r"([0-9]{1,18})")
 
@@ -52,13 +53,15 @@ def read_branches(
 
     The children of a node are in their own order.
     """
-    if place.kind == "parent" and place.below:
+    if place.kind in {"parent", "unfiled"} and place.below:
         return _children(connection, index, place.below)
     if place.kind == "folder":
         found = _in_folder(connection, place.below)
     elif place.kind == "parent":
         edges = EdgesOfType(index, DEFAULT_EDGE_TYPE, leads_up=False)
         found = _nodes(connection, edges.tops(), edges)
+    elif place.kind == "unfiled":
+        found = _unfiled(connection, index)
     else:
         found = _tagged(connection, index, place.below)
     return sorted(found, key=_order)
@@ -90,6 +93,15 @@ def _in_folder(connection: apsw.Connection, folder: str) -> list[TreeBranch]:
         TreeBranch(name, None, prefix + name, folders[name], is_empty=name in empty)
         for name in (*folders, *empty)
     ] + files
+
+
+def _unfiled(connection: apsw.Connection, index: GraphIndex) -> list[TreeBranch]:
+    """Return the newest mind maps, and the newest nodes without a file or a parent."""
+    edges = EdgesOfType(index, DEFAULT_EDGE_TYPE, leads_up=False)
+    # More are read than shown, as some are topics of mind maps.
+    single = edges.without_above(newest_without_file(connection, 10 * _MAX_UNFILED))
+    numbers = {*single[:_MAX_UNFILED], *edges.tops()[-_MAX_UNFILED:]}
+    return _nodes(connection, numbers, edges)
 
 
 def _children(

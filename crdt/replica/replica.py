@@ -241,6 +241,11 @@ class Replica:
             self._writer.report(events)
         return found
 
+    def delete_secret(self, delete: Callable[[Connection], None]) -> None:
+        """Delete a setting, and empty the write-ahead log unless a reader needs it."""
+        self.write_store(delete)
+        self._database.truncate_log()
+
     def observe(self, observer: Callable[[Sequence[Event]], None]) -> None:
         """Call `observer` after each change of the graph, in the thread that writes."""
         self._writer.observers.append(observer)

@@ -32,7 +32,7 @@ def sync_attention(service: Service) -> Iterator[Attention]:
 
 
 async def stored_attention(service: Service) -> AsyncIterator[Attention]:
-    """Yield the erasures and the trouble with backups."""
+    """Yield the erasures, and what would keep a backup from helping."""
     if count := await service.read(lambda reader: reader.pending_erasures()):
         cause = Message(
             "attention.erasures",
@@ -42,6 +42,12 @@ async def stored_attention(service: Service) -> AsyncIterator[Attention]:
         )
         fix = Message("attention.erasures.fix", "To list it: fractality erasures")
         yield Attention("notice", "erasure", "", cause, fix)
+    if not service.is_shared and service.unconfirmed_phrase() is not None:
+        cause = Message(
+            "attention.phrase", "you have not written down your recovery phrase yet"
+        )
+        fix = Message("attention.phrase.fix", "To see it: fractality words --show")
+        yield Attention("notice", "recovery_phrase", "", cause, fix)
     backups = service.backups
     if backups.cause is not None:
         cause = Message(

@@ -183,6 +183,17 @@ async def confirm_words(call: Call, body: FoundingContent) -> web.Response:
 
 
 @route(
+    "POST /v1/setup/start",
+    "Make a new person who confirms the recovery phrase later",
+    {201: MadeDocument},
+)
+async def start_unconfirmed(call: Call, body: DeviceContent) -> web.Response:
+    """Make the new person. `/v1/recovery-phrase` has the words until then."""
+    wishes, first_run = body.wishes(), _first_run(call)
+    return _made(await first_run.start(wishes))
+
+
+@route(
     "POST /v1/setup/join",
     "Make this home a device of the person who shows a code",
     {201: MadeDocument},

@@ -17,6 +17,7 @@ from daemon.api import (
     models,
     notes_folders,
     openapi,
+    recovery_phrase,
     sharing,
     spaces,
     state,
@@ -77,7 +78,7 @@ _DECLARED: Final = (
     *_declared(nodes, named, bodies, history, numbers, networks, land, edges),
     *_declared(batch, thoughts, links, search, transfer, files, notes_folders),
     *_declared(tree, mind_maps, daily_notes, packed_notes, backups, erasures),
-    *_declared(conflicts, attention),
+    *_declared(conflicts, attention, recovery_phrase),
     *_declared(arranging, note_export, space_moves),
     *_declared(phones, spaces, sharing),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
@@ -88,6 +89,7 @@ _DECLARED: Final = (
 _OF_THE_DAEMON: Final = (
     *_declared(sessions, first_run, models, outer_address, spaces, sharing),
     *(each for each in _declared(phones) if not each.phones),
+    *_declared(recovery_phrase),
     state.put_model,
 )
 _PERSONAL: Final = (
@@ -101,6 +103,22 @@ _PERSONAL: Final = (
     pairing.post_pairing,
     pairing.post_join,
 )
+_NEEDING_PHRASE: Final = {
+    "POST /v1/pairing",
+    "POST /v1/relays",
+    "POST /v1/folders",
+    "POST /v1/spaces",
+    "POST /v1/spaces/share",
+    "POST /v1/spaces/joining",
+    "GET /v1/backup",
+    "PUT /v1/backup/schedule",
+}
+"""These put data where only the recovery phrase brings it back from."""
+
+
+def _gated(route: Route) -> Route:
+    needs_phrase = f"{route.method} {route.path}" in _NEEDING_PHRASE
+    return msgspec.structs.replace(route, needs_phrase=needs_phrase)
 
 
 def _scoped(route: Route) -> Route:
@@ -111,7 +129,7 @@ def _scoped(route: Route) -> Route:
     return route
 
 
-ROUTES: Final = tuple(map(_scoped, _DECLARED))
+ROUTES: Final = tuple(_gated(_scoped(each)) for each in _DECLARED)
 
 
 async def refuse_without_device(_: Call) -> NoReturn:

@@ -18,6 +18,7 @@ from aiohttp import hdrs, web
 from aiohttp.typedefs import Middleware
 
 from crdt.errors import ConflictError, FractalityError
+from crdt.store.browsers import BrowserSession
 from crdt.store.phones import Phone
 from crdt.store.programs import Program
 from daemon.access.access import Holder
@@ -85,6 +86,8 @@ class Route(msgspec.Struct, frozen=True):
     scope: Literal["space", "personal", "daemon"] = "space"
     """Whether it acts on the space that a request names, is refused in a shared space,
     or is the same for all spaces."""
+    needs_phrase: bool = False
+    """Whether a browser must confirm the recovery phrase first. Scripts need not."""
 
 
 def route(
@@ -189,6 +192,8 @@ def aiohttp_handler(
             request, service, prove, takes_ticket=route.takes_ticket
         )
         _check_route(route, holder, is_shared=space is not None)
+        if route.needs_phrase and isinstance(holder, BrowserSession):
+            _check_phrase(service)
         # A program of a shared space never gets the personal one.
         is_of_daemon = route.scope == "daemon" and not isinstance(holder, Program)
         if space is None or is_of_daemon:
@@ -318,6 +323,15 @@ def _check_route(route: Route, holder: Holder | None, *, is_shared: bool) -> Non
         message = Message(
             "space.personal_only",
             "This is only possible in your personal space, not in a shared one.",
+        )
+        raise ConflictError(message)
+
+
+def _check_phrase(service: Service) -> None:
+    if service.unconfirmed_phrase() is not None:
+        message = Message(
+            "phrase.unconfirmed",
+            "Write down your recovery phrase first. Nothing was changed.",
         )
         raise ConflictError(message)
 

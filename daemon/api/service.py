@@ -149,6 +149,10 @@ class Service(ServedHome, kw_only=True):
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self.threads, question, self.slow_reader)
 
+    def unconfirmed_phrase(self) -> str | None:
+        """Return the person's recovery phrase, None once it is confirmed."""
+        return (self.personal or self).reader.unconfirmed_phrase()
+
     def other_spaces(self) -> "list[Service]":
         """Return the daemon's other spaces that are open."""
         found = (self.personal or self, *self.spaces.opened)

@@ -2,10 +2,10 @@
 
 Rules of this file:
 
-1. A new person's home is written only when the person has given some of the 24 words
-   back. Whoever breaks off before has no home whose words are unknown.
+1. No home has a recovery phrase that nobody can know: the person has confirmed it, or
+   the store keeps it until then.
 2. One way is taken at a time. After a failure the home is as empty as before.
-3. Words are in memory until they are given back, passphrases until the store is open.
+3. A passphrase is in memory only until the store is open.
 """
 
 import asyncio
@@ -181,6 +181,10 @@ class FirstRun:
         if words is None or words.id != shown:
             raise ConflictError(_OLD_WORDS)
         words.check(answers)
+        return await self.start(wishes, words.words)
+
+    async def start(self, wishes: DeviceWishes, words: str | None = None) -> InitResult:
+        """Make a new person. Without confirmed `words`, the store keeps new ones."""
         return await self._make(
             wishes,
             partial(
@@ -190,7 +194,8 @@ class FirstRun:
                 wishes.name,
                 wishes.chosen_source,
                 wishes.ask_passphrase,
-                words=words.words,
+                words=words,
+                keeps_words=words is None,
                 environment=self._environment,
             ),
         )

@@ -56,6 +56,7 @@ from crdt.store.key_sources import (
 )
 from crdt.store.settings import is_of_shared_space, read_folders, read_schedule
 from crdt.store.sources.notes_folders import read_notes_folders
+from crdt.store.unconfirmed_phrase import write_unconfirmed_phrase
 from daemon.home.config import speaks_english, write_model
 from daemon.home.home import (
     CONFIG_NAME,
@@ -120,6 +121,7 @@ def initialise(
     ask_passphrase: AskPassphrase | None,
     *,
     words: str | None = None,
+    keeps_words: bool = False,
     environment: Mapping[str, str] = os.environ,
 ) -> InitResult:
     """Make a new person and their first device in `home`.
@@ -127,6 +129,7 @@ def initialise(
     `words` are those that the person has written down already; without them, new ones
     are made. Raises `ConflictError` if there is a device already, or the error that
     prevented the store. After an error a second try works: nothing unfinished is left.
+    With `keeps_words`, the store holds them until the person confirms them.
     """
     entropy = parse_phrase(words or new_words())
     identity = new_device(entropy, name)
@@ -137,6 +140,9 @@ def initialise(
         key = new_home_key(home, key_source, ask_passphrase, environment)
         with _moved_on_success(home) as folder, Database(folder, key.key) as database:
             store_secrets(database.writer, Secrets(identity, keys))
+            if keeps_words:
+                with store_errors():
+                    write_unconfirmed_phrase(database.writer, new_phrase(entropy))
         hide_from_git(home)
         choose_model(home, environment)
     return InitResult.of(new_phrase(entropy), identity, key.source)

@@ -18,6 +18,7 @@ AttentionKind: TypeAlias = Literal[
     "erasure",
     "conflict",
     "backup",
+    "recovery_phrase",
     "upgrade",
 ]
 

@@ -7,7 +7,8 @@ import apsw
 import msgspec
 
 from crdt.errors import NotFoundError
-from crdt.graph.origin import has_outlived_erasure, shown_metadata
+from crdt.graph.derived import DERIVED_MARK
+from crdt.graph.origin import has_outlived_erasure, is_erased, shown_metadata
 from crdt.graph.records import Node, is_same
 from crdt.ids import DeviceId
 from crdt.index.adjacency import PRESENT
@@ -78,14 +79,16 @@ def read_entries(
     before: int,
     limit: int,
     may_read: Callable[[FieldsBefore], bool],
+    ignored_edges: Set[int] = frozenset(),
 ) -> list[HistoryEntry]:
     """Return the last changes of a node with ids below `before`, the latest first.
 
     Of its text, only that is told from times when the reader might read it.
+    `ignored_edges` has the ids of changes whose edges do not count.
     """
     node = read_node(connection, number)
     changes = _shown_changes(connection, number, node)
-    entries = _entries(connection, number, node, changes)
+    entries = _entries(connection, number, node, changes, ignored_edges)
     page = [entry for entry in entries if entry.id < before][:limit]
     if node is None or not any("body" in entry.changed for entry in page):
         return page
@@ -93,6 +96,32 @@ def read_entries(
     wanted = {entry.id for entry in page}
     texts = _excerpts(changes, text, fields_of(node), wanted, may_read)
     return [msgspec.structs.replace(entry, text=texts.get(entry.id)) for entry in page]
+
+
+def derived_changes(
+    connection: apsw.Connection, index: GraphIndex, number: int
+) -> set[int]:
+    """Return the ids of the changes of a node that touched no edge but derived ones."""
+    node = read_node(connection, number)
+    present = () if node is None else _edges(connection, index, node)
+    after = {(each.type, each.target): each for each in present}
+    found = set[int]()
+    for change in changes_of(connection, number):
+        before = {(each.type, each.target): each for each in change.before.edges}
+        touched = [*before.values(), *(after[each] for each in before if each in after)]
+        if all(DERIVED_MARK in each.metadata for each in touched if each.is_present):
+            found.add(change.id)
+        after |= before
+    return found
+
+
+def read_trashed(connection: apsw.Connection, number: int) -> tuple[Node, str]:
+    """Return a deleted node and its text, unless it was erased."""
+    node, pending = read_node(connection, number), read_pending(connection, number)
+    is_pending = pending is not None and pending.kind is not ErasureKind.VERSIONS
+    if node is None or node.deleted_ms is None or is_pending or is_erased(node):
+        raise NotFoundError(Message("trash.not_found", "That is not in the trash."))
+    return node, load_body(connection, number, 1).text()
 
 
 def _shown_changes(
@@ -116,6 +145,7 @@ def _entries(
     number: int,
     node: Node | None,
     changes: Iterable[NodeChange],
+    ignored_edges: Set[int],
 ) -> list[HistoryEntry]:
     """Return all that is known of a node's past, but for its texts."""
     devices: dict[int, DeviceId | Literal["local"]] = {OWN_DEVICE: "local"}
@@ -124,6 +154,8 @@ def _entries(
     entries: list[HistoryEntry] = []
     for change in changes:
         changed = _changed(change.before, after)
+        if change.id in ignored_edges:
+            changed = [each for each in changed if each != "edges"]
         after = change.before.fields or after
         device = devices.get(change.device)
         if changed:  # else only the program noted something

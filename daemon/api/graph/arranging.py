@@ -55,6 +55,25 @@ class MoveDocument(msgspec.Struct, frozen=True):
     does not revert this."""
 
 
+class TreeDeletion(shapes.Request, frozen=True):
+    """Notes, files and folders that go to the trash."""
+
+    keys: tuple[str, ...] = ()
+    paths: tuple[TreePath, ...] = ()
+    """Folders, files, and notes with or without `.md`."""
+    dry_run: bool = False
+    """Only count them."""
+
+
+class TreeDeletionDocument(msgspec.Struct, frozen=True):
+    """What a deletion removes."""
+
+    files: int
+    """How many notes and other files."""
+    empty_folders: list[str]
+    """An undo does not bring these back."""
+
+
 class TreeFolder(shapes.Request, frozen=True):
     """A folder in the tree."""
 
@@ -128,6 +147,29 @@ async def post_move(call: Call, body: MoveContent) -> web.Response:
         )
 
     return json_response(await call.service.wikilinks.run(change, step))
+
+
+@route(
+    "POST /v1/tree/delete",
+    "Move notes, files and folders to the trash",
+    {200: TreeDeletionDocument},
+    phones=True,
+)
+async def post_tree_deletion(call: Call, body: TreeDeletion) -> web.Response:
+    """Delete all of them or none; one undo for all."""
+    call.service.owner.check_writable()
+    step = secrets.token_bytes(REQUEST_BYTES)
+
+    def change(replica: Replica) -> TreeDeletionDocument:
+        from daemon.sources.arranging.deleting import apply_deletion, plan_deletion
+        from daemon.sources.arranging.folder_tree import FolderTree
+
+        plan = plan_deletion(FolderTree(replica), body.keys, body.paths)
+        if not body.dry_run:
+            apply_deletion(replica, plan, call.service.wall_ms(), step)
+        return TreeDeletionDocument(len(plan.keys), plan.empty_folders)
+
+    return json_response(await call.service.owner.run(change))
 
 
 @route("GET /v1/tree/folders", "List all folders", {200: TreeFolderList}, phones=True)

@@ -2,7 +2,7 @@
 
 import sys
 from http import HTTPStatus
-from typing import Any
+from typing import Annotated, Any
 
 import msgspec
 from aiohttp import web
@@ -12,6 +12,8 @@ from crdt.graph.commands import RestoreVersion, Undo
 from crdt.graph.derived import without_mark
 from crdt.graph.origin import moved_to, shown_metadata
 from crdt.ids import DeviceId, NodeKey, format_id, parse_id
+from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.past.diff import DiffPart, diff_parts, property_lines
 from crdt.read_model.past.history import HistoryEntry, TextExcerpt
 from crdt.replica.replica import Replica
 from crdt.store.phones import Phone
@@ -23,6 +25,8 @@ from daemon.devices.space_view import SpaceView
 from daemon.interchange.timestamps import format_time
 from fractality_client.messages import Message
 
+ChangeId = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
+
 
 class NodeHistoryQuery(shapes.Request, frozen=True):
     """Which part of a history to return."""
@@ -30,6 +34,31 @@ class NodeHistoryQuery(shapes.Request, frozen=True):
     limit: shapes.Limit = shapes.DEFAULT_LIMIT
     cursor: str | None = None
     space: str | None = None
+    derived: bool = True
+    """Whether links that follow from the text count as changes of `edges`."""
+
+
+class DiffQuery(shapes.NoQuery, frozen=True):
+    """Two versions of a node, each named by the id of the change that replaced it."""
+
+    old: ChangeId | None = None
+    new: ChangeId | None = None
+    """Either is the present version if it is left out."""
+
+
+class DiffDocument(msgspec.Struct, frozen=True):
+    """Two whole versions in one, compared by words."""
+
+    label: list[DiffPart]
+    properties: list[DiffPart]
+    body: list[DiffPart]
+
+
+class TrashedDocument(msgspec.Struct, frozen=True):
+    """A node in the trash."""
+
+    node: shapes.NodeDocument
+    body: str
 
 
 class ChangeDocument(msgspec.Struct, frozen=True):
@@ -202,7 +231,10 @@ async def get_node_history(call: Call, query: NodeHistoryQuery) -> web.Response:
         )
     entries = await call.service.read(
         lambda reader: reader.history(
-            call.path["key"], limit=query.limit + 1, before=before
+            call.path["key"],
+            limit=query.limit + 1,
+            before=before,
+            with_derived=query.derived,
         )
     )
     page = entries[: query.limit]
@@ -253,6 +285,45 @@ async def restore_version(call: Call) -> web.Response:
     command = RestoreVersion(key=call.path["key"], change=change)
     outcome = await call.service.owner.write(command)
     return json_response(document(call, call.service.reader.node(outcome.key)))
+
+
+@route(
+    "GET /v1/nodes/{key}/diff",
+    "Compare two versions of a node",
+    {200: DiffDocument},
+    phones=True,
+)
+async def get_diff(call: Call, query: DiffQuery) -> web.Response:
+    """Return the label, the properties and the body, each with what changed in it."""
+    key = call.path["key"]
+
+    def compare(reader: GraphReader) -> DiffDocument:
+        old = _texts(reader, key, query.old)
+        return DiffDocument(*map(diff_parts, old, _texts(reader, key, query.new)))
+
+    return json_response(await call.service.read(compare))
+
+
+def _texts(reader: GraphReader, key: str, change: int | None) -> tuple[str, str, str]:
+    if change is None:
+        node = reader.node(key)
+        return node.label, property_lines(node.metadata), reader.body(key)
+    version = reader.version(key, change)
+    return version.fields.label, property_lines(version.fields.metadata), version.text
+
+
+@route(
+    "GET /v1/trash/{key}",
+    "Read a node in the trash",
+    {200: TrashedDocument},
+    phones=True,
+)
+async def get_trashed(call: Call) -> web.Response:
+    """Return a deleted node with its body."""
+    node, body = await call.service.read(
+        lambda reader: reader.trashed(call.path["key"])
+    )
+    return json_response(TrashedDocument(document(call, node), body))
 
 
 @route("GET /v1/undo", "Get what an undo would do", {200: UndoDocument}, phones=True)

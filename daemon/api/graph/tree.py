@@ -22,6 +22,7 @@ class BranchQuery(shapes.Request, frozen=True):
     """A place in a tree."""
 
     tree: TreeKind = "folder"
+    """`unfiled` has the newest 1,000 mind maps, and as many nodes without a file."""
     below: str = ""
     """Empty for the top; else the `below` of a branch."""
     limit: shapes.Limit = shapes.DEFAULT_LIMIT

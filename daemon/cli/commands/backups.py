@@ -13,6 +13,7 @@ from daemon.cli.commands.paused import print_paused
 from daemon.cli.commands.transfer import print_saved, refuse_existing, save_answer
 from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
+from daemon.cli.recovery_phrase import remind_of_phrase
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line
@@ -68,6 +69,7 @@ def backup(
     with client.stream("/v1/backup", query) as answer:
         written = save_answer(answer, file, "Backing up")
     print_saved(session, file, written, "Backed up to")
+    remind_of_phrase(session)
     if with_attachments:
         if lacking := client.get(_SCHEDULE)["attachments_elsewhere"]:
             hint(
@@ -85,6 +87,7 @@ def backup(
 def _change_schedule(session: Session, folder: Path | None) -> None:
     path = None if folder is None else str(folder.expanduser().absolute())
     answer = session.client().call("PUT", _SCHEDULE, {"folder": path})
+    remind_of_phrase(session)
     if session.as_json:
         print_json(answer)
     elif path is None:

@@ -23,6 +23,7 @@ from daemon.cli.commands.paused import print_paused
 from daemon.cli.exits import Exit, start_command
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import hint, pasteable, print_fields, print_json
+from daemon.cli.recovery_phrase import confirm_phrase, unconfirmed_words
 from daemon.cli.session import Session, default_home, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
@@ -133,13 +134,19 @@ def _print_words(words: str) -> None:
     is_flag=True,
     help="Enter the phrase, so that an upgraded device can sync again.",
 )
+@click.option(
+    "--show", "is_shown", is_flag=True, help="Show a phrase that is not confirmed yet."
+)
 @pass_session
-def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None:
+def check_words(
+    session: Session, *, is_check: bool, is_enrolment: bool, is_shown: bool = False
+) -> None:
     """Explain the recovery phrase (24 words), or verify your copy of it.
 
-    The phrase is read from standard input. It cannot be shown again.
+    The phrase is read from standard input. If you put it off at the first start,
+    --show prints it until --check confirms it. Then it cannot be shown again.
     """
-    from daemon.home.words import WORDS_PURPOSE, are_words_of
+    from daemon.home.words import WORDS_PURPOSE, are_words_of, words_grid
 
     if session.space is not None and not is_check:
         raise click.UsageError("With --space, 'words' needs --check.")
@@ -150,9 +157,18 @@ def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None
             return
         click.echo("This device can sync now. To invite the others: fractality pair")
         return
+    if is_shown:
+        words = unconfirmed_words(session)
+        if session.as_json:
+            print_json({"words": words})
+            return
+        click.echo(f"{WORDS_PURPOSE}\n\n{words_grid(words)}\n")
+        hint("Write it down, then confirm it: fractality words --check")
+        return
     if not is_check:
         click.echo(
-            f"Your recovery phrase (24 words) cannot be shown again.\n{WORDS_PURPOSE}"
+            "Your recovery phrase (24 words) cannot be shown again once it is"
+            f" confirmed.\n{WORDS_PURPOSE}"
         )
         hint("To check what you wrote down: fractality words --check")
         return
@@ -165,6 +181,8 @@ def check_words(session: Session, *, is_check: bool, is_enrolment: bool) -> None
             else "This is not the recovery phrase of that space. Nothing was changed."
         )
         raise WrongKeyError(message)
+    if session.shared_id is None:
+        confirm_phrase(session)
     if session.as_json:
         print_json({"is_right": True})
         return

@@ -14,6 +14,7 @@ from crdt.read_model.graph_view import any_node
 from crdt.read_model.origins import is_changed_here, read_empty_folders
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
+from crdt.store.sources.folder_deletions import read_folder_deletions
 from crdt.store.sources.notes_folders import read_agreed_folders, write_agreed_folders
 from daemon.notes_folders.graph.folder_source import FolderSource
 from daemon.notes_folders.in_owner import InOwner, in_groups
@@ -64,11 +65,13 @@ class ListedFolders:
             self._in_owner(lambda replica: replica.write_store(agree))
 
     def deleted_here(self, keys: Sequence[NodeKey]) -> list[NodeKey]:
-        """Return those of some nodes that somebody has deleted on this device."""
+        """Return those of some nodes that were deleted here, but not with a folder."""
 
         def is_own(replica: Replica, key: NodeKey) -> bool:
             node, number = any_node(replica, key), replica.index.keys.number(key)
             if node is None or became(node) or is_mixture(node) or is_erased(node):
+                return False
+            if node.deleted_ms in replica.read_store(read_folder_deletions):
                 return False
             return replica.read_store(partial(is_changed_here, number=number))
 

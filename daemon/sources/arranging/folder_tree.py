@@ -18,6 +18,7 @@ from crdt.read_model.graph_view import GraphView
 from crdt.read_model.origins import read_empty_folders, read_files
 from crdt.unicode_forms import normalized
 from daemon.interchange.markdown.note_names import folded
+from daemon.interchange.markdown.notes import SUFFIX
 from daemon.sources.arranging.file_names import (
     MAX_PATH_BYTES,
     checked_name,
@@ -53,6 +54,22 @@ class FolderTree:
         """Return a folder as it is spelled, None if there is none."""
         found = path if path in self.folders else self._spelled.get(folded(path))
         return found if found in self.folders else None
+
+    def chosen(
+        self, keys: Iterable[str], paths: Iterable[str]
+    ) -> tuple[list[NodeKey], set[str]]:
+        """Return the nodes and the folders that a request names."""
+        files = dict(self.files)
+        found, folders = [*map(NodeKey, keys)], set[str]()
+        for each in paths:
+            path = normalized("NFC", each).strip("/")
+            if path in self.folders:
+                folders.add(path)
+            elif key := files.get(path) or files.get(path + SUFFIX):
+                found.append(key)
+            else:
+                raise not_found(path)
+        return [*dict.fromkeys(found)], folders
 
     def checked_folder(self, path: str, field: str) -> str:
         """Return a folder that exists or can be made. Raises a `RefusedError`."""

@@ -18,7 +18,6 @@ from crdt.graph.origin import Origin, origin_of, with_origin
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
-from crdt.unicode_forms import normalized
 from daemon.interchange.markdown.note_paths import describes_file, has_note
 from daemon.interchange.markdown.notes import SUFFIX, is_note
 from daemon.sources.arranging import relinking
@@ -28,7 +27,6 @@ from daemon.sources.arranging.folder_tree import (
     check_path,
     folders_of,
     is_within,
-    not_found,
 )
 from daemon.sources.arranging.labels import label_at
 from daemon.sources.arranging.places import (
@@ -120,7 +118,7 @@ class _MovePlan:
         self._paths = {key: path for path, key in tree.files}
         self.files: dict[NodeKey, tuple[Node, str]] = {}
         self._folders: dict[str, str] = {}
-        keys, folders = self._chosen(wanted)
+        keys, folders = tree.chosen(wanted.keys, wanted.paths)
         if wanted.name is not None and len(keys) + len(folders) != 1:
             detail = Message("tree.one_name", "needs exactly one note, file or folder")
             raise InvalidError("name", detail)
@@ -143,19 +141,6 @@ class _MovePlan:
             if folder in self._folders:
                 return self._folders[folder] + path.removeprefix(folder)
         return path
-
-    def _chosen(self, wanted: WantedMove) -> tuple[list[NodeKey], set[str]]:
-        files = dict(self._tree.files)
-        keys, folders = [*map(NodeKey, wanted.keys)], set[str]()
-        for each in wanted.paths:
-            path = normalized("NFC", each).strip("/")
-            if path in self._tree.folders:
-                folders.add(path)
-            elif key := files.get(path) or files.get(path + SUFFIX):
-                keys.append(key)
-            else:
-                raise not_found(path)
-        return [*dict.fromkeys(keys)], folders
 
     def _node(self, key: NodeKey) -> Node:
         node = self._names.node(key)

@@ -7,6 +7,7 @@ from typing import Final
 import click
 
 from daemon.cli.output import Column, pasteable, print_json
+from daemon.cli.recovery_phrase import remind_of_phrase
 from daemon.cli.session import Session
 from daemon.cli.text import ago, safe_line
 from daemon.client import Document
@@ -22,6 +23,7 @@ FOLDER_COLUMNS: Final = (
 def add_folder(session: Session, folder: Path) -> None:
     """Sync through a folder from now on."""
     answer = session.client().call("POST", "/v1/folders", {"path": str(folder)})
+    remind_of_phrase(session)
     if session.as_json:
         print_json(answer)
         return

@@ -14,6 +14,7 @@ from daemon.cli.asking import ask_new_passphrase
 from daemon.cli.commands.device import key_options
 from daemon.cli.exits import Exit, start_command
 from daemon.cli.output import hint, print_fields, print_json
+from daemon.cli.recovery_phrase import remind_of_phrase
 from daemon.cli.session import Session, default_home, pass_session
 from daemon.cli.text import safe_line, width
 from daemon.client import Client, DaemonAbsentError, Document
@@ -42,6 +43,7 @@ def pair(session: Session) -> None:
     most two from each address. Ctrl-C cancels it.
     """
     client = session.client()
+    remind_of_phrase(session)
     await_joiner(session, client, client.call("POST", "/v1/pairing"), "join")
 
 

@@ -27,6 +27,7 @@ from daemon.cli.commands.devices.relay_upkeep import (
 )
 from daemon.cli.exits import Exit
 from daemon.cli.output import Column, hint, pasteable, print_json, print_table
+from daemon.cli.recovery_phrase import remind_of_phrase
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
@@ -87,6 +88,7 @@ def add(session: Session, *, place: str) -> None:
         return
     address = sys.stdin.readline(_MAX_ADDRESS) if place == "-" else place
     answer = session.client().call("POST", "/v1/relays", {"address": address.strip()})
+    remind_of_phrase(session)
     if session.as_json:
         print_json(answer)
         return
