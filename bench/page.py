@@ -28,7 +28,7 @@ from bench.page_search import measure_search
 from bench.process import DaemonProcess
 from bench.report import Figure, machine, spread
 from daemon.home.setup import initialise
-from tests.support.daemons.browser import chromium, signed_in
+from tests.support.daemons.browser import chromium, open_view, signed_in
 from tests.support.daemons.daemons import Api
 
 _EDITS: Final = 100
@@ -71,7 +71,7 @@ _NOTE_BEGIN: Final = """
     return show.call(this, picture);
   };
   new MutationObserver(() => {
-    if (document.querySelector(".lists .thought-line")) {
+    if (document.querySelector(".home-recent a")) {
       window.listed ??= performance.now();
     }
   }).observe(document, { subtree: true, childList: true });
@@ -166,9 +166,13 @@ def _opened(browser: Browser, daemon: DaemonProcess, stored: int) -> Iterator[Fi
         page.add_init_script(_NOTE_BEGIN)
         for _ in range(_OPENINGS):
             page.reload()
-            expect(page.locator(".land-name").first).to_be_visible()
-            expect(page.locator(".lists .thought-line").first).to_be_visible()
+            expect(page.locator(".home-recent a").first).to_be_visible()
+            expect(page.locator(".tree-row").first).to_be_visible()
             listed.append(float(page.evaluate("window.listed")))
+        open_view(page, "Graph")
+        for _ in range(_OPENINGS):
+            page.reload()
+            expect(page.locator(".land-name").first).to_be_visible()
             shown.append(float(page.evaluate("window.shown")))
     yield spread("page opened, list there", stored, "ms", listed)
     yield spread("page opened, land there", stored, "ms", shown)
@@ -200,6 +204,7 @@ def _moving_land(
 ) -> Iterator[Figure]:
     """Show a land that no store has, and move it by the mouse."""
     with signed_in(browser, _api(daemon)) as page:
+        open_view(page, "Graph")
         page.route("**/v1/nodes/read", _name_all)
         page.add_init_script(_NOTE_BEGIN)
         page.add_init_script(_MAKE_UP.replace("COUNT", str(count)))

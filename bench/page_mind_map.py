@@ -109,9 +109,10 @@ def _store(api: Api) -> None:
 
 
 def _open(page: Page) -> float:
-    """Open the map from the land of a page that has not loaded its code."""
-    page.goto(page.url.partition("#")[0])
-    expect(page.locator(".lists .thought-line").first).to_be_visible()
+    """Open the map in a page that has not loaded its code."""
+    page.goto(page.url.partition("#")[0] + "#/home")
+    page.reload()
+    expect(page.locator(".home-recent a").first).to_be_visible()
     time.sleep(2)
     given = ["[role=treeitem]", f"#/mind-map/{_ROOT}"]
     return float(page.evaluate(_TIME_UNTIL, given))

@@ -138,11 +138,11 @@ def measure_note(
 
 
 def _opened(page: Page) -> float:
-    """Open the note from the land, and close it; return the ms until it was painted."""
-    expect(page.locator(".land-name").first).to_be_visible()
+    """Open the note and close it; return the ms until it was painted."""
+    expect(page.locator(".home-recent a").first).to_be_visible()
     time.sleep(0.5)
     took = float(page.evaluate(_OPEN, "long-note"))
-    page.evaluate("location.hash = '#/land'")
+    page.evaluate("location.hash = '#/home'")
     expect(page.locator(".sheet")).to_be_hidden()
     return took
 

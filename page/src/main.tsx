@@ -6,12 +6,14 @@ import { openSession } from "./api/session.ts";
 import { untilReady } from "./first_run/setup.ts";
 import { Frame } from "./shell/frame.tsx";
 import { followPlaces } from "./shell/route.ts";
+import { followTheme } from "./shell/theme.ts";
 import "./shell/written_ahead.ts";
 import "./style/page.css";
 import { texts } from "./texts/texts.ts";
 
 export async function main(): Promise<void> {
   document.documentElement.lang = texts.language;
+  followTheme();
   await openSession();
   followPlaces();
   render(<Frame />, document.body);

@@ -2,6 +2,7 @@
 
 import type { ComponentType } from "preact";
 import { spaceId } from "./api/space.ts";
+import { Home } from "./home/home.tsx";
 import { BY_HASH } from "./shell/address.ts";
 
 /** What a screen gets: the further names in its address. */
@@ -10,7 +11,7 @@ export interface ScreenProps {
 }
 
 export interface Screen {
-  /** Over the land, or in its place. */
+  /** `over` places itself in the window; `whole` is a page that scrolls. */
   where: "over" | "whole";
   /** Whether it shows the daemon's messages, which are then loaded first. */
   hasMessages?: boolean;
@@ -21,25 +22,25 @@ export interface Screen {
 }
 
 export const SCREENS: Record<string, Screen> = {
+  home: { where: "whole", load: async () => Home, content: Home },
+  trash: { where: "whole", load: async () => (await import("./lists/trash.tsx")).Trash },
+  settings: { where: "whole", hasMessages: true, load: async () => (await import("./settings/settings.tsx")).Settings },
   alive: { where: "whole", load: async () => (await import("./lists/alive.tsx")).Alive },
   say: { where: "over", load: async () => (await import("./say/say.tsx")).Say },
   thought: { where: "over", load: async () => (await import("./thought/thought.tsx")).Thought },
   tag: { where: "over", load: async () => (await import("./tree/tagged.tsx")).Tagged },
   [BY_HASH]: { where: "over", load: async () => (await import("./shell/by_hash.tsx")).ByHash },
-  notes: { where: "whole", hasMessages: true, load: async () => (await import("./notes/notes.tsx")).Notes },
-  devices: { where: "whole", hasMessages: true, load: async () => (await import("./devices/devices.tsx")).Devices },
   circles: { where: "whole", hasMessages: true, load: async () => (await import("./circles/circles.tsx")).Circles },
   "mind-map": { where: "whole", load: async () => (await import("./mind_map/mind_map.tsx")).MindMap },
   neighbourhood: { where: "whole", load: async () => (await import("./mind_map/neighbourhood.tsx")).Neighbourhood },
   consensus: { where: "whole", load: async () => (await import("./mind_map/consensus_map.tsx")).ConsensusMap },
-  spaces: { where: "whole", hasMessages: true, load: async () => (await import("./spaces/spaces.tsx")).Spaces },
   time: { where: "whole", load: async () => (await import("./time/time.tsx")).Time },
 };
 
 /** Returns the screen with a name, if there is one. An address can have any name. */
 export function screenOf(name: string): Screen | undefined {
   if (spaceId !== null && (name === "circles" || name === "consensus")) {
-    return SCREENS["spaces"]; // a shared space has no circles
+    return SCREENS["home"]; // a shared space has no circles
   }
   return Object.hasOwn(SCREENS, name) ? SCREENS[name] : undefined;
 }

@@ -161,7 +161,7 @@ class Phone:
         self.page.locator("nav.tabs").get_by_role("link", name=name).click()
 
     def wait_until_it_says(self, text: str) -> None:
-        self.tab("Devices")
+        self.tab("Settings")
         expect(self.page.get_by_role("main")).to_contain_text(text)
 
     def type(self, text: str) -> None:

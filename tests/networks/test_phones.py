@@ -18,7 +18,13 @@ from tests.networks.lab import Lab
 from tests.networks.phones import APP, PhoneHome, chromium_on, phone_home
 from tests.page.mind_maps import expect_tree
 from tests.page.writing import choose_action
-from tests.support.daemons.browser import FLAGS, barriers, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    FLAGS,
+    barriers,
+    keep_picture,
+    open_view,
+    signed_in,
+)
 from tests.support.daemons.daemons import PROGRAM, Api, node_path, wait_until
 from tests.support.relay.running import Relay
 
@@ -474,9 +480,9 @@ def test_it_keeps_no_more_than_the_person_has_set(home: PhoneHome) -> None:
     phone = home.paired_phone()
     phone.wait_stored("notes", lambda notes: sum("text" in x for x in notes) == 8)
 
-    phone.tab("Graph")
+    open_view(phone.page, "Graph")
     phone.wait_stored("answers", lambda kept: "/v1/land/names" in str(kept))
-    phone.tab("Devices")
+    phone.tab("Settings")
     phone.page.get_by_role("button", name="1 MB").click()
 
     phone.wait_stored("notes", lambda notes: len(notes) == 4)
@@ -485,7 +491,7 @@ def test_it_keeps_no_more_than_the_person_has_set(home: PhoneHome) -> None:
     phone.fly()
     phone.close()
     phone.open()
-    phone.tab("Graph")
+    open_view(phone.page, "Graph")
     expect(phone.page.get_by_role("group", name="Graph")).to_contain_text("Note")
     lacking = next(f"note-{x}" for x in range(8) if f"note-{x}" not in kept)
     phone.page.goto(f"{APP}#/thought/{lacking}")

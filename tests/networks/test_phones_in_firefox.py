@@ -78,7 +78,7 @@ def test_it_pairs_catches_offline_and_links_through_the_relay(lab: Lab) -> None:
         )
         assert api.request("POST", "/v1/phones", {"check": check}).status == 204
         firefox.use(".say textarea")
-        firefox.go("devices")
+        firefox.go("settings")
         firefox.wait_for("Stored now: 1.")
         firefox.run("return navigator.serviceWorker.ready.then(() => 1)")
         phone.fly()
@@ -92,7 +92,7 @@ def test_it_pairs_catches_offline_and_links_through_the_relay(lab: Lab) -> None:
         firefox.use(".say-hit")
         firefox.wait_for("Flour")
         phone.go_to(lab.home)
-        firefox.go("devices")
+        firefox.go("settings")
         firefox.wait_for("Connected directly.")
         wait_until(lambda: home.labels() == ["Bread", "In the air"], 60)
 

@@ -7,7 +7,13 @@ from playwright.sync_api import expect
 
 from tests.page.test_way import run, title
 from tests.page.writing import choose_action
-from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    barriers,
+    keep_picture,
+    open_settings,
+    signed_in,
+)
 from tests.support.daemons.daemons import wait_until
 from tests.support.replicas.moved_vaults import read_files, save_files
 from tests.support.replicas.replicas import scratch_folder
@@ -41,7 +47,7 @@ def look(page, name):
 
 
 def rows_of(page):
-    folders = page.get_by_role("region", name="Folders")
+    folders = page.get_by_role("region", name="Files")
     return lambda name: (
         folders.locator(".tree-row")
         .filter(has=page.get_by_text(name, exact=True))
@@ -62,8 +68,7 @@ def test_a_vault_is_found_by_browsing(browser, api, vault):
     """A pasted path leads there, too. Then one chooses where new notes go."""
     with signed_in(browser, api) as page:
         dialog = page.get_by_role("dialog")
-        page.get_by_role("link", name="Import notes").click()
-        page.get_by_role("button", name="Choose a notes folder").click()
+        page.get_by_role("button", name="Open a folder of notes").click()
         expect(dialog.get_by_label("Path")).not_to_have_value("")
         dialog.get_by_label("Path").fill(f'"{vault.parent}"')
         page.keyboard.press("Enter")
@@ -72,6 +77,8 @@ def test_a_vault_is_found_by_browsing(browser, api, vault):
         dialog.get_by_role("button", name="Home").click()
         expect(dialog).to_contain_text("This folder is a vault")
         dialog.get_by_role("button", name="Keep in sync").click()
+        expect(page.locator(".home-recent a")).to_have_count(5)
+        open_settings(page, "Folders")
         expect(page.get_by_text("Up to date: 5 notes")).to_be_visible()
         expect(page.get_by_text("ignored: attachmentFolderPath")).to_be_visible()
         page.get_by_role("listitem", name="New notes").get_by_role("button").click()
@@ -86,8 +93,6 @@ def test_rows_are_dragged_renamed_and_made(browser, api, vault):
     """One undo reverts a move of several, and a refusal leaves its dialog open."""
     with signed_in(browser, api) as page:
         row, dialog = rows_of(page), page.get_by_role("dialog")
-        page.keyboard.press("Alt+b")
-        row("Home").click()
         row("Bread").click()
         row("Soup").click(modifiers=["Shift"])
         row("Cake").click(modifiers=["Control"])
@@ -129,8 +134,7 @@ def test_a_folder_is_picked_by_its_name(browser, api, vault):
     """For selected rows, the open note, a new note, and the marked ones of a list."""
     with signed_in(browser, api) as page:
         row = rows_of(page)
-        page.keyboard.press("Alt+b")
-        for name in ("Home", "Yard", "Barn", "Hay"):
+        for name in ("Yard", "Barn", "Hay"):
             row(name).click()
         row("Cake").focus()
         page.keyboard.press("Shift+ArrowDown")
@@ -170,8 +174,7 @@ def test_a_finger_arranges_notes(browser, api, vault):
     ) as page:
         row, touch = rows_of(page), page.context.new_cdp_session(page)
         page.get_by_role("button", name="Notes").tap()
-        for name in ("Home", "Kitchen"):
-            row(name).tap()
+        row("Kitchen").tap()
         row("Cake").scroll_into_view_if_needed()
         box = row("Cake").bounding_box()
         points = [{"x": box["x"] + 60, "y": box["y"] + 10}]
@@ -190,9 +193,10 @@ def test_a_finger_arranges_notes(browser, api, vault):
         page.get_by_role("option", name="Home/Yard", exact=True).tap()
         has(vault, "Yard/Cake.md", "Yard/Oven.md")
 
-        page.get_by_role("link", name="Import and export").tap()
+        open_settings(page, "Folders")
         expect(page.get_by_text("Where new files go")).to_be_visible()
         look(page, "places-narrow")
+        open_settings(page, "Backup")
         page.get_by_role("button", name="Choose a backup folder").tap()
         expect(page.get_by_role("button", name="Parent folder")).to_be_visible()
         look(page, "browse-narrow")
@@ -209,8 +213,6 @@ def test_an_undo_takes_empty_folders_and_choices_back(browser, api, vault):
     before = state()
     with signed_in(browser, api, timezone_id="UTC") as page:
         row = rows_of(page)
-        page.keyboard.press("Alt+b")
-        row("Home").click()
         row("Yard").drag_to(row("Kitchen"))
         has(vault, "Kitchen/Yard/Mill.md")
         assert state()[1] == "Home/Kitchen/Yard"

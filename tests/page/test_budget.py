@@ -20,11 +20,12 @@ LOADED: Final = "performance.getEntriesByType('resource').map((each) => each.nam
 def test_few_scripts_are_needed_before_a_text(
     browser: Browser, mill: Api, language: str
 ) -> None:
-    """The land, the lists and their worker fit into 60 kB, in each language."""
+    """The sidebar and the recent notes fit into 60 kB, in each language."""
     with signed_in(browser, mill, locale=language) as page:
-        expect(page.locator(".land-name").first).to_be_visible()
+        expect(page.locator(".home-recent a").first).to_be_visible()
+        expect(page.locator(".tree-row").first).to_be_visible()
         names = {Path(name).name for name in page.evaluate(LOADED)}
 
     scripts = [SITE / "files" / name for name in names if name.endswith(".js")]
-    assert any("worker" in script.name for script in scripts)
+    assert any("main" in script.name for script in scripts)
     assert sum(len(gzip.compress(each.read_bytes())) for each in scripts) <= MOST

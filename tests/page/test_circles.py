@@ -9,7 +9,14 @@ from typing import Final
 import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from tests.support.daemons.browser import NARROW, WIDE, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    WIDE,
+    keep_picture,
+    open_panel,
+    open_view,
+    signed_in,
+)
 from tests.support.daemons.circle import Circle, circle_of
 from tests.support.daemons.daemons import serving, wait_until
 from tests.support.relay.running import relays
@@ -77,8 +84,7 @@ def test_everything_fits(
     """In each window all three parts can be read without moving them sideways."""
     api = circle.members[0].api
     with signed_in(browser, api, size, color_scheme=scheme) as page:
-        link = "Circles" if size == NARROW else "The old mill, 3 people"
-        page.get_by_role("link", name=link).click()
+        open_view(page, "Circles")
         news = page.get_by_role("heading", level=1)
         expect(news).to_have_text(
             "Five topics among three people. Opinion is divided on one of them."
@@ -102,7 +108,9 @@ def test_a_thought_says_who_says_nearly_the_same(
     with signed_in(browser, api, color_scheme="dark") as page:
         page.goto(f"http://127.0.0.1:{api.port}/#/thought/said-0")
 
-        echo = page.get_by_role("region", name="Similar posts in The old mill")
+        echo = open_panel(page, "Related").get_by_role(
+            "region", name="Similar posts in The old mill"
+        )
         expect(echo).to_contain_text("3 people posted something similar")
         expect(echo).to_contain_text("1 agrees, 2 disagree.")
         keep_picture(page, "thought-echo-dark")
@@ -129,9 +137,10 @@ def test_time_tells_what_moves_among_people(browser: Browser, circle: Circle) ->
 def test_the_land_shows_what_others_say_too(browser: Browser, circle: Circle) -> None:
     """By a ring around each thought that resonates; also in German."""
     with signed_in(browser, circle.members[0].api, locale="de-DE") as page:
+        open_view(page, "Graph")
         expect(page.locator(".land-echoes circle")).to_have_count(len(SAID))
         keep_picture(page, "land-echoes")
-        page.get_by_role("link", name="The old mill, 3 Personen").click()
+        open_view(page, "Kreise")
         news = page.get_by_role("heading", level=1)
         expect(news).to_contain_text("Bei einem davon seid ihr geteilter Meinung.")
         keep_picture(page, "circle-german")
@@ -140,7 +149,7 @@ def test_the_land_shows_what_others_say_too(browser: Browser, circle: Circle) ->
 def test_a_vote_is_seen_by_all(browser: Browser, circle: Circle) -> None:
     """Also one of somebody else, at once; and it can be taken back."""
     with signed_in(browser, circle.members[0].api) as page:
-        page.get_by_role("link", name="The old mill, 3 people").click()
+        open_view(page, "Circles")
         page.get_by_role("link", name="Swim in the pond again").click()
         texts = page.get_by_role("complementary")
         expect(texts.get_by_text("We swim in the pond again")).to_be_visible()
@@ -159,7 +168,7 @@ def test_what_left_can_be_taken_back(browser: Browser, circle: Circle) -> None:
     api, text = circle.members[0].api, "Plant a lime tree at the gate"
     assert api.put_node("lime", text).status == 201
     with signed_in(browser, api) as page:
-        page.get_by_role("link", name="The old mill, 3 people").click()
+        open_view(page, "Circles")
         page.get_by_role("link", name="See what you posted").click()
         page.get_by_role("button", name=text).click()
         question = page.get_by_role("dialog", name="Post to The old mill?")
@@ -186,7 +195,7 @@ def test_somebody_comes_and_goes(browser: Browser, circle: Circle) -> None:
         signed_in(browser, circle.members[0].api) as page,
         signed_in(browser, newcomer.api, NARROW, color_scheme="light") as other,
     ):
-        page.get_by_role("link", name="The old mill, 3 people").click()
+        open_view(page, "Circles")
         page.get_by_role("link", name="Members (3)").click()
         page.get_by_role("button", name="Create invitation").click()
         ticket = page.get_by_role("textbox", name="Invitation").input_value()

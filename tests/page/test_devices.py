@@ -9,7 +9,14 @@ from typing import Final
 from playwright.sync_api import Browser, Page, expect
 
 from tests.page.conftest import THOUGHTS
-from tests.support.daemons.browser import NARROW, WIDE, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    WIDE,
+    keep_picture,
+    open_settings,
+    open_view,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api, Daemon, make_home, node_path, wait_until
 from tests.support.daemons.device_groups import (
     devices,
@@ -45,7 +52,7 @@ def on_devices(
     """Open the devices screen."""
     with signed_in(browser, api, size, color_scheme=colours, locale=language) as page:
         page.goto(f"http://127.0.0.1:{api.port}/#/devices")
-        expect(page.locator(".device canvas").first).to_be_visible()
+        expect(page.locator(".device").first).to_be_visible()
         yield page
 
 
@@ -72,7 +79,7 @@ def test_two_devices_are_paired_by_clicks(browser: Browser, tmp_path: Path) -> N
                 on_devices(browser, laptop.api) as here,
                 on_devices(browser, phone.api, NARROW, "dark") as there,
             ):
-                news = here.get_by_role("heading", level=1)
+                news = here.locator(".headline")
                 expect(news).to_contain_text("Everything is only on this device.")
                 here.get_by_role("button", name="Show pairing code").click()
                 invitation = here.get_by_role("listitem", name="Add a computer")
@@ -84,16 +91,16 @@ def test_two_devices_are_paired_by_clicks(browser: Browser, tmp_path: Path) -> N
                 join(there, code, f"127.0.0.1:{peer_port(laptop)}")
 
                 for page in (here, there):
-                    expect(page.get_by_role("heading", level=1)).to_have_text(
+                    expect(page.locator(".headline")).to_have_text(
                         "Everything is synced to two devices."
                     )
                     bar = page.get_by_role("banner")
                     expect(bar).to_contain_text("Synced to 2 devices")
                 wait_in_step(laptop, phone)
-                there.get_by_role("link", name="Activity", exact=True).click()
+                open_view(there, "Activity")
                 expect(there.get_by_role("link", name="Who pays")).to_be_visible()
-                there.get_by_role("link", name="Devices", exact=True).click()
-                expect(there.locator(".device canvas").first).to_be_visible()
+                open_settings(there, "Devices")
+                expect(there.locator(".device").first).to_be_visible()
                 keep_picture(there, "devices-joined-narrow-dark")
 
                 card = here.get_by_role("listitem", name="phone")
@@ -147,14 +154,13 @@ def test_what_a_device_lacks_is_named(browser: Browser, tmp_path: Path) -> None:
             card = page.get_by_role("listitem", name="studio-pc")
             for label in LATE:
                 expect(card.get_by_role("link", name=label)).to_be_visible()
-            news = page.get_by_role("heading", level=1)
+            news = page.locator(".headline")
             expect(news).to_contain_text(
                 "Everything is synced to two devices. studio-pc"
             )
-            expect(card.locator("circle")).to_have_count(len(LATE))
             keep_picture(page, "devices-lacking-dark")
             with on_devices(browser, laptop.api, NARROW, language="de-DE") as other:
-                german = other.get_by_role("heading", level=1)
+                german = other.locator(".headline")
                 expect(german).to_contain_text(
                     "Alles ist auf zwei Geräten synchronisiert."
                 )
@@ -197,6 +203,7 @@ def test_a_program_gets_access_and_loses_it(browser: Browser, mill: Api) -> None
     """Its token is shown once and works; what it did is shown; then it is nobody."""
     with on_devices(browser, mill, colours="dark") as page:
         keep_picture(page, "devices-alone-dark")
+        open_settings(page, "Advanced")
         page.get_by_role("button", name="Give access…").click()
         form = page.get_by_role("dialog", name="Give a program access")
         form.get_by_label("Name").fill("diary")
@@ -231,6 +238,7 @@ def test_a_relay_is_added_and_removed_by_clicks(
     with served_relay() as relay, devices(tmp_path, "laptop") as (laptop,):
         fill(laptop.api)
         with on_devices(browser, laptop.api) as page:
+            open_settings(page, "Advanced")
             part = page.get_by_role("region", name="Relays")
             field = part.get_by_label("Relay address")
             field.fill(relay.address + "x")
@@ -243,8 +251,10 @@ def test_a_relay_is_added_and_removed_by_clicks(
             entry = part.get_by_role("listitem")
             expect(entry).to_contain_text("Up to date")
             expect(field).to_have_value("")
-            news = page.get_by_role("heading", level=1)
+            news = page.locator(".headline")
+            open_settings(page, "Devices")
             expect(news).to_have_text("Everything is on this device and the relay.")
+            open_settings(page, "Advanced")
             entry.scroll_into_view_if_needed()
             keep_picture(page, "devices-relay-light")
 
@@ -254,6 +264,7 @@ def test_a_relay_is_added_and_removed_by_clicks(
             keep_picture(page, "devices-relay-remove-light")
             question.get_by_role("button", name="Remove").click()
             expect(entry).to_have_count(0)
+            open_settings(page, "Devices")
             expect(news).to_contain_text("Everything is only on this device.")
 
 
@@ -262,6 +273,7 @@ def test_folder_backup_and_name(browser: Browser, mill: Api, tmp_path: Path) -> 
     folder = tmp_path / "drop"
     folder.mkdir()
     with on_devices(browser, mill) as page:
+        open_settings(page, "Advanced")
         page.get_by_label("Path of a transfer folder").fill(str(folder))
         page.get_by_role("button", name="Use", exact=True).click()
         entry = page.get_by_role("listitem", name=str(folder))
@@ -269,6 +281,7 @@ def test_folder_backup_and_name(browser: Browser, mill: Api, tmp_path: Path) -> 
         entry.get_by_role("button", name="Stop using").click()
         expect(entry).to_have_count(0)
 
+        open_settings(page, "Backup")
         part = page.get_by_role("region", name="Backup")
         expect(part).to_contain_text("No backup yet.")
         with page.expect_download() as download:
@@ -276,6 +289,7 @@ def test_folder_backup_and_name(browser: Browser, mill: Api, tmp_path: Path) -> 
         assert download.value.path().stat().st_size > 1000
         expect(part).to_contain_text("Last backup:")
 
+        open_settings(page, "Devices")
         page.get_by_role("button", name="Rename").click()
         question = page.get_by_role("dialog")
         question.get_by_label("Name").fill("Old desk")

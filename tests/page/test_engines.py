@@ -82,7 +82,8 @@ def load_anew(engine: Engine, address: str) -> None:
 def first_run(engine: Engine, api: Api) -> None:
     engine.open(one_time_address(api))
     click(engine, showing("button", "Start empty"))
-    listed = "[...document.querySelectorAll('main li')].map((each) => each.innerText)"
+    click(engine, showing("button", "Save your recovery phrase"))
+    listed = "[...document.querySelectorAll('dialog li')].map((each) => each.innerText)"
     words = until(engine, f"{listed}.length === 24 && {listed}")
     click(engine, showing("button", "I have written them down"))
     labels = "[...document.querySelectorAll('label')].map((each) => each.innerText)"
@@ -91,7 +92,34 @@ def first_run(engine: Engine, api: Api) -> None:
         click(engine, f"{showing('label', label)}?.control")
         engine.type(words[int(label.split()[1]) - 1])
     click(engine, showing("button", "Confirm"))
-    until(engine, f"!!{FIELD}")
+    until(engine, "!document.querySelector('dialog')")
+    assert api.get("/v1/recovery-phrase")["confirmed"]
+
+
+def use_the_sidebar(engine: Engine, api: Api) -> None:
+    """Make a note, delete it in the tree, restore it, and choose a theme."""
+    load_anew(engine, f"http://127.0.0.1:{api.port}/#/home")
+    click(engine, showing(".sidebar-item", "New"))
+    click(engine, showing("[role=menuitem]", "New note"))
+    until(engine, "document.activeElement.matches('dialog input')")
+    engine.type(f"gutter{ENTER}")
+    until(engine, f"{EDITOR}?.matches(':focus')")
+    engine.type("zinc")
+    wait_until(lambda: api.get("/v1/search", q="zinc")["items"], 60)
+    click(engine, f"{showing('.tree-row', 'gutter')}?.nextElementSibling")
+    click(engine, showing("[role=menuitem]", "Delete"))
+    until(engine, "!!document.querySelector('.home-recent')")
+    click(engine, showing(".sidebar-item", "Trash"))
+    click(engine, showing(".alive-row a", "gutter"))
+    preview = "document.querySelector('.trash-preview')?.shadowRoot"
+    until(engine, f"{preview}?.textContent.includes('zinc')")
+    click(engine, showing("button", "Restore"))
+    until(engine, f"{EDITOR}?.textContent === 'zinc'")
+    click(engine, showing(".sidebar-item", "Settings"))
+    click(engine, showing(".parts a", "Appearance"))
+    click(engine, f"{showing('label', 'Dark')}?.control")
+    until(engine, "getComputedStyle(document.body).colorScheme === 'dark'")
+    assert engine.value("seen") == []
 
 
 def draw_a_map(engine: Engine, api: Api) -> None:
@@ -127,8 +155,7 @@ def test_a_new_person_writes_and_finds_a_note(name: str, tmp_path: Path) -> None
 
         load_anew(engine, f"{site}#/thought/roof")
         until(engine, f"{EDITOR}?.textContent === 'Needs'")
-        load_anew(engine, site)
-        click(engine, showing(".thought-line", "The roof"))
+        load_anew(engine, site)  # it opens the last note
         until(engine, f"{EDITOR}?.textContent === 'Needs'")
 
         click(engine, EDITOR)
@@ -152,3 +179,4 @@ def test_a_new_person_writes_and_finds_a_note(name: str, tmp_path: Path) -> None
         assert [each["key"] for each in api.get("/v1/nodes")["items"]] == ["roof"]
 
         draw_a_map(engine, api)
+        use_the_sidebar(engine, api)

@@ -8,7 +8,13 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.page.crowd import crowded_home
-from tests.support.daemons.browser import WIDE, barriers, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    WIDE,
+    barriers,
+    keep_picture,
+    open_panel,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api, node_path, serving
 from tests.support.replicas.replicas import scratch_folder
 
@@ -28,9 +34,10 @@ LABELS: Final = {
     "train": "Take the slow train to the sea",
 }
 """Twelve labels, some as long as they may be."""
-TITLE: Final = "h1"
+TITLE: Final = "h1:visible"
 SCREENS: Final = {
-    "land": ".land-name, .land-begin",
+    "home": TITLE,
+    "graph": ".land-name, .land-empty",
     "say": ".say textarea",
     "thought/code": TITLE,
     "thought/long": TITLE,
@@ -45,14 +52,20 @@ SCREENS: Final = {
     "devices": TITLE,
     "circles": TITLE,
     "time": TITLE,
-    "notes": TITLE,
+    "settings/folders": ".part",
+    "settings/sharing": ".spaces",
+    "settings/backup": ".part",
+    "settings/import": ".part",
+    "settings/appearance": ".part",
+    "settings/advanced": ".part",
 }
 """The address of each screen, and what one reads there first."""
 ROW: Final = ".alive-row"
 LINK: Final = ".thought-link"
 TOPIC: Final = "[role=treeitem]"
 CROWDED: Final = {
-    "land": ".land-name",
+    "home": ".home-recent a",
+    "graph": ".land-name",
     "say": ".say textarea",
     "thought/hub": LINK,
     "thought/tag:subject-0": LINK,
@@ -139,6 +152,8 @@ def look(
         page.on("dialog", lambda dialog: pytest.fail(dialog.message))
         for screen, first in screens.items():
             page.goto(f"http://127.0.0.1:{api.port}/#/{screen}")
+            if first == LINK:
+                open_panel(page, "Related")
             expect(page.locator(first).first).to_be_visible()
             assert is_within(page), screen
             keep_picture(page, f"{name}-{screen.replace('/', '-')}-{window}")

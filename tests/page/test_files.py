@@ -7,7 +7,7 @@ from typing import Final
 
 from playwright.sync_api import Browser, FilePayload, Locator, expect
 
-from tests.support.daemons.browser import keep_picture, signed_in
+from tests.support.daemons.browser import keep_picture, open_panel, signed_in
 from tests.support.daemons.daemons import Api, node_path
 
 SIDE: Final = 96
@@ -109,7 +109,7 @@ def test_many_files_hide_no_link(browser: Browser, mill: Api) -> None:
     assert mill.batch(commands).lines[-1]["failed"] == 0
     with signed_in(browser, mill) as page:
         page.goto(f"http://127.0.0.1:{mill.port}/#/thought/album")
-        linked = page.get_by_role("region", name="Linked notes")
+        linked = open_panel(page, "Related").get_by_role("region", name="Linked notes")
         linked.get_by_role("button", name="Show more").click()
         expect(linked.get_by_role("link", name="Take the slow train")).to_be_visible()
         expect(linked.get_by_role("button", name="Show")).to_have_count(0)

@@ -1,4 +1,4 @@
-"""A person without a home begins by clicks, and ends with a sea and one field."""
+"""A person without a home begins by clicks, and may put off the recovery phrase."""
 
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -9,8 +9,11 @@ from playwright.sync_api import Browser, Page, expect
 from tests.support.daemons.browser import (
     NARROW,
     WIDE,
+    barriers,
     keep_picture,
     one_time_address,
+    open_settings,
+    open_view,
 )
 from tests.support.daemons.daemons import (
     Api,
@@ -21,6 +24,7 @@ from tests.support.daemons.daemons import (
 )
 from tests.support.daemons.device_groups import QUIET, peer_port
 from tests.support.daemons.first_runs import beginning
+from tests.support.replicas.moved_vaults import read_files, save_files
 
 
 @contextmanager
@@ -40,45 +44,74 @@ def first_page(
         assert faults == []
 
 
-def test_a_new_person_begins_by_clicks(browser: Browser, tmp_path: Path) -> None:
-    """The words are shown once and three are asked back; then one can say something."""
+def test_a_note_of_a_vault_is_read_after_three_clicks(browser, tmp_path):
+    """Apart from naming the folder. No file of it changes."""
+    files = {"Roof.md": "Of slate.\n", "Garden/Quince.md": "Graft it.\n"}
+    save_files(tmp_path / "vault", files)
+    with (
+        beginning(tmp_path / "home") as daemon,
+        first_page(browser, daemon.api, colours="light") as page,
+    ):
+        expect(page.locator(".ways button")).to_have_count(3)
+        assert barriers(page) == []
+        keep_picture(page, "first-start")
+        page.get_by_role("button", name="Open a folder of notes").click()
+        dialog = page.get_by_role("dialog")
+        expect(dialog.get_by_label("Path")).not_to_have_value("")
+        dialog.get_by_label("Path").fill(str(tmp_path / "vault"))
+        dialog.get_by_role("button", name="Keep in sync").click()
+        open_view(page, "Roof")
+
+        expect(page.get_by_role("textbox", name="Text")).to_have_text("Of slate.")
+        assert read_files(tmp_path / "vault") == files
+
+
+def test_the_phrase_is_put_off_until_the_first_pairing(browser, tmp_path):
+    """Three of its words are asked back; then the pairing goes on by itself."""
     with (
         beginning(tmp_path / "home") as daemon,
         first_page(browser, daemon.api) as page,
     ):
-        expect(page.get_by_role("button", name="Start empty")).to_be_visible()
-        keep_picture(page, "first-run-dark")
         page.get_by_role("button", name="Start empty").click()
-        expect(page.get_by_role("listitem")).to_have_count(24)
-        words = page.get_by_role("listitem").all_inner_texts()
-        keep_picture(page, "first-run-words-dark")
-        page.get_by_role("button", name="I have written them down").click()
-        expect(page.get_by_role("listitem")).to_have_count(0)
+        reminder = page.get_by_role("button", name="Save your recovery phrase")
+        expect(reminder).to_be_visible()
+        open_settings(page, "Devices")
+        page.get_by_role("button", name="Show pairing code").click()
+        page.get_by_role("button", name="Later").click()
+        expect(page.get_by_role("status")).to_contain_text("recovery phrase first")
 
+        page.get_by_role("button", name="Show pairing code").click()
+        dialog = page.get_by_role("dialog")
+        expect(dialog.get_by_role("listitem")).to_have_count(24)
+        words = dialog.get_by_role("listitem").all_inner_texts()
+        assert barriers(page) == []
+        page.get_by_role("button", name="I have written them down").click()
+        expect(dialog.get_by_role("listitem")).to_have_count(0)
         for field in page.get_by_label("Word ").all():
-            field.fill("wrong")
+            field.fill("xyz")
         page.get_by_role("button", name="Confirm").click()
-        expect(page.get_by_role("alert")).to_contain_text("check what you wrote")
+        expect(dialog).to_contain_text("check what you wrote")
         for field in page.get_by_label("Word ").all():
             number = field.evaluate("field => field.labels[0].innerText")
             field.fill(words[int(number.split()[1]) - 1])
-        keep_picture(page, "first-run-answers-dark")
         page.get_by_role("button", name="Confirm").click()
 
-        page.get_by_role("textbox", name="Search notes").fill("Close the roof")
-        page.get_by_role("button", name="Create note").click()
-        expect(page.get_by_role("heading", name="Close the roof")).to_be_visible()
-        assert daemon.api.get("/v1/nodes")["items"][0]["label"] == "Close the roof"
+        expect(page.get_by_text("more minutes")).to_be_visible()
+        expect(reminder).to_have_count(0)
 
 
 def test_a_device_joins_by_clicks(browser: Browser, tmp_path: Path) -> None:
-    """The code of the other device is enough, and a wrong one is explained."""
+    """A wrong code is explained. Then the other device's folder is offered."""
     with (
         serving(tmp_path / "laptop", *QUIET) as laptop,
         beginning(tmp_path / "home") as daemon,
         first_page(browser, daemon.api, NARROW, "light") as page,
     ):
-        laptop.api.put_node("roof", "Close the roof")
+        files = {"Close the roof.md": "With slate.\n"}
+        save_files(tmp_path / "Mill", files)
+        laptop.api.request(
+            "POST", "/v1/notes-folders", {"path": str(tmp_path / "Mill")}
+        )
         expect(page.get_by_role("button", name="my other computer")).to_be_visible()
         keep_picture(page, "first-run-narrow-light")
         page.get_by_role("button", name="my other computer").click()
@@ -93,8 +126,14 @@ def test_a_device_joins_by_clicks(browser: Browser, tmp_path: Path) -> None:
         page.get_by_label("Address, if").fill(place(laptop))
         page.get_by_role("button", name="Connect").click()
 
-        page.get_by_role("link", name="Activity", exact=True).click()
-        wait_until(lambda: b"Close the roof" in daemon.api.export())
+        page.get_by_role("button", name="Put it on this computer").click()
+        folder = page.get_by_role("textbox", name="Folder")
+        expect(folder).to_have_value("~/Mill")
+        folder.fill(str(tmp_path / "copy"))
+        keep_picture(page, "folder-offer")
+        page.get_by_role("button", name="Sync this folder").click()
+        wait_until(lambda: read_files(tmp_path / "copy") == files)
+        expect(page.get_by_text("Put it on this computer")).to_have_count(0)
         expect(page.get_by_role("link", name="Close the roof").first).to_be_visible()
 
 

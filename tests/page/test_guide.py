@@ -46,24 +46,19 @@ def notes(api: Api) -> Api:
 
 
 def test_a_day_by_keys(browser: Browser, notes: Api) -> None:
-    """One finds a note, gives it the window, and ticks a task: one byte changes."""
+    """One finds a note, and ticks a task: one byte changes."""
     with signed_in(browser, notes, SIZE, color_scheme="dark") as page:
         page.keyboard.type("/roof")
         expect(page.get_by_text("Eleven slates")).to_be_visible()
-        expect(page.locator(".land-name").first).to_be_visible()
         keep_picture(page, "finding")
 
         page.keyboard.press("Enter")
-        page.get_by_role("button", name="Got it").press("Enter")
         page.emulate_media(color_scheme="light")
         page.set_viewport_size({"width": 1280, "height": 860})
-        page.keyboard.press("Alt+w")
-        page.keyboard.press("Alt+b")
         expect(page.get_by_role("cell", name="38,500")).to_be_visible()
         expect(
-            page.get_by_role("region", name="Folders").locator("[aria-current]")
+            page.get_by_role("region", name="Files").locator("[aria-current]")
         ).to_be_visible()
-        page.get_by_role("button", name="Outline").click()
         expect(page.get_by_role("button", name="Next steps")).to_be_visible()
         page.mouse.move(0, 0)
         assert barriers(page) == []

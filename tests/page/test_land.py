@@ -6,7 +6,15 @@ import pytest
 from playwright.sync_api import Browser, expect
 
 from tests.page.thoughts import THOUGHTS
-from tests.support.daemons.browser import NARROW, WIDE, keep_picture, signed_in
+from tests.page.writing import choose_action
+from tests.support.daemons.browser import (
+    NARROW,
+    WIDE,
+    close_note,
+    keep_picture,
+    open_view,
+    signed_in,
+)
 from tests.support.daemons.daemons import (
     Api,
     Daemon,
@@ -22,8 +30,9 @@ from tests.support.replicas.replicas import scratch_folder
 def test_a_name_on_the_land_leads_to_its_thought(
     browser: Browser, mill: Api, size: tuple[int, int]
 ) -> None:
-    """The land flies to the thought that is open, and shows what it is linked to."""
+    """The land flies to a thought on request, and shows what it is linked to."""
     with signed_in(browser, mill, size, color_scheme="dark") as page:
+        open_view(page, "Graph")
         land = page.get_by_role("group", name="Graph")
         name = land.get_by_role("link", name="Who pays for the new")
         expect(name).to_be_visible()
@@ -32,16 +41,15 @@ def test_a_name_on_the_land_leads_to_its_thought(
         name.click()
 
         expect(page.get_by_role("heading", name="Who pays for")).to_be_visible()
-        if size == WIDE:
-            expect(land.locator("path")).to_have_count(3)
-        else:
-            expect(land).to_be_hidden()  # on a phone, the note has the whole window
+        choose_action(page, "Show in graph")
+        expect(land.locator("path")).to_have_count(3)
         keep_picture(page, f"land-thought-dark-{size[0]}")
 
 
 def test_the_land_is_moved_by_keys(browser: Browser, mill: Api) -> None:
     """Arrow keys go from name to name, and Enter opens one."""
     with signed_in(browser, mill, WIDE, color_scheme="light") as page:
+        open_view(page, "Graph")
         land = page.get_by_role("group", name="Graph")
         expect(land.get_by_role("link", name="Who pays")).to_be_visible()
         keep_picture(page, "land-light")
@@ -54,12 +62,13 @@ def test_the_land_is_moved_by_keys(browser: Browser, mill: Api) -> None:
 
         page.keyboard.press("Enter")
 
-        expect(page.get_by_role("region").get_by_role("heading").first).to_be_visible()
+        expect(page.locator(".sheet h1")).to_be_visible()
 
 
 def test_from_a_thought_one_comes_back_to_the_land(browser: Browser, mill: Api) -> None:
     """Closing it shows what was seen before; a button shows all of the land."""
     with signed_in(browser, mill, WIDE, color_scheme="light") as page:
+        open_view(page, "Graph")
         name = page.get_by_role("group").get_by_role("link", name="Who pays")
         whole = page.get_by_role("button", name="Whole graph")
         expect(name).to_be_visible()
@@ -67,10 +76,9 @@ def test_from_a_thought_one_comes_back_to_the_land(browser: Browser, mill: Api) 
 
         name.click()
         expect(page.get_by_role("heading", name="Who pays")).to_be_visible()
-        page.keyboard.press("Escape")
+        close_note(page)
 
         wait_until(lambda: name.bounding_box() == before)
-        expect(page.locator("a:focus")).to_contain_text("Who pays")
         expect(whole).to_have_count(0)
         page.mouse.move(800, 400)
         page.mouse.wheel(0, -400)
@@ -81,13 +89,14 @@ def test_from_a_thought_one_comes_back_to_the_land(browser: Browser, mill: Api) 
         expect(whole).to_have_count(0)
         page.mouse.wheel(0, -400)
         expect(whole).to_be_visible()
-        page.get_by_role("link", name="Fractality, Land").click()
+        open_view(page, "Graph")
         expect(whole).to_have_count(0)
 
 
 def test_names_on_the_land_follow_changes(browser: Browser, mill: Api) -> None:
     """A thought that gets another name has it there, too; the others keep theirs."""
     with signed_in(browser, mill, WIDE, color_scheme="dark") as page:
+        open_view(page, "Graph")
         land = page.get_by_role("group", name="Graph")
         expect(land.get_by_role("link", name="Father tells")).to_be_visible()
 
@@ -122,6 +131,7 @@ def test_regions_are_named_after_what_is_said_there(
 ) -> None:
     """The picture of a full land, as the README shows it."""
     with signed_in(browser, full, WIDE, color_scheme="dark") as page:
+        open_view(page, "Graph")
         land = page.get_by_role("group", name="Graph")
         regions = land.locator(".land-region")
         expect(regions.nth(1)).to_be_visible()

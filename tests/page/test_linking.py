@@ -3,7 +3,13 @@
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.page.writing import choose_action
-from tests.support.daemons.browser import barriers, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    barriers,
+    close_note,
+    keep_picture,
+    open_panel,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api, node_path, wait_until
 
 
@@ -42,17 +48,17 @@ def test_a_link_has_its_edge_as_long_as_it_stands(browser: Browser, api: Api) ->
     with signed_in(browser, api, color_scheme="light") as page:
         opened(page, api, "plan").click()
         page.keyboard.insert_text("First this. Then see [[Fresh target]] for more.")
-        around = page.get_by_role("region", name="Linked notes")
+        around = open_panel(page, "Related").get_by_role("region", name="Linked notes")
         expect(around.get_by_role("link", name="Fresh")).to_contain_text("not created")
 
-        page.get_by_role("link", name="Close").click()
+        close_note(page)
         expect(page.locator(".sheet")).to_be_hidden()
         page.keyboard.press("/")
         page.locator(".say textarea").fill("Fresh target")
         page.keyboard.press("Control+Enter")
 
         expect(page.locator(".sheet h1")).to_have_text("Fresh target")
-        back = page.get_by_role("region", name="Backlinks").get_by_role("link")
+        back = open_panel(page, "Backlinks").get_by_role("link")
         expect(back.locator("small")).to_have_text("Then see Fresh target for more.")
         keep_picture(page, "backlinks-light")
         assert barriers(page) == []
@@ -107,6 +113,7 @@ def test_the_cross_takes_the_link_from_the_text(browser: Browser, api: Api) -> N
     linked(api, "list", "Buy [[Nails]] today.", "nails-6phe5", "Nails")
     with signed_in(browser, api) as page:
         text = opened(page, api, "list")
+        open_panel(page, "Related")
         page.get_by_role("button", name="Remove the link to Nails").press("Enter")
 
         expect(page.get_by_text("Its words stay in the text")).to_be_visible()
@@ -117,7 +124,7 @@ def test_the_cross_takes_the_link_from_the_text(browser: Browser, api: Api) -> N
         )
         expect(page.get_by_role("button", name="Add link")).to_be_focused()
         choose_action(page, "Delete")
-        expect(page.get_by_role("main")).to_be_focused()
+        expect(page.get_by_role("heading", name="Recent notes")).to_be_focused()
 
 
 def test_a_link_of_dendron_shows_its_words(browser: Browser, api: Api) -> None:

@@ -6,7 +6,13 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.support.daemons.browser import NARROW, WIDE, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    WIDE,
+    keep_picture,
+    open_view,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api, node_path, serving
 from tests.support.replicas.replicas import scratch_folder
 
@@ -19,8 +25,8 @@ def empty() -> Iterator[Api]:
 
 
 def open_list(page: Page, name: str) -> None:
-    """Go to a list as a person does who is on the land."""
-    page.get_by_role("link", name="All activity").click()
+    """Go to a list as a person does."""
+    open_view(page, "Activity")
     lists = page.get_by_role("navigation", name="Lists")
     lists.get_by_role("link", name=name).click()
 
@@ -72,22 +78,26 @@ def test_thoughts_are_moved_and_merged(browser: Browser, mill: Api) -> None:
         page.get_by_role("button", name="Merge…").click()
         page.get_by_role("dialog").get_by_role("button", name="The attic").click()
 
-        expect(page.get_by_role("link", name="The loft")).to_be_hidden()
-        expect(page.get_by_role("link", name="The attic")).to_be_visible()
+        expect(
+            page.get_by_role("main").get_by_role("link", name="The loft")
+        ).to_be_hidden()
+        expect(
+            page.get_by_role("main").get_by_role("link", name="The attic")
+        ).to_be_visible()
         assert mill.request("GET", node_path("loft")).status == 404
 
 
 def test_what_was_deleted_comes_back(browser: Browser, mill: Api) -> None:
     """The trash has it, and gives it back."""
     with signed_in(browser, mill, NARROW, color_scheme="light") as page:
-        page.get_by_role("link", name="Activity", exact=True).click()
+        open_view(page, "Activity")
         mark = page.get_by_role("checkbox", name="Take the slow train to the sea")
         mark.check()
         keep_picture(page, "lists-marked-narrow-light")
         page.get_by_role("button", name="Delete").click()
         expect(mark).to_be_hidden()
 
-        page.get_by_role("link", name="Trash").click()
+        open_view(page, "Trash")
         mark.check()
         keep_picture(page, "lists-trash-narrow-light")
         page.get_by_role("button", name="Restore").click()
@@ -109,10 +119,12 @@ def test_a_list_is_limited_to_what_it_has(browser: Browser, empty: Api) -> None:
             ["All types", "plan", "quick note"]
         )
         choice.select_option("plan")
-        expect(page.get_by_role("link", name="Roof")).to_be_hidden()
-        expect(page.get_by_role("link", name="Oven")).to_be_visible()
+        expect(page.get_by_role("main").get_by_role("link", name="Roof")).to_be_hidden()
+        expect(
+            page.get_by_role("main").get_by_role("link", name="Oven")
+        ).to_be_visible()
 
-        page.get_by_role("link", name="Trash").click()
+        open_view(page, "Trash")
 
         expect(page.get_by_role("checkbox", name="Select: Old")).to_be_visible()
         expect(choice).to_have_count(0)
@@ -121,6 +133,8 @@ def test_a_list_is_limited_to_what_it_has(browser: Browser, empty: Api) -> None:
 def test_hidden_lists_rest(browser: Browser, empty: Api) -> None:
     """Behind another screen they ask nothing; on the way back they show the newest."""
     with signed_in(browser, empty, WIDE) as page:
+        open_view(page, "Graph")
+        expect(page.get_by_text("Create your first one.")).to_be_visible()
         open_list(page, "By date")
         expect(page.get_by_role("heading", name="No notes yet")).to_be_visible()
         asked = list[str]()
@@ -128,7 +142,9 @@ def test_hidden_lists_rest(browser: Browser, empty: Api) -> None:
 
         empty.put_node("roof", "Close the roof")
 
-        expect(page.get_by_role("link", name="Close the roof")).to_be_visible()
+        expect(
+            page.get_by_role("main").get_by_role("link", name="Close the roof")
+        ).to_be_visible()
         assert [url for url in asked if "/v1/activity" in url or "limit=9" in url] == []
         page.get_by_role("link", name="Graph").first.click()
         lists = page.get_by_role("region", name="Recently active")
@@ -144,12 +160,16 @@ def test_a_long_list_goes_on(browser: Browser, empty: Api) -> None:
         labels = [f"Thought {number}" for number in range(450)]
         empty.batch({"op": "put_node", "key": each, "label": each} for each in labels)
         rows = page.get_by_role("main").get_by_role("checkbox")
-        expect(page.get_by_role("link", name="Thought 449")).to_be_visible()
+        expect(
+            page.get_by_role("main").get_by_role("link", name="Thought 449")
+        ).to_be_visible()
         assert rows.count() < 450
 
         while rows.count() < 450:
             rows.last.scroll_into_view_if_needed()
 
-        expect(page.get_by_role("link", name=re.compile(r"Thought 0\b"))).to_have_count(
-            1
-        )
+        expect(
+            page.get_by_role("main").get_by_role(
+                "link", name=re.compile(r"Thought 0\b")
+            )
+        ).to_have_count(1)

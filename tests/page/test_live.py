@@ -8,8 +8,8 @@ from tests.support.replicas.replicas import scratch_folder
 
 
 def expect_thought(page: Page, label: str) -> None:
-    """Wait until the page shows a thought among those that are alive."""
-    alive = page.get_by_role("region", name="Recently active")
+    """Wait until the page shows a thought among those that are recent."""
+    alive = page.get_by_role("list", name="Recent notes")
     expect(alive.get_by_role("link", name=label)).to_be_visible()
 
 
@@ -36,7 +36,7 @@ def test_it_goes_on_after_the_daemon_was_away(browser: Browser) -> None:
         port = str(daemon.api.port)
         try:
             with signed_in(browser, daemon.api) as page:
-                expect(page.get_by_text("Create your first one.")).to_be_visible()
+                expect(page.get_by_text("No notes yet")).to_be_visible()
                 daemon.stop()
                 expect(page.get_by_text("Fractality is not running.")).to_be_visible()
 

@@ -29,12 +29,12 @@ def test_each_module_has_one_dynamic_import() -> None:
 @pytest.mark.parametrize(
     ("part", "address", "key", "shown"),
     [
-        ("entry", "", None, ".land-name"),
-        ("main", "", None, ".land-name"),
-        ("en-texts", "", None, ".land-name"),
-        ("ground_worker", "", None, ".land-name"),
+        ("entry", "", None, ".home-recent a"),
+        ("main", "", None, ".home-recent a"),
+        ("en-texts", "", None, ".home-recent a"),
+        ("ground_worker", "#/graph", None, ".land-name"),
         ("en-later", "#/thought/roof", None, ".cm-content"),
-        ("devices", "#/devices", None, ".devices"),
+        ("settings", "#/devices", None, ".devices"),
         ("formulas", "#/thought/formula", None, "math"),
         ("palette", "", "Control+p", "dialog"),
         ("today", "", "Alt+t", ".cm-content"),
@@ -52,7 +52,7 @@ def test_a_missing_part_offers_a_reload(
 
         def use() -> None:
             if key is not None:
-                expect(page.locator(".land-name").first).to_be_visible()
+                expect(page.locator(".home-recent a").first).to_be_visible()
                 page.keyboard.press(key)
 
         page.goto(f"http://127.0.0.1:{mill.port}/{address}")

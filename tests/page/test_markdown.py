@@ -77,7 +77,6 @@ def test_it_looks_as_it_is_meant(
     """Tables, tasks, callouts, formulas, code and embedded notes; HTML stays text."""
     with signed_in(browser, notes, (size[0], 1500), color_scheme=colours) as page:
         text = open_note(page, notes, "plan")
-        page.keyboard.press("Alt+w")
 
         expect(text.get_by_role("columnheader")).to_have_text(["Work", "Who", "Cost"])
         cells = ["New roof", "Anna", "40,000", "Wheel", "", "900"]
@@ -97,17 +96,16 @@ def test_it_looks_as_it_is_meant(
 
 
 def test_the_whole_window_is_remembered(browser: Browser, notes: Api) -> None:
-    """Its lines stay short enough to read, and one key shows the land again."""
+    """Without sidebar and panel, the lines stay short enough to read."""
     with signed_in(browser, notes) as page:
         text = open_note(page, notes, "costs")
-        page.get_by_role("button", name="Expand note").click()
+        page.get_by_role("button", name="Side panel").click()
+        page.get_by_role("button", name="Sidebar").click()
         page.reload()
 
         expect(text).to_be_visible()
         assert 600 < text.evaluate("(it) => it.clientWidth") <= 720
-        expect(page.locator(".land")).to_be_hidden()
-        text.press("Alt+w")
-        expect(page.locator(".land")).to_be_visible()
+        expect(page.locator(".tree, .panel")).to_have_count(0)
     assert body_of(notes, "costs") == COSTS
 
 

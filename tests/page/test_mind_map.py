@@ -277,9 +277,9 @@ def test_a_new_map_is_named_panned_and_zoomed(browser, api):
         expect(page).to_have_title("Orchard · Fractality")
 
         x, y = point_in(page, "Orchard")
-        page.mouse.move(40, 160)
+        page.mouse.move(340, 160)
         page.mouse.down()
-        page.mouse.move(90, 190, steps=3)
+        page.mouse.move(390, 190, steps=3)
         page.mouse.up()
         assert point_in(page, "Orchard") == (x + 50, y + 30)
         width = topic(page, "Orchard").bounding_box()["width"]

@@ -11,6 +11,7 @@ from tests.support.daemons.browser import (
     WIDE,
     barriers,
     keep_picture,
+    open_panel,
     signed_in,
 )
 from tests.support.daemons.daemons import Api
@@ -79,17 +80,15 @@ def test_the_text_comes_first(browser: Browser, notes: Api, size, options) -> No
     """It begins in the upper third. What is folded stays so, and the menu has keys."""
     with signed_in(browser, notes, size, **options) as page:
         text = open_note(page, notes, "short")
-        mention = page.get_by_text("This names")
-        expect(mention).to_be_visible()
         assert top_of(text) < size[1] / 3
         keep_picture(page, f"note-first-{size[0]}")
 
         page.get_by_role("button", name="Properties (6)").click()
-        page.get_by_role("button", name="1 backlink").click()
+        expect(open_panel(page, "Backlinks")).to_contain_text("This names")
+        page.get_by_role("button", name="Side panel").click()
         page.reload()
         expect(page.get_by_role("textbox", name="field 5")).to_have_value("value")
-        expect(page.get_by_role("button", name="1 backlink")).to_be_visible()
-        expect(mention).to_be_hidden()
+        expect(page.get_by_role("tabpanel")).to_be_hidden()
 
         button = page.get_by_role("button", name="Actions")
         button.press("Enter")
@@ -119,15 +118,12 @@ def test_the_outline_follows_the_text(browser: Browser, notes: Api) -> None:
         text = open_note(page, notes, "diary")
         outline = page.get_by_role("navigation", name="Outline")
         entries = outline.get_by_role("button")
-        page.get_by_role("button", name="Outline").press("Enter")
         expect(entries).to_have_count(120)
-        expect(entries.first).to_be_focused()
-        page.keyboard.press("Escape")
+        page.keyboard.press("Alt+w")
         expect(outline).to_be_hidden()
         expect(text).to_be_visible()
 
         page.keyboard.press("Alt+w")
-        page.get_by_role("button", name="Outline").click()
         page.reload()
         entries.get_by_text("Week 57", exact=True).click()
         expect_on_top(page, text, "Week 57")
@@ -167,7 +163,7 @@ def test_a_phone_has_buttons_and_an_outline(browser: Browser, notes: Api) -> Non
     with signed_in(browser, notes, NARROW, color_scheme="dark", **TOUCH) as page:
         text = open_note(page, notes, "diary")
         bar = page.get_by_role("toolbar")
-        page.get_by_role("button", name="Outline").tap()
+        page.get_by_role("button", name="Side panel").tap()
         entry = page.get_by_role("button", name="Week 3", exact=True)
         expect(entry).to_be_visible()
         assert barriers(page) == []
@@ -188,6 +184,7 @@ def test_a_phone_has_buttons_and_an_outline(browser: Browser, notes: Api) -> Non
             page.keyboard.type(typed)
         bar.get_by_role("button", name="Link").tap()
         page.keyboard.type("Diar")
+        expect(page.get_by_role("option").last).to_have_text("Create note: Diar")
         expect(page.get_by_role("option").first).to_have_text("Diary")
         assert top_of(page.get_by_role("option").last) < box["y"]
         keep_picture(page, "touch-bar")

@@ -6,7 +6,12 @@ from pathlib import Path
 
 from playwright.sync_api import Browser, Page, expect
 
-from tests.support.daemons.browser import barriers, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    barriers,
+    keep_picture,
+    open_settings,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api, node_path, wait_until
 from tests.support.replicas.app_exports import enex, enex_note
 from tests.system.test_api_tree import zipped
@@ -17,10 +22,6 @@ def written(folder: Path, files: dict[str, bytes]) -> Path:
         (folder / path).parent.mkdir(parents=True, exist_ok=True)
         (folder / path).write_bytes(content)
     return folder
-
-
-def open_notes(page: Page, api: Api) -> None:
-    page.goto(f"http://127.0.0.1:{api.port}/#/notes")
 
 
 def choose(page: Page, button: str, files) -> None:
@@ -62,9 +63,9 @@ def test_a_folder_is_imported_and_exported(
     }
     folder = written(tmp_path / "Mill notes", files | others)
     with signed_in(browser, api) as page:
-        page.get_by_role("link", name="Import notes").click()
+        page.get_by_role("button", name="Import notes").click()
         choose(page, "Import a copy of a folder", folder)
-        expect(report(page, "Mill notes")).to_contain_text("4 new.3 files left out")
+        expect(report(page, "Mill notes")).to_contain_text("4 new.3 files skipped")
         assert barriers(page) == []
         keep_picture(page, "import")
 
@@ -118,7 +119,7 @@ def test_a_notes_folder_asks_on_the_page(
     """Its files are gone, and the person wants them back."""
     folder = written(tmp_path / "boats", {"Oar.md": b"Ash.", "Sail.md": b"Linen."})
     with signed_in(browser, api) as page:
-        open_notes(page, api)
+        open_settings(page, "Folders")
         part = page.get_by_role("region", name="Notes folders")
         part.get_by_role("checkbox", name="Save new notes").uncheck()
         part.get_by_role("textbox").fill(f'"{folder}"')
@@ -132,7 +133,7 @@ def test_a_notes_folder_asks_on_the_page(
         expect(part).to_contain_text("2 of 2 files are gone")
         keep_picture(page, "folder-asks")
 
-        page.get_by_role("link", name="Fractality, Land").click()
+        page.get_by_role("link", name="Fractality").click()
         page.get_by_role(
             "link", name="The notes folder “boats” needs attention."
         ).click()
@@ -151,12 +152,15 @@ def test_the_page_asks_where_notes_belong(
         for name in ("bees", "honey", "wax")
     ]
     with signed_in(browser, api) as page:
-        open_notes(page, api)
+        open_settings(page, "Import")
         choose(page, "Import a copy of a folder", folders[0])
         expect(report(page, "bees")).to_contain_text("2 new.")
         choose(page, "Import a copy of a folder", folders[1])
         part = page.get_by_role("region", name="Notes folders")
         expect(report(page, "honey")).to_contain_text("Nothing has changed yet.")
+        report(page, "honey").get_by_role("button", name="Keep separate").click()
+        expect(report(page, "honey")).to_contain_text("2 new.")
+        open_settings(page, "Folders")
         part.get_by_role("checkbox", name="Save new notes").uncheck()
         part.get_by_role("textbox").fill(str(folders[2]))
         page.keyboard.press("Enter")
@@ -164,8 +168,6 @@ def test_the_page_asks_where_notes_belong(
         keep_picture(page, "which-source")
         assert barriers(page) == []
 
-        report(page, "honey").get_by_role("button", name="Keep separate").click()
-        expect(report(page, "honey")).to_contain_text("2 new.")
         part.get_by_role("button", name="Sync with “bees”").click()
 
         expect(part).to_contain_text("Up to date: 3 notes.")
@@ -175,7 +177,7 @@ def test_the_page_asks_where_notes_belong(
 def test_backups_are_set_up(browser: Browser, api: Api, tmp_path: Path) -> None:
     """A folder that is not there is refused."""
     with signed_in(browser, api) as page:
-        open_notes(page, api)
+        open_settings(page, "Backup")
         part = page.get_by_role("region", name="Backup")
         part.get_by_role("textbox").fill(str(tmp_path / "unplugged"))
         page.keyboard.press("Enter")

@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, Page, expect
 from tests.page.test_files import is_drawn, picture
 from tests.page.test_note_view import HEBREW
 from tests.page.writing import choose_action, open_note, put_note
-from tests.support.daemons.browser import barriers, keep_picture, signed_in
+from tests.support.daemons.browser import barriers, close_note, keep_picture, signed_in
 from tests.support.daemons.daemons import Api
 from tests.system.test_api_tree import imported, zipped
 
@@ -133,7 +133,6 @@ def expect_whole(note) -> None:
 def test_the_browser_prints_the_whole_note(browser: Browser, notes: Api) -> None:
     """Without the page around it, in light colours, with what was never in view."""
     with signed_in(browser, notes, color_scheme="dark") as page:
-        page.keyboard.press("Alt+b")
         open_note(page, notes, "Whole")
         note = page.locator(".printed")
         page.wait_for_function("""() => {
@@ -158,7 +157,7 @@ def test_the_browser_prints_the_whole_note(browser: Browser, notes: Api) -> None
         page.keyboard.press("Control+p")
         page.get_by_role("option", name="Print").click()
         page.wait_for_function("() => window.printed")
-        page.get_by_role("link", name="Close").click()
+        close_note(page)
         expect(note).to_have_count(0)
 
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, Route, expect
 
-from tests.support.daemons.browser import WIDE, keep_picture, signed_in
+from tests.support.daemons.browser import WIDE, keep_picture, open_panel, signed_in
 from tests.support.daemons.circle import PROGRAM, VARIABLES
 from tests.support.daemons.daemons import (
     Api,
@@ -65,7 +65,7 @@ def test_what_a_thought_names_is_shown_and_linked(browser: Browser, mill: Api) -
         keep_picture(page, "say-named-light")
         page.keyboard.press("Enter")
 
-        linked = page.get_by_role("region", name="Linked notes")
+        linked = open_panel(page, "Related").get_by_role("region", name="Linked notes")
         expect(linked.get_by_role("link", name="The old mill")).to_be_visible()
         expect(linked.get_by_role("link", name="#roof")).to_be_visible()
 
@@ -82,7 +82,7 @@ def test_the_first_line_is_the_title(browser: Browser, mill: Api) -> None:
 
         expect(page.locator(".sheet h1")).to_have_text("Bank meeting")
         expect(page.locator(".cm-line")).to_contain_text(["the rate", "the deed"])
-        linked = page.get_by_role("region", name="Linked notes")
+        linked = open_panel(page, "Related").get_by_role("region", name="Linked notes")
         expect(linked.get_by_role("link", name="#money")).to_be_visible()
         keep_picture(page, "say-lines-light")
 

@@ -31,9 +31,6 @@ def test_a_folder_is_shared_and_a_note_is_dragged_there(browser):
         house.keep_vaults(ada, bob)
         wait_calm(ada)
         with signed_in(browser, ada.api) as page:
-            if not page.locator(".tree").is_visible():
-                page.locator(".tree-switch").click()
-            page.locator('[data-path="notes"] button').click()
             page.locator('[data-path="notes/family"]').click(button="right")
             page.get_by_role("menuitem", name="Share…").click()
             expect(page.locator(".space-paths")).to_have_text(

@@ -9,7 +9,7 @@ from tests.support.daemons.daemons import Api
 def test_a_browser_stays_signed_in(browser: Browser, api: Api) -> None:
     """The code leaves the address at once; after that the plain address suffices."""
     with signed_in(browser, api) as page:
-        field = page.get_by_role("link", name="Search notes")
+        field = page.get_by_role("link", name="Search")
         expect(field).to_be_visible()
         assert page.url == f"http://127.0.0.1:{api.port}/"
 
@@ -23,7 +23,7 @@ def test_an_old_address_does_no_harm(browser: Browser, api: Api) -> None:
     with browser.new_context() as context:
         page, address = context.new_page(), one_time_address(api)
         page.goto(address)
-        field = page.get_by_role("link", name="Search notes")
+        field = page.get_by_role("link", name="Search")
         expect(field).to_be_visible()
 
         page.goto("about:blank")

@@ -11,7 +11,14 @@ from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.page.mind_maps import topic
 from tests.page.writing import body_of, choose_action, expect_body, put_note
-from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    barriers,
+    keep_picture,
+    open_panel,
+    open_settings,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api, Daemon, node_path, wait_until
 from tests.support.daemons.device_groups import devices, peer_port, start
 from tests.support.daemons.spaces import in_space, join_space, new_space, wait_equal
@@ -51,8 +58,7 @@ def check(page: Page, picture: str) -> None:
 
 def open_spaces(page: Page) -> None:
     """Find the screen of spaces as somebody does who has none."""
-    page.get_by_role("link", name="Only on this device").click()
-    page.get_by_role("link", name="Create, join or manage spaces").click()
+    open_settings(page, "Sharing")
     expect(page.get_by_role("region", name="Personal")).to_be_visible()
     expect(line(page)).to_have_count(0)
 
@@ -153,7 +159,6 @@ def test_two_people_write_together(browser: Browser, people: list[Daemon]) -> No
         put_note(of_ada, "holiday", "We go by train.\n\nWe need")
         wait_equal(of_ada, of_ben)
 
-        one.keyboard.press("Alt+b")
         one.get_by_role("region", name="Spaces").get_by_text("family").click()
         expect(line(one)).to_contain_text("You and Ben can read this")
         one.get_by_role("link", name="Holiday").first.click()
@@ -164,7 +169,6 @@ def test_two_people_write_together(browser: Browser, people: list[Daemon]) -> No
         choose_action(one, "History")
         expect(one.locator(".past li", has_text="Ben").first).to_be_visible()
         check(one, "history")
-        press(one, "Close")
 
         for page, daemon in ((one, ada), (other, ben)):
             visit(page, daemon, space, "mind-map/holiday")
@@ -189,6 +193,7 @@ def test_two_people_write_together(browser: Browser, people: list[Daemon]) -> No
 def expect_no_edits(reader: Page) -> None:
     """Neither the open note nor its menu offers a change."""
     edits = re.compile(r"^(Rename|Add|Attach|Pulse|Pin|Move|Delete|Erase|Link)")
+    expect(open_panel(reader, "Related")).to_contain_text("Energy")
     expect(reader.get_by_role("button", name=edits)).to_have_count(0)
     reader.locator(".sheet-bar [aria-haspopup=menu]").click()
     expect(reader.get_by_role("menuitem", name="History")).to_be_visible()
@@ -246,7 +251,9 @@ def test_a_reader_is_removed_and_leaves(browser: Browser, people: list[Daemon]) 
         press(reader, "Leave")
         check(reader, "leave")
         press(reader, "Leave and delete")
-        expect(reader).to_have_url(f"http://127.0.0.1:{ben.api.port}/#/spaces")
+        expect(reader).to_have_url(
+            f"http://127.0.0.1:{ben.api.port}/#/settings/sharing"
+        )
         expect(tab.get_by_role("heading")).to_have_text(
             "This space is not on this device"
         )

@@ -2,7 +2,13 @@
 
 from playwright.sync_api import Browser, Locator, Page, expect
 
-from tests.support.daemons.browser import NARROW, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    close_note,
+    keep_picture,
+    open_panel,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api, Daemon, make_home, node_path, wait_until
 from tests.support.daemons.device_groups import devices, wait_in_step
 from tests.support.replicas.replicas import scratch_folder
@@ -48,7 +54,7 @@ def test_a_thought_and_a_tag_are_named(browser: Browser, mill: Api) -> None:
         page.keyboard.type(". #Money")
         page.get_by_role("option", name="#money").click()
 
-        linked = page.get_by_role("region", name="Linked notes")
+        linked = open_panel(page, "Related").get_by_role("region", name="Linked notes")
         expect(linked.get_by_role("link", name="The town has a grant")).to_be_visible()
         expect(linked.get_by_role("link", name="#money")).to_be_visible()
         page.get_by_role("heading", level=1).focus()
@@ -85,7 +91,7 @@ def test_what_is_only_typed_is_linked_too(browser: Browser, mill: Api) -> None:
         open_text(page, mill, "rye").click()
         page.keyboard.press("Control+End")
         page.keyboard.type(" Ask at [[bakery|the bakery]] and [[nobody]]. #Dough/Rye ")
-        page.keyboard.press("Escape")
+        close_note(page)
         expect(page.locator(".sheet")).to_be_hidden()
 
         wait_until(lambda: len(linked_with(mill, "rye")) == 4)
@@ -143,7 +149,7 @@ def test_what_was_typed_while_the_daemon_was_away(browser: Browser) -> None:
                 text = open_text(page, daemon.api, "roof")
                 daemon.stop()
                 text.press_sequentially("Red tiles again.")
-                page.keyboard.press("Escape")
+                close_note(page)
                 expect(page.locator(".sheet")).to_be_hidden()
 
                 api = daemon.start("--port", port).api

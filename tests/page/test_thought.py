@@ -4,7 +4,15 @@ from typing import Final
 
 from playwright.sync_api import Browser, expect
 
-from tests.support.daemons.browser import NARROW, WIDE, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    WIDE,
+    close_note,
+    keep_picture,
+    open_panel,
+    open_view,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api
 
 HOSTILE: Final = "<img src=x onerror=alert(1)>"
@@ -13,12 +21,13 @@ HOSTILE: Final = "<img src=x onerror=alert(1)>"
 def test_a_thought_is_read_and_pulsed(browser: Browser, mill: Api) -> None:
     """Its text and links are there, and a pulse is seen at once, also in the list."""
     with signed_in(browser, mill, WIDE, color_scheme="dark") as page:
-        alive = page.get_by_role("region", name="Recently active")
+        alive = page.get_by_role("list", name="Recent notes")
         keep_picture(page, "lists-dark")
         alive.get_by_role("link", name="Who pays for the new roof?").click()
 
         sheet = page.get_by_role("region", name="Who pays for the new roof?")
         expect(sheet).to_contain_text("the beams can stay.")
+        open_panel(page, "Related")
         expect(sheet.get_by_role("link", name="A bakery could")).to_contain_text(
             "answers this"
         )
@@ -28,7 +37,7 @@ def test_a_thought_is_read_and_pulsed(browser: Browser, mill: Api) -> None:
         sheet.get_by_role("button", name="Pulse").click()
 
         expect(sheet).to_contain_text("Energy 19")
-        page.keyboard.press("Escape")
+        close_note(page)
         expect(sheet).to_be_hidden()
 
 
@@ -37,7 +46,7 @@ def test_the_way_through_the_page_is_not_written_down(
 ) -> None:
     """Back and reload lead where one was, but no address contains a key."""
     with signed_in(browser, mill) as page:
-        page.get_by_role("link", name="Who pays for the new roof?").click()
+        open_view(page, "Who pays for the new roof?")
         page.get_by_role("link", name="The old mill by the river").last.click()
         page.go_back()
         page.reload()
@@ -50,7 +59,7 @@ def test_a_label_is_text(browser: Browser, mill: Api) -> None:
     """A label that looks like HTML is shown as it was written."""
     mill.put_node("hostile", HOSTILE)
     with signed_in(browser, mill, NARROW, color_scheme="light") as page:
-        page.get_by_role("link", name="Activity", exact=True).click()
+        open_view(page, "Activity")
         expect(page.get_by_role("link", name="Who pays")).to_be_visible()
         keep_picture(page, "lists-narrow-light")
 

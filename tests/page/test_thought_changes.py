@@ -3,7 +3,7 @@
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.page.writing import choose_action
-from tests.support.daemons.browser import keep_picture, signed_in
+from tests.support.daemons.browser import keep_picture, open_panel, signed_in
 from tests.support.daemons.daemons import Api, node_path
 
 EVENTS_WERE_LOST = (
@@ -15,6 +15,7 @@ def opened(page: Page, api: Api, key: str) -> Locator:
     """Open a thought and return its sheet."""
     page.goto(f"http://127.0.0.1:{api.port}/#/thought/{key}")
     sheet = page.locator(".sheet")
+    open_panel(page, "Related")
     expect(sheet.get_by_role("button", name="Pulse")).to_be_visible()
     return sheet
 
@@ -144,13 +145,13 @@ def test_an_earlier_version_comes_back(browser: Browser, mill: Api) -> None:
         sheet = opened(page, mill, "rye")
         choose_action(page, "History")
         dialog = page.get_by_role("dialog")
-        dialog.get_by_role("button", name="Text changed").first.click()
+        page.get_by_role("button", name="Text changed").nth(1).click()
         expect(dialog).to_contain_text("in the cellar")
         keep_picture(page, "thought-past-dark")
-        count = dialog.get_by_role("listitem").count()
+        count = page.locator(".past li").count()
         mill.put_node("rye", "Less water for the rye dough")
         page.evaluate(EVENTS_WERE_LOST)
-        expect(dialog.get_by_role("listitem")).to_have_count(count + 1)
+        expect(page.locator(".past li")).to_have_count(count + 1)
 
         dialog.get_by_role("button", name="Restore this version").click()
 

@@ -5,7 +5,13 @@ from collections.abc import Iterator
 import pytest
 from playwright.sync_api import Browser, expect
 
-from tests.support.daemons.browser import NARROW, WIDE, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    WIDE,
+    keep_picture,
+    open_view,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api
 from tests.support.daemons.weeks import weeks
 from tests.support.replicas.replicas import scratch_folder
@@ -24,6 +30,7 @@ def test_the_land_is_lit_as_it_was(
 ) -> None:
     """The handle is moved by keys. What is alive now had no light of its own then."""
     with signed_in(browser, lived, size, color_scheme=colours) as page:
+        open_view(page, "Graph")
         land = page.get_by_role("group", name="Graph")
         handle = page.get_by_role("slider")
         late = land.get_by_role("link", name="Mill roof")
@@ -64,14 +71,14 @@ def test_ridges_and_patterns_are_said_in_words(
 def test_time_begins_empty(browser: Browser, api: Api) -> None:
     """Without a past there is no strip, and the screen says what will stand there."""
     with signed_in(browser, api, WIDE, color_scheme="light") as page:
+        open_view(page, "Graph")
         expect(page.get_by_text("Create your first one.")).to_be_visible()
         expect(page.get_by_role("slider")).to_be_hidden()
-        page.goto(f"{page.url}#/time")
-
+        open_view(page, "Patterns")
         expect(page.get_by_role("heading", name="No patterns yet.")).to_be_visible()
-        lists = page.get_by_role("navigation", name="Lists")
+        lists = page.get_by_role("navigation", name="Views")
         here = lists.get_by_role("link", name="Patterns")
         expect(here).to_have_attribute("aria-current", "page")
         keep_picture(page, "time-empty-light")
-        lists.get_by_role("link", name="Today").click()
+        lists.get_by_role("link", name="Activity").click()
         expect(here).not_to_have_attribute("aria-current", "page")

@@ -7,7 +7,13 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, WebSocketRoute, expect
 
 from tests.page.writing import body_of, expect_body, open_note, put_note
-from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    barriers,
+    close_note,
+    keep_picture,
+    signed_in,
+)
 from tests.support.daemons.daemons import Daemon, make_home, node_path, wait_until
 from tests.support.replicas.replicas import scratch_folder
 
@@ -93,7 +99,7 @@ def test_all_is_saved_when_the_daemon_is_back(browser: Browser, daemon: Daemon) 
         text.evaluate(PASTE_FILE)
         expect(card.get_by_role("button", name="Download")).to_be_visible()
         keep_picture(page, "unsaved-light")
-        page.keyboard.press("Escape")
+        close_note(page)
         expect(page.locator(".sheet")).to_be_hidden()
 
         api = daemon.start("--port", port).api

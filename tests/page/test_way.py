@@ -8,7 +8,15 @@ from playwright.sync_api import Browser, Page, expect
 
 from crdt.ids import key_hash
 from tests.page.writing import body_of, choose_action, open_note, put_note
-from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
+from tests.support.daemons.browser import (
+    NARROW,
+    barriers,
+    close_note,
+    keep_picture,
+    open_panel,
+    open_view,
+    signed_in,
+)
 from tests.support.daemons.daemons import Api, node_path, wait_until
 from tests.system.test_api_tree import imported, zipped
 
@@ -48,9 +56,11 @@ def test_notes_come_first(browser: Browser, vault: Api) -> None:
             vault.request("POST", node_path(key, "/pulse"), {"energy": 9}).status == 200
         )
     with signed_in(browser, vault) as page:
-        alive = page.get_by_role("region", name="Recently active")
+        alive = page.get_by_role("list", name="Recent notes")
         expect(alive.get_by_role("link")).to_have_count(4)
         expect(alive).not_to_contain_text(re.compile("Tiles|png|#house"))
+        open_view(page, "Graph")
+        expect(page.locator(".lists a")).to_have_count(4)
         expect(page.locator(".land-name").first).to_have_text(
             re.compile("roof|Wine|Bread|Form")
         )
@@ -60,8 +70,10 @@ def test_the_tree_by_keys(browser: Browser, vault: Api) -> None:
     """It stays beside the note, also after the page is loaded again."""
     with signed_in(browser, vault) as page:
         page.keyboard.press("Alt+b")
-        folders = page.get_by_role("region", name="Folders")
-        expect(page.get_by_role("button", name="Today's note")).to_be_focused()
+        expect(page.locator(".tree")).to_be_hidden()
+        page.keyboard.press("Alt+b")
+        folders = page.get_by_role("region", name="Files")
+        expect(page.get_by_role("link", name="All notes")).to_be_focused()
         folders.get_by_role("button", name="vault").focus()
         for name in ("Mill", "Cellar", "Wine"):
             page.keyboard.press("ArrowRight")
@@ -75,6 +87,7 @@ def test_the_tree_by_keys(browser: Browser, vault: Api) -> None:
         tags = page.get_by_role("navigation", name="Notes").get_by_role(
             "region", name="Tags"
         )
+        tags.get_by_role("button", name="Tags").click()
         tags.get_by_role("button", name="#house").click()
         expect(tags.get_by_role("link")).to_have_text(["The roof"])
         assert barriers(page) == []
@@ -84,11 +97,10 @@ def test_the_tree_by_keys(browser: Browser, vault: Api) -> None:
 def test_a_narrow_tree_makes_room(browser: Browser, vault: Api) -> None:
     """There it covers the window."""
     with signed_in(browser, vault, NARROW, color_scheme="dark") as page:
-        page.get_by_role("button", name="Notes").click()
+        page.get_by_role("button", name="Notes", exact=True).click()
         tree = page.get_by_role("navigation", name="Notes")
-        tree.get_by_role("button", name="vault").click()
         keep_picture(page, "tree-narrow")
-        tree.get_by_role("region", name="Folders").get_by_role(
+        tree.get_by_role("region", name="Files").get_by_role(
             "link", name="Bread"
         ).click()
 
@@ -99,7 +111,7 @@ def test_a_narrow_tree_makes_room(browser: Browser, vault: Api) -> None:
 def test_a_thought_has_an_address_and_a_title(browser: Browser, vault: Api) -> None:
     """A new tab finds it by the address, which has no word of it."""
     with signed_in(browser, vault) as page:
-        link = page.get_by_role("region", name="Recently active").get_by_role(
+        link = page.get_by_role("list", name="Recent notes").get_by_role(
             "link", name="The roof"
         )
         address = f"#/t/{key_hash('Mill/The roof'):016x}"
@@ -112,7 +124,9 @@ def test_a_thought_has_an_address_and_a_title(browser: Browser, vault: Api) -> N
         other.goto(page.url)
         expect(title(other)).to_have_text("The roof")
         other.goto(f"http://127.0.0.1:{vault.port}/#/t/{'0' * 16}")
-        expect(other.get_by_role("link", name="Trash")).to_be_visible()
+        expect(
+            other.get_by_role("main").get_by_role("link", name="Trash")
+        ).to_be_visible()
         other.go_back()
         expect(title(other)).to_have_text("The roof")
 
@@ -121,7 +135,7 @@ def test_a_thought_has_an_address_and_a_title(browser: Browser, vault: Api) -> N
 
 
 def test_what_one_edits_comes_alive(browser: Browser, vault: Api) -> None:
-    """Once for a sitting. Energy is explained until the person has understood it."""
+    """Once for a sitting. Energy is explained beside it."""
 
     def atp() -> float:
         return vault.get(node_path("Bread"))["energy"]["atp"]
@@ -129,8 +143,8 @@ def test_what_one_edits_comes_alive(browser: Browser, vault: Api) -> None:
     before = atp()
     with signed_in(browser, vault) as page:
         page.goto(f"http://127.0.0.1:{vault.port}/#/thought/Bread")
-        page.get_by_role("button", name="Got it").click()
-        expect(page.get_by_text("Energy shows how active")).to_be_hidden()
+        open_panel(page, "Related")
+        expect(page.get_by_text("Energy shows how active")).to_be_visible()
         page.get_by_role("textbox", name="Text").click()
         page.keyboard.type(" Salt.")
         wait_until(
@@ -138,8 +152,8 @@ def test_what_one_edits_comes_alive(browser: Browser, vault: Api) -> None:
                 b"Salt." in vault.request("GET", node_path("Bread", "/body")).content
             )
         )
-        choose_action(page, "Pin")
-        page.get_by_role("link", name="Close").click()
+        choose_action(page, "Pin this note")
+        close_note(page)
 
         expect(
             page.get_by_role("region", name="Pinned").get_by_role("link")
@@ -219,7 +233,7 @@ def test_commands_and_keys_are_listed(browser: Browser, vault: Api) -> None:
         page.keyboard.type("go to")
         page.keyboard.press("ArrowUp")
         page.keyboard.press("Enter")
-        expect(page).to_have_title("Devices · Fractality")
+        expect(page).to_have_title("Trash · Fractality")
 
 
 def test_shortcuts_work_on_a_russian_keyboard(browser: Browser, vault: Api) -> None:
@@ -237,6 +251,6 @@ def test_shortcuts_work_on_a_russian_keyboard(browser: Browser, vault: Api) -> N
         press(control, "\N{CYRILLIC SMALL LETTER A}", "KeyF")
         expect(page.locator("input[name=search]")).to_be_focused()
         press(alt, "и", "KeyB")
-        expect(page.get_by_role("region", name="Folders")).to_be_visible()
+        expect(page.get_by_role("region", name="Files")).to_be_hidden()
         press(control, "з", "KeyP")
         expect(page.get_by_role("listbox", name="Commands")).to_be_visible()

@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { abilities } from "./abilities.ts";
+import { askForPhrase } from "../first_run/phrase_request.ts";
 import { loadMessages, problemText } from "../texts/messages.ts";
 import { phone } from "./companion.ts";
 import { shownText, withShownTexts } from "./published_text.ts";
@@ -89,7 +90,11 @@ export async function send<R extends Route>(route: R, given: Given<R>): Promise<
   const response = await (phone?.fetch ?? fetch)(addressOf(pattern, path, query, space), request).catch(whenBroken(signal));
   noteAnswer(true);
   if (!response.ok) {
-    throw await problemOf(response);
+    const problem = await problemOf(response);
+    if (problem.code === "phrase.unconfirmed" && (await askForPhrase())) {
+      return send(route, given);
+    }
+    throw problem;
   }
   return response;
 }

@@ -10,6 +10,8 @@ export interface Companion {
   words: Record<"away" | "tooLarge" | "onComputer", string>;
   /** Stands in place of the sign-in. */
   Pairing: ComponentType;
+  /** Stands in place of the settings of devices. */
+  Settings: ComponentType<{ names: readonly string[] }>;
   /** Says whether there is a link, and asks about what other apps have shared. */
   Standing: ComponentType;
   /** Keeps a new thought with a photo. */

@@ -3,10 +3,19 @@
 import { useId } from "preact/hooks";
 import type { AttentionDocument } from "../api/schema.ts";
 import { pageOf, spaceId } from "../api/space.ts";
+import type { Section } from "../settings/sections.ts";
 import { addressTo } from "../shell/route.ts";
 import { stopsSync } from "../shell/sync_status.ts";
 import { words } from "../spaces/texts.ts";
 import { sentencesOf } from "../texts/messages.ts";
+
+const SECTIONS: Partial<Record<AttentionDocument["kind"], Section>> = {
+  notes_folder: "folders",
+  backup: "backup",
+  recovery_phrase: "backup",
+  relay: "advanced",
+  shared_folder: "advanced",
+};
 
 export function Attention({ entries }: { entries: readonly AttentionDocument[] }) {
   const id = useId();
@@ -27,9 +36,8 @@ export function Attention({ entries }: { entries: readonly AttentionDocument[] }
 
 function Line({ entry }: { entry: AttentionDocument }) {
   const { space, space_name: name, level, kind, subject } = entry;
-  const screen =
-    kind === "notes_folder" ? "notes" : kind === "space" && space ? "spaces" : "devices";
-  const isHere = space === spaceId || screen === "spaces";
+  const section = kind === "space" && space ? "sharing" : (SECTIONS[kind] ?? "devices");
+  const isHere = space === spaceId || section === "sharing";
   const title = [name, subject].filter(Boolean).join(" · ");
   return (
     <p>
@@ -39,8 +47,10 @@ function Line({ entry }: { entry: AttentionDocument }) {
       <span>
         {title && <strong dir="auto">{title}: </strong>}
         {sentencesOf(entry, "cause", "fix")}{" "}
-        {!(isHere && screen === "devices") && (
-          <a href={(isHere ? "" : pageOf(space)) + addressTo(screen)}>{words.attention.open}</a>
+        {!(isHere && section === "devices") && (
+          <a href={(isHere ? "" : pageOf(space)) + addressTo("settings", section)}>
+            {words.attention.open}
+          </a>
         )}
       </span>
     </p>

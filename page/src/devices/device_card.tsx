@@ -1,4 +1,4 @@
-// One device: the land that it holds, what it lacks and why, and what to do about it.
+// One device: what it lacks and why, and what to do about it.
 
 import { useEffect, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
@@ -9,7 +9,6 @@ import { Button, ThoughtLine } from "../shell/pieces.tsx";
 import { isAdmin } from "../spaces/current.ts";
 import { messageOf, sentencesOf } from "../texts/messages.ts";
 import { ago, texts } from "../texts/texts.ts";
-import { DeviceLand, type LandPicture } from "./land_picture.tsx";
 import { NameForm } from "./name_form.tsx";
 import { isNew, standingOf, wayOf } from "./standing.ts";
 
@@ -17,21 +16,18 @@ const FEW = 3; // thoughts that are named on the card itself
 
 interface DeviceCardProps {
   device: DeviceDocument;
-  land: LandPicture | null;
   onChange: () => void;
 }
 
 type Asked = "rename" | "remove" | null;
 
-export function DeviceCard({ device, land, onChange }: DeviceCardProps) {
+export function DeviceCard({ device, onChange }: DeviceCardProps) {
   const [asked, setAsked] = useState<Asked>(null);
   const missing = useMissing(device);
-  const places = missing?.items.flatMap(({ place }) => place ?? []) ?? [];
   const path = { id: device.id };
   const close = () => setAsked(null);
   return (
     <li class="device" aria-label={device.name}>
-      <DeviceLand land={land} missing={places} />
       <div class="device-words">
         <h2 dir="auto">{device.name}</h2>
         {device.is_this ? <p>{texts.devices.holdsThis}</p> : <OtherStanding device={device} />}

@@ -2,35 +2,26 @@
 
 import { spaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Backup } from "../notes/backup.tsx";
+import { FolderOffers } from "../notes/offers.tsx";
 import type { ScreenProps } from "../screens.ts";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
-import { words as spaceWords } from "../spaces/texts.ts";
 import { changesSafety, stopsSync, useAttention } from "../shell/sync_status.ts";
 import { texts } from "../texts/texts.ts";
 import { Attention } from "./attention.tsx";
 import { Browsers } from "./browsers.tsx";
 import { Deletions } from "./deletions.tsx";
 import { DeviceCard } from "./device_card.tsx";
-import { Folders } from "./folders.tsx";
 import { Invitation } from "./invitation.tsx";
-import { useLand } from "./land_picture.tsx";
-import { Part } from "./parts.tsx";
-import { Programs } from "./programs.tsx";
-import { Relays } from "./relays.tsx";
 import { isRelay, newsOf } from "./standing.ts";
 
-const COLUMNS = 3; // with so many devices, the place of the next one is a row of its own
 const ADDING = spaceId === null ? "pair" : "space invite …";
-const COMMANDS = `fractality status\nfractality why\nfractality ${ADDING}\nfractality revoke …\nfractality backup …`;
+const COMMANDS = `fractality status\nfractality why\nfractality ${ADDING}\nfractality revoke …`;
 
 export function Devices(_: ScreenProps) {
   const { value, problem, refresh } = useAnswer("GET /v1/devices", {}, changesSafety);
   const status = useAnswer("GET /v1/status", {}, changesSafety);
   const deletions = useAnswer("GET /v1/deletions", {}, changesSafety);
   const attention = useAttention(2000);
-  const land = useLand();
   if (value === null || status.value === null) {
     return <ErrorLine problem={problem ?? status.problem} onRetry={refresh} />;
   }
@@ -48,12 +39,13 @@ export function Devices(_: ScreenProps) {
   };
   return (
     <div class="devices">
-      <Headline {...(more === null || held.length > 0 ? {} : { more })}>{main}</Headline>
+      <Headline as="h2" {...(more === null || held.length > 0 ? {} : { more })}>{main}</Headline>
       <Deletions held={held} onAnswer={refreshAll} />
       {attention && <Attention entries={attention} />}
-      <ul class={`devices-all ${devices.length < COLUMNS || spaceId !== null ? "" : "devices-many"}`}>
+      <FolderOffers canDecline />
+      <ul class="devices-all">
         {devices.map((each) => (
-          <DeviceCard key={each.id} device={each} land={land} onChange={refreshAll} />
+          <DeviceCard key={each.id} device={each} onChange={refreshAll} />
         ))}
         {spaceId === null && (
           <Invitation
@@ -63,16 +55,7 @@ export function Devices(_: ScreenProps) {
           />
         )}
       </ul>
-      <div class="devices-parts">
-        <Backup />
-        <Relays relays={members.filter(isRelay)} onChange={refreshAll} />
-        <Folders folders={status.value.folders} onChange={refreshAll} />
-        <Browsers />
-        <Programs />
-        <Part title={spaceWords.shared} about={spaceWords.about}>
-          <a href={addressTo("spaces")}>{spaceWords.manage}</a>
-        </Part>
-      </div>
+      <Browsers />
       <FromScript>{COMMANDS}</FromScript>
     </div>
   );

@@ -43,7 +43,6 @@ export function Invitation({ joining, isAgain, onJoined }: InvitationProps) {
   const isOver = opened.value !== null;
   return (
     <li class="device device-next" aria-label={texts.devices.add.title}>
-      <NextPlace />
       <div class="device-words">
         <h2>{texts.devices.add.title}</h2>
         {isOver ? (
@@ -78,7 +77,6 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
   };
   return (
     <li class="device device-next device-code" aria-label={add.title}>
-      <NextPlace />
       <div class="device-words" role="status">
         <p class="kind">{add.title}</p>
         <h2>{invitation.code}</h2>
@@ -103,17 +101,6 @@ function OpenInvitation({ invitation, standing }: { invitation: Opened; standing
         </p>
       </div>
     </li>
-  );
-}
-
-function NextPlace() {
-  return (
-    <div class="device-land" aria-hidden="true">
-      <svg viewBox="0 0 100 100">
-        <circle cx="50" cy="50" r="30" />
-        <path d="M50 40v20M40 50h20" />
-      </svg>
-    </div>
   );
 }
 

@@ -1,50 +1,78 @@
-// The first run: a person without a home says how to begin.
+// The first start: a person without a home says how to begin.
 
-import type { ComponentType } from "preact";
 import { useState } from "preact/hooks";
-import { Headline } from "../shell/pieces.tsx";
+import { ask, type Problem } from "../api/client.ts";
+import { Button, Headline } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
+import { goInstead, type Place } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
+import { type DeviceContent, Trouble, Wishes } from "./form.tsx";
 import { WithBackup, WithDevice, WithWords } from "./known_person.tsx";
-import { NewPerson } from "./new_person.tsx";
 import { setup } from "./setup.ts";
 
-const WAYS: Record<keyof typeof texts.firstRun.ways, ComponentType<{ onBack: () => void }>> = {
-  new: NewPerson,
-  device: WithDevice,
-  backup: WithBackup,
-  words: WithWords,
-};
+const FORMS = { device: WithDevice, backup: WithBackup, words: WithWords };
+const { ways } = texts.firstRun;
 
 export function FirstRun() {
-  const [chosen, setChosen] = useState<keyof typeof WAYS | null>(null);
-  const Chosen = chosen === null ? null : WAYS[chosen];
-  if (Chosen !== null) {
-    return (
-      <main class="first-run">
-        <Chosen onBack={() => setChosen(null)} />
-      </main>
-    );
-  }
+  const [form, setForm] = useState<keyof typeof FORMS | null>(null);
+  const Form = form && FORMS[form];
   return (
     <main class="first-run">
+      {Form ? <Form onBack={() => setForm(null)} /> : <Choices onForm={setForm} />}
+    </main>
+  );
+}
+
+function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
+  const [wishes, setWishes] = useState<DeviceContent>({});
+  const [problem, setProblem] = useState<Problem | null>(null);
+  const start = (...first: Place) => {
+    setProblem(null);
+    goInstead(...first);
+    ask("POST /v1/setup/start", { body: wishes }).catch((refusal: Problem) => {
+      setProblem(refusal);
+      if (refusal.code !== "setup.in_progress") {
+        goInstead("home");
+      }
+    });
+  };
+  return (
+    <>
       <Rings />
       <Headline more={texts.firstRun.promise}>{texts.firstRun.name}</Headline>
       {setup.value?.state === "empty" ? (
-        <ul class="ways">
-          {Object.entries(texts.firstRun.ways).map(([way, { name, how }]) => (
-            <li key={way}>
-              <button type="button" onClick={() => setChosen(way as keyof typeof WAYS)}>
-                <span>{name}</span>
-                <small>{how}</small>
-              </button>
-            </li>
-          ))}
-        </ul>
+        <>
+          <ul class="ways">
+            <Choice {...ways.folder} onClick={() => start("settings", "folders", "open")} />
+            <Choice {...ways.new} onClick={() => start("home")} />
+            <Choice {...ways.device} onClick={() => onForm("device")} />
+          </ul>
+          <Trouble problem={problem} />
+          <p class="first-run-others">
+            <Button kind="text" onClick={() => onForm("backup")}>
+              {ways.backup}
+            </Button>
+            <Button kind="text" onClick={() => onForm("words")}>
+              {ways.words}
+            </Button>
+          </p>
+          <Wishes given={wishes} onGiven={setWishes} />
+        </>
       ) : (
         <p role="status">{setup.value && messageOf(setup.value, "detail")}</p>
       )}
-    </main>
+    </>
+  );
+}
+
+function Choice({ name, how, onClick }: { name: string; how: string; onClick: () => void }) {
+  return (
+    <li>
+      <button type="button" onClick={onClick}>
+        <span>{name}</span>
+        <small>{how}</small>
+      </button>
+    </li>
   );
 }

@@ -12,7 +12,7 @@ import { setup } from "./setup.ts";
 import { WORD_COUNT, wordsIn } from "./words.ts";
 
 /** What a person wants for the new device, whatever the way. */
-type DeviceContent = Pick<NewcomerContent, "name" | "key_source" | "passphrase">;
+export type DeviceContent = Pick<NewcomerContent, "name" | "key_source" | "passphrase">;
 
 interface WayProps {
   title: string;
@@ -104,7 +104,7 @@ export function WordsField({ value, onText }: { value: string; onText: (text: st
   );
 }
 
-function Wishes({ given, onGiven }: { given: DeviceContent; onGiven: (wishes: DeviceContent) => void }) {
+export function Wishes({ given, onGiven }: { given: DeviceContent; onGiven: (wishes: DeviceContent) => void }) {
   const [first = "key-file"] = setup.value?.key_sources ?? [];
   const lock = (passphrase: string) => {
     const { passphrase: _, key_source: __, ...others } = given;

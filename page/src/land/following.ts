@@ -4,6 +4,7 @@ import { abilities } from "../api/abilities.ts";
 import { isReachable, ask, send } from "../api/client.ts";
 import { afterEvents } from "../api/events.ts";
 import { changesNodes } from "../api/use_answer.ts";
+import { isDark } from "../shell/theme.ts";
 import { moment } from "../time/moment.ts";
 import { dimMinor } from "./columns.ts";
 import type { Scene } from "./scene.ts";
@@ -53,13 +54,11 @@ export function followMoment(scene: Scene): () => void {
 
 /** Paints anew when the window or the colours change. */
 export function followLooks(element: HTMLElement, scene: Scene): () => void {
-  const colours = matchMedia("(prefers-color-scheme: dark)");
-  const paint = () => scene.paint();
   const observer = new ResizeObserver(() => scene.fit());
   observer.observe(element);
-  colours.addEventListener("change", paint);
+  const stopColours = isDark.subscribe(() => scene.paint());
   return () => {
     observer.disconnect();
-    colours.removeEventListener("change", paint);
+    stopColours();
   };
 }

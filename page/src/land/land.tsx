@@ -4,11 +4,9 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import type { ShownNode } from "../api/schema.ts";
 import { changesEdges, useAnswer, useReading } from "../api/use_answer.ts";
-import { screenOf } from "../screens.ts";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressTo, go, place } from "../shell/route.ts";
-import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { Echoes } from "./echoes.tsx";
 import { Focus, type Focused, focusOn } from "./focus.tsx";
@@ -29,7 +27,7 @@ export function Land() {
   const brightest = picture?.lights.slice(-3 * MOST_NAMES) ?? [];
   const nodes = useShownNodes(brightest.map(({ number }) => number));
   const regions = useAnswer("GET /v1/land/names", {}, ({ type }) => PLACES.test(type)).value?.items ?? [];
-  const focused = useFocus(scene);
+  const focused = useFocus(picture && scene);
 
   useEffect(() => {
     const [outer, inner, surface] = [element.current, moving.current, canvas.current];
@@ -61,8 +59,8 @@ export function Land() {
           <Names picture={picture} nodes={nodes} regions={regions} frame={frameOf(element.current)} />
         )}
       </div>
-      {picture?.isEmpty && place.value[0] === "land" && canEdit.value && <Begin />}
-      {scene && picture && !picture.isWhole && place.value[0] === "land" && (
+      {picture?.isEmpty && <p class="land-empty">{texts.home.empty}</p>}
+      {scene && picture && !picture.isWhole && (
         <div class="land-whole">
           <Button onClick={() => scene.fly(null)}>{texts.land.whole}</Button>
         </div>
@@ -71,29 +69,12 @@ export function Land() {
   );
 }
 
-/** Stands on an empty sea: the place of the first thought. */
-function Begin() {
-  return (
-    <>
-      <a class="land-begin" href={addressTo("say")}>
-        <strong>{texts.land.isEmpty}</strong>
-        <span>{texts.land.begin}</span>
-      </a>
-      <a class="land-bring" href={addressTo("notes")}>
-        {texts.land.bring}
-      </a>
-    </>
-  );
-}
-
-/** Opens the thought at a place of the screen; where none is, closes the open one. */
+/** Opens the thought at a place of the screen. */
 async function openAt(scene: Scene, at: Point): Promise<void> {
   const number = await scene.find(at);
   const [node] = number === null ? [] : (await ask("POST /v1/nodes/read", { body: { numbers: [number] } })).items;
   if (node !== undefined) {
     go("thought", node.key);
-  } else if (place.value[0] !== "land") {
-    go("land");
   }
 }
 
@@ -140,11 +121,11 @@ function Mark({ picture }: { picture: Picture }) {
   );
 }
 
-/** Returns the open thought, and flies to it when it is opened. */
+/** Returns the thought that the address names, and flies to it. */
 function useFocus(scene: Scene | null): Focused | null {
   const [screen, key] = place.value;
   const wasOnLand = useRef(false);
-  const open = screen === "thought" ? key : undefined;
+  const open = screen === "graph" ? key : undefined;
   const { value: focused } = useReading(
     open ?? "",
     async (signal) => (open === undefined ? null : focusOn(open, signal)),
@@ -159,24 +140,19 @@ function useFocus(scene: Scene | null): Focused | null {
     }
   }, [scene, screen, open, found?.key]);
   useEffect(() => {
-    if (screen === "land" && wasOnLand.current) {
+    if (screen === "graph" && open === undefined && wasOnLand.current) {
       scene?.fly(null); // somebody who is on the land has chosen it again
     }
-    wasOnLand.current = screen === "land";
+    wasOnLand.current = screen === "graph";
   }, [place.value]);
   return focused;
 }
 
-const HUGE = 2400; // pixels from which on `frame.css` enlarges what stands beside the land
-
-/** Returns what neither lists nor a sheet cover. */
+/** Returns what the title, the lists and the strip leave free. */
 function frameOf(element: HTMLElement): Box {
   const { clientWidth: width, clientHeight: height } = element;
-  const isNarrow = width <= 760;
-  const hasSheet = screenOf(place.value[0])?.where === "over";
-  const enlarged = width < HUGE ? 1 : 1.5;
-  const [top, bottom] = [isNarrow ? 64 : 80 * enlarged, isNarrow ? (hasSheet ? 0.7 * height : 116) : 72];
-  const [left, right] = isNarrow ? [12, 12] : [300 * enlarged, hasSheet ? 500 * enlarged : 24];
+  const lists = element.parentElement?.querySelector(".lists")?.getBoundingClientRect().width ?? 0;
+  const [top, bottom, left, right] = lists > 0 ? [24, 72, lists + 48, 24] : [116, 72, 12, 12];
   return { left: left - width / 2, top: top - height / 2, right: width / 2 - right, bottom: height / 2 - bottom };
 }
 

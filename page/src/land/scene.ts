@@ -3,6 +3,7 @@
 // The worker paints more than is seen. Until the next picture comes, the one before is
 // moved and enlarged, which costs nothing.
 
+import { isDark } from "../shell/theme.ts";
 import { Ground } from "./ground.ts";
 import type { Energy, Light } from "./lights.ts";
 import type { Colours } from "./painting.ts";
@@ -215,7 +216,7 @@ export class Scene {
 }
 
 /** Returns the colours that the style sheet gives to an element. */
-export function coloursOf(element: HTMLElement): Colours {
+function coloursOf(element: HTMLElement): Colours {
   const style = getComputedStyle(element);
   const colour = (name: string) => style.getPropertyValue(`--${name}`).trim();
   return {
@@ -226,6 +227,6 @@ export function coloursOf(element: HTMLElement): Colours {
     dot: colour("dot"),
     ember: colour("ember"),
     hot: colour("hot"),
-    isDark: matchMedia("(prefers-color-scheme: dark)").matches,
+    isDark: isDark.peek(),
   };
 }

@@ -40,7 +40,8 @@ export function Alive({ names: [name] }: ScreenProps) {
   return (
     <>
       <Headline more={isEmpty ? (canEdit.value ? noneMore : "") : more}>{isEmpty ? none : title}</Headline>
-      <ListParts current={kind} />
+      {kind !== "trash" && <ListParts current={kind} />}
+      {kind === "now" && <p class="soft screen-about">{texts.thought.whatIsEnergy}</p>}
       {kind !== "now" && all.current && (
         <Choice nodes={all.current} filter={filter} onChoose={(next) => setChosen({ kind, filter: next })} />
       )}
@@ -107,6 +108,7 @@ function Thoughts({ kind, pages: { nodes, more } }: { kind: Kind; pages: Pages }
               <Row
                 key={node.key}
                 node={node}
+                screen={kind === "trash" ? "trash" : "thought"}
                 note={noteOf(kind, node)}
                 isMarked={marked.has(node.key)}
                 onMark={(isRange) => mark(node.key, isRange)}

@@ -1,4 +1,4 @@
-// Links from list to list. They stand on each of these screens, also on that of the weeks.
+// Links from list to list.
 
 import { Parts } from "../shell/parts.tsx";
 import { addressTo } from "../shell/route.ts";
@@ -8,12 +8,11 @@ import { texts } from "../texts/texts.ts";
 export const KINDS = ["now", "today", "time", "trash"] as const;
 export type Kind = (typeof KINDS)[number];
 
-export function ListParts({ current }: { current: Kind | "weeks" }) {
-  const lists = KINDS.map((kind) => ({
+export function ListParts({ current }: { current: Kind }) {
+  const lists = KINDS.filter((kind) => kind !== "trash").map((kind) => ({
     title: texts.alive.kinds[kind].name,
     href: addressTo("alive", kind),
     isOpen: kind === current,
   }));
-  const weeks = { title: texts.alive.weeks, href: addressTo("time"), isOpen: current === "weeks" };
-  return <Parts name={texts.alive.lists} parts={[...lists, weeks]} />;
+  return <Parts name={texts.alive.lists} parts={lists} />;
 }

@@ -3,12 +3,9 @@
 import type { ComponentChildren } from "preact";
 import { ask } from "../api/client.ts";
 import { changesNodes, useAnswer, useReading } from "../api/use_answer.ts";
-import { knowsEnergy } from "../shell/beside.ts";
 import { ErrorLine, type ShortNode, ThoughtLine } from "../shell/pieces.tsx";
-import { addressTo } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { moment, momentName } from "../time/moment.ts";
-import { usePins } from "../tree/pins.ts";
 import { fadesBefore } from "./fading.ts";
 import { networkOf } from "./network.ts";
 
@@ -20,27 +17,22 @@ export function Lists() {
   return (
     <div class="lists">
       {moment.value === null ? <Now /> : <Then at={new Date(moment.value).toISOString()} />}
-      <a class="lists-all" href={addressTo("alive", "today")}>
-        {texts.lists.all}
-      </a>
     </div>
   );
 }
 
 function Now() {
   const alive = useAnswer("GET /v1/nodes", { query: { order: "energy", written: true, limit: ALIVE } }, changesNodes());
-  const pins = usePins();
   const until = fadesBefore(Date.now());
   const fading = useAnswer("GET /v1/nodes", { query: { order: "updated", written: true, until, limit: FADING } }, changesNodes());
   return (
     <>
       <ErrorLine problem={alive.problem ?? fading.problem} />
-      {pins.length > 0 && <List title={texts.lists.pinned} nodes={pins} note={networkOf} />}
       <List title={texts.alive.kinds.now.name} nodes={alive.value?.items ?? []} note={networkOf}>
         {alive.value?.items.length === 0 ? (
           <p class="faint">{texts.lists.none}</p>
         ) : (
-          knowsEnergy.value || <p class="lists-why">{texts.lists.whyAlive}</p>
+          <p class="lists-why">{texts.lists.whyAlive}</p>
         )}
       </List>
       {fading.value && fading.value.items.length > 0 && (

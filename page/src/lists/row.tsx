@@ -11,12 +11,14 @@ interface RowProps {
   node: NodeDocument;
   /** The small words beside it. */
   note: string;
+  /** Where it opens. */
+  screen: string;
   isMarked: boolean;
   /** Somebody marks it or takes the mark off; with Shift, all since the last one. */
   onMark: (isRange: boolean) => void;
 }
 
-export function Row({ node, note, isMarked, onMark }: RowProps) {
+export function Row({ node, note, screen, isMarked, onMark }: RowProps) {
   const newest = useRef(onMark);
   newest.current = onMark;
   const mayMark = canEdit.value;
@@ -31,7 +33,7 @@ export function Row({ node, note, isMarked, onMark }: RowProps) {
           checked={isMarked}
           onClick={({ shiftKey }) => newest.current(shiftKey)}
         />
-        <ThoughtLine node={node}>{note && <small>{note}</small>}</ThoughtLine>
+        <ThoughtLine node={node} screen={screen}>{note && <small>{note}</small>}</ThoughtLine>
       </li>
     ),
     [node, note, isMarked, mayMark],

@@ -197,7 +197,7 @@ export function NotLoaded({ problem }: { problem: Problem | null }) {
   return problem?.status === 404 ? (
     <>
       <Headline>{texts.thought.gone}</Headline>
-      <a href={addressTo("alive", "trash")}>{texts.alive.kinds.trash.name}</a>
+      <a href={addressTo("trash")}>{texts.alive.kinds.trash.name}</a>
     </>
   ) : (
     <ErrorLine problem={problem} />

@@ -15,6 +15,7 @@ interface BrowseProps {
   name: string;
   action: string;
   kind?: "main" | "quiet";
+  startsOpen?: boolean;
   /** If the daemon refuses, the dialog stays, and a notice says why. */
   onChoose: (path: string) => Promise<unknown>;
   /** Further choices in the dialog. */
@@ -26,8 +27,8 @@ export function unquoted(path: string): string {
   return path.replace(/^"(.*)"$/, "$1");
 }
 
-export function Browse({ kind = "quiet", ...given }: BrowseProps) {
-  const [isOpen, setOpen] = useState(false);
+export function Browse({ kind = "quiet", startsOpen = false, ...given }: BrowseProps) {
+  const [isOpen, setOpen] = useState(startsOpen);
   return (
     <div class="notes-browse">
       <Button kind={kind} onClick={() => setOpen(true)}>

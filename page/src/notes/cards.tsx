@@ -1,4 +1,4 @@
-// Tells on the land if a notes folder waits for the person.
+// Tells if a notes folder waits for the person.
 
 import { useAnswer } from "../api/use_answer.ts";
 import { addressTo } from "../shell/route.ts";
@@ -17,7 +17,7 @@ export function FolderCards() {
       <PausedCards />
       {waiting.map(({ path, source }) => (
         <p key={path} class="card">
-          <a href={addressTo("notes")}>{texts.shell.folderWaits(source)}</a>
+          <a href={addressTo("settings", "folders")}>{texts.shell.folderWaits(source)}</a>
         </p>
       ))}
     </>

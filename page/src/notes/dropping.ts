@@ -21,7 +21,7 @@ export function followDrops(): () => void {
         // A browser tells what was dropped only during the event.
         const items = [...(event.dataTransfer?.items ?? [])];
         const dropped = items.flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);
-        go("notes");
+        go("settings", "import");
         loadPart(() => import("./importing.ts")).then(({ importDropped }) => importDropped(dropped), tellNotLoaded);
       }
     },

@@ -8,6 +8,7 @@ import { useAnswer } from "../api/use_answer.ts";
 import { AddField, Entry, Part } from "../devices/parts.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
+import { goInstead } from "../shell/route.ts";
 import { ShareFiles } from "../spaces/share_files.tsx";
 import { entriesOf, sentencesOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
@@ -17,7 +18,8 @@ import { Reasons } from "./reasons.tsx";
 import { browse, words } from "./texts.ts";
 import { WhichSource } from "./which_source.tsx";
 
-export function NotesFolders() {
+/** While `isOpening`, it asks for a folder at once, and then shows the notes. */
+export function NotesFolders({ isOpening }: { isOpening: boolean }) {
   const { value, refresh } = useAnswer("GET /v1/notes-folders", {});
   const [takesNew, setTakesNew] = useState(true);
   const [unclear, setUnclear] = useState<{ path: string; choice: SourceChoice; shares: boolean } | null>(null);
@@ -27,6 +29,9 @@ export function NotesFolders() {
     try {
       await ask("POST /v1/notes-folders", { body: { path: unquoted(path), source, new_thoughts: takesNew, share_existing: shares } });
       setUnclear(null);
+      if (isOpening) {
+        goInstead("home");
+      }
     } catch (error) {
       if (error instanceof Problem && error.choice) {
         setUnclear({ path, choice: error.choice, shares });
@@ -56,7 +61,7 @@ export function NotesFolders() {
           </Entry>
         )}
       </ul>
-      <Browse kind="main" name={browse.notes} action={words.folders.add} onChoose={add}>
+      <Browse kind="main" startsOpen={isOpening} name={browse.notes} action={words.folders.add} onChoose={add}>
         {choice}
       </Browse>
       <AddField name={words.folders.field} like={words.folders.like} action={words.folders.add} onAdd={add} />

@@ -3,7 +3,7 @@
 import { useRef } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { Part } from "../devices/parts.tsx";
-import { hasTree } from "../shell/beside.ts";
+import { go } from "../shell/route.ts";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
@@ -81,7 +81,7 @@ function Outcome({ report }: { report: Report }) {
       {vanished && <p class="device-behind">{words.import.vanished(vanished.gone, vanished.known)}</p>}
       <div class="notes-ways">
         {vanished && <Button onClick={() => begin(parcel, true, source)}>{words.import.delete}</Button>}
-        {step !== null && <Button onClick={() => (hasTree.value = true)}>{words.import.show}</Button>}
+        {step !== null && <Button onClick={() => go("home")}>{words.import.show}</Button>}
         {step !== null && <Button onClick={undo}>{texts.common.undo}</Button>}
       </div>
     </>

@@ -1,4 +1,4 @@
-// Tells on the land what a restore has left paused, and which attachments it lacked.
+// Tells what a restore has left paused, and which attachments it lacked.
 
 import { ask } from "../api/client.ts";
 import type { PausedPart } from "../api/schema.ts";

@@ -1,6 +1,6 @@
 // The texts of import, notes folders, export and backups.
 
-import { laterTexts } from "../texts/texts.ts";
+import { laterTexts, texts } from "../texts/texts.ts";
 
 export const words = laterTexts().notes;
-export const { browse, places } = laterTexts().arrange;
+export const { browse, places } = texts.arrange;

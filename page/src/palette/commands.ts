@@ -1,81 +1,119 @@
-// What the palette offers.
+// What the palette offers: all that the sidebar, the settings and the open note do.
 
+import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
 import { spaceId } from "../api/space.ts";
 import { newMap } from "../mind_map/new_map.ts";
-import { words as mapWords } from "../mind_map/texts.ts";
+import { type Section, sections } from "../settings/sections.ts";
 import { dialog, hasTree, hidesTitles, opened } from "../shell/beside.ts";
 import { openToday, toggleTree } from "../shell/keys.ts";
+import type { MenuEntry, MenuItem } from "../shell/menu.tsx";
 import { tell } from "../shell/notice.tsx";
-import { go } from "../shell/route.ts";
+import { go, type Place } from "../shell/route.ts";
+import { chooseTheme, THEMES } from "../shell/theme.ts";
 import { undoByKey } from "../shell/undo.ts";
-import { isWhole } from "../shell/whole.ts";
 import { canEdit } from "../spaces/current.ts";
-import { moveCommands } from "../spaces/move.tsx";
-import { texts } from "../texts/texts.ts";
-import { outputCommands } from "../thought/open_note.ts";
-import { toggleOutline } from "../thought/outline_state.ts";
-import { words as noteWords } from "../thought/texts.ts";
-import { arranging, askToMove } from "../tree/arranging.ts";
-import { setPinned } from "../tree/pins.ts";
+import { laterTexts, texts } from "../texts/texts.ts";
+import { noteActions } from "../thought/open_note.ts";
+import { showTab, TABS, togglePanel } from "../thought/panel_state.ts";
+import { arranging, askForFolder, askForNote } from "../tree/arranging.ts";
 import { arrange } from "../tree/texts.ts";
 import { words } from "./texts.ts";
 
-export interface Command {
-  name: string;
-  keys?: string;
-  run: () => unknown;
-}
+export type Command = MenuItem;
 
-/** Returns the commands that fit now; `pinned` has the keys of the pinned thoughts. */
-export function commands(pinned: readonly string[]): Command[] {
-  const { does } = words;
-  const { kinds } = texts.alive;
-  return [
-    { name: canEdit.value ? texts.say.name : texts.say.onlyFind, keys: "/", run: () => go("say") },
-    ...ifEditing({ name: does.today, keys: "Alt+T", run: openToday }, { name: mapWords.newMap, run: newMap }),
-    ...(opened.value === null ? [] : ofThought(opened.value.key, pinned)),
-    ...(opened.value === null ? [] : [{ name: noteWords.outline, run: toggleOutline }, ...outputCommands(opened.value)]),
-    ...ifEditing(...ofFolders()),
+const { does } = words;
+const { sidebar } = texts;
+const { panel, settings } = laterTexts();
+
+/** Returns the commands that fit now. */
+export function commands(): Command[] {
+  const entries: MenuEntry[] = [
+    { name: texts.say.name, keys: "/", run: () => go("say") },
+    ...(canEdit.value ? ofCreating() : []),
+    ...(opened.value === null ? [] : ofNote(opened.value.key)),
+    canEdit.value && { name: does.undo, keys: `${words.control}+Z`, run: undoByKey },
     { name: hasTree.value ? does.hideTree : does.showTree, keys: "Alt+B", run: toggleTree },
-    ...[...ifEditing(does.import), does.folders, ...ifEditing(arrange.places.command), does.export, does.backups].map((name) => ({ name, run: () => go("notes") })),
-    ...ifEditing({ name: does.undo, keys: `${words.control}+Z`, run: undoByKey }),
-    { name: does.goTo(texts.shell.land), keys: "Escape", run: () => go("land") },
-    ...Object.entries(kinds).map(([kind, { name }]) => ({ name: does.goTo(name), run: () => go("alive", kind) })),
-    { name: does.goTo(texts.alive.weeks), run: () => go("time") },
-    ...(spaceId === null ? [{ name: does.goTo(texts.circles.name), run: () => go("circles") }] : []),
-    { name: does.goTo(texts.shell.spaces), run: () => go("spaces") },
-    { name: does.goTo(texts.shell.devices), run: () => go("devices") },
-    { name: hidesTitles.value ? does.showTitles : does.hideTitles, run: () => (hidesTitles.value = !hidesTitles.value) },
-    { name: does.keys, keys: "?", run: () => (dialog.value = "keys") },
+    ...ofViews(),
+    ...ofSettings(),
+    {
+      name: does.keys,
+      keys: "?",
+      run: () => {
+        dialog.value = "keys";
+      },
+    },
   ];
+  return entries.filter((each) => typeof each === "object");
 }
 
-function ifEditing<T>(...entries: T[]): T[] {
-  return canEdit.value ? entries : [];
-}
-
-function ofFolders(): Command[] {
-  const node = opened.value;
+function ofCreating(): MenuEntry[] {
   return [
-    ...(node === null ? [] : [{ name: arrange.move, run: () => askToMove([node]) }, ...moveCommands(node)]),
-    { name: arrange.newNoteIn, run: () => (arranging.value = { what: "note", folder: null }) },
-    { name: arrange.newFolder, run: () => (arranging.value = { what: "folder", folder: null }) },
+    { name: sidebar.newNote, keys: "Alt+N", run: askForNote },
+    { name: does.today, keys: "Alt+T", run: openToday },
+    { name: sidebar.newMap, run: newMap },
+    {
+      name: arrange.newNoteIn,
+      run: () => {
+        arranging.value = { what: "note", folder: null };
+      },
+    },
+    { name: sidebar.newFolder, run: askForFolder },
   ];
 }
 
-function ofThought(key: string, pinned: readonly string[]): Command[] {
-  const { does } = words;
-  const isPinned = pinned.includes(key);
+function ofNote(key: string): MenuEntry[] {
   const makeTemplate = async () => {
     await ask("PUT /v1/daily-notes/template", { body: { key } });
     tell(words.isTemplate);
   };
   return [
-    { name: isWhole.value ? does.beside : does.whole, keys: "Alt+W", run: () => (isWhole.value = !isWhole.value) },
-    ...ifEditing({ name: isPinned ? does.unpin : does.pin, run: () => setPinned(key, !isPinned) }),
-    { name: mapWords.openMap, run: () => go("mind-map", key) },
-    { name: mapWords.openNeighbourhood, run: () => go("neighbourhood", key) },
-    ...ifEditing({ name: does.template, run: makeTemplate }),
+    ...noteActions.value,
+    { name: panel.toggle, keys: "Alt+W", run: togglePanel },
+    ...TABS.map((each) => ({
+      name: `${panel.name}: ${panel.tabs[each]}`,
+      run: () => showTab(each),
+    })),
+    canEdit.value && { name: does.template, run: makeTemplate },
+  ];
+}
+
+function ofViews(): MenuEntry[] {
+  const view = (name: string, ...to: Place) => ({ name: does.goTo(name), run: () => go(...to) });
+  return [
+    view(texts.home.recent, "home"),
+    view(sidebar.allNotes, "alive", "time"),
+    view(texts.shell.land, "graph"),
+    spaceId === null && view(texts.circles.name, "circles"),
+    view(sidebar.activity, "alive"),
+    view(sidebar.patterns, "time"),
+    view(texts.alive.kinds.trash.name, "trash"),
+  ];
+}
+
+function ofSettings(): MenuEntry[] {
+  const task = (name: string, section: Section, ...more: string[]) =>
+    abilities.canAdminister && { name, run: () => go("settings", section, ...more) };
+  return [
+    ...sections().map((each) => ({
+      name: `${sidebar.settings}: ${settings.sections[each]}`,
+      run: () => go("settings", each),
+    })),
+    task(texts.home.openFolder, "folders", "open"),
+    canEdit.value && task(arrange.places.command, "folders"),
+    spaceId === null && task(settings.pair, "devices"),
+    task(settings.share, "sharing"),
+    task(settings.phrase, "backup"),
+    task(settings.connections, "advanced"),
+    ...THEMES.map((each) => ({
+      name: `${settings.theme}: ${settings.themes[each]}`,
+      run: () => chooseTheme(each),
+    })),
+    {
+      name: hidesTitles.value ? does.showTitles : does.hideTitles,
+      run: () => {
+        hidesTitles.value = !hidesTitles.value;
+      },
+    },
   ];
 }

@@ -11,7 +11,6 @@ import { takeTypedAhead } from "../shell/keys.ts";
 import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
-import { usePins } from "../tree/pins.ts";
 import { type Command, commands } from "./commands.ts";
 import { words } from "./texts.ts";
 
@@ -24,7 +23,7 @@ export function Palette() {
   const [chosen, setChosen] = useState(0);
   const field = useRef<HTMLInputElement>(null);
   const wanted = text.toLowerCase().split(/\s+/);
-  const all = commands(usePins().map(({ key }) => key));
+  const all = commands();
   const found = all.filter(({ name }) => wanted.every((word) => name.toLowerCase().includes(word)));
   useLayoutEffect(() => field.current?.setSelectionRange(text.length, text.length), []);
   useEffect(() => void document.getElementById(`${id}-${chosen}`)?.scrollIntoView({ block: "nearest" }), [chosen]);

@@ -12,6 +12,7 @@ import { Frame } from "../shell/frame.tsx";
 import { Later } from "../shell/later.tsx";
 import { ownScript } from "../shell/own_worker.ts";
 import { followPlaces } from "../shell/route.ts";
+import { followTheme } from "../shell/theme.ts";
 import "../shell/written_ahead.ts";
 import "../style/page.css";
 import { texts } from "../texts/texts.ts";
@@ -44,17 +45,18 @@ becomePhone({
   tellKept,
   words,
   Pairing: () => <Later load={async () => (await import("./pairing.tsx")).pairingFor(opened)} />,
+  Settings: () => <Later load={async () => (await import("./this_phone.tsx")).ThisPhone} />,
   Standing,
   Photo,
 });
 SCREENS["say"] = { where: "over", load: async () => Say, content: Say };
-SCREENS["devices"] = SCREENS["notes"] = { where: "whole", hasMessages: true, load: async () => (await import("./this_phone.tsx")).ThisPhone };
 // "This device" would be taken for the phone.
 Object.assign(texts.thought, words.ofThought);
 Object.assign(texts.shell, words.ofAll);
 
 export async function main(): Promise<void> {
   document.documentElement.lang = texts.language;
+  followTheme();
   [isReady.value, isReachable.value] = [true, false];
   await Promise.all([readKept(), readOutbox(), readPairing()]);
   followPlaces();

@@ -44,12 +44,12 @@ export function Standing() {
     <aside aria-label={words.thisPhone}>
       <div class="phone-line" role="status">
         {isAway && (
-          <a href={addressTo("devices")}>
+          <a href={addressTo("settings", "devices")}>
             {words.ways[way.value]} {count > 0 && <strong>{words.fewWaiting(count)}</strong>} {age}
           </a>
         )}
         {!isAway && allWaiting.value.some(({ space }) => space && refusals.value.has(space)) && (
-          <a href={addressTo("devices")}>
+          <a href={addressTo("settings", "devices")}>
             <strong>{words.someRefused}</strong>
           </a>
         )}

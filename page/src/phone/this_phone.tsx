@@ -6,9 +6,7 @@ import { Question } from "../shell/dialogs.tsx";
 import { Button, Headline } from "../shell/pieces.tsx";
 import { Attention } from "../devices/attention.tsx";
 import { useSyncStatus } from "../shell/sync_status.ts";
-import { safety } from "../shell/top_bar.tsx";
-import { hasShared } from "../spaces/current.ts";
-import { Roots } from "../spaces/roots.tsx";
+import { safety } from "../shell/status_line.tsx";
 import { keptCount, keptNotes, megabytes, refresh, setSize } from "./kept.ts";
 import { link, unpair, way } from "./linking.ts";
 import { localNetworkAccess } from "./local_network.ts";
@@ -31,11 +29,10 @@ export function ThisPhone() {
   };
   return (
     <div class="devices">
-      <Headline more={words.ways[way.value]}>{count > 0 ? words.waiting(count) : words.allGiven}</Headline>
+      <Headline as="h2" more={words.ways[way.value]}>{count > 0 ? words.waiting(count) : words.allGiven}</Headline>
       {isDenied && way.value !== "door" && <p class="error-line">{words.networkDenied}</p>}
       <div class="devices-parts">
         {count > 0 && <Waiting />}
-        {hasShared.value && <Roots />}
         <Part title={words.kept} about={`${words.keptAbout(keptCount.value)} ${link.value ? "" : age}`}>
           <p class="phone-sizes">
             {SIZES.map((size) => (

@@ -13,7 +13,7 @@ import { fitHeight } from "../shell/field_height.ts";
 import { takeTypedAhead } from "../shell/keys.ts";
 import { ModelOffer } from "../shell/model_offer.tsx";
 import { useAttempt } from "../shell/notice.tsx";
-import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";
+import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { type Place, go } from "../shell/route.ts";
 import { canEdit, hasShared, space } from "../spaces/current.ts";
@@ -51,7 +51,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const meant = hits.filter((hit) => !shown.items.some(({ node }) => node.key === hit.node.key)).slice(0, MOST_MEANT);
   const elsewhere = useElsewhere(words, isAll ? filters : null);
   const mayKeep = !isAll && canEdit.value;
-  const name = canEdit.value ? texts.say.name : texts.say.onlyFind;
+  const name = texts.say.name;
   const here = hasShared.value && space.value ? nameOfSpace(space.value) : texts.say.before;
   const isEmpty = words === "";
   const isAway = !isReachable.value && !abilities.canWorkOffline;
@@ -231,7 +231,6 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       )}
       {mayKeep && abilities.hasKeyboard && <p class="say-keys faint">{finding.keys}</p>}
       {abilities.canAdminister && <ModelOffer />}
-      <FromScript>{`fractality add "…"\nfractality search "…"`}</FromScript>
       {told && circle && <Tell node={told} circle={circle} onClose={() => go("thought", told.key)} />}
     </section>
   );

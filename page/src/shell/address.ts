@@ -15,10 +15,19 @@ export const BY_HASH = "t";
 const TOKEN = "~";
 const TAB = Math.random().toString(36).slice(2, 6);
 /** Screens whose further names are words of the program. */
-const PLAIN = new Set(["alive", BY_HASH]);
+const PLAIN = new Set(["alive", "settings", BY_HASH]);
 
 /** Other screens that show one thought. Their names follow its hash. */
 const VIEWS = new Set(["mind-map", "neighbourhood"]);
+
+/** Where the addresses of earlier releases lead. */
+const MOVED = new Map<string, Place>([
+  ["land", ["graph"]],
+  ["devices", ["settings", "devices"]],
+  ["notes", ["settings", "folders"]],
+  ["spaces", ["settings", "sharing"]],
+  ["alive/trash", ["trash"]],
+]);
 
 const tokens = new Map<string, string>();
 /** The name behind each token, and the key behind each hash. */
@@ -42,15 +51,20 @@ export function addressTo(...[screen, ...names]: Place): string {
 
 /** Returns the address as the browser shows and keeps it. */
 export function shownAddress(place: Place): string {
-  return place[0] === "land" ? "" : addressTo(...place).replace(/\/~.*/, "");
+  return place[0] === "home" ? "" : addressTo(...place).replace(/\/~.*/, "");
 }
 
-/** Returns the place that a hash names. Without one it is the land. Scripts may write `#/thought/KEY`. */
+/** Returns the place that a hash names. Without one it is the home screen. Scripts may write `#/thought/KEY`. */
 export function placeOf(hash: string): Place {
   const [, screen = "", ...parts] = hash.startsWith("#/") ? hash.split("/") : [];
   const names = parts.flatMap((part) => (isToken(part) ? (meant.get(part) ?? []) : decoded(part)));
   const key = screen === BY_HASH ? meant.get(names[0] ?? "") : undefined;
-  return key === undefined ? [screen || "land", ...names] : placeOfThought(key, names.slice(1));
+  return key === undefined ? currentPlace([screen || "home", ...names]) : placeOfThought(key, names.slice(1));
+}
+
+/** Returns a place, or the one that has replaced it. */
+export function currentPlace(place: Place): Place {
+  return MOVED.get(place[0]) ?? MOVED.get(place.join("/")) ?? place;
 }
 
 /** Returns the place of a thought, given the names behind its hash. */

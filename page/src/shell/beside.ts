@@ -8,17 +8,19 @@ import { texts } from "../texts/texts.ts";
 import { nameOf } from "./reading.ts";
 import { remembered } from "./remembered.ts";
 import { place } from "./route.ts";
+import { sidePane } from "./side_pane.ts";
 
 const LONGEST_TITLE = 80;
 
-export const hasTree = remembered("tree");
+const sidebar = sidePane("sidebar", 761);
+export const hasTree = sidebar.isOpen;
+/** Whether the sidebar covers the screen when it is open. */
+export const isNarrow = sidebar.covers;
 /** Whether somebody has just opened the tree; when the page is loaded, it only is there. */
 export const wantsFocus = signal(false);
 export const dialog = signal<"palette" | "keys" | null>(null);
 /** Browsers keep titles in a file that is not encrypted. */
 export const hidesTitles = remembered("no-titles");
-/** Whether the person has read what energy is. */
-export const knowsEnergy = remembered("knows-energy");
 /** The thought that is open. */
 export const opened = signal<NodeDocument | null>(null);
 /** The name of the map that is open. */
@@ -26,13 +28,13 @@ export const mapTitle = signal<string | null>(null);
 
 const title = computed(() => {
   const names: Record<string, string> = {
-    alive: texts.alive.lists,
+    alive: texts.sidebar.activity,
     say: texts.say.name,
-    devices: texts.shell.devices,
+    graph: texts.shell.land,
+    trash: texts.alive.kinds.trash.name,
+    settings: texts.sidebar.settings,
     circles: texts.circles.name,
-    spaces: texts.shell.spaces,
-    time: texts.alive.weeks,
-    notes: texts.shell.inAndOut,
+    time: texts.sidebar.patterns,
   };
   const [screen] = place.value;
   if (screen === "thought" && opened.value !== null && !hidesTitles.value) {

@@ -1,38 +1,33 @@
-// The frame around all screens: top bar, land, lists, the open screen, tabs.
+// The frame around all screens: the sidebar, the open screen, and dialogs.
 
 import { computed } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import { session } from "../api/session.ts";
 import { spaceId } from "../api/space.ts";
-import { Resting, useAnswer } from "../api/use_answer.ts";
-import { ConflictsCard } from "../conflicts/card.tsx";
-import { ErasureCard } from "../erasing/card.tsx";
+import { Resting } from "../api/use_answer.ts";
 import { erasing } from "../erasing/erasing.ts";
+import { phraseRequest } from "../first_run/phrase_request.ts";
 import { isReady, setup } from "../first_run/setup.ts";
-import { Land } from "../land/land.tsx";
-import { Lists } from "../lists/lists.tsx";
-import { FolderCards } from "../notes/cards.tsx";
 import { followDrops } from "../notes/dropping.ts";
 import { type Screen, type ScreenProps, screenOf } from "../screens.ts";
 import { followSpaces, hasShared, listProblem, space, spaces } from "../spaces/current.ts";
-import { Strip } from "../time/strip.tsx";
+import { loadMessages } from "../texts/messages.ts";
+import { texts } from "../texts/texts.ts";
 import { arranging } from "../tree/arranging.ts";
-import { dialog, followTitle, hasTree } from "./beside.ts";
-import { EmbeddingProgress } from "./embedding_progress.tsx";
+import { NewNote } from "../tree/name_form.tsx";
+import { dialog, followTitle, hasTree, isNarrow } from "./beside.ts";
 import { followKeys } from "./keys.ts";
 import { Later } from "./later.tsx";
 import { loadPart } from "./loading.ts";
-import { NoticeLine, tellNotLoaded } from "./notice.tsx";
+import { focused } from "./menu.tsx";
+import { NoticeLine } from "./notice.tsx";
 import { ErrorLine } from "./pieces.tsx";
-import { addressTo, place } from "./route.ts";
+import { behind, goBack, place } from "./route.ts";
+import { Sidebar, Tabs } from "./sidebar.tsx";
 import { SignIn } from "./sign_in.tsx";
-import { Tabs } from "./tabs.tsx";
-import { TopBar } from "./top_bar.tsx";
-import { loadMessages } from "../texts/messages.ts";
 
 const FIRST_RUN: Screen = {
   where: "whole",
@@ -63,94 +58,108 @@ const spaceState = computed(() => {
 function InSpace() {
   useLayoutEffect(followSpaces, []);
   if (spaceState.value === "unavailable") {
-    return <Later needs={loadMessages} load={async () => (await import("../spaces/unavailable.tsx")).Unavailable} />;
+    return (
+      <Later
+        needs={loadMessages}
+        load={async () => (await import("../spaces/unavailable.tsx")).Unavailable}
+      />
+    );
   }
   return spaceState.value === "open" ? <SignedIn /> : null;
 }
 
 function SignedIn() {
-  const [name, ...names] = place.value;
-  const screen = screenOf(name);
-  const isWhole = screen?.where === "whole";
-  const hasLand = useRef(!abilities.hasQuickCapture);
-  hasLand.current ||= name !== "say"; // a phone that only catches a thought paints no land
+  const isSearching = place.value[0] === "say";
+  const [name = "", ...names] = (isSearching ? behind.value : place.value) ?? [];
+  const screen = name === "graph" || name === "" ? undefined : (screenOf(name) ?? screenOf("home"));
+  const hasGraph = useRef(false);
+  hasGraph.current ||= name === "graph";
   useLayoutEffect(followKeys, []); // somebody may press `/` at once
   useEffect(followDrops, []);
   useEffect(followTitle, []);
-  useReturn();
   return (
     <>
-      {hasShared.value && <Later load={async () => (await import("../spaces/line.tsx")).SpaceLine} />}
-      <TopBar />
-      {hasTree.value && <Later load={async () => (await import("../tree/tree.tsx")).Tree} />}
-      <main class={isWhole ? "whole" : "over"}>
-        {/* The land stays while it is hidden, so that it is there at once. */}
-        <div class="land-place" hidden={isWhole}>
-          {/* The lists come first, so that they ask first: they are there sooner than the land. */}
-          <div class="land-beside" hidden={screen !== undefined}>
-            <Resting.Provider value={isWhole}>
-              {hasLand.current && !hasTree.value && <Lists />}
-              {hasLand.current && <Strip />}
-            </Resting.Provider>
-          </div>
-          {hasLand.current && <Land />}
+      {hasShared.value && (
+        <Later load={async () => (await import("../spaces/line.tsx")).SpaceLine} />
+      )}
+      <Sidebar />
+      <main class={screen?.where ?? "over"} inert={isNarrow.value && hasTree.value}>
+        <div inert={isSearching} aria-hidden={isSearching || undefined}>
+          {/* The graph stays while it is hidden, so that it keeps its zoom. */}
+          {hasGraph.current && (
+            <div class="land-place" hidden={name !== "graph"}>
+              <Resting.Provider value={name !== "graph"}>
+                <Later load={async () => (await import("../land/graph.tsx")).Graph} />
+              </Resting.Provider>
+            </div>
+          )}
+          {screen && <Opened key={name} screen={screen} names={names} />}
         </div>
-        {screen && <Opened key={name} screen={screen} names={names} />}
-        <div class="cards" hidden={screen !== undefined}>
-          {screen === undefined && <ConflictsCard />}
-          {screen === undefined && abilities.canAdminister && <ErasureCard />}
-          {screen === undefined && abilities.canAdminister && <FolderCards />}
-          {screen === undefined && abilities.canAdminister && <ModelCard />}
-          {screen === undefined && abilities.canAdminister && <EmbeddingProgress />}
-        </div>
+        {isSearching && <Search />}
       </main>
       {dialog.value === "palette" && <Later load={async () => (await loadPalette()).Palette} />}
       {dialog.value === "keys" && <Later load={async () => (await loadPalette()).Keys} />}
-      {erasing.value && <Later needs={loadMessages} load={async () => (await import("../erasing/erase.tsx")).Erase} />}
-      {arranging.value && <Later load={async () => (await import("../tree/dialogs.tsx")).ArrangingDialog} />}
+      {erasing.value && (
+        <Later
+          needs={loadMessages}
+          load={async () => (await import("../erasing/erase.tsx")).Erase}
+        />
+      )}
+      {arranging.value?.what === "new" && <NewNote />}
+      {arranging.value && arranging.value.what !== "new" && (
+        <Later load={async () => (await import("../tree/dialogs.tsx")).ArrangingDialog} />
+      )}
+      {phraseRequest.value && (
+        <Later load={async () => (await import("../first_run/phrase.tsx")).PhraseDialog} />
+      )}
       {phone && <phone.Standing />}
       <NoticeLine />
-      <Tabs current={name} />
+      <Tabs />
     </>
   );
 }
 
-/** Loads the offer of a model only where one is missing; it stays to tell that the model has come. */
-function ModelCard() {
-  const { value } = useAnswer("GET /v1/models", {}, ({ type }) => type === "embedding.progress");
-  const isMissing = value?.items.some((each) => each.is_wanted && each.state !== "installed");
-  const [Offer, setOffer] = useState<ComponentType<{ isCard: boolean }> | null>(null);
-  useEffect(() => {
-    if (isMissing) {
-      // It needs no later texts, which `loadPart` would add to the start.
-      import("./model_offer.tsx").then((loaded) => setOffer(() => loaded.ModelOffer), tellNotLoaded);
-    }
-  }, [isMissing]);
-  return Offer && <Offer isCard />;
-}
-
-/** Who closes a thought goes on by keyboard at the link to it. */
-function useReturn(): void {
-  const last = useRef(place.value);
-  useEffect(() => {
-    if (place.value[0] === "land" && document.activeElement === document.body) {
-      const from = addressTo(...last.current);
-      const links = [...document.querySelectorAll<HTMLElement>("main a")];
-      links.find((each) => each.getAttribute("href") === from)?.focus({ preventScroll: true });
-    }
-    last.current = place.value;
-  }, [place.value]);
+/** Stands over the screen, and gives the focus back to it. */
+function Search() {
+  const [opener] = useState(focused);
+  useEffect(
+    () => () => {
+      requestAnimationFrame(() => {
+        if (document.activeElement === document.body && opener instanceof HTMLElement) {
+          opener.focus({ preventScroll: true });
+        }
+      });
+    },
+    [],
+  );
+  return (
+    <div class="say-place">
+      <h1>{texts.sidebar.search}</h1>
+      <button
+        type="button"
+        class="say-backdrop"
+        tabIndex={-1}
+        aria-label={texts.common.close}
+        onClick={goBack}
+      />
+      <Opened screen={screenOf("say") as Screen} names={place.value.slice(1)} />
+    </div>
+  );
 }
 
 function Opened({ screen, names }: { screen: Screen; names: readonly string[] }) {
-  const [Content, setContent] = useState<ComponentType<ScreenProps> | null>(() => screen.content ?? null);
+  const [Content, setContent] = useState<ComponentType<ScreenProps> | null>(
+    () => screen.content ?? null,
+  );
   const [problem, setProblem] = useState<Problem | null>(null);
   useEffect(() => {
-    loadPart(screen.load, screen.hasMessages ? loadMessages : undefined).then((loaded) => setContent(() => loaded), setProblem);
+    if (screen.content) {
+      return;
+    }
+    loadPart(screen.load, screen.hasMessages ? loadMessages : undefined).then(
+      (loaded) => setContent(() => loaded),
+      setProblem,
+    );
   }, [screen]);
-  return Content === null ? (
-    <ErrorLine problem={problem} />
-  ) : (
-    <Content names={names} />
-  );
+  return Content === null ? <ErrorLine problem={problem} /> : <Content names={names} />;
 }

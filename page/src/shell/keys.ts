@@ -1,12 +1,13 @@
 // Keys that work everywhere. `palette/texts.ts` lists them for people.
 
 import { canEdit } from "../spaces/current.ts";
-import { dialog, hasTree, wantsFocus } from "./beside.ts";
+import { askForNote } from "../tree/arranging.ts";
+import { dialog, hasTree, isNarrow, wantsFocus } from "./beside.ts";
 import { isComposing } from "./composing.ts";
 import { latinKey } from "./keyboard_layout.ts";
 import { loadPart } from "./loading.ts";
 import { attempt } from "./notice.tsx";
-import { go, place } from "./route.ts";
+import { go, goBack, place } from "./route.ts";
 import { undoByKey } from "./undo.ts";
 import { writingAhead } from "./written_ahead.ts";
 
@@ -49,17 +50,17 @@ function commandOf(event: KeyboardEvent): (() => unknown) | undefined {
     // A Mac makes a sign of Alt with a letter, which one may want to write.
     const typed = /Mac/.test(navigator.platform) ? key : latinKey(event);
     const letter = /^[a-z]$/.test(typed) ? typed : isFree && /^Key/.test(code) ? code.slice(3).toLowerCase() : "";
-    return isControl ? undefined : { b: toggleTree, t: canEdit.value ? openToday : undefined }[letter];
+    return isControl ? undefined : { b: toggleTree, n: canEdit.value ? askForNote : undefined, t: canEdit.value ? openToday : undefined }[letter];
   }
   if (isControl) {
-    return event.shiftKey ? undefined : { o: say, p: openPalette, z: isFree && canEdit.value ? undoByKey : undefined }[latinKey(event)];
+    return event.shiftKey ? undefined : { o: say, ",": () => go("settings"), p: openPalette, z: isFree && canEdit.value ? undoByKey : undefined }[latinKey(event)];
   }
   if (ahead !== null && (key.length === 1 || key === "Enter")) {
     return () => (ahead += key !== "Enter" ? key : event.shiftKey ? "\n" : "\r");
   }
   if (key === "Escape") {
     ahead = null;
-    return place.value[0] === "land" ? undefined : () => go("land");
+    return isNarrow.value && hasTree.value ? toggleTree : ["say", "settings"].includes(place.value[0]) ? goBack : undefined;
   }
   return isFree ? { "/": say, "?": () => (dialog.value = "keys") }[key] : undefined;
 }

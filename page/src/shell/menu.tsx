@@ -211,7 +211,7 @@ function withoutIdleSeparators(entries: readonly MenuEntry[]): (MenuItem | "sepa
 }
 
 /** Returns the element with the focus, also in a shadow root such as the editor's. */
-function focused(): Element | null {
+export function focused(): Element | null {
   let element = document.activeElement;
   while (element?.shadowRoot?.activeElement) {
     element = element.shadowRoot.activeElement;

@@ -47,7 +47,7 @@ export function Button({ kind = "quiet", disabled = false, name, isPressed, onCl
 }
 
 /** Begins a screen or a step of one: its news in large type. */
-export function Headline({ children, more }: { children: string; more?: string }) {
+export function Headline({ children, more, as: Heading = "h1" }: { children: string; more?: string; as?: "h1" | "h2" }) {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (document.activeElement === document.body) {
@@ -55,9 +55,9 @@ export function Headline({ children, more }: { children: string; more?: string }
     }
   }, []);
   return (
-    <h1 ref={heading} class="headline" tabIndex={-1}>
+    <Heading ref={heading} class="headline" tabIndex={-1}>
       <span dir="auto">{children}</span> {more && <span class="headline-more">{more}</span>}
-    </h1>
+    </Heading>
   );
 }
 
@@ -68,13 +68,14 @@ interface ThoughtLineProps {
   node: ShortNode;
   /** Where in its text it opens: `#Heading`, `#^block`, `?words`, or `!` for the end. */
   at?: string | undefined;
+  screen?: string;
   children?: ComponentChildren;
 }
 
 /** A thought in a list: its light, its label as text, and what `children` add. */
-export function ThoughtLine({ node, at, children }: ThoughtLineProps) {
+export function ThoughtLine({ node, at, screen = "thought", children }: ThoughtLineProps) {
   return (
-    <a class="thought-line" href={addressTo("thought", node.key, ...(at ? [at] : []))}>
+    <a class="thought-line" href={addressTo(screen, node.key, ...(at ? [at] : []))}>
       <Ember atp={node.energy.atp} />
       <span class="said" dir="auto">
         {nameOf(node)}

@@ -35,7 +35,7 @@ export function SpaceCard({ space }: { space: Space }) {
       <h2 dir="auto">
         <a
           class="space-link"
-          href={idOf(space) === spaceId ? addressTo("land") : pageOf(idOf(space))}
+          href={idOf(space) === spaceId ? addressTo("home") : pageOf(idOf(space))}
         >
           {name}
         </a>

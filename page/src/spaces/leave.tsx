@@ -30,7 +30,7 @@ export function Leave({ space, onClose }: { space: Space; onClose: () => void })
       return;
     }
     if (space.id === spaceId) {
-      location.replace(pageOf(null) + addressTo("spaces"));
+      location.replace(pageOf(null) + addressTo("settings", "sharing"));
     } else {
       tell(words.leave.done(name));
       await readSpaces();

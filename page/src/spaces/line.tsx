@@ -21,7 +21,7 @@ export function SpaceLine() {
   return (
     <>
       <aside class={`space-line ${kind}`} aria-label={words.whoReads}>
-        <a href={addressTo("spaces")} title={all}>
+        <a href={addressTo("settings", "sharing")} title={all}>
           <strong dir="auto">{nameOfSpace(shown)}</strong>
           <span class="space-wide">{all}</span>
           <span class="space-narrow">{few}</span>

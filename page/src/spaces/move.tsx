@@ -67,7 +67,7 @@ function Target({ node }: { node: NodeDocument }) {
     }
     const given = { path: { key: node.key }, body: { to: target.id } };
     const { key } = await ask("POST /v1/nodes/{key}/move", given);
-    go("land");
+    go("home");
     moved.value = { original: node.key, to: target, key };
   };
   return (

@@ -10,7 +10,7 @@ export function Roots() {
   return (
     <section class="space-roots" aria-label={words.title}>
       <h2 class="kind">
-        <a class="space-roots-title" href={addressTo("spaces")}>
+        <a class="space-roots-title" href={addressTo("settings", "sharing")}>
           {words.title}
         </a>
       </h2>
@@ -18,7 +18,7 @@ export function Roots() {
         {spaces.value?.map((each) => (
           <li key={each.id} class={each.personal ? "tree-row" : "tree-row is-shared"}>
             <a
-              href={each === space.value ? addressTo("land") : pageOf(idOf(each))}
+              href={each === space.value ? addressTo("home") : pageOf(idOf(each))}
               aria-current={each === space.value ? "true" : undefined}
               dir="auto"
               {...(each !== space.value && isWritable(each) && dropsFor(each))}

@@ -30,7 +30,7 @@ export function ShareFolder({ path, onClose }: { path: string; onClose: () => vo
     const to = chosen === NEW ? await found({ name, member: member.trim() }) : chosen;
     setChosen(to); // a second try must not make another space
     await ask("POST /v1/spaces/share", { body: { path, to, with_embedded: withEmbedded } });
-    go("spaces");
+    go("settings", "sharing");
   };
   const options = [
     { value: NEW, name: words.share.newSpace(name), means: words.share.newMeans },

@@ -24,7 +24,9 @@ export function Spaces(_: ScreenProps) {
   }
   return (
     <div class="spaces">
-      <Headline more={words.headlineMore}>{words.headline}</Headline>
+      <Headline as="h2" more={words.headlineMore}>
+        {words.headline}
+      </Headline>
       {abilities.canAdminister && (
         <div class="space-ways">
           <Button kind="main" onClick={() => setFounding(true)}>

@@ -16,7 +16,7 @@ export function Unavailable() {
       <h1>{title}</h1>
       <p role="alert">{why}</p>
       <p>
-        <a href={pageOf(null) + addressTo("spaces")}>{words.toSpaces}</a>
+        <a href={pageOf(null) + addressTo("settings", "sharing")}>{words.toSpaces}</a>
       </p>
     </main>
   );

@@ -1,9 +1,11 @@
 // The menu of a note, and the dialog that one of its entries has opened.
 
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { MenuButton } from "../shell/menu.tsx";
 import { usePins } from "../tree/pins.ts";
+import { useOpened, usePulseByEdits } from "./life.tsx";
 import { type NoteMenuContext, noteMenu } from "./note_menu.tsx";
+import { noteActions } from "./open_note.ts";
 import { words } from "./texts.ts";
 
 type Dialog = Parameters<NoteMenuContext["show"]>[0];
@@ -12,9 +14,18 @@ export function Actions(given: Omit<NoteMenuContext, "isPinned" | "show">) {
   const [dialog, setDialog] = useState<Dialog | null>(null);
   const isPinned = usePins().some(({ key }) => key === given.node.key);
   const context = { ...given, isPinned, show: (shown: Dialog) => setDialog(() => shown) };
+  const entries = noteMenu(context);
+  useOpened(given.node);
+  usePulseByEdits(given.node);
+  useLayoutEffect(() => {
+    noteActions.value = entries;
+    return () => {
+      noteActions.value = [];
+    };
+  });
   return (
     <>
-      <MenuButton name={words.actions} class="sheet-tool" entries={noteMenu(context)} />
+      <MenuButton name={words.actions} class="sheet-tool" entries={entries} />
       {dialog?.(() => setDialog(null), context)}
     </>
   );

@@ -5,11 +5,11 @@ import { ask } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { knowsEnergy, opened } from "../shell/beside.ts";
+import { opened } from "../shell/beside.ts";
 import { Ember } from "../shell/ember.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { canEdit } from "../spaces/current.ts";
-import { figure, texts } from "../texts/texts.ts";
+import { figure, laterTexts, texts } from "../texts/texts.ts";
 import { beginOfWeeks, pulsesByWeek } from "./weeks.ts";
 
 const STEP = 11; // from bar to bar, in pixels
@@ -21,33 +21,17 @@ const pulsed = new Map<string, number>();
 
 export function Life({ node }: { node: NodeDocument }) {
   const { key, energy } = node;
-  useOpened(node);
-  usePulseByEdits(node);
   return (
-    <>
+    <section aria-label={laterTexts().panel.energy}>
       <div class="thought-life">
         <Ember atp={energy.atp} />
-        <button type="button" class="life-energy" aria-expanded={!knowsEnergy.value} onClick={explain}>
-          {texts.thought.energy(figure(energy.atp))}
-        </button>
+        <span class="life-energy">{texts.thought.energy(figure(energy.atp))}</span>
         <Weeks of={key} />
         {canEdit.value && <Button onClick={() => pulse(key)}>{texts.thought.pulse}</Button>}
       </div>
-      {knowsEnergy.value || (
-        <p class="life-hint">
-          {texts.thought.whatIsEnergy}{" "}
-          <Button kind="text" onClick={explain}>
-            {texts.thought.understood}
-          </Button>
-        </p>
-      )}
-    </>
+      <p class="life-hint">{texts.thought.whatIsEnergy}</p>
+    </section>
   );
-}
-
-function explain(): void {
-  knowsEnergy.value = !knowsEnergy.value;
-  document.querySelector<HTMLElement>(".life-energy")?.focus();
 }
 
 export function pulse(key: string): Promise<unknown> {
@@ -55,7 +39,7 @@ export function pulse(key: string): Promise<unknown> {
 }
 
 /** Lets the tab, the tree and the palette know what is open. */
-function useOpened(node: NodeDocument): void {
+export function useOpened(node: NodeDocument): void {
   useEffect(() => {
     opened.value = node;
   }, [node]);
@@ -63,7 +47,7 @@ function useOpened(node: NodeDocument): void {
 }
 
 /** What somebody edits comes alive. Other devices and programs give their own pulses. */
-function usePulseByEdits({ key }: NodeDocument): void {
+export function usePulseByEdits({ key }: NodeDocument): void {
   useEffect(() => {
     const onEdit = (event: Event) => {
       const isHere = event.target instanceof Element && event.target.closest(".thought-text, .sheet-title");

@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { abilities } from "../api/abilities.ts";
 import { ask } from "../api/client.ts";
-import type { CircleDocument, DeviceDocument, NodeDocument } from "../api/schema.ts";
+import type { CircleDocument, NodeDocument } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
 import { AskingMap } from "../circles/asking_map.tsx";
 import { words as mapWords } from "../circles/map_texts.ts";
@@ -16,18 +16,17 @@ import { go } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { canEdit } from "../spaces/current.ts";
 import { moveCommands } from "../spaces/move.tsx";
-import { texts } from "../texts/texts.ts";
+import { laterTexts, texts } from "../texts/texts.ts";
 import { askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
 import { arrange } from "../tree/texts.ts";
 import { pulse } from "./life.tsx";
 import { outputCommands } from "./open_note.ts";
-import { Past } from "./past.tsx";
+import { showTab } from "./panel_state.ts";
 
 export interface NoteMenuContext {
   node: NodeDocument;
   isPinned: boolean;
-  devices: readonly DeviceDocument[];
   circles: readonly CircleDocument[];
   /** Renders a dialog until it calls `close`. */
   show: (dialog: (close: () => void, now: NoteMenuContext) => VNode) => void;
@@ -41,20 +40,20 @@ export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): Me
   return [
     { name: mindMapWords.openMap, run: () => go("mind-map", key) },
     { name: mindMapWords.openNeighbourhood, run: () => go("neighbourhood", key) },
+    { name: laterTexts().panel.showInGraph, run: () => go("graph", key) },
     "separator",
     mayEdit && {
-      name: texts.thought.pin,
-      isChecked: isPinned,
+      name: texts.common.rename,
+      run: () => document.querySelector<HTMLElement>(".sheet-rename")?.click(),
+    },
+    mayEdit && {
+      name: isPinned ? laterTexts().palette.does.unpin : laterTexts().palette.does.pin,
       run: () => setPinned(key, !isPinned),
     },
     mayEdit && { name: arrange.move, run: () => askToMove([node]) },
     ...moveCommands(node),
     mayEdit && { name: texts.thought.pulse, run: () => pulse(key) },
-    {
-      name: texts.past.title,
-      run: () =>
-        show((close, now) => <Past node={now.node} devices={now.devices} onClose={close} />),
-    },
+    { name: texts.past.title, run: () => showTab("history") },
     "separator",
     ...outputCommands(node),
     "separator",
@@ -74,7 +73,7 @@ export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): Me
     mayErase && {
       name: erasingWords.buttons.thoughts,
       run: () => {
-        erasing.value = { what: "thoughts", keys: [key], afterwards: () => go("land") };
+        erasing.value = { what: "thoughts", keys: [key], afterwards: () => go("home") };
       },
     },
     mayErase && {
@@ -88,15 +87,6 @@ export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): Me
 
 async function remove(key: string): Promise<void> {
   await ask("DELETE /v1/nodes/{key}", { path: { key } });
-  go("land");
-  requestAnimationFrame(focusLand);
+  go("home");
   await tellUndoable(texts.several.deleted(1), () => go("thought", key));
-}
-
-/** The button that had the focus has gone with its sheet, and the link to the thought goes, too. */
-function focusLand(): void {
-  const main = document.querySelector("main");
-  main?.setAttribute("tabindex", "-1");
-  main?.addEventListener("blur", () => main.removeAttribute("tabindex"), { once: true });
-  main?.focus({ preventScroll: true });
 }

@@ -8,12 +8,16 @@ import type { OpenEditor } from "../editor/editor.ts";
 import type { Printer } from "../editor/rendering/printing.ts";
 import { download } from "../shell/download.ts";
 import { loadPart } from "../shell/loading.ts";
+import type { MenuEntry } from "../shell/menu.tsx";
 import { tell } from "../shell/notice.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { allStored } from "../shell/saving.tsx";
 import { words } from "./texts.ts";
 
 const MOST_LETTERS = 60; // of the name of a file
+
+/** The menu of the open note, which the palette offers, too. */
+export const noteActions = signal<readonly MenuEntry[]>([]);
 
 /** Null until the editor of the open note is there. */
 const printer = signal<Printer | null>(null);

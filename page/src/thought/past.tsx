@@ -1,93 +1,145 @@
-// The earlier versions of a thought; each can come back.
+// The versions of a note. Each shows what it changed, and can be restored.
 
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
-import type { ChangeDocument, DeviceDocument, NodeDocument } from "../api/schema.ts";
-import { useAnswer, useLast } from "../api/use_answer.ts";
+import type { ChangeDocument, DeviceDocument, DiffPart, NodeDocument } from "../api/schema.ts";
+import { changesEdges, erases, useAnswer, useLast } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
-import { nameOf, readable } from "../shell/reading.ts";
+import { readable } from "../shell/reading.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { canEdit, space } from "../spaces/current.ts";
-import { ago, texts } from "../texts/texts.ts";
+import { ago, clock, dayName, laterTexts, texts } from "../texts/texts.ts";
 
 const FIRST_ASKED = 50;
 const MOST_ASKED = 1000; // the daemon answers no more
+const words = laterTexts().panel;
 
-interface PastProps {
+export function Past({
+  node: { key },
+  devices,
+}: {
   node: NodeDocument;
   devices: readonly DeviceDocument[];
-  onClose: () => void;
-}
-
-export function Past({ node: { key }, devices, onClose }: PastProps) {
-  const [chosen, setChosen] = useState<ChangeDocument["id"] | null>(null);
+}) {
+  const [chosen, setChosen] = useState<number | null>(null);
   const [limit, setLimit] = useState(FIRST_ASKED);
-  const { value, problem } = useAnswer("GET /v1/nodes/{key}/history", { path: { key }, query: { limit } });
+  const { value, problem } = useAnswer(
+    "GET /v1/nodes/{key}/history",
+    { path: { key }, query: { limit, derived: false } },
+    (event) => event.key === key || changesEdges(key)(event) || erases(event),
+  );
   const history = useLast(value);
-  const changes = (history?.items ?? []).filter(({ changed }) => !changed.includes("created"));
+  const changes = history?.items ?? [];
+  const at = changes.findIndex(({ id }) => id === chosen);
   return (
-    <Dialog title={texts.past.title} onClose={onClose}>
+    <>
       <ErrorLine problem={problem} />
-      {history && changes.length === 0 && <p class="faint">{texts.past.none}</p>}
       <ul class="past">
         {changes.map((change) => (
           <li key={change.id}>
-            <button type="button" aria-expanded={change.id === chosen} onClick={() => setChosen(change.id === chosen ? null : change.id)}>
+            <button type="button" onClick={() => setChosen(change.id)}>
               <span>
-                {texts.past.changed(change.changed)}
-                {change.text && (
-                  <small class="past-words" dir="auto">
-                    {change.text.removed && <del>{readable(change.text.removed)}</del>}{" "}
-                    {change.text.added && <ins>{readable(change.text.added)}</ins>}
-                  </small>
-                )}
+                {isFirst(change) ? words.firstVersion : texts.past.changed(change.changed)}
               </span>
-              <small>{[ago(change.time), change.member ?? whereOf(change.device, devices)].filter(Boolean).join(", ")}</small>
+              {change.text && (
+                <small class="past-words" dir="auto">
+                  {change.text.removed && <del>{readable(change.text.removed)}</del>}{" "}
+                  {change.text.added && <ins>{readable(change.text.added)}</ins>}
+                </small>
+              )}
+              <small>
+                {[ago(change.time), change.member ?? whereOf(change.device, devices)]
+                  .filter(Boolean)
+                  .join(", ")}
+              </small>
             </button>
-            {change.id === chosen && <Version of={key} before={change} onRestored={onClose} />}
           </li>
         ))}
       </ul>
-      <div class="dialog-ways">
-        {history?.next && limit < MOST_ASKED && (
-          <Button onClick={() => setLimit(MOST_ASKED)}>{texts.past.earlier}</Button>
+      {history?.next && limit < MOST_ASKED && (
+        <Button onClick={() => setLimit(MOST_ASKED)}>{texts.past.earlier}</Button>
+      )}
+      {value?.next && limit === MOST_ASKED && <p class="faint">{words.newestOnly(limit)}</p>}
+      {changes[at] && (
+        <Version
+          of={key}
+          change={changes[at]}
+          next={changes[at - 1]?.id ?? null}
+          onClose={() => setChosen(null)}
+        />
+      )}
+    </>
+  );
+}
+
+function isFirst({ changed }: ChangeDocument): boolean {
+  return changed.includes("created");
+}
+
+interface VersionProps {
+  of: string;
+  /** The change that made this version. */
+  change: ChangeDocument;
+  /** The change that replaced it, by which the daemon names it; null for the current one. */
+  next: number | null;
+  onClose: () => void;
+}
+
+function Version({ of: key, change, next, onClose }: VersionProps) {
+  const query = { old: isFirst(change) ? next : change.id, new: next };
+  const { value: diff, problem } = useAnswer(
+    "GET /v1/nodes/{key}/diff",
+    { path: { key }, query },
+    erases,
+  );
+  const box = useRef<HTMLElement>(null);
+  useLayoutEffect(
+    () => box.current?.querySelector("del, ins")?.scrollIntoView({ block: "center" }),
+    [diff === null],
+  );
+  const restore = async () => {
+    await ask("POST /v1/nodes/{key}/history/{change}/restore", {
+      path: { key, change: String(next) },
+    });
+    onClose();
+    await tellUndoable(texts.past.restored);
+  };
+  const title =
+    next === null ? words.currentVersion : `${dayName(change.time)}, ${clock(change.time)}`;
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <p class="soft">{isFirst(change) ? words.firstVersion : words.aboutDiff}</p>
+      <ErrorLine problem={problem} />
+      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it */}
+      <article ref={box} class="past-version" tabIndex={0}>
+        {diff && problem === null && (
+          <>
+            <h3 dir="auto">{marked(diff.label)}</h3>
+            <p class="past-properties">{marked(diff.properties)}</p>
+            <p class="past-text" dir="auto">
+              {marked(diff.body)}
+            </p>
+          </>
         )}
+      </article>
+      <div class="dialog-ways">
         <Button onClick={onClose}>{texts.common.close}</Button>
+        {canEdit.value && next !== null && !change.changed.includes("deleted") && (
+          <Button kind="main" onClick={restore}>
+            {texts.past.restore}
+          </Button>
+        )}
       </div>
     </Dialog>
   );
 }
 
-function Version({ of: key, before, onRestored }: { of: string; before: ChangeDocument; onRestored: () => void }) {
-  const path = { key, change: String(before.id) };
-  const { value: version, problem } = useAnswer("GET /v1/nodes/{key}/history/{change}", { path });
-  const restore = async () => {
-    await ask("POST /v1/nodes/{key}/history/{change}/restore", { path });
-    onRestored();
-    await tellUndoable(texts.past.restored);
-  };
-  return (
-    <div class="past-version">
-      <ErrorLine problem={problem} />
-      {version && (
-        <>
-          <p class="kind">{texts.past.before}</p>
-          <h3 dir="auto">{nameOf(version)}</h3>
-          {version.body && (
-            <div class="past-text" dir="auto" role="group" aria-label={texts.past.before} tabIndex={0}>
-              {readable(version.body)}
-            </div>
-          )}
-          {canEdit.value && (
-            <Button kind="main" onClick={restore}>
-              {texts.past.restore}
-            </Button>
-          )}
-        </>
-      )}
-    </div>
-  );
+function marked(parts: readonly DiffPart[]) {
+  return parts.map(({ kind, text }, index) => {
+    const Mark = ({ same: "span", removed: "del", added: "ins" } as const)[kind];
+    return <Mark key={index}>{readable(text)}</Mark>;
+  });
 }
 
 /** Returns the name of the device that made a change, or an empty text for this one. In a shared space: of its member. */

@@ -1,4 +1,4 @@
-// One thought: its text, its light and what is around it, on a sheet over the land.
+// One thought: its text, its menu and its panel.
 
 import { useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
@@ -9,22 +9,18 @@ import { spaceId } from "../api/space.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import { ConflictBanner } from "../conflicts/banner.tsx";
 import type { OpenEditor } from "../editor/editor.ts";
-import { Backlinks } from "../links/backlinks.tsx";
 import { useRenaming } from "../links/renaming.tsx";
 import { networkOf } from "../lists/network.ts";
 import type { ScreenProps } from "../screens.ts";
-import { FromScript } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { Sheet } from "../shell/sheet.tsx";
 import { ago, texts } from "../texts/texts.ts";
 import { Actions } from "./actions.tsx";
-import { Around } from "./around.tsx";
-import { Echoes } from "./echoes.tsx";
 import { Files, Large } from "./files.tsx";
-import { Life } from "./life.tsx";
 import { Meaning } from "./meaning.tsx";
 import { usePrinter } from "./open_note.ts";
-import { Outline } from "./outline.tsx";
+import { Panel, PanelSwitch } from "./panel.tsx";
+import { panel } from "./panel_state.ts";
 import { whereOf } from "./past.tsx";
 import { Text } from "../editor/text.tsx";
 import { canEdit } from "../spaces/current.ts";
@@ -46,31 +42,26 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
   }
   return (
     <Sheet
-      kind={texts.thought.kind(node.type, networkOf(node))}
+      kind={node.source ? [node.source.name, ...node.source.item.split("/").slice(0, -1)].join(" / ") : texts.thought.kind(node.type, networkOf(node))}
       title={node.label || texts.common.unnamed}
       subject={key}
       version={node.version}
       onRename={canEdit.value ? (label) => rename(node, label) : undefined}
-      canGrow
+      panel={panel.isOpen.value && <Panel node={node} editor={editor} devices={devices} circles={circles} />}
       tools={
         <>
-          <Outline key={`outline of ${key}`} editor={editor} />
-          <Actions key={key} node={node} devices={devices} circles={circles} />
+          <PanelSwitch />
+          <Actions key={key} node={node} circles={circles} />
         </>
       }
       foot={abilities.outbox?.isOnlyHere(key) ? abilities.outbox.onlyHereText : safetyOf(node, devices)}
     >
       <ConflictBanner of={key} />
       <Text key={key} node={node} onEditor={setEditor} />
-      <Life node={node} />
-      <Backlinks key={`backlinks of ${key}`} of={key} />
       <Files key={`files of ${key}`} node={node} />
-      <Around key={key} of={key} />
-      <Echoes node={node} circles={circles} />
       {question}
       <Meaning />
       <Large />
-      <FromScript>{`fractality show ${key}\nfractality edit ${key}\nfractality pulse ${key}`}</FromScript>
     </Sheet>
   );
 }
@@ -81,7 +72,7 @@ function Gone({ problem: { status, message } }: { problem: Problem }) {
     <Sheet title={texts.thought.gone}>
       <p class="soft">{texts.thought.goneWhy}</p>
       <p>
-        <a href={addressTo("alive", "trash")}>{texts.alive.kinds.trash.name}</a>
+        <a href={addressTo("trash")}>{texts.alive.kinds.trash.name}</a>
       </p>
     </Sheet>
   ) : (

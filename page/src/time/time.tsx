@@ -1,7 +1,6 @@
 // Twelve weeks: what somebody came back to, and what rises and falls.
 
 import { useAnswer } from "../api/use_answer.ts";
-import { ListParts } from "../lists/list_parts.tsx";
 import { ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
@@ -30,12 +29,11 @@ export function Time() {
   return (
     <div class="time">
       <News regions={regions.filter(({ id }) => known.has(id))} hasPulses={regions.length > 0} />
-      <ListParts current="weeks" />
       {regions.length > 0 && (
         <section>
           <Ridges regions={regions} first={first} />
           {moment.value !== null && (
-            <a class="time-land" href={addressTo("land")}>
+            <a class="time-land" href={addressTo("graph")}>
               {texts.time.seeLand}
             </a>
           )}

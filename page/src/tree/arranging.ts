@@ -15,6 +15,9 @@ export interface Arranged {
 
 export type Arranging =
   | { what: "move"; items: readonly Arranged[]; afterwards?: () => void }
+  | { what: "new" }
+  | { what: "delete"; items: readonly Arranged[]; files: number }
+  | { what: "place"; source: string }
   | { what: "share"; path: string }
   | { what: "space"; paths: readonly string[]; to: Space }
   | { what: "rename"; item: Arranged }
@@ -31,6 +34,15 @@ effect(() => {
 /** Returns the `place` of a new thought: a vault may want it beside the last open note. */
 export function placeOfNew(): { beside: string | null } {
   return { beside: lastOpened };
+}
+
+/** Asks for the name of a new note, which goes to the place for new notes. */
+export function askForNote(): void {
+  arranging.value = { what: "new" };
+}
+
+export function askForFolder(): void {
+  arranging.value = { what: "folder", folder: null };
 }
 
 /** Asks for the folder into which some nodes go. */

@@ -7,13 +7,13 @@ import type { TreeEntry, TreeEntries } from "../api/schema.ts";
 import { useReading } from "../api/use_answer.ts";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { addressTo, place } from "../shell/route.ts";
+import { addressTo, behind } from "../shell/route.ts";
 import { canEdit } from "../spaces/current.ts";
 import { figure } from "../texts/texts.ts";
 import { dropFolder, focusedNext, open, selected } from "./state.ts";
 import { arrange, words } from "./texts.ts";
 
-export type Kind = "folder" | "parent" | "tag";
+export type Kind = "folder" | "unfiled" | "tag";
 
 const FIRST = 200;
 const MOST_AT_ONCE = 1000;
@@ -78,8 +78,7 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: TreeEn
         ref={row}
         class={isSelected ? "tree-row tree-selected" : "tree-row"}
         data-path={path}
-        data-key={path && (key ?? undefined)}
-        data-empty={branch.is_empty ? "" : undefined}
+        data-key={tree === "tag" ? undefined : (key ?? undefined)}
         draggable={path?.includes("/")}
       >
         {(isHolder || count > 0) && (
@@ -90,7 +89,7 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: TreeEn
         )}
         {!isHolder && <Leaf of={key} name={name} state={state} />}
       </div>
-      {path && canEdit.value && (
+      {tree !== "tag" && canEdit.value && (
         // The keyboard has the menu key and Shift+F10.
         <button type="button" class="menu-button tree-more" tabIndex={-1} aria-haspopup="menu" aria-label={arrange.menu} aria-description={name}>
           <svg class="menu-dots" viewBox="0 0 16 16" aria-hidden="true">
@@ -126,9 +125,11 @@ function Below({ tree, way, below }: { tree: Kind; way: string; below: string })
 }
 
 export function Leaf({ of: key, name, state }: { of: string; name: string; state?: string | undefined }) {
-  const [screen, shown] = place.value;
+  const isOpen = useComputed(() => behind.value?.[0] === "thought" && behind.value[1] === key).value;
+  const link = useRef<HTMLAnchorElement>(null);
+  useEffect(() => void (isOpen && link.current?.scrollIntoView({ block: "nearest" })), [isOpen]);
   return (
-    <a href={addressTo("thought", key)} aria-current={screen === "thought" && shown === key ? "page" : undefined} aria-description={state} title={name} dir="auto">
+    <a ref={link} href={addressTo("thought", key)} aria-current={isOpen ? "page" : undefined} aria-description={state} title={name} dir="auto">
       {name}
     </a>
   );

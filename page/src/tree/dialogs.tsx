@@ -1,26 +1,30 @@
-// The dialogs that move, rename and make notes and folders.
+// The dialogs that move, rename, delete and make notes and folders.
 
-import { useLayoutEffect, useState } from "preact/hooks";
-import { Form } from "../shell/dialogs.tsx";
-import { Field } from "../shell/field.tsx";
+import { useLayoutEffect } from "preact/hooks";
+import { PlaceFolder } from "../notes/place_folder.tsx";
+import { Question } from "../shell/dialogs.tsx";
 import { MoveFiles, ShareFolder } from "../spaces/share.tsx";
+import { texts } from "../texts/texts.ts";
 import { type Arranged, type Arranging, arranging } from "./arranging.ts";
 import { FolderPicker } from "./folder_picker.tsx";
-import { makeFolder, makeNote, moveInto, rename, shownName } from "./moves.ts";
+import { deleteItems, makeFolder, makeNote, moveInto, rename, shownName } from "./moves.ts";
+import { close, NameForm } from "./name_form.tsx";
 import { canMove, sourceOf } from "./paths.ts";
-import { arrange } from "./texts.ts";
-
-function close(): void {
-  arranging.value = null;
-}
+import { arrange, trash } from "./texts.ts";
 
 export function ArrangingDialog() {
   const asked = arranging.value;
-  if (asked === null) {
+  if (asked === null || asked.what === "new") {
     return null;
   }
   if (asked.what === "move") {
     return <Move {...asked} />;
+  }
+  if (asked.what === "delete") {
+    return <Delete {...asked} />;
+  }
+  if (asked.what === "place") {
+    return <PlaceFolder source={asked.source} onClose={close} />;
   }
   if (asked.what === "share") {
     return <ShareFolder path={asked.path} onClose={close} />;
@@ -68,6 +72,23 @@ function Move({ items, afterwards }: Extract<Arranging, { what: "move" }>) {
   );
 }
 
+function Delete({ items, files }: Extract<Arranging, { what: "delete" }>) {
+  const [first] = items;
+  const title =
+    first && items.length === 1
+      ? trash.deleteOne(shownName(first))
+      : trash.deleteSome(items.length);
+  return (
+    <Question
+      title={title}
+      means={[trash.willMove(files)]}
+      action={texts.several.delete}
+      onYes={() => deleteItems(items)}
+      onClose={close}
+    />
+  );
+}
+
 function Rename({ item }: { item: Arranged }) {
   const name = shownName(item);
   const isOtherFile = item.key !== null && item.path.endsWith(name);
@@ -84,28 +105,5 @@ function Rename({ item }: { item: Arranged }) {
       first={name}
       onName={(typed) => rename(item, typed)}
     />
-  );
-}
-
-interface NameFormProps {
-  title: string;
-  hint: string;
-  action: string;
-  first?: string;
-  onName: (name: string) => Promise<void>;
-}
-
-function NameForm({ title, hint, action, first = "", onName }: NameFormProps) {
-  const [name, setName] = useState(first);
-  return (
-    <Form
-      title={title}
-      action={action}
-      canSend={name.trim() !== ""}
-      onSend={() => onName(name)}
-      onClose={close}
-    >
-      <Field name={arrange.name} hint={hint} value={name} onText={setName} />
-    </Form>
   );
 }

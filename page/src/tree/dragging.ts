@@ -25,7 +25,7 @@ export function beginDrag(event: DragEvent): void {
 
 export function dragOver(event: DragEvent): void {
   const row = rowAt(event.target);
-  const item = row && itemOf(row);
+  const item = row?.dataset.path ? itemOf(row) : null;
   const folder = item && (item.key === null ? item.path : parentOf(item.path));
   const paths = dragged.map(({ path }) => path);
   aimAt(folder !== null && canMove(paths, folder) ? folder : null);

@@ -6,11 +6,12 @@ import { abilities } from "../api/abilities.ts";
 import { spaceId } from "../api/space.ts";
 import { isTypingAhead } from "../shell/keys.ts";
 import { Menu, type MenuAnchor, type MenuEntry } from "../shell/menu.tsx";
+import { attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { words as spaceWords } from "../spaces/texts.ts";
+import { texts } from "../texts/texts.ts";
 import { type Arranged, type Arranging, arranging } from "./arranging.ts";
 import { beginDrag, dragLeave, dragOver, drop, endDrag } from "./dragging.ts";
-import { removeFolder, shownName } from "./moves.ts";
+import { askToDelete, shownName } from "./moves.ts";
 import { parentOf } from "./paths.ts";
 import {
   add,
@@ -89,6 +90,8 @@ export function Arrangeable({ children }: { children: ComponentChildren }) {
       press.current.isLong = false;
     } else if (button !== null) {
       openMenu(row, button);
+    } else if (item.path === "") {
+      return; // a note without a file is not selected
     } else if (event.shiftKey) {
       selectUpTo(item);
     } else if (event.ctrlKey || event.metaKey || isAdding) {
@@ -135,7 +138,7 @@ export function Arrangeable({ children }: { children: ComponentChildren }) {
       {children}
       {menu && (
         <Menu
-          name={shownName(itemOf(menu.row))}
+          name={shownName(itemOf(menu.row)) || arrange.menu}
           entries={entriesOf(menu.row)}
           at={menu.at}
           onClose={() => setMenu(null)}
@@ -153,6 +156,9 @@ export function Selection() {
       <span role="status">{items.length > 0 && arrange.selected(items.length)}</span>
       <Button kind="text" onClick={() => ask({ what: "move", items })}>
         {arrange.move}
+      </Button>
+      <Button kind="text" onClick={() => askToDelete(items)}>
+        {texts.several.delete}
       </Button>
       <Button kind="text" onClick={unselect}>
         {arrange.unselect}
@@ -173,6 +179,12 @@ function commandOf(
   }
   if (key === "F2" && isMovable(item)) {
     return () => ask({ what: "rename", item });
+  }
+  if (key === "Delete" && (item.key !== null || isMovable(item))) {
+    return () => void attempt(() => askToDelete(concerned(item)));
+  }
+  if (item.path === "") {
+    return null;
   }
   // Space alone opens a folder.
   if (key === " " && !isTypingAhead() && (item.key !== null || shiftKey || event.ctrlKey)) {
@@ -197,6 +209,11 @@ function extend(row: HTMLElement, step: number): void {
 function entriesOf(row: HTMLElement): MenuEntry[] {
   const item = itemOf(row);
   const items: Arranged[] = concerned(item);
+  const move = { name: arrange.move, run: () => ask({ what: "move", items }) };
+  const deletion = { name: texts.several.delete, run: () => askToDelete(items) };
+  if (item.path === "") {
+    return [move, deletion];
+  }
   const folder = item.key === null ? item.path : parentOf(item.path);
   const isOne = items.length === 1;
   const canChange = isMovable(item);
@@ -212,9 +229,9 @@ function entriesOf(row: HTMLElement): MenuEntry[] {
         keys: "F2",
         run: () => ask({ what: "rename", item }),
       },
-    canChange && { name: arrange.move, run: () => ask({ what: "move", items }) },
+    canChange && move,
     canShare && {
-      name: spaceWords.share.command,
+      name: arrange.share,
       run: () => ask({ what: "share", path: item.path }),
     },
     canChange && {
@@ -223,11 +240,6 @@ function entriesOf(row: HTMLElement): MenuEntry[] {
       run: () => toggle(item),
     },
     "separator",
-    isOne &&
-      canChange &&
-      row.dataset.empty !== undefined && {
-        name: arrange.removeFolder,
-        run: () => removeFolder(item.path),
-      },
+    canChange && deletion,
   ];
 }

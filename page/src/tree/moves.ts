@@ -1,15 +1,15 @@
-// Moves, renames and makes notes and folders, each with its undo.
+// Moves, renames, deletes and makes notes and folders, each with its undo.
 
 import { ask } from "../api/client.ts";
 import type { MoveContent, MoveDocument, PlaceChoice } from "../api/schema.ts";
-import { hasTree } from "../shell/beside.ts";
+import { opened } from "../shell/beside.ts";
 import { tell } from "../shell/notice.tsx";
 import { go } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
-import type { Arranged } from "./arranging.ts";
+import { type Arranged, arranging, placeOfNew } from "./arranging.ts";
 import { lastPart, parentOf } from "./paths.ts";
 import { focusedNext, reveal, unselect } from "./state.ts";
-import { arrange } from "./texts.ts";
+import { arrange, trash } from "./texts.ts";
 
 const NOTE = /\.md$/i;
 
@@ -35,18 +35,62 @@ export async function makeFolder(folder: string, name: string): Promise<void> {
   offerUndo(arrange.madeFolder(lastPart(path)), () => deleteFolder(path));
 }
 
-export async function removeFolder(path: string): Promise<void> {
-  await deleteFolder(path);
+/** Deletes one file or an empty folder at once, and asks first if it is more. */
+export async function askToDelete(items: readonly Arranged[]): Promise<void> {
+  const { files } = await ask("POST /v1/tree/delete", { body: { ...named(items), dry_run: true } });
+  if (files === 0 || (items.length === 1 && items[0]?.key !== null)) {
+    await deleteItems(items);
+  } else {
+    arranging.value = { what: "delete", items, files };
+  }
+}
+
+export async function deleteItems(items: readonly Arranged[]): Promise<void> {
+  const open = opened.value;
+  const openPath = open?.source ? `${open.source.name}/${open.source.item}` : "";
+  const path = items[0]?.path ?? "";
+  const done = await ask("POST /v1/tree/delete", { body: named(items) });
+  const step = done.files > 0 ? (await ask("GET /v1/undo", {})).step : null;
+  if (items.some((each) => each.key === open?.key || openPath.startsWith(`${each.path}/`))) {
+    go("home");
+  }
+  unselect();
   show(parentOf(path));
-  offerUndo(arrange.removedFolder(lastPart(path)), () => addFolder(path));
+  offerUndo(
+    step === null ? arrange.removedFolder(lastPart(path)) : trash.moved(done.files),
+    async () => {
+      if (step !== null) {
+        await ask("POST /v1/undo", { body: { step } });
+      }
+      for (const folder of done.empty_folders) {
+        await addFolder(folder);
+      }
+    },
+  );
+}
+
+export async function makeUsualNote(name: string): Promise<void> {
+  const { node } = await ask("POST /v1/thoughts", {
+    body: { text: name.trim(), place: placeOfNew() },
+  });
+  beginWriting(node.key);
 }
 
 export async function makeNote(folder: string, name: string): Promise<void> {
   const { key } = await ask("POST /v1/tree/notes", { body: { folder, name } });
-  if (matchMedia("(max-width: 760px)").matches) {
-    hasTree.value = false; // it would cover the note
-  }
+  beginWriting(key);
+}
+
+function beginWriting(key: string): void {
+  document.querySelector<HTMLDialogElement>("dialog[open]")?.close(); // it would keep the focus
   go("thought", key, "!");
+}
+
+function named(items: readonly Arranged[]): { keys: string[]; paths: string[] } {
+  return {
+    keys: items.flatMap(({ key }) => key ?? []),
+    paths: items.flatMap((item) => (item.key === null ? item.path : [])),
+  };
 }
 
 async function send(
@@ -55,9 +99,7 @@ async function send(
   path: string,
   said: string,
 ): Promise<void> {
-  const keys = items.flatMap(({ key }) => key ?? []);
-  const paths = items.flatMap((item) => (item.key === null ? item.path : []));
-  const done = await ask("POST /v1/tree/move", { body: { keys, paths, ...change } });
+  const done = await ask("POST /v1/tree/move", { body: { ...named(items), ...change } });
   unselect();
   if (done.files > 0 || Object.keys(done.empty_folders).length > 0) {
     const step = done.files > 0 ? (await ask("GET /v1/undo", {})).step : null;

@@ -8,10 +8,10 @@ const ROW = ".tree-row[data-path]";
 /** The path at which a range begins. */
 let anchor: string | null = null;
 
-/** Returns the row of the folders that an element is in, or whose menu it opens. */
+/** Returns the row of a note or folder that an element is in, or whose menu it opens. */
 export function rowAt(target: EventTarget | null): HTMLElement | null {
   const line = target instanceof Element ? target.closest("li") : null;
-  return line?.querySelector<HTMLElement>(`:scope > ${ROW}`) ?? null;
+  return line?.querySelector<HTMLElement>(`:scope > :is(${ROW}, [data-key])`) ?? null;
 }
 
 export function itemOf({ dataset }: HTMLElement): Arranged {

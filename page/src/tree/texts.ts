@@ -1,6 +1,7 @@
 // The texts of the tree.
 
-import { laterTexts } from "../texts/texts.ts";
+import { texts } from "../texts/texts.ts";
 
-export const words = laterTexts().tree;
-export const arrange = laterTexts().arrange;
+export const words = texts.tree;
+export const arrange = texts.arrange;
+export const trash = texts.trash;

@@ -1,68 +1,80 @@
-// The column at the left: today, pinned and recent notes, folders, parents and tags.
+// The middle of the sidebar: pinned notes, one tree of all notes, and tags.
 
-import type { ComponentChildren } from "preact";
+import { computed } from "@preact/signals";
 import { useEffect } from "preact/hooks";
-import type { NodeDocument } from "../api/schema.ts";
-import { changesNodes, useAnswer } from "../api/use_answer.ts";
-import { dialog, hasTree, opened, wantsFocus } from "../shell/beside.ts";
-import { openToday } from "../shell/keys.ts";
-import { Button } from "../shell/pieces.tsx";
+import { opened, wantsFocus } from "../shell/beside.ts";
+import { FoldButton } from "../shell/fold.tsx";
+import { Later } from "../shell/later.tsx";
 import { nameOf } from "../shell/reading.ts";
+import { remembered } from "../shell/remembered.ts";
 import { addressTo } from "../shell/route.ts";
 import { canEdit, hasShared } from "../spaces/current.ts";
-import { Roots } from "../spaces/roots.tsx";
 import { texts } from "../texts/texts.ts";
-import { type Kind, Leaf, Level, useBranches } from "./branches.tsx";
+import { Leaf, Level, useBranches } from "./branches.tsx";
 import { Arrangeable, Selection } from "./folders.tsx";
 import { usePins } from "./pins.ts";
 import { reveal } from "./state.ts";
 import { words } from "./texts.ts";
 
-const RECENT = 5;
+const showsTags = remembered("tags");
+const openPath = computed(() => {
+  const source = opened.value?.source;
+  return source && `${source.name}/${source.item}`;
+});
 
 export function Tree() {
-  const recent = useAnswer("GET /v1/nodes", { query: { order: "updated", written: true, limit: RECENT } }, changesNodes());
-  const folders = <Whole tree="folder" />;
-  const source = opened.value?.source;
-  useEffect(() => source && reveal(`${source.name}/${source.item}`), [source?.name, source?.item]);
   useEffect(() => {
     if (wantsFocus.value) {
       wantsFocus.value = false;
-      document.querySelector<HTMLElement>(".tree-today button, .space-roots [aria-current]")?.focus();
+      document.querySelector<HTMLElement>(".tree-all")?.focus();
     }
   }, []);
   return (
-    <nav class="tree" aria-label={texts.shell.tree} onKeyDown={followArrows} onClick={makeRoom}>
+    <nav class="tree" aria-label={texts.shell.tree} onKeyDown={followArrows}>
       <div class="tree-content">
-        {hasShared.value && <Roots />}
-        {canEdit.value && (
-          <div class="tree-today">
-            <Button onClick={openToday}>{words.today}</Button>
-          </div>
+        {hasShared.value && (
+          <Later load={async () => (await import("../spaces/roots.tsx")).Roots} />
         )}
-        <Some title={texts.lists.pinned} nodes={usePins()} />
-        <Some title={words.recent} nodes={recent.value?.items ?? []} />
-        {canEdit.value ? <Arrangeable>{folders}</Arrangeable> : folders}
-        <Whole tree="parent" />
-        <Whole tree="tag" />
+        <Pinned />
+        <section aria-label={words.files}>
+          <div class="tree-heading">
+            <h2 class="kind">{words.files}</h2>
+            <a class="tree-all" href={addressTo("alive", "time")}>
+              {texts.sidebar.allNotes}
+            </a>
+          </div>
+          {canEdit.value ? (
+            <Arrangeable>
+              <Files />
+            </Arrangeable>
+          ) : (
+            <Files />
+          )}
+        </section>
       </div>
+      <section class="tree-tags" aria-label={words.tag}>
+        <h2 class="kind tree-heading">
+          <FoldButton
+            isOpen={showsTags.value}
+            onToggle={() => {
+              showsTags.value = !showsTags.value;
+            }}
+          >
+            {words.tag}
+          </FoldButton>
+        </h2>
+        {showsTags.value && <Tags />}
+      </section>
       <Selection />
-      <div class="tree-foot">
-        <a href={addressTo("notes")}>{texts.shell.inAndOut}</a>
-        <Button kind="text" onClick={() => (dialog.value = "palette")}>
-          {words.commands}
-        </Button>
-        <Button kind="text" onClick={() => (dialog.value = "keys")}>
-          {words.keys}
-        </Button>
-      </div>
     </nav>
   );
 }
 
-function Some({ title, nodes }: { title: string; nodes: readonly NodeDocument[] }) {
+function Pinned() {
+  const nodes = usePins();
   return nodes.length === 0 ? null : (
-    <Section title={title}>
+    <section aria-label={texts.lists.pinned}>
+      <h2 class="kind">{texts.lists.pinned}</h2>
       <ul>
         {nodes.map((node) => (
           <li key={node.key} class="tree-row">
@@ -70,48 +82,51 @@ function Some({ title, nodes }: { title: string; nodes: readonly NodeDocument[] 
           </li>
         ))}
       </ul>
-    </Section>
-  );
-}
-
-function Whole({ tree }: { tree: Kind }) {
-  const branches = useBranches(tree, "");
-  return branches[0].length === 0 ? null : (
-    <Section title={words[tree]}>
-      <Level tree={tree} way={tree} branches={branches} />
-    </Section>
-  );
-}
-
-function Section({ title, children }: { title: string; children: ComponentChildren }) {
-  return (
-    <section aria-label={title}>
-      <h2 class="kind">{title}</h2>
-      {children}
     </section>
   );
 }
 
-/** In a narrow window the tree covers all, so it goes when something is chosen. */
-function makeRoom({ target }: MouseEvent): void {
-  if (matchMedia("(max-width: 760px)").matches && (target as Element).closest("a, .tree-today button")) {
-    hasTree.value = false;
-  }
+/** The notes folders, and below them the notes and mind maps that have no file. */
+function Files() {
+  const folders = useBranches("folder", "");
+  const only = folders[0].length === 1 ? folders[0][0]?.below : undefined;
+  useEffect(() => void (only && reveal(`${only}/`)), [only]);
+  useEffect(() => openPath.subscribe((path) => path && reveal(path)), []);
+  return (
+    <>
+      <Level tree="folder" way="folder" branches={folders} />
+      <Level tree="unfiled" way="unfiled" branches={useBranches("unfiled", "")} />
+    </>
+  );
+}
+
+function Tags() {
+  return <Level tree="tag" way="tag" branches={useBranches("tag", "")} />;
 }
 
 /** Up and down go from row to row; right opens a branch, left closes it or goes to the one above. */
 function followArrows(event: KeyboardEvent): void {
-  const here = (event.target as Element).closest(".tree-row, .tree-today");
-  const rows = [...(event.currentTarget as Element).querySelectorAll(".tree-today, .tree-row")];
+  const here = (event.target as Element).closest(".tree-row, .tree-heading");
+  const rows = [...(event.currentTarget as Element).querySelectorAll(".tree-heading, .tree-row")];
   const at = here === null ? -1 : rows.indexOf(here);
   const toggle = here?.querySelector<HTMLElement>("[aria-expanded]");
   const above = here?.closest("ul")?.closest("li")?.firstElementChild;
-  const ways = { ArrowDown: rows[at + 1], ArrowUp: rows[at - 1], Home: rows[0], End: rows.at(-1), ArrowLeft: above, ArrowRight: here };
+  const ways = {
+    ArrowDown: rows[at + 1],
+    ArrowUp: rows[at - 1],
+    Home: rows[0],
+    End: rows.at(-1),
+    ArrowLeft: above,
+    ArrowRight: here,
+  };
   if (event.altKey || !Object.hasOwn(ways, event.key)) {
     return;
   }
   event.preventDefault();
-  if (toggle && event.key === (toggle.getAttribute("aria-expanded") === "true" ? "ArrowLeft" : "ArrowRight")) {
+  if (
+    toggle &&
+    event.key === (toggle.getAttribute("aria-expanded") === "true" ? "ArrowLeft" : "ArrowRight")
+  ) {
     toggle.click();
   } else {
     (ways[event.key as keyof typeof ways]?.lastElementChild as HTMLElement | undefined)?.focus();

@@ -6,7 +6,14 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, Final
 
-from playwright.sync_api import Browser, ConsoleMessage, Page, expect, sync_playwright
+from playwright.sync_api import (
+    Browser,
+    ConsoleMessage,
+    Locator,
+    Page,
+    expect,
+    sync_playwright,
+)
 
 from tests.support.daemons.daemons import Api
 from tests.support.runs.requirements import require
@@ -69,6 +76,35 @@ def signed_in(
         expect(page.get_by_role("banner")).to_be_visible()
         yield page
         assert not faults, faults
+
+
+def open_view(page: Page, name: str) -> None:
+    """Follow a link of the sidebar, which a narrow window has to open first."""
+    tab = page.locator(".tabs [aria-expanded=false]")
+    expect(page.get_by_role("banner")).to_be_visible()
+    if tab.is_visible():
+        tab.click()
+    page.get_by_role("banner").get_by_role("link", name=name, exact=True).click()
+
+
+def open_settings(page: Page, section: str) -> None:
+    """Go to a section of the settings."""
+    open_view(page, "Settings")
+    page.locator(".settings > .parts").get_by_role("link", name=section).click()
+
+
+def open_panel(page: Page, tab: str) -> Locator:
+    """Show a tab of the open note's side panel, and return its content."""
+    switch = page.locator(".panel-switch")
+    if switch.get_attribute("aria-expanded") == "false":
+        switch.click()
+    page.get_by_role("tab", name=tab).click()
+    return page.get_by_role("tabpanel")
+
+
+def close_note(page: Page) -> None:
+    """Close the open note by its button."""
+    page.locator(".sheet-bar").get_by_role("button", name="Close").click()
 
 
 def note_fault(said: ConsoleMessage, faults: list[str]) -> None:

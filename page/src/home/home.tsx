@@ -1,0 +1,60 @@
+// What is shown while no note is open: the recent ones, or how to get some.
+
+import { abilities } from "../api/abilities.ts";
+import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import { dialog } from "../shell/beside.ts";
+import { Button, ErrorLine, Headline, ThoughtLine } from "../shell/pieces.tsx";
+import { addressTo, go } from "../shell/route.ts";
+import { canEdit } from "../spaces/current.ts";
+import { ago, texts } from "../texts/texts.ts";
+import { askForNote } from "../tree/arranging.ts";
+import { Cards } from "./cards.tsx";
+
+const RECENT = { order: "updated", written: true, limit: 12 } as const;
+const words = texts.home;
+
+export function Home() {
+  const { value, problem, refresh } = useAnswer("GET /v1/nodes", { query: RECENT }, changesNodes());
+  const isEmpty = value?.items.length === 0;
+  return (
+    <div class="home-screen">
+      <Headline>{isEmpty ? words.empty : words.recent}</Headline>
+      <p class="home-actions">
+        {canEdit.value && (
+          <Button kind="main" onClick={askForNote}>
+            {texts.sidebar.newNote}
+          </Button>
+        )}
+        {isEmpty && canEdit.value && abilities.canAdminister && (
+          <>
+            <Button onClick={() => go("settings", "folders", "open")}>{words.openFolder}</Button>
+            <Button onClick={() => go("settings", "import")}>{words.import}</Button>
+          </>
+        )}
+        <Button
+          onClick={() => {
+            dialog.value = "palette";
+          }}
+        >
+          {words.commands}
+        </Button>
+      </p>
+      <Cards />
+      <ErrorLine problem={problem} onRetry={refresh} />
+      <ul class="home-recent" aria-label={words.recent}>
+        {value?.items.map((node) => (
+          <li key={node.key}>
+            <ThoughtLine node={node}>
+              <small>{ago(node.updated_at)}</small>
+            </ThoughtLine>
+          </li>
+        ))}
+      </ul>
+      {value?.next && (
+        <a class="soft" href={addressTo("alive", "time")}>
+          {texts.sidebar.allNotes}
+        </a>
+      )}
+    </div>
+  );
+}

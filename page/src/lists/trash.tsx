@@ -1,0 +1,76 @@
+// The trash, and one of its notes to read.
+
+import { useEffect, useRef } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
+import type { TrashedDocument } from "../api/schema.ts";
+import { changesNodes, useAnswer } from "../api/use_answer.ts";
+import { erasing } from "../erasing/erasing.ts";
+import { words as erasingWords } from "../erasing/texts.ts";
+import type { ScreenProps } from "../screens.ts";
+import { loadPart } from "../shell/loading.ts";
+import { attempt } from "../shell/notice.tsx";
+import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { addressTo, go } from "../shell/route.ts";
+import { canEdit } from "../spaces/current.ts";
+import { texts } from "../texts/texts.ts";
+import { Alive } from "./alive.tsx";
+import { carryOut } from "./steps.ts";
+
+const words = texts.trash;
+
+export function Trash({ names: [key] }: ScreenProps) {
+  return key === undefined ? <Alive names={["trash"]} /> : <Trashed key={key} of={key} />;
+}
+
+function Trashed({ of: key }: { of: string }) {
+  const { value, problem } = useAnswer("GET /v1/trash/{key}", { path: { key } }, changesNodes(key));
+  const restore = async () => {
+    await carryOut([{ op: "restore_node", key }], texts.several.restored(1));
+    go("thought", key);
+  };
+  const erase = () => {
+    erasing.value = { what: "thoughts", keys: [key], afterwards: () => go("trash") };
+  };
+  return (
+    <div class="home-screen">
+      <p>
+        <a class="soft" href={addressTo("trash")}>
+          {words.back}
+        </a>
+      </p>
+      <ErrorLine problem={problem} />
+      {value && problem?.status !== 404 && (
+        <>
+          <div class="card">
+            <p>{words.isDeleted}</p>
+            {canEdit.value && (
+              <div class="notes-ways">
+                <Button kind="main" onClick={restore}>
+                  {texts.several.restore}
+                </Button>
+                {abilities.canAdminister && (
+                  <Button onClick={erase}>{erasingWords.buttons.thoughts}</Button>
+                )}
+              </div>
+            )}
+          </div>
+          <Preview {...value} />
+        </>
+      )}
+    </div>
+  );
+}
+
+function Preview({ node, body }: TrashedDocument) {
+  const host = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const leaving = new AbortController();
+    const element = host.current as HTMLDivElement;
+    void attempt(async () => {
+      const { showNote } = await loadPart(() => import("./trash_preview.ts"));
+      await showNote(element, node, body, leaving.signal);
+    });
+    return () => leaving.abort();
+  }, [node.version, body]);
+  return <div ref={host} class="trash-preview" />;
+}

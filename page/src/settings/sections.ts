@@ -1,0 +1,18 @@
+// The sections of the settings. Their names are the second part of the address.
+
+import { abilities } from "../api/abilities.ts";
+
+const ALL = [
+  "folders",
+  "devices",
+  "sharing",
+  "backup",
+  "import",
+  "appearance",
+  "advanced",
+] as const;
+export type Section = (typeof ALL)[number];
+
+export function sections(): readonly [Section, ...Section[]] {
+  return abilities.canAdminister ? ALL : ["devices", "sharing", "appearance"];
+}

@@ -1,0 +1,119 @@
+// The one screen of all settings.
+
+import type { ComponentType } from "preact";
+import { phone } from "../api/companion.ts";
+import { useAnswer } from "../api/use_answer.ts";
+import { Devices } from "../devices/devices.tsx";
+import { Folders } from "../devices/folders.tsx";
+import { Part } from "../devices/parts.tsx";
+import { Programs } from "../devices/programs.tsx";
+import { Relays } from "../devices/relays.tsx";
+import { isRelay } from "../devices/standing.ts";
+import { askForPhrase, isPhraseConfirmed } from "../first_run/phrase_request.ts";
+import { Backup } from "../notes/backup.tsx";
+import { Export } from "../notes/export.tsx";
+import { NotesFolders } from "../notes/folders.tsx";
+import { Import } from "../notes/import.tsx";
+import { FolderOffers } from "../notes/offers.tsx";
+import { Places } from "../notes/places.tsx";
+import type { ScreenProps } from "../screens.ts";
+import { Parts } from "../shell/parts.tsx";
+import { Button, ErrorLine, FromScript } from "../shell/pieces.tsx";
+import { addressTo } from "../shell/route.ts";
+import { changesSafety } from "../shell/sync_status.ts";
+import { canEdit } from "../spaces/current.ts";
+import { Spaces } from "../spaces/spaces.tsx";
+import { laterTexts, texts } from "../texts/texts.ts";
+import { Appearance } from "./appearance.tsx";
+import { type Section, sections } from "./sections.ts";
+
+const words = laterTexts().settings;
+
+const CONTENT: Record<Section, ComponentType<ScreenProps>> = {
+  folders: FolderSettings,
+  devices: phone?.Settings ?? Devices,
+  sharing: Spaces,
+  backup: BackupSettings,
+  import: ImportSettings,
+  appearance: Appearance,
+  advanced: Advanced,
+};
+
+export function Settings({ names: [name, ...names] }: ScreenProps) {
+  const open = sections().find((each) => each === name) ?? sections()[0];
+  const Content = CONTENT[open];
+  const parts = sections().map((each) => ({
+    title: words.sections[each],
+    href: addressTo("settings", each),
+    isOpen: each === open,
+  }));
+  return (
+    <div class="settings">
+      <h1>{texts.sidebar.settings}</h1>
+      <Parts name={texts.sidebar.settings} parts={parts} />
+      <Content names={names} />
+    </div>
+  );
+}
+
+function FolderSettings({ names: [action] }: ScreenProps) {
+  return (
+    <>
+      <FolderOffers />
+      <NotesFolders key={action} isOpening={action === "open"} />
+      {canEdit.value && <Places />}
+      <FromScript>{"fractality folder add …"}</FromScript>
+    </>
+  );
+}
+
+function BackupSettings() {
+  const { value } = useAnswer("GET /v1/recovery-phrase", {});
+  return (
+    <>
+      <Backup />
+      {value && (
+        <Part title={words.phrase} about={texts.firstRun.purpose}>
+          {value.confirmed || isPhraseConfirmed.value ? (
+            <p>{words.phraseConfirmed}</p>
+          ) : (
+            <Button kind="main" onClick={() => void askForPhrase()}>
+              {words.showPhrase}
+            </Button>
+          )}
+        </Part>
+      )}
+      <FromScript>{"fractality backup …\nfractality words --check"}</FromScript>
+    </>
+  );
+}
+
+function ImportSettings() {
+  return (
+    <>
+      {canEdit.value && <Import />}
+      <Export />
+      <FromScript>{"fractality import …\nfractality export …"}</FromScript>
+    </>
+  );
+}
+
+function Advanced() {
+  const devices = useAnswer("GET /v1/devices", {}, changesSafety);
+  const status = useAnswer("GET /v1/status", {}, changesSafety);
+  const refresh = () => {
+    devices.refresh();
+    status.refresh();
+  };
+  if (devices.value === null || status.value === null) {
+    return <ErrorLine problem={devices.problem ?? status.problem} onRetry={refresh} />;
+  }
+  const relays = devices.value.items.filter((each) => isRelay(each) && !each.is_removed);
+  return (
+    <>
+      <Relays relays={relays} onChange={refresh} />
+      <Folders folders={status.value.folders} onChange={refresh} />
+      <Programs />
+    </>
+  );
+}

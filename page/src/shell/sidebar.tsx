@@ -1,0 +1,119 @@
+// The sidebar. Closed, it is a column of icons; in a narrow window, a bar at the top.
+
+import { spaceId } from "../api/space.ts";
+import { canEdit } from "../spaces/current.ts";
+import { texts } from "../texts/texts.ts";
+import { askForFolder, askForNote } from "../tree/arranging.ts";
+import { Tree } from "../tree/tree.tsx";
+import { hasTree } from "./beside.ts";
+import { Icon, type IconName } from "./icon.tsx";
+import { openToday, toggleTree } from "./keys.ts";
+import { loadPart } from "./loading.ts";
+import { MenuButton } from "./menu.tsx";
+import { attempt } from "./notice.tsx";
+import { addressTo, place } from "./route.ts";
+import { StatusLine } from "./status_line.tsx";
+
+const words = texts.sidebar;
+
+const NEW_MENU = [
+  { name: words.newNote, keys: "Alt+N", run: askForNote },
+  {
+    name: words.newMap,
+    run: async () => (await loadPart(() => import("../mind_map/new_map.ts"))).newMap(),
+  },
+  { name: words.newFolder, run: askForFolder },
+];
+
+export function Sidebar() {
+  return (
+    <header class={hasTree.value ? "sidebar is-open" : "sidebar"}>
+      <div class="sidebar-top">
+        <a class="home" href={addressTo("home")} title={words.home}>
+          <svg viewBox="0 0 20 20" aria-hidden="true">
+            <circle class="ring-far" cx="10" cy="10" r="9" />
+            <circle class="ring" cx="10" cy="10" r="6" />
+            <circle class="core" cx="10" cy="10" r="2.8" />
+          </svg>
+          <span>Fractality</span>
+        </a>
+        <button
+          type="button"
+          class="sidebar-item tree-switch"
+          title={words.toggle}
+          aria-label={words.toggle}
+          aria-expanded={hasTree.value}
+          onClick={toggleTree}
+        >
+          <Icon name="sidebar" />
+        </button>
+      </div>
+      <div class="sidebar-actions">
+        <ScreenLink screen="say" icon="search" name={words.search} />
+        {canEdit.value && (
+          <>
+            <MenuButton name={words.new} class="sidebar-item" entries={NEW_MENU}>
+              <Icon name="new" />
+              <span>{words.new}</span>
+            </MenuButton>
+            <button
+              type="button"
+              class="sidebar-item"
+              title={words.today}
+              onClick={() => attempt(openToday)}
+            >
+              <Icon name="today" />
+              <span>{words.today}</span>
+            </button>
+          </>
+        )}
+      </div>
+      {hasTree.value && <Tree />}
+      <nav class="sidebar-foot" aria-label={words.views}>
+        <ScreenLink screen="graph" icon="graph" name={texts.shell.land} />
+        {spaceId === null && (
+          <ScreenLink screen="circles" icon="circles" name={texts.circles.name} />
+        )}
+        <ScreenLink screen="alive" icon="activity" name={words.activity} />
+        <ScreenLink screen="time" icon="patterns" name={words.patterns} />
+        <ScreenLink screen="trash" icon="trash" name={texts.alive.kinds.trash.name} />
+        <ScreenLink screen="settings" icon="settings" name={words.settings} />
+      </nav>
+      <StatusLine />
+    </header>
+  );
+}
+
+/** The tabs at the lower edge of a narrow window. */
+export function Tabs() {
+  return (
+    <nav class="tabs" aria-label={texts.shell.main}>
+      <button type="button" class="sidebar-item" aria-expanded={hasTree.value} onClick={toggleTree}>
+        <Icon name="notes" />
+        <span>{texts.shell.tree}</span>
+      </button>
+      <ScreenLink screen="say" icon="search" name={words.search} />
+      {canEdit.value && (
+        <button type="button" class="sidebar-item" onClick={askForNote}>
+          <Icon name="new" />
+          <span>{words.new}</span>
+        </button>
+      )}
+      <ScreenLink screen="settings" icon="settings" name={words.settings} />
+    </nav>
+  );
+}
+
+function ScreenLink({ screen, icon, name }: { screen: string; icon: IconName; name: string }) {
+  return (
+    <a
+      class="sidebar-item"
+      href={addressTo(screen)}
+      title={name}
+      aria-current={place.value[0] === screen ? "page" : undefined}
+    >
+      <Icon name={icon} />
+      <span>{name}</span>
+    </a>
+  );
+}
