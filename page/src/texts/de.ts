@@ -885,6 +885,24 @@ export const guest: GuestTexts = {
 };
 
 export const later: LaterTexts = {
+  viewers: {
+    picture: "Bild",
+    away: "Diese Datei lässt sich gerade nicht laden.",
+    zoomIn: "Vergrößern",
+    zoomOut: "Verkleinern",
+    fit: "Einpassen",
+    page: "Seite",
+    ofPages: (count) => `von ${count}`,
+    badPdf: "Dieses PDF lässt sich nicht anzeigen. Die Datei ist beschädigt oder kein PDF.",
+    lockedPdf: "Dieses PDF braucht ein Passwort. Speichere es und öffne es in einer anderen App.",
+    longPdf: "Dieses PDF hat zu viele Seiten für die Anzeige. Speichere es und öffne es in einer anderen App.",
+    badCanvas: "Dieser Canvas lässt sich nicht anzeigen. Die Datei ist kein gültiges JSON Canvas.",
+    emptyCanvas: "Dieser Canvas ist leer.",
+    largeCanvas: (most) => `Dieser Canvas lässt sich nicht anzeigen. Er hat mehr als ${most} Karten oder Verbindungen.`,
+    diagram: (labels) => `Diagramm: ${labels}`,
+    badDiagram: (why) => `Dieses Diagramm lässt sich nicht zeichnen. ${why}`,
+    diagramsNotLoaded: "Die Anzeige für Diagramme konnte nicht geladen werden. Prüfe die Verbindung und öffne die Notiz erneut.",
+  },
   map: {
     onMap: "Sein Name und seine Themen stehen auf der öffentlichen kollektiven Karte dieses Relays: Jeder kann einen Beitrag lesen, der zum Titel eines Themas wird.",
     found: "Seine Themen auf der kollektiven Karte dieses Relays anzeigen",

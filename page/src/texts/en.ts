@@ -885,6 +885,24 @@ export const guest = {
 };
 
 export const later = {
+  viewers: {
+    picture: "Image",
+    away: "This file cannot be loaded right now.",
+    zoomIn: "Zoom in",
+    zoomOut: "Zoom out",
+    fit: "Fit",
+    page: "Page",
+    ofPages: (count: number) => `of ${count}`,
+    badPdf: "This PDF cannot be shown. The file is damaged, or is not a PDF.",
+    lockedPdf: "This PDF needs a password. Save it, and open it in another app.",
+    longPdf: "This PDF has too many pages to be shown. Save it, and open it in another app.",
+    badCanvas: "This canvas cannot be shown. The file is not valid JSON Canvas.",
+    emptyCanvas: "This canvas is empty.",
+    largeCanvas: (most: number) => `This canvas cannot be shown. It has more than ${most} cards or connections.`,
+    diagram: (labels: string) => `Diagram: ${labels}`,
+    badDiagram: (why: string) => `This diagram cannot be drawn. ${why}`,
+    diagramsNotLoaded: "The diagram viewer could not be loaded. Check your connection, and open the note again.",
+  },
   map: {
     onMap: "Its name and topics are on this relay's collective map, which is public: anyone can read a post that becomes a topic's title.",
     found: "Show its topics on this relay's collective map",
