@@ -9,6 +9,7 @@ import { copyFile, mkdir, readFile, readdir, rm, writeFile } from "node:fs/promi
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import * as esbuild from "esbuild";
+import { LICENCE_FILES, ON_DEMAND, pdfData, sandboxDocument } from "./build_viewers.js";
 
 const HERE = dirname(fileURLToPath(import.meta.url));
 const SITE = join(HERE, "..", "daemon", "page", "site");
@@ -31,35 +32,41 @@ const COMMON = {
 /** Returns the module that an entry imports once it has the texts. */
 const mainOf = (/** @type {string} */ entry) => entry.replace("entry.ts", "main.tsx");
 
-/** The source files of workers. They are bundled separately, so the page's metafile lacks them. */
-const workerInputs = new Set();
+/**
+ * Workers and sandboxes by their paths. They are bundled separately, so the page's metafile lacks their sources.
+ * @type {Map<string, { contents: string, inputs: string[] }>}
+ */
+const bundledApart = new Map();
 
 /**
- * Makes `import url from "worker:./NAME.ts"` the address of a script for a worker.
+ * Makes `import url from "worker:./NAME.ts"` the address of a script for a worker,
+ * and `"sandbox:./NAME.ts"` that of a document for a sandboxed frame.
  * @type {esbuild.Plugin}
  */
 const workers = {
   name: "workers",
   setup(build) {
-    build.onResolve({ filter: /^worker:/ }, (found) => ({
-      // Its new name tells the daemon that it is a script.
-      path: resolve(found.resolveDir, found.path.slice("worker:".length)).replace(/ts$/, "js"),
+    build.onResolve({ filter: /^(worker|sandbox):/ }, ({ path, resolveDir }) => ({
+      // Its new name tells the daemon what it is.
+      path: resolve(resolveDir, path.replace(/^\w+:/, "")).replace(/ts$/, path.startsWith("worker") ? "js" : "html"),
       namespace: "worker",
     }));
     build.onLoad({ filter: /./, namespace: "worker" }, async ({ path }) => {
-      const built = await esbuild.build({
-        ...COMMON,
-        entryPoints: [path.replace(/js$/, "ts")],
-        minify: true,
-        write: false,
-        metafile: true,
-      });
-      Object.keys(built.metafile.inputs).forEach((each) => workerInputs.add(each));
-      return {
-        contents: built.outputFiles[0]?.contents ?? "",
-        loader: "file",
-        watchFiles: Object.keys(built.metafile.inputs).map((each) => join(HERE, each)),
-      };
+      let bundled = bundledApart.get(path);
+      if (bundled === undefined || process.argv.includes("--watch")) {
+        const built = await esbuild.build({
+          ...COMMON,
+          entryPoints: [path.replace(/\w+$/, "ts")],
+          minify: true,
+          write: false,
+          metafile: true,
+          plugins: [pdfData],
+        });
+        const code = built.outputFiles[0]?.text ?? "";
+        bundled = { contents: path.endsWith("html") ? sandboxDocument(code) : code, inputs: Object.keys(built.metafile.inputs) };
+        bundledApart.set(path, bundled);
+      }
+      return { contents: bundled.contents, loader: "file", watchFiles: bundled.inputs.map((each) => join(HERE, each)) };
     });
   },
 };
@@ -198,7 +205,9 @@ async function asApp(page, names) {
   const own = ["manifest.json", "icon.png"];
   const files = ["./", ...own, ...names.map((name) => `files/${name}`)];
   const version = createHash("sha256").update(html + files).digest("hex");
-  const define = { FILES: JSON.stringify(files), VERSION: JSON.stringify(version) };
+  const later = files.filter((each) => ON_DEMAND.test(basename(each)));
+  const first = files.filter((each) => !later.includes(each));
+  const define = { FILES: JSON.stringify(first), ON_DEMAND: JSON.stringify(later), VERSION: JSON.stringify(version) };
   await esbuild.build({ ...COMMON, entryPoints: [join(OF_APP, "worker.ts")], outdir: APP, format: "iife", minify: true, define });
   await Promise.all(own.map((name) => copyFile(join(OF_APP, name), join(APP, name))));
   return html;
@@ -233,18 +242,15 @@ function linesFor(files, line, word) {
  * @param {esbuild.Metafile} metafile
  */
 async function licences(metafile) {
-  const packages = new Set(
-    [...Object.keys(metafile.inputs), ...workerInputs].flatMap(
-      (path) => /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(path)?.[1] ?? [],
-    ),
-  );
-  const texts = [...packages].sort().map(async (name) => {
-    const folder = join(HERE, "node_modules", name);
-    const file = (await readdir(folder)).find((each) => /^licen[cs]e/i.test(each));
-    if (file === undefined) {
+  const inputs = Object.keys(metafile.inputs).flatMap((path) => bundledApart.get(path.replace(/^worker:/, ""))?.inputs ?? path);
+  const packages = new Set(inputs.flatMap((path) => /node_modules\/(?:.*node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []));
+  const texts = [...packages].sort().map(async (path) => {
+    const [folder, name] = [join(HERE, path), path.replace(/.*node_modules\//, "")];
+    const files = LICENCE_FILES[name] ?? (await readdir(folder)).filter((each) => /^licen[cs]e/i.test(each)).slice(0, 1);
+    if (files.length === 0) {
       throw new Error(`${name} has no licence, so the page must not contain it.`);
     }
-    return `${name}\n\n${await readFile(join(folder, file), "utf8")}`;
+    return [name, ...(await Promise.all(files.map((file) => readFile(join(folder, file), "utf8"))))].join("\n\n");
   });
   return (await Promise.all(texts)).join(`\n${"-".repeat(72)}\n\n`);
 }
@@ -296,7 +302,7 @@ async function buildPage(folder, entry) {
     minify: !isWatching,
     sourcemap: isWatching ? "inline" : false,
     metafile: true,
-    plugins: [workers, languages, breakAfterWidgets, document(folder, entry), ...(folder === APP ? [oneStart(mainOf(entry))] : [])],
+    plugins: [workers, pdfData, languages, breakAfterWidgets, document(folder, entry), ...(folder === APP ? [oneStart(mainOf(entry))] : [])],
   });
   if (isWatching) {
     await context.watch();

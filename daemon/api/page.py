@@ -24,6 +24,7 @@ _POLICY: Final = "; ".join(
         "font-src 'self'",
         "connect-src 'self'",
         "worker-src 'self'",
+        "frame-src 'self'",
         "base-uri 'none'",
         "form-action 'none'",
         "frame-ancestors 'none'",
@@ -37,6 +38,8 @@ _HEADERS: Final = {
     "Cross-Origin-Opener-Policy": "same-origin",
     "Cross-Origin-Resource-Policy": "same-origin",
 }
+_SANDBOX_POLICY: Final = "sandbox allow-scripts; frame-ancestors 'self'"
+"""For the frame that draws diagrams. Its own `<meta>` forbids it all requests."""
 _CHECK_FIRST: Final = "no-cache"
 _KEEP: Final = "public, max-age=31536000, immutable"
 _TYPES: Final = {
@@ -88,7 +91,11 @@ def add_page(router: web.UrlDispatcher, site: Path = SITE) -> None:
         path = site / "files" / request.match_info["name"]
         if path.suffix not in _TYPES or not path.is_file():
             raise web.HTTPNotFound
-        return _file(path, _KEEP)
+        response = _file(path, _KEEP)
+        if path.suffix == ".html":
+            response.headers["Content-Security-Policy"] = _SANDBOX_POLICY
+            del response.headers["Cross-Origin-Opener-Policy"]  # not with `sandbox`
+        return response
 
     router.add_get("/", get_index)
     # No name has a slash, so none leads out of the folder. A longer one than the system

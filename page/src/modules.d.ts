@@ -12,6 +12,20 @@ declare module "worker:*" {
   export default address;
 }
 
+/** The address of a document for a sandboxed frame, which runs this script. */
+declare module "sandbox:*" {
+  const address: string;
+  export default address;
+}
+
+/** The files of a folder of PDF.js in Base64, by their names. */
+declare module "pdf:*" {
+  const files: Record<string, string>;
+  export default files;
+}
+
+declare module "pdfjs-dist/legacy/build/pdf.worker.mjs";
+
 /** The tables in `texts/`, by their language. Each function loads one export of a table. */
 declare module "languages:" {
   export interface Language {

@@ -324,6 +324,9 @@ async def _app_file(
     if path is None:
         raise web.HTTPNotFound
     headers = {"Cache-Control": "no-cache", "X-Frame-Options": "DENY"}
+    if path.match("files/*.html"):  # the frame in which the app draws diagrams
+        headers["X-Frame-Options"] = "SAMEORIGIN"
+        headers["Content-Security-Policy"] = "sandbox allow-scripts"
     return web.FileResponse(path, headers=headers)
 
 

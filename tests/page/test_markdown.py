@@ -74,7 +74,7 @@ def notes(api: Api) -> Api:
 def test_it_looks_as_it_is_meant(
     browser: Browser, notes: Api, size: tuple[int, int], colours: str
 ) -> None:
-    """Tables, tasks, callouts, formulas, code and embedded notes; HTML stays text."""
+    """Tables, tasks, callouts, formulas, code, embedded notes and harmless HTML."""
     with signed_in(browser, notes, (size[0], 1500), color_scheme=colours) as page:
         text = open_note(page, notes, "plan")
 
@@ -88,7 +88,7 @@ def test_it_looks_as_it_is_meant(
         expect(text.locator(".tok-keyword")).to_have_text(["def", "return"])
         embedded = text.get_by_role("textbox", name="From “Costs”")
         expect(embedded).to_have_text("SlateDear, but it lasts. ^dear")
-        expect(text).to_contain_text('<b onclick="alert(1)">HTML</b>')
+        expect(text.locator("b:not([onclick])")).to_have_text("HTML")
         expect(text.get_by_role("link", name="text")).to_have_count(0)
         assert barriers(page) == []
         keep_picture(page, f"markdown-{colours}")

@@ -13,13 +13,17 @@ import type { NodeDocument } from "../api/schema.ts";
 import { canEdit, space } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { completions } from "../thought/complete.ts";
+import type { FileOfNode } from "../thought/file.ts";
+import viewerStyles from "../viewers/viewers.css" with { type: "text" };
 import { cursors } from "./cursors.ts";
+import htmlStyles from "./html/html.css" with { type: "text" };
 import { openKeptText } from "./kept_text.ts";
 import { type LiveText, type Opening, openText } from "./live_text.ts";
 import { adopt, sheetOf } from "./look.ts";
 import { type OutlineEntry, followOutline } from "./outline.ts";
 import { followers } from "./parsed.ts";
 import { showPlace } from "./preview/following.ts";
+import { viewerOf } from "./preview/nested.ts";
 import styles from "./preview/preview.css" with { type: "text" };
 import { preview } from "./preview/preview.ts";
 import { note } from "./preview/state.ts";
@@ -29,6 +33,7 @@ import { makeNoteLink, moveEntries, toggleList, toggleTask } from "./writing/com
 import { keys } from "./writing/keys.ts";
 import { lineEnds } from "./writing/line_ends.ts";
 import { pasting } from "./writing/pasting.ts";
+import { wrapping } from "./writing/wrapping.ts";
 
 export { ENDS } from "./live_text.ts";
 
@@ -64,7 +69,22 @@ const readOnly = [
   EditorState.transactionFilter.of((change) => (change.docChanged && !change.annotation(ySyncAnnotation) ? [] : change)),
 ];
 
-const sheet = sheetOf(styles);
+const sheet = sheetOf(styles + htmlStyles + viewerStyles);
+
+function rootOf(host: HTMLElement): ShadowRoot {
+  const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
+  adopt(root, sheet);
+  return root;
+}
+
+/** Shows a PDF or a canvas in `host`, until `signal` ends. */
+export async function openViewer(host: HTMLElement, node: NodeDocument, file: FileOfNode, at: string, signal: AbortSignal): Promise<void> {
+  const root = rootOf(host);
+  const viewer = await viewerOf(file, at, { node, within: [node.key], look: preview(), root, signal });
+  if (!signal.aborted) {
+    root.replaceChildren(viewer);
+  }
+}
 
 /** Shows a text in `host` as soon as it is complete, until it is left; throws a `Problem`. */
 export async function openEditor(host: HTMLElement, opening: Opening): Promise<OpenEditor | null> {
@@ -76,8 +96,7 @@ export async function openEditor(host: HTMLElement, opening: Opening): Promise<O
     return null;
   }
   live.awareness.setLocalStateField("user", { name: space.value?.me ?? devices?.items.find((device) => device.is_this)?.name ?? "" });
-  const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
-  adopt(root, sheet);
+  const root = rootOf(host);
   const view = new EditorView({ state: stateOf(live, opening), parent: root, root });
   signal.addEventListener("abort", () => view.destroy());
   return {
@@ -103,7 +122,7 @@ function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Openi
       EditorView.contentAttributes.of({ "aria-label": texts.thought.text, spellcheck: "true", dir: "auto" }),
       drawSelection(),
       dropCursor(),
-      canEdit.value ? [placeholder(texts.thought.noText), pasting] : readOnly,
+      canEdit.value ? [placeholder(texts.thought.noText), pasting, wrapping] : readOnly,
       lineEnds,
       wholeCharacters,
       yCollab(text, null),

@@ -6,8 +6,10 @@
 import { commonmarkLanguage } from "@codemirror/lang-markdown";
 import { Language } from "@codemirror/language";
 import { type Input, type PartialParse, Parser, type TreeFragment } from "@lezer/common";
-import { GFM, type Line, type MarkdownConfig, type MarkdownParser } from "@lezer/markdown";
+import { GFM, type LeafBlockParser, type Line, type MarkdownConfig, type MarkdownParser } from "@lezer/markdown";
 import { THOUGHT } from "../shell/reading.ts";
+import { formulaSyntax } from "./formula_syntax.ts";
+import { htmlElements } from "./html/syntax.ts";
 import { closedAtItem } from "./list_reuse.ts";
 import { code } from "./preview/code_languages.ts";
 
@@ -17,11 +19,9 @@ export const EMBEDDED = /^!\[\[([^[\]|\n]+)(?:\|(?:(\d+)(?:x\d+)?|[^[\]\n]*))?\]
 const TAG = /^#[\p{L}_][\p{L}\p{N}_/-]*/u;
 const LETTER = /[\p{L}\p{N}_&/]/u;
 
-/** Prices are no formulas: no blank stands inside the dollars, and no digit follows them. */
-const FORMULA = /^(?:\$\$[^$\n]+\$\$|\$(?![\s$])(?:\\.|[^$\\\n`])+(?<!\s)\$(?!\d))/;
 const FOOTNOTE = /^\[\^[^\s[\]]+\]/;
 const FOOTNOTE_TEXT = /^\[\^[^\s[\]]+\]:/;
-const LONGEST = 2000; // of a link or a formula in a line; more would make long paragraphs slow
+const LONGEST = 2000; // of a link in a line; more would make long paragraphs slow
 const MARKED = { resolve: "Marked", mark: "MarkedMark" };
 
 type Inline = NonNullable<MarkdownConfig["parseInline"]>[number];
@@ -51,13 +51,22 @@ const marked: Inline = {
   },
 };
 
-const beginsFormula = ({ text, pos }: Line) => /^\$\$(?!.*\$\$)/.test(text.slice(pos));
+const beginsAside = ({ text, pos }: Line) => /^%%(?!.*%%)/.test(text.slice(pos));
 const beginsFootnote = ({ text, pos }: Line) => FOOTNOTE_TEXT.test(text.slice(pos));
+
+const task: LeafBlockParser = {
+  nextLine: () => false,
+  finish(context, leaf) {
+    const { start, content } = leaf;
+    const parts = [context.elt("TaskMarker", start, start + 3), ...context.parser.parseInline(content.slice(3), start + 3)];
+    context.addLeafElement(leaf, context.elt("Task", start, start + content.length, parts));
+    return true;
+  },
+};
 
 const notes: MarkdownConfig = {
   defineNodes: [
-    ...["Thought", "Embedded", "Tag", "Formula", "Footnote", "FootnoteName", "Marked", "MarkedMark", "Aside", "BlockName"],
-    { name: "FormulaBlock", block: true },
+    ...["Thought", "Embedded", "Tag", "Footnote", "FootnoteName", "Marked", "MarkedMark", "Aside", "BlockName"],
     { name: "FootnoteText", block: true },
   ],
   parseInline: [
@@ -65,30 +74,33 @@ const notes: MarkdownConfig = {
     whole("Thought", "[", THOUGHT),
     whole("Footnote", "[", FOOTNOTE),
     whole("Tag", "#", TAG),
-    whole("Formula", "$", FORMULA),
     whole("Aside", "%", /^%%[^]*?%%/),
     whole("BlockName", "^", /^\^[A-Za-z\d-]+(?=[ \t\r]*(?:\n|$))/),
     marked,
   ],
   parseBlock: [
     {
-      name: "FormulaBlock",
+      name: "AsideBlock", // a `%%` comment that may have several paragraphs
       before: "LinkReference",
-      endLeaf: (_, line) => beginsFormula(line),
+      endLeaf: (_, line, leaf) => beginsAside(line) && leaf.content.split("%%").length % 2 === 1,
       parse(context, line) {
-        if (!beginsFormula(line)) {
+        if (!beginsAside(line)) {
           return false;
         }
         const from = context.lineStart + line.pos;
         let to = context.lineStart + line.text.length;
-        // An empty line ends it too, so that one that is not closed yet does not take all the text.
-        for (let isClosed = false; context.nextLine() && !isClosed && line.pos < line.text.length; ) {
-          isClosed = line.text.includes("$$");
+        for (let isClosed = false; context.nextLine() && !isClosed; ) {
+          isClosed = line.text.includes("%%");
           to = context.lineStart + line.text.length;
         }
-        context.addElement(context.elt("FormulaBlock", from, to));
+        context.addElement(context.elt("CommentBlock", from, to));
         return true;
       },
+    },
+    {
+      name: "OtherTask", // as in Obsidian, any character ticks a box: `[/]`, `[-]`
+      after: "TaskList",
+      leaf: (context, { content }) => (/^\[[^ xX[\]\n]\][ \t]/.test(content) && context.parentType().name === "ListItem" ? task : null),
     },
     {
       name: "FootnoteText",
@@ -128,7 +140,7 @@ class Lenient extends Parser {
   }
 }
 
-const markdown = (commonmarkLanguage.parser as MarkdownParser).configure([GFM, notes]);
+const markdown = (commonmarkLanguage.parser as MarkdownParser).configure([GFM, notes, formulaSyntax, htmlElements]);
 
 /** Finds the parts of a text, without looking into its code. */
 export const parser = new Lenient(markdown);

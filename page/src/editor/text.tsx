@@ -12,6 +12,7 @@ import { place } from "../shell/route.ts";
 import { takeWrittenAhead } from "../shell/written_ahead.ts";
 import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
+import { type FileOfNode, fileOf, viewerFor } from "../thought/file.ts";
 import { isDendron } from "./dendron.ts";
 import type { OpenEditor } from "./editor.ts";
 import { Properties } from "./properties.tsx";
@@ -32,6 +33,7 @@ interface TextProps {
 export function Text({ node, onEditor }: TextProps) {
   const host = useRef<HTMLDivElement>(null);
   const { editor, problem, retry } = useEditor(host, node);
+  const viewed = viewerFor(node) && fileOf(node);
   const [isLate, setLate] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setLate(true), WAITING_MS);
@@ -43,7 +45,7 @@ export function Text({ node, onEditor }: TextProps) {
   }, [editor]);
   useLayoutEffect(() => {
     const [, key, at] = place.value;
-    if (editor !== null && key === node.key && at) {
+    if (editor !== null && key === node.key && at && !(viewed && at.startsWith("#"))) {
       editor.show(at);
       const letters = takeWrittenAhead();
       if (letters !== "") {
@@ -54,6 +56,7 @@ export function Text({ node, onEditor }: TextProps) {
   return (
     <>
       <Properties node={node} />
+      {viewed && <Viewer node={node} file={viewed} />}
       <div class="thought-text" dir="auto">
         <div ref={host} hidden={editor === null} />
         {editor === null && isLate && <Waiting of={node.key} />}
@@ -62,6 +65,21 @@ export function Text({ node, onEditor }: TextProps) {
       {editor && host.current && canEdit.value && <TouchBar editor={editor} host={host.current} />}
     </>
   );
+}
+
+/** A PDF or a canvas on its own page. */
+function Viewer({ node, file }: { node: NodeDocument; file: FileOfNode }) {
+  const host = useRef<HTMLDivElement>(null);
+  const [, , at = ""] = place.value;
+  useEffect(() => {
+    const leaving = new AbortController();
+    loadingEditor.then(
+      ({ openViewer }) => host.current && openViewer(host.current, node, file, at, leaving.signal),
+      () => undefined, // `useEditor` tells of it
+    );
+    return () => leaving.abort();
+  }, [node.key, file.hash, at]);
+  return <div ref={host} class="file-viewer" />;
 }
 
 /** The editor is there at once, as a rule. Only if not, the text is shown as it was written. */

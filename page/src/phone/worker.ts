@@ -4,8 +4,10 @@
 
 import { DURABLE, database } from "./storage.ts";
 
-/** The build writes both. */
+/** The build writes these. */
 declare const FILES: string[];
+/** Large files that few notes need. They are kept from their first use on. */
+declare const ON_DEMAND: string[];
 declare const VERSION: string;
 declare const clients: { claim(): Promise<void> };
 
@@ -36,9 +38,21 @@ on("fetch", (event) => {
     event.respondWith(keepShare(request));
   } else if (request.url.startsWith(HERE)) {
     const options = { cacheName: CACHE, ignoreSearch: true, ignoreVary: true };
-    event.respondWith(caches.match(request, options).then((kept) => kept ?? fetch(request)));
+    event.respondWith(caches.match(request, options).then((kept) => kept ?? fetchAndKeep(event)));
   }
 });
+
+async function fetchAndKeep(event: WorkerEvent): Promise<Response> {
+  const { request } = event;
+  const response = await fetch(request);
+  // Some hosts answer with their front page for a file that they lack.
+  const isScript = response.ok && response.headers.get("Content-Type")?.includes("javascript");
+  if (isScript && ON_DEMAND.includes(request.url.slice(HERE.length))) {
+    const copy = response.clone();
+    event.waitUntil(caches.open(CACHE).then((cache) => cache.put(request, copy)));
+  }
+  return response;
+}
 
 async function keepShare(request: Request): Promise<Response> {
   const form = await request.formData();

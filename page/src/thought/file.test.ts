@@ -11,7 +11,7 @@ test("only a node of the type file describes one", () => {
 
 test("what could run something is not shown", () => {
   assert.deepEqual(["image/png", "audio/ogg", "video/mp4"].map(waysToShow), ["picture", "sound", "film"]);
-  assert.deepEqual(["image/svg+xml", "text/html", "", "image/png;x"].map(waysToShow), Array(4).fill("name"));
+  assert.deepEqual(["image/svg+xml;x", "text/html", "", "image/png;x"].map(waysToShow), Array(4).fill("name"));
 });
 
 test("sizes are short", () => {

@@ -9,6 +9,7 @@ import { tell } from "../shell/notice.tsx";
 import { save } from "../shell/saving.tsx";
 import { tellUndoable } from "../shell/undo.ts";
 import { texts } from "../texts/texts.ts";
+import { SVG, addressOfSvg } from "../viewers/svg.ts";
 
 /** The type of the link from a thought to a file. */
 export const ATTACHMENT = "attachment";
@@ -47,10 +48,16 @@ export function fileOf({ type, metadata }: Pick<NodeDocument, "type" | "metadata
 
 /** Says how the page shows a file: only what runs nothing is shown. */
 export function waysToShow(type: string): "picture" | "sound" | "film" | "name" {
-  if (/^image\/(png|jpeg|gif|webp|avif|bmp)$/.test(type)) {
+  if (/^image\/(png|jpeg|gif|webp|avif|bmp|svg\+xml)$/.test(type)) {
     return "picture";
   }
   return type.startsWith("audio/") ? "sound" : type.startsWith("video/") ? "film" : "name";
+}
+
+/** Says which viewer shows the file of a node. A canvas has no media type. */
+export function viewerFor(node: Pick<NodeDocument, "type" | "metadata" | "label">): "pdf" | "canvas" | null {
+  const file = fileOf(node);
+  return file && (file.type === "application/pdf" ? "pdf" : /\.canvas$/i.test(node.label) ? "canvas" : null);
 }
 
 /** Stores a file, and links it to a thought, unless it has it already. */
@@ -70,7 +77,9 @@ export async function attach({ key, label }: Pick<NodeDocument, "key" | "label">
 /** Returns an address of a file that works for an hour, also in elements that send no token. */
 export async function addressOfFile(file: FileOfNode): Promise<string> {
   if (!abilities.canStreamFiles) {
-    return pictureOf(file, new AbortController().signal); // no address leads through its link
+    // No address leads through its link. With its own type, an SVG or HTML file could run as a page of the app.
+    const type = /^(?:audio|video)\/[\w.-]+$|^application\/pdf$/.test(file.type) ? file.type : "application/octet-stream";
+    return URL.createObjectURL(new Blob([await contentOf(file, new AbortController().signal)], { type }));
   }
   const path = `/v1/files/${file.hash}`;
   const { ticket } = await ask("POST /v1/tickets", { body: { path } });
@@ -78,12 +87,20 @@ export async function addressOfFile(file: FileOfNode): Promise<string> {
 }
 
 /** Returns an address of a picture within this page; whoever asks revokes it. */
-export async function pictureOf({ hash, size }: FileOfNode, signal: AbortSignal): Promise<string> {
+export async function pictureOf(file: FileOfNode, signal: AbortSignal): Promise<string> {
+  return addressOfPicture(await contentOf(file, signal));
+}
+
+export async function addressOfPicture(content: Blob): Promise<string> {
+  return content.type === SVG ? addressOfSvg(content) : URL.createObjectURL(content);
+}
+
+export async function contentOf({ hash, size, type }: FileOfNode, signal: AbortSignal): Promise<Blob> {
   if (phone && size > MOST_ON_PHONE) {
     throw new Problem(phone.words.tooLarge, 413);
   }
   const response = await send("GET /v1/files/{hash}", { path: { hash }, signal });
-  return URL.createObjectURL(await response.blob());
+  return new Blob([await response.blob()], { type });
 }
 
 /** Returns a size as people read it: `1.5 MB`. */

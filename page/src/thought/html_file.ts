@@ -1,6 +1,7 @@
 // A note as an HTML file that stands alone. It is loaded when somebody saves one.
 
 import type { Rendered } from "../editor/rendering/printing.ts";
+import { dataUrlOf } from "../viewers/svg.ts";
 
 /** The file has no script and no remote resource. If it had, a browser would refuse them. */
 const POLICY =
@@ -14,7 +15,7 @@ export async function htmlFileOf(
   const file = document.implementation.createHTMLDocument(title);
   file.body.append(file.createElement("main"));
   file.body.firstChild?.appendChild(article);
-  for (const image of article.querySelectorAll("img")) {
+  for (const image of article.querySelectorAll<HTMLImageElement>("img[src^=blob]")) {
     image.src = await dataUrlOf(pictures(image.src));
   }
   const lines = [
@@ -27,13 +28,4 @@ export async function htmlFileOf(
     file.body.innerHTML,
   ];
   return new Blob([`${lines.join("\n")}\n`], { type: "text/html" });
-}
-
-function dataUrlOf(content: Blob): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader();
-    reader.onload = () => resolve(reader.result as string);
-    reader.onerror = () => reject(reader.error);
-    reader.readAsDataURL(content);
-  });
 }

@@ -1,16 +1,23 @@
-// What stands in place of whole lines: tables, formulas, and a heading that repeats the title.
+// What stands in place of whole lines: tables, formulas, diagrams, HTML, folded callouts, and a heading that repeats the title.
 //
 // It changes the height of the text, so it is known for all of the text, not only for what is in view.
 
 import { syntaxTree } from "@codemirror/language";
 import { type EditorState, type Range, StateField } from "@codemirror/state";
-import { type Command, Decoration, type DecorationSet, EditorView, keymap } from "@codemirror/view";
+import { type Command, Decoration, type DecorationSet, EditorView, type WidgetType, keymap } from "@codemirror/view";
+import type { SyntaxNode } from "@lezer/common";
 import type { Span } from "../places.ts";
+import { diagramOf, sourceOf } from "../sources.ts";
+import { Diagram, HtmlBlock } from "./block_widgets.ts";
+import { calloutOf } from "./callouts.ts";
+import { isFolded } from "./folding.ts";
+import { widgetOf } from "./inline.ts";
 import { found, isActive, isWritten, note } from "./state.ts";
 import { Table } from "./table.ts";
 import { Formula } from "./widgets.ts";
 
-const HOLDS_BLOCKS = /^(?:Document|Blockquote|BulletList|OrderedList|ListItem)$/;
+const HOLDS_BLOCKS = /^(?:Document|Blockquote|BulletList|OrderedList|ListItem|Paragraph|Task)$/;
+const DRAWN = new Set(["FormulaBlock", "FencedCode", "HTMLBlock", "Formula", "HTMLElement", "HTMLTag"]);
 const NEAR = 10_000; // letters
 const MOST_ROWS = 1000; // a longer table stays Markdown, of which only what is in view is drawn
 
@@ -35,8 +42,16 @@ function blocksIn(state: EditorState, span: Partial<Span> = {}): Range<Decoratio
   const ranges: Range<Decoration>[] = [];
   syntaxTree(state).iterate({
     ...span,
-    enter({ name, from, to }) {
-      if (name === "Table" || name === "FormulaBlock" || (name === "ATXHeading1" && from < 3)) {
+    enter(each) {
+      const { name, from, to } = each;
+      const drawn = name === "Blockquote" ? foldedLines(each, state) : DRAWN.has(name) ? drawnFor(each.node, state) : null;
+      if (drawn !== null) {
+        if (drawn.from <= (span.to ?? doc.length)) {
+          ranges.push(drawn);
+        }
+        return false;
+      }
+      if (name === "Table" || (name === "ATXHeading1" && from < 3)) {
         const lines = { from: doc.lineAt(from).from, to: doc.lineAt(to).to };
         const shown = isWritten(state, lines) ? null : shownFor(name, lines, state);
         if (shown !== null) {
@@ -49,6 +64,48 @@ function blocksIn(state: EditorState, span: Partial<Span> = {}): Range<Decoratio
   return ranges;
 }
 
+/** Whether a widget stands in place of all of a span. */
+export function isReplaced(state: EditorState, { from, to }: Span): boolean {
+  let is = false;
+  state.field(blocks).between(from, from, (_, end) => void (is ||= end >= to));
+  return is;
+}
+
+function foldedLines(quote: Span, state: EditorState): Range<Decoration> | null {
+  const title = state.doc.lineAt(quote.from);
+  const callout = quote.to > title.to ? calloutOf(title.text.slice(quote.from - title.from)) : null;
+  return callout && isFolded(state, quote, callout) ? Decoration.replace({ block: true }).range(title.to + 1, state.doc.lineAt(quote.to).to) : null;
+}
+
+/** After a bullet, a `>` or words, a widget is part of that line, so it keeps the line's margin and colour. */
+function drawnFor(node: SyntaxNode, state: EditorState): Range<Decoration> | null {
+  const widget = widgetFor(node, state);
+  if (widget === null) {
+    return null;
+  }
+  const [first, last] = [state.doc.lineAt(node.from), state.doc.lineAt(node.to)];
+  const block = node.type.is("Block") && first.from === node.from && last.text.slice(node.to - last.from).trim() === "";
+  const span = { from: node.from, to: block ? last.to : node.to };
+  return isWritten(state, span) ? null : Decoration.replace({ block, widget }).range(span.from, span.to);
+}
+
+function widgetFor(node: SyntaxNode, { doc }: EditorState): WidgetType | null {
+  switch (node.name) {
+    case "FormulaBlock": {
+      const formula = sourceOf(node, doc);
+      return /^\$\$[^]*\S\s*\$\$$/.test(formula) ? new Formula(formula) : null;
+    }
+    case "FencedCode": {
+      const source = diagramOf(node, doc);
+      return source ? new Diagram(source) : null;
+    }
+    case "HTMLBlock":
+      return new HtmlBlock(sourceOf(node, doc));
+    default:
+      return node.to > doc.lineAt(node.from).to ? widgetOf(node, doc) : null; // `lines` draws what is within one line
+  }
+}
+
 function shownFor(name: string, { from, to }: Span, state: EditorState): Decoration | null {
   const written = state.doc.sliceString(from, to);
   const marked = state.field(found);
@@ -56,10 +113,6 @@ function shownFor(name: string, { from, to }: Span, state: EditorState): Decorat
   if (name === "Table") {
     const rows = state.doc.lineAt(to).number - state.doc.lineAt(from).number;
     return rows > MOST_ROWS ? null : Decoration.replace({ block: true, widget: new Table(written, own) });
-  }
-  if (name === "FormulaBlock") {
-    const formula = written.replace(/^[ \t>]+/gm, "").trim();
-    return /^\$\$[^]*\S\s*\$\$$/.test(formula) ? Decoration.replace({ block: true, widget: new Formula(formula, true) }) : null;
   }
   const isTitle = written.slice(1).trim() === state.facet(note).title() && to < state.doc.length;
   return isTitle && own === null ? Decoration.replace({ block: true }) : null;

@@ -1,6 +1,6 @@
 // A quote that begins with `[!kind]`.
 
-const CALLOUT = /^(>\s*)(\[!([\w-]+)\][+-]?[ \t]*)(\S?)/;
+const CALLOUT = /^(>\s*)(\[!([^[\]|]+)(?:\|[^\]]*)?\]([+-]?)[ \t]*)(\S?)/;
 const MOODS: [mood: string, kinds: RegExp][] = [
   ["good", /^(?:tip|hint|success|check|done)$/i],
   ["careful", /^(?:warning|caution|attention|important|question|help|faq)$/i],
@@ -15,11 +15,13 @@ export interface Callout {
   from: number;
   to: number;
   hasTitle: boolean;
+  /** `-` if it starts folded, `+` if it starts open, and empty if it does not fold. */
+  fold: string;
 }
 
 /** `line` is the first one of a quote, from its `>` on. */
 export function calloutOf(line: string): Callout | null {
-  const [, before = "", name = "", kind, title] = CALLOUT.exec(line) ?? [];
+  const [, before = "", name = "", kind, fold = "", title] = CALLOUT.exec(line) ?? [];
   if (kind === undefined) {
     return null;
   }
@@ -27,6 +29,7 @@ export function calloutOf(line: string): Callout | null {
   return {
     kind,
     mood,
+    fold,
     from: before.length,
     to: before.length + name.length,
     hasTitle: Boolean(title),

@@ -1,22 +1,23 @@
 // A picture, a file or another note in the middle of a text.
 
-import { type Extension, EditorState, Facet } from "@codemirror/state";
-import { EditorView, WidgetType } from "@codemirror/view";
+import { type Extension, Facet } from "@codemirror/state";
+import type { EditorView } from "@codemirror/view";
 import { ask } from "../../api/client.ts";
 import { afterEvents } from "../../api/events.ts";
 import type { NodeDocument } from "../../api/schema.ts";
 import { changesEdges } from "../../api/use_answer.ts";
 import { nameOf } from "../../shell/reading.ts";
 import { decoded } from "../../shell/route.ts";
-import { ATTACHMENT, addressOfFile, fileCalled, fileOf, large, pictureOf, shownInText, waysToShow } from "../../thought/file.ts";
+import { ATTACHMENT, addressOfFile, addressOfPicture, fileCalled, fileOf, large, pictureOf, shownInText, viewerFor, waysToShow } from "../../thought/file.ts";
 import { meantBy } from "../../thought/linking.ts";
-import { isDendron } from "../dendron.ts";
-import { directionOf } from "../direction.ts";
+import { element, withAttributes } from "../../viewers/elements.ts";
+import { words } from "../../viewers/texts.ts";
 import { placeIn } from "../places.ts";
-import { words } from "../texts.ts";
+import { dataPicture, isDataPicture } from "./addresses.ts";
+import { nestedText, viewerOf } from "./nested.ts";
 import { note } from "./state.ts";
 import { leadingTo, partsOf } from "./targets.ts";
-import { element, withAttributes } from "./widgets.ts";
+import { AbortableWidget } from "./widgets.ts";
 
 const MOST_FILES = 200;
 export const DEEPEST = 2;
@@ -27,11 +28,13 @@ export const embeddedLook = Facet.define<() => Extension>();
 /** Pictures that were pasted and are not stored yet, by their names. */
 export const onTheirWay = new Map<string, File>();
 
-/** How to end what each of them still does. */
-const endings = new WeakMap<HTMLElement, AbortController>();
+/** Returns what stands for a target that is not shown. */
+export function labelOf(target: string): string {
+  return isDataPicture(target) ? words.picture : decoded(target);
+}
 
 /** Until it is found, and where it would show itself again, it is a link. */
-export class Embedded extends WidgetType {
+export class Embedded extends AbortableWidget {
   constructor(
     private readonly target: string,
     /** In pixels; null for as wide as there is room. */
@@ -44,13 +47,12 @@ export class Embedded extends WidgetType {
     return other.target === this.target && other.width === this.width;
   }
 
-  toDOM(view: EditorView): HTMLElement {
-    const place = element("span", "embedded", this.#link(decoded(this.target)));
-    const ending = new AbortController();
-    const { signal } = ending;
-    endings.set(place, ending);
+  draw(view: EditorView, signal: AbortSignal): HTMLElement {
+    const label = labelOf(this.target);
+    const place = withAttributes(element("span", "embedded", isDataPicture(this.target) ? label : this.#link(label)), { "aria-busy": "true" });
     const fill = async () => {
       const shown = await this.#content(view, signal).catch(() => null); // its name stays
+      place.removeAttribute("aria-busy");
       if (shown !== null && !signal.aborted) {
         stop();
         place.replaceChildren(shown);
@@ -63,25 +65,28 @@ export class Embedded extends WidgetType {
     return place;
   }
 
-  override destroy(place: HTMLElement): void {
-    endings.get(place)?.abort();
-  }
-
   #link(text: string): HTMLElement {
     return withAttributes(element("span", "link", text), leadingTo({ target: this.target, isWeb: false }));
   }
 
   async #content(view: EditorView, signal: AbortSignal): Promise<HTMLElement | null> {
     const { key } = view.state.facet(note);
+    const inText = dataPicture(this.target);
+    if (inText !== null) {
+      return element("span", "picture", await this.#image(words.picture, await addressOfPicture(inText)));
+    }
     const [name, at] = partsOf(this.target);
     const pasted = onTheirWay.get(name);
     if (pasted !== undefined) {
-      return this.#picture(name, URL.createObjectURL(pasted), key, signal);
+      return this.#picture(name, await addressOfPicture(pasted), key, signal);
     }
     const node = await nodeCalled(name, key, signal);
     const file = node && fileOf(node);
     if (node === null || file === null) {
       return node?.body ? this.#note(node, at, view, signal) : null;
+    }
+    if (viewerFor(node) !== null) {
+      return this.#note(node, at, view, signal);
     }
     const way = waysToShow(file.type);
     if (way === "picture") {
@@ -91,9 +96,14 @@ export class Embedded extends WidgetType {
     return played && Object.assign(played, { src: await addressOfFile(file), controls: true, preload: "metadata" });
   }
 
-  async #picture(alt: string, src: string, from: string, signal: AbortSignal, known?: NodeDocument): Promise<HTMLElement> {
+  async #image(alt: string, src: string): Promise<HTMLElement> {
     const image = Object.assign(element("img"), { alt, src }, this.width === null ? {} : { width: this.width });
     await image.decode().finally(() => URL.revokeObjectURL(src));
+    return image;
+  }
+
+  async #picture(alt: string, src: string, from: string, signal: AbortSignal, known?: NodeDocument): Promise<HTMLElement> {
+    const image = await this.#image(alt, src);
     shownInText.value = new Set([...shownInText.value, known?.key ?? alt]);
     const button = Object.assign(element("button", "picture", image), { type: "button" });
     button.onclick = async () => {
@@ -108,20 +118,15 @@ export class Embedded extends WidgetType {
     if (before.includes(node.key + at) || before.length > DEEPEST) {
       return null;
     }
-    const text = await embeddedText(node, at, signal);
+    const file = fileOf(node);
+    const text = file ? "" : await embeddedText(node, at, signal);
     if (text === null || signal.aborted) {
       return null;
     }
     const parent = element("div", "embedded-note", withAttributes(element("div", "embedded-name", this.#link(nameOf(node))), { dir: "auto" }));
-    const extensions = [
-      note.of({ key: node.key, title: () => node.label, within: [...before, node.key + at], isDendron: isDendron(node) }),
-      EditorState.readOnly.of(true),
-      EditorView.editable.of(false),
-      EditorView.contentAttributes.of({ "aria-label": words.embedded(nameOf(node)), dir: directionOf(text) ?? "ltr" }),
-      view.state.facet(embeddedLook).map((look) => look()),
-    ];
-    const inner = new EditorView({ doc: text, extensions, parent, root: view.root as ShadowRoot });
-    signal.addEventListener("abort", () => inner.destroy());
+    const look = view.state.facet(embeddedLook).map((each) => each());
+    const nesting = { node, within: [...before, node.key + at], look, root: view.root as ShadowRoot, signal };
+    parent.append(file ? await viewerOf(file, at, nesting) : nestedText(text, nesting));
     return parent;
   }
 }

@@ -6,17 +6,20 @@ import { Decoration, type DecorationSet, type EditorView, ViewPlugin, type Widge
 import type { SyntaxNode } from "@lezer/common";
 import { DIRECTION_REACH, type Direction, directionOf } from "../direction.ts";
 import type { Span } from "../places.ts";
+import { isReplaced } from "./blocks.ts";
 import { calloutOf } from "./callouts.ts";
+import { FoldButton, isFolded } from "./folding.ts";
 import { styleOf, widgetOf } from "./inline.ts";
 import { isActive, isWritten, note } from "./state.ts";
 import { Sign, TaskBox } from "./widgets.ts";
 
-const LEFT_TO_RIGHT = /^(?:CodeBlock|FencedCode|FormulaBlock)$/;
+const LEFT_TO_RIGHT = /^(?:CodeBlock|FencedCode|FormulaBlock|HTMLBlock)$/;
 const HAS_SIDE = /^(?:Blockquote|BulletList|OrderedList|ListItem|Table)$/;
 const QUOTED = /^(?:[ \t]*> ?)*/;
 const LINE_CLASSES: Record<string, string> = {
   Table: "source table-source",
   FormulaBlock: "source",
+  HTMLBlock: "source",
   CodeBlock: "code",
   FencedCode: "code",
   FootnoteText: "small",
@@ -84,6 +87,9 @@ class Painter {
 
   #block(node: SyntaxNode): boolean {
     const { name } = node;
+    if (name in LINE_CLASSES && isReplaced(this.state, node)) {
+      return false;
+    }
     this.#direct(node);
     const level = /Heading(\d)$/.exec(name)?.[1];
     const className = level === undefined ? LINE_CLASSES[name] : `heading h${level}`;
@@ -107,12 +113,14 @@ class Painter {
   #quote(node: SyntaxNode): void {
     const first = this.state.doc.lineAt(node.from);
     const callout = calloutOf(first.text.slice(node.from - first.from));
+    const isShut = callout !== null && isFolded(this.state, node, callout);
     for (const line of this.#linesOf(node)) {
-      const edges = `${line.from === first.from ? " opens" : ""}${line.to >= node.to ? " closes" : ""}`;
+      const edges = `${line.from === first.from ? " opens" : ""}${line.to >= node.to || isShut ? " closes" : ""}`;
       this.#line(line, callout === null ? (node.parent?.name === "Blockquote" ? "quote inner" : "quote") : `callout ${callout.mood}${edges}`);
     }
     if (callout !== null && first.to >= this.seen.from && !isWritten(this.state, first)) {
-      const sign = new Sign("span", callout.hasTitle ? "callout-kind titled" : "callout-kind", callout.kind);
+      const className = callout.hasTitle ? "callout-kind titled" : "callout-kind";
+      const sign = callout.fold ? new FoldButton(callout.kind, isShut) : new Sign("span", className, callout.kind);
       this.#replace({ from: node.from + callout.from, to: node.from + callout.to }, sign);
     }
   }
@@ -135,7 +143,7 @@ class Painter {
     const { state } = this;
     const widget = widgetOf(node, state.doc);
     const isOpen = isWritten(state, node);
-    if (widget !== null && !isOpen && this.#replace(node, widget)) {
+    if (widget !== null && !isOpen && (this.#replace(node, widget) || isReplaced(state, node))) {
       return false;
     }
     const style = styleOf(node, state.doc, state.facet(note).isDendron);
@@ -161,6 +169,8 @@ class Painter {
     const isFence = (name === "CodeMark" || name === "CodeInfo") && node.parent?.name === "FencedCode";
     if (name === "ListMark") {
       this.#entry(node, line);
+    } else if (name === "HardBreak" && line.text[from - line.from] === "\\" && !isWritten(this.state, line)) {
+      this.#replace({ from, to: from + 1 });
     } else if (name === "TableDelimiter" || name === "CodeInfo") {
       this.#mark(node, name === "CodeInfo" && !isWritten(this.state, line) ? LANGUAGE : MARKS);
     } else if (isFence || name === "HeaderMark" || name === "QuoteMark") {
@@ -177,12 +187,12 @@ class Painter {
     const box = mark.nextSibling?.name === "Task" ? mark.nextSibling.firstChild : null;
     const isBullet = mark.to - mark.from === 1;
     if (box !== null && box.to <= line.to) {
-      const isDone = line.text[box.from + 1 - line.from] !== " ";
+      const tick = line.text[box.from + 1 - line.from];
       const span = { from: isBullet ? mark.from : box.from, to: box.to };
       if (!isWritten(this.state, span)) {
-        this.#replace(span, new TaskBox(isDone, line.text.slice(box.to - line.from).trim()));
+        this.#replace(span, new TaskBox(tick !== " ", line.text.slice(box.to - line.from).trim()));
       }
-      if (isDone) {
+      if (tick === "x" || tick === "X") {
         this.#mark({ from: box.to + 1, to: line.to }, DONE);
       }
     } else if (isBullet && !isWritten(this.state, mark)) {
@@ -196,7 +206,7 @@ class Painter {
     if (depth !== undefined) {
       const quoted = QUOTED.exec(line.text)?.[0].length ?? 0;
       const isCode = this.#code.has(line.from);
-      const hanging = isCode ? 0 : (/^[ \t]*(?:(?:[-*+](?: \[[ xX]\])?|\d+[.)])(?:[ \t]|$))?/.exec(line.text.slice(quoted))?.[0].length ?? 0);
+      const hanging = isCode ? 0 : (/^[ \t]*(?:(?:[-*+](?: \[[^[\]]\])?|\d+[.)])(?:[ \t]|$))?/.exec(line.text.slice(quoted))?.[0].length ?? 0);
       const attributes = { style: `--depth: ${depth}` };
       this.#ranges.push(Decoration.line({ class: hanging > 0 ? "entry hangs" : "entry", attributes }).range(line.from));
       this.#mark({ from: line.from + quoted, to: line.from + quoted + hanging }, HANGING);

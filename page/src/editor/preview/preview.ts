@@ -8,8 +8,10 @@ import { look } from "../look.ts";
 import { language } from "../markdown_language.ts";
 import { blocks } from "./blocks.ts";
 import { embeddedLook } from "./embedded.ts";
+import { folds } from "./folding.ts";
 import { following } from "./following.ts";
 import { lines } from "./lines.ts";
+import { missingLinks } from "./missing_links.ts";
 import { previewState } from "./state.ts";
 
 /** It needs `note`, and the styles of `preview.css` in its root. */
@@ -20,9 +22,11 @@ export function preview(): Extension {
     EditorView.lineWrapping,
     EditorView.perLineTextDirection.of(true),
     previewState,
+    folds,
     blocks,
     lines,
     following,
+    missingLinks,
     embeddedLook.of(preview),
     look,
   ];

@@ -1,19 +1,18 @@
 // A table as it is read. A click on a cell shows its Markdown, with the caret in this cell.
 
 import { Text } from "@codemirror/state";
-import { type EditorView, WidgetType } from "@codemirror/view";
+import type { EditorView } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
+import { element, withAttributes } from "../../viewers/elements.ts";
 import { directionOf } from "../direction.ts";
 import { parser } from "../markdown_language.ts";
 import type { Span } from "../places.ts";
 import { words } from "../texts.ts";
 import { styleOf, widgetOf } from "./inline.ts";
 import { note } from "./state.ts";
-import { element, withAttributes, writeAt } from "./widgets.ts";
+import { AbortableWidget, writeAt } from "./widgets.ts";
 
 const ROW_HEIGHT = 38;
-
-const endings = new WeakMap<HTMLElement, (() => void)[]>();
 
 /** Returns the cells of a row without their blanks, also empty ones. */
 export function cellsOf(row: string): Span[] {
@@ -38,7 +37,7 @@ function breakable(text: string): (Node | string)[] {
   return text.split(/(?<=\S{5}[./_+])(?=\p{L})/u).flatMap((part, index) => (index === 0 ? [part] : [element("wbr"), part]));
 }
 
-export class Table extends WidgetType {
+export class Table extends AbortableWidget {
   constructor(
     /** Its whole lines. */
     private readonly written: string,
@@ -56,13 +55,12 @@ export class Table extends WidgetType {
     return ROW_HEIGHT * (this.written.split("\n").length - 1);
   }
 
-  toDOM(view: EditorView): HTMLElement {
+  draw(view: EditorView, signal: AbortSignal): HTMLElement {
     const lines = this.written.split("\n");
     const [, rule = ""] = lines;
     const sides = sidesOf(rule);
     const dir = directionOf(this.written) ?? "ltr";
     const frame = withAttributes(element("div", "table"), { dir, tabindex: "0", role: "group", "aria-label": words.table });
-    endings.set(frame, []);
     let next = 0;
     const [head = "", , ...body] = lines.map((line, number) => {
       const start = next;
@@ -71,7 +69,7 @@ export class Table extends WidgetType {
       const made = sides.map((side, column) => {
         const { from, to } = cells[column] ?? { from: line.length, to: line.length };
         const cell = element(number === 0 && from < to ? "th" : "td", side);
-        cell.append(element("bdi", "", ...this.#content(line.slice(from, to), start + from, view, frame)));
+        cell.append(element("bdi", "", ...this.#content(line.slice(from, to), start + from, view, signal)));
         cell.onmousedown = (event) => writeAt(view, event, view.posAtDOM(frame) + start + to);
         return cell;
       });
@@ -85,12 +83,8 @@ export class Table extends WidgetType {
     return frame;
   }
 
-  override destroy(frame: HTMLElement): void {
-    endings.get(frame)?.forEach((end) => end());
-  }
-
   /** Returns what is read in a cell, which begins at `start`. */
-  #content(written: string, start: number, view: EditorView, frame: HTMLElement): (Node | string)[] {
+  #content(written: string, start: number, view: EditorView, signal: AbortSignal): (Node | string)[] {
     const doc = Text.of([`| ${written}`]); // after the bar, nothing begins a list or a heading
     const within = (at: number, from: number, to: number) => Math.min(Math.max(at - start + 2, from), to);
     const plain = (from: number, to: number) => {
@@ -103,11 +97,8 @@ export class Table extends WidgetType {
       if (widget !== null) {
         const made = widget.toDOM(view);
         made.onmousedown = null; // the cell takes the click
-        endings.get(frame)?.push(() => widget.destroy(made));
+        signal.addEventListener("abort", () => widget.destroy(made));
         return [made];
-      }
-      if (node.name === "HTMLTag" && /^<br\s*\/?>$/i.test(doc.sliceString(node.from, node.to))) {
-        return [element("br")]; // a cell has no other way to begin a line
       }
       const style = styleOf(node, doc, view.state.facet(note).isDendron);
       return style ? [withAttributes(element(style.tagName, style.class, ...parts(node, style)), style.attributes ?? {})] : parts(node, node);

@@ -3,16 +3,14 @@
 import type { Text } from "@codemirror/state";
 import type { SyntaxNode } from "@lezer/common";
 import { decoded } from "../../shell/address.ts";
+import { linkOfTag } from "../html/references.ts";
+import { tagAt } from "../html/syntax.ts";
 import type { Span } from "../places.ts";
+import { ADDRESS, type Target, targetOf } from "./addresses.ts";
 
-export interface TextLink extends Span {
-  /** An address in the web, or a name with perhaps `#` and a place. `from` and `to` hold what is read. */
-  target: string;
-  isWeb: boolean;
-}
+/** `from` and `to` hold what is read. */
+export interface TextLink extends Span, Target {}
 
-const WEB = /^(?:https?:\/\/|mailto:)/i;
-const ADDRESS = /^(?:[a-z][a-z\d+.-]*:|\/\/)/i;
 const DEFINITION = /^ {0,3}\[([^[\]\n]+)\]:[ \t]*(<[^>\n]*>|\S+)/gm;
 
 const definitions = new WeakMap<Text, Map<string, string>>();
@@ -31,14 +29,14 @@ export function linkOf(node: SyntaxNode, doc: Text, isDendron = false): TextLink
     const read = shown === "" ? { from: start, to: start + named.length } : { from: to - 2 - shown.length, to: to - 2 };
     return { ...read, target, isWeb: false };
   }
-  if (name === "Link" || name === "Image") {
-    const [opening, closing] = node.getChildren("LinkMark");
-    const read = { from: opening?.to ?? from, to: closing?.from ?? to };
-    const url = node.getChildren("URL").find((each) => each.from > read.to);
-    const label = node.getChild("LinkLabel");
-    const named = label && label.to - label.from > 2 ? { from: label.from + 1, to: label.to - 1 } : read;
-    const address = url ? doc.sliceString(url.from, url.to) : defined(doc, doc.sliceString(named.from, named.to));
-    return address === undefined ? null : linkTo(address, read);
+  const written = writtenLink(node, doc);
+  if (written !== null) {
+    return linkTo(written.address, written.read);
+  }
+  const tag = tagAt(node, doc);
+  if (tag !== null) {
+    const target = linkOfTag(tag);
+    return target && { ...target, from: node.firstChild?.to ?? to, to: node.lastChild?.from ?? to };
   }
   if (name === "URL" && !/^(?:Link|Image|LinkReference)$/.test(node.parent?.name ?? "")) {
     const written = doc.sliceString(from, to);
@@ -48,10 +46,24 @@ export function linkOf(node: SyntaxNode, doc: Text, isDendron = false): TextLink
   return null;
 }
 
-function linkTo(written: string, read: Span): TextLink | null {
-  const target = written.replace(/^<|>$/g, "").replace(/\\([()])/g, "$1");
-  const isWeb = WEB.test(target);
-  return target === "" || (ADDRESS.test(target) && !isWeb) ? null : { ...read, target, isWeb };
+/** Returns the parts of `[words](address)` or `[words][name]`, whatever the address is; null for other nodes. */
+export function writtenLink(node: SyntaxNode, doc: Text): { address: string; read: Span } | null {
+  if (node.name !== "Link" && node.name !== "Image") {
+    return null;
+  }
+  const [opening, closing, bracket] = node.getChildren("LinkMark");
+  const read = { from: opening?.to ?? node.from, to: closing?.from ?? node.to };
+  const url = node.getChildren("URL").find((each) => each.from > read.to);
+  const label = node.getChild("LinkLabel");
+  const named = label && label.to - label.from > 2 ? { from: label.from + 1, to: label.to - 1 } : read;
+  const address = url ? doc.sliceString(url.from, url.to) : bracket ? "" : defined(doc, doc.sliceString(named.from, named.to));
+  const shown = read.from < read.to ? read : (url ?? node);
+  return address === undefined ? null : { address: address.replace(/^<|>$/g, "").replace(/\\([()])/g, "$1"), read: { from: shown.from, to: shown.to } };
+}
+
+function linkTo(address: string, read: Span): TextLink | null {
+  const target = targetOf(address);
+  return target && { ...read, ...target };
 }
 
 /** Returns the address in the line `[name]: address`. */

@@ -2,23 +2,28 @@
 
 import { type EditorView, WidgetType } from "@codemirror/view";
 import { tellNotLoaded } from "../../shell/notice.tsx";
+import { element, withAttributes } from "../../viewers/elements.ts";
 import { adopt } from "../look.ts";
 import { words } from "../texts.ts";
 
 export const loadFormulas = () => import("./formulas.ts");
 
-export function element<K extends keyof HTMLElementTagNameMap>(tag: K, className = "", ...content: (Node | string)[]) {
-  const made = document.createElement(tag);
-  if (className !== "") {
-    made.className = className;
-  }
-  made.append(...content);
-  return made;
-}
+const endings = new WeakMap<HTMLElement, AbortController>();
 
-export function withAttributes<T extends Element>(made: T, attributes: Record<string, string>): T {
-  Object.entries(attributes).forEach(([name, value]) => made.setAttribute(name, value));
-  return made;
+/** A widget that goes on working after it is drawn. `signal` ends when its element is removed. */
+export abstract class AbortableWidget extends WidgetType {
+  abstract draw(view: EditorView, signal: AbortSignal): HTMLElement;
+
+  toDOM(view: EditorView): HTMLElement {
+    const ending = new AbortController();
+    const shown = this.draw(view, ending.signal);
+    endings.set(shown, ending);
+    return shown;
+  }
+
+  override destroy(shown: HTMLElement): void {
+    endings.get(shown)?.abort();
+  }
 }
 
 /** A word or a sign. */
@@ -27,12 +32,14 @@ export class Sign extends WidgetType {
     private readonly tag: "span" | "br",
     private readonly className = "",
     private readonly text = "",
+    private readonly attributes: Record<string, string> = {},
   ) {
     super();
   }
 
   override eq(other: Sign): boolean {
-    return other.tag === this.tag && other.className === this.className && other.text === this.text;
+    const isSameLink = other.attributes["data-target"] === this.attributes["data-target"];
+    return other.tag === this.tag && other.className === this.className && other.text === this.text && isSameLink;
   }
 
   override get lineBreaks(): number {
@@ -40,7 +47,7 @@ export class Sign extends WidgetType {
   }
 
   toDOM(): HTMLElement {
-    return element(this.tag, this.className, this.text);
+    return withAttributes(element(this.tag, this.className, this.text), this.attributes);
   }
 
   override ignoreEvent(): boolean {
@@ -84,17 +91,16 @@ export class Formula extends WidgetType {
   constructor(
     /** With its dollars. */
     private readonly written: string,
-    private readonly isBlock = false,
   ) {
     super();
   }
 
   override eq(other: Formula): boolean {
-    return other.written === this.written && other.isBlock === this.isBlock;
+    return other.written === this.written;
   }
 
   toDOM(view: EditorView): HTMLElement {
-    const shown = element(this.isBlock ? "div" : "span", "formula", this.written);
+    const shown = withAttributes(element(this.written.startsWith("$$") ? "div" : "span", "formula", this.written), { "aria-busy": "true" });
     const tex = this.written.replace(/^\$\$?|\$\$?$/g, "");
     loadFormulas()
       .then(({ formulaOf, sheet }) => {
@@ -102,7 +108,10 @@ export class Formula extends WidgetType {
         shown.replaceChildren(formulaOf(tex, this.written.startsWith("$$")));
       }, tellNotLoaded)
       .catch((error: Error) => Object.assign(shown, { className: "formula is-wrong", title: error.message }))
-      .finally(() => view.requestMeasure());
+      .finally(() => {
+        shown.removeAttribute("aria-busy");
+        view.requestMeasure();
+      });
     shown.onmousedown = (event) => writeAt(view, event, view.posAtDOM(shown) + (this.written.length - tex.length) / 2);
     return shown;
   }

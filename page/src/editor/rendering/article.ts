@@ -2,11 +2,10 @@
 
 import type { NodeDocument } from "../../api/schema.ts";
 import { nameOf } from "../../shell/reading.ts";
-import { decoded } from "../../shell/route.ts";
+import { element, withAttributes } from "../../viewers/elements.ts";
 import { isDendron } from "../dendron.ts";
-import { DEEPEST } from "../preview/embedded.ts";
-import type { Embed } from "../preview/inline.ts";
-import { element, withAttributes } from "../preview/widgets.ts";
+import type { Embed } from "../preview/addresses.ts";
+import { DEEPEST, labelOf } from "../preview/embedded.ts";
 import { propertiesOf, writtenOf } from "../property_values.ts";
 import type { Embeds } from "./embeds.ts";
 import { type Part, partsOfText } from "./parts.ts";
@@ -56,6 +55,13 @@ function nodeOf(part: Part, context: Context): Node | string {
   if ("embed" in part) {
     return embedded(part.embed, context);
   }
+  if ("html" in part) {
+    return htmlBlock(part.html, context);
+  }
+  if ("diagram" in part) {
+    const image = context.embeds.diagrams.get(part.diagram);
+    return element("div", "diagram", image?.cloneNode() ?? element("pre", "", part.diagram));
+  }
   // A paragraph can hold no blocks, and a browser would end it there when it reads the HTML file.
   const tag = part.tag === "p" && holdsNote(part, context) ? "div" : part.tag;
   return filled(
@@ -66,12 +72,23 @@ function nodeOf(part: Part, context: Context): Node | string {
 }
 
 function holdsNote(part: Part, context: Context): boolean {
-  if (typeof part === "string" || "formula" in part) {
+  if (typeof part === "string") {
     return false;
   }
   return "embed" in part
-    ? "text" in (context.embeds.get(context.key, part.embed.target) ?? {})
-    : part.children.some((child) => holdsNote(child, context));
+    ? "node" in (context.embeds.get(context.key, part.embed.target) ?? {})
+    : "tag" in part && part.children.some((child) => holdsNote(child, context));
+}
+
+function htmlBlock(source: string, context: Context): Node {
+  const content = context.embeds.html?.htmlOf(source, {
+    link: ({ target, isWeb }) =>
+      isWeb
+        ? withAttributes(element("a"), { href: target, rel: "noreferrer" })
+        : element("span", "link"),
+    embed: (embed) => embedded(embed, context),
+  });
+  return withAttributes(element("div", "html-block", ...(content ?? [source])), AUTO);
 }
 
 function formulaOf(written: string, { formulas }: Embeds): Node {
@@ -90,13 +107,13 @@ function embedded({ target, width }: Embed, { key, within, embeds }: Context): N
     return Object.assign(found.image.cloneNode(), width === null ? {} : { width });
   }
   if (found === null || within.includes(found.place) || within.length > DEEPEST) {
-    return element("span", "link", decoded(target));
+    return element("span", "link", labelOf(target));
   }
-  const { node, place, text } = found;
+  const { node, place, draw } = found;
   return element(
     "div",
     "embedded-note",
     withAttributes(element("div", "embedded-name", nameOf(node)), AUTO),
-    textOf(node, text, { key: node.key, within: [...within, place], embeds }),
+    draw((text) => textOf(node, text, { key: node.key, within: [...within, place], embeds })),
   );
 }

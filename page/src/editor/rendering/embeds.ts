@@ -2,32 +2,42 @@
 
 import { Text } from "@codemirror/state";
 import type { Tree } from "@lezer/common";
-import { abilities } from "../../api/abilities.ts";
-import { Problem, send } from "../../api/client.ts";
+import { Problem } from "../../api/client.ts";
 import type { NodeDocument } from "../../api/schema.ts";
 import { loadPart } from "../../shell/loading.ts";
-import { fileOf, MOST_ON_PHONE, waysToShow } from "../../thought/file.ts";
+import { addressOfPicture, contentOf, fileOf, viewerFor, waysToShow } from "../../thought/file.ts";
+import { drawDiagram } from "../../viewers/diagrams.ts";
+import { element } from "../../viewers/elements.ts";
 import { parser } from "../markdown_language.ts";
+import { dataPicture } from "../preview/addresses.ts";
+import { loadHtml } from "../preview/block_widgets.ts";
 import { loadLanguage } from "../preview/code_languages.ts";
-import { DEEPEST, embeddedText, nodeCalled, onTheirWay } from "../preview/embedded.ts";
+import { DEEPEST, embeddedText, labelOf, nodeCalled, onTheirWay } from "../preview/embedded.ts";
 import { embedOf } from "../preview/inline.ts";
+import { loadCanvas, loadPdf } from "../preview/nested.ts";
 import { partsOf } from "../preview/targets.ts";
 import { loadFormulas } from "../preview/widgets.ts";
+import { diagramOf, sourceOf } from "../sources.ts";
 
 export interface EmbeddedPicture {
   /** It is loaded, so a copy of it is there at once. */
   image: HTMLImageElement;
 }
 
+/** A note, or a canvas with a text for each card. */
 export interface EmbeddedNote {
   node: NodeDocument;
   /** `KEY#place` */
   place: string;
-  text: string;
+  texts: string[];
+  draw(render: (text: string) => Node): Node;
 }
 
 export class Embeds {
   formulas: Awaited<ReturnType<typeof loadFormulas>> | null = null;
+  html: Awaited<ReturnType<typeof loadHtml>> | null = null;
+  /** By their sources. Null if one cannot be drawn. */
+  readonly diagrams = new Map<string, HTMLImageElement | null>();
   /** By the key of the note and the target. Null if there is nothing to show. */
   readonly #found = new Map<string, EmbeddedPicture | EmbeddedNote | null>();
   readonly #contents = new Map<string, Blob>();
@@ -48,7 +58,7 @@ export class Embeds {
   /** Keeps only the pictures: the rest can change. */
   forgetTexts(): void {
     for (const [name, found] of this.#found) {
-      if (found === null || "text" in found) {
+      if (found === null || "texts" in found) {
         this.#found.delete(name);
       }
     }
@@ -56,20 +66,38 @@ export class Embeds {
 
   /** Fetches what is missing, and pictures until they hold `mostBytes`. Throws a `Problem`. */
   async load(from: string, tree: Tree, doc: Text, mostBytes: number, depth = 1): Promise<void> {
-    const { targets, languages, hasFormula } = needsOf(tree, doc);
+    const { targets, languages, html, diagrams, hasFormula } = needsOf(tree, doc);
     await Promise.all([...languages].map(loadLanguage));
     if (hasFormula) {
       this.formulas ??= await loadPart(loadFormulas);
     }
+    for (const source of html) {
+      this.html ??= await loadPart(loadHtml);
+      this.html.htmlOf(source, {
+        link: () => element("span"),
+        embed({ target }) {
+          targets.add(target);
+          return "";
+        },
+      });
+    }
+    const drawing = [...diagrams].map(async (source) => {
+      if (!this.diagrams.get(source)) {
+        this.diagrams.set(source, await drawDiagram(source, false, this.signal).catch(unreadable));
+      }
+    });
+    await Promise.all(drawing);
     for (const target of targets) {
       const name = `${from}\n${target}`;
       if (!this.#found.has(name) && this.#bytes < mostBytes) {
         this.#found.set(name, await this.#fetch(from, target).catch(whenMissing));
       }
       const found = this.#found.get(name);
-      if (found && "text" in found && depth <= DEEPEST) {
-        const inner = Text.of(found.text.split("\n"));
-        await this.load(found.node.key, parser.parse(found.text), inner, mostBytes, depth + 1);
+      if (found && "texts" in found && depth <= DEEPEST) {
+        for (const text of found.texts) {
+          const inner = Text.of(text.split("\n"));
+          await this.load(found.node.key, parser.parse(text), inner, mostBytes, depth + 1);
+        }
       }
     }
   }
@@ -77,26 +105,40 @@ export class Embeds {
   async #fetch(from: string, target: string): Promise<EmbeddedPicture | EmbeddedNote | null> {
     const { signal } = this;
     const [name, at] = partsOf(target);
-    const pasted = onTheirWay.get(name);
+    const pasted = dataPicture(target) ?? onTheirWay.get(name);
     if (pasted !== undefined) {
-      return this.#picture(name, pasted);
+      return this.#picture(labelOf(name), pasted);
     }
     const node = await nodeCalled(name, from, signal);
     const file = node && fileOf(node);
     if (node === null || file === null) {
       const text = node?.body ? await embeddedText(node, at, signal) : null;
-      return node && text !== null ? { node, place: node.key + at, text } : null;
+      return node && text !== null
+        ? { node, place: node.key + at, texts: [text], draw: (render) => render(text) }
+        : null;
     }
-    const isTooLarge = !abilities.canStreamFiles && file.size > MOST_ON_PHONE;
-    if (waysToShow(file.type) !== "picture" || isTooLarge) {
+    const viewer = viewerFor(node);
+    if (viewer === null && waysToShow(file.type) !== "picture") {
       return null;
     }
-    const response = await send("GET /v1/files/{hash}", { path: { hash: file.hash }, signal });
-    return this.#picture(node.label, new Blob([await response.blob()], { type: file.type }));
+    const content = await contentOf(file, signal);
+    if (viewer === "canvas") {
+      return embeddedCanvas(node, at, content).catch(unreadable);
+    }
+    if (viewer === "pdf") {
+      this.#bytes += content.size;
+      const page = await (await loadPart(loadPdf)).pictureOfPage(content, at).catch(unreadable);
+      return page && this.#picture(node.label + at, page);
+    }
+    return this.#picture(node.label, content);
   }
 
   async #picture(alt: string, content: Blob): Promise<EmbeddedPicture | null> {
-    const image = Object.assign(new Image(), { alt, src: URL.createObjectURL(content) });
+    const src = await addressOfPicture(content).catch(unreadable);
+    if (src === null) {
+      return null;
+    }
+    const image = Object.assign(new Image(), { alt, src });
     this.signal.addEventListener("abort", () => URL.revokeObjectURL(image.src));
     this.#contents.set(image.src, content);
     this.#bytes += content.size;
@@ -105,6 +147,22 @@ export class Embeds {
       image.onerror = () => resolve(null);
     });
   }
+}
+
+async function embeddedCanvas(
+  node: NodeDocument,
+  at: string,
+  content: Blob,
+): Promise<EmbeddedNote> {
+  const { parseCanvas, printedCanvas } = await loadPart(loadCanvas);
+  const canvas = parseCanvas(await content.text());
+  const texts = canvas.cards.map(({ text }) => text);
+  return { node, place: node.key + at, texts, draw: (render) => printedCanvas(canvas, render) };
+}
+
+/** Paper gets its name or its source. The editor says what is wrong with it. */
+function unreadable(): null {
+  return null;
 }
 
 /** A file that no device has here is shown by its name. If the daemon is away, nothing is known. */
@@ -116,11 +174,23 @@ function whenMissing(error: unknown): null {
 }
 
 function needsOf(tree: Tree, doc: Text) {
-  const needs = { targets: new Set<string>(), languages: new Set<string>(), hasFormula: false };
+  const needs = {
+    targets: new Set<string>(),
+    languages: new Set<string>(),
+    html: new Set<string>(),
+    diagrams: new Set<string>(),
+    hasFormula: false,
+  };
   tree.iterate({
     enter(each) {
-      const embed = /^(?:Embedded|Image)$/.test(each.name) && embedOf(each.node, doc);
-      if (embed) {
+      const embed =
+        /^(?:Embedded|Image|HTMLTag|HTMLElement)$/.test(each.name) && embedOf(each.node, doc);
+      const diagram = each.name === "FencedCode" && diagramOf(each.node, doc);
+      if (diagram) {
+        needs.diagrams.add(diagram);
+      } else if (each.name === "HTMLBlock") {
+        needs.html.add(sourceOf(each.node, doc));
+      } else if (embed) {
         needs.targets.add(embed.target);
       } else if (each.name === "CodeInfo") {
         needs.languages.add(doc.sliceString(each.from, each.to));

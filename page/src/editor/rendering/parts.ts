@@ -1,18 +1,22 @@
 // Turns a whole text into elements, for printing and for HTML files. It reads the text as the editor does.
 //
-// What people wrote only ever becomes a text node, or the address of a link to the web.
+// What people wrote only ever becomes a text node, the address of a link to the web, or HTML of the allowlist.
 
 import { Text } from "@codemirror/state";
 import type { SyntaxNode, Tree } from "@lezer/common";
 import { classHighlighter, highlightCode } from "@lezer/highlight";
 import { DIRECTION_REACH, directionOf } from "../direction.ts";
 import { characterOf } from "../entities.ts";
+import { mediaLabel } from "../html/references.ts";
+import { tagAt } from "../html/syntax.ts";
 import { parser } from "../markdown_language.ts";
 import type { Span } from "../places.ts";
+import type { Embed } from "../preview/addresses.ts";
 import { calloutOf } from "../preview/callouts.ts";
 import { loadedParser } from "../preview/code_languages.ts";
-import { type Embed, embedOf, styleOf } from "../preview/inline.ts";
+import { embedOf, styleOf } from "../preview/inline.ts";
 import { cellsOf, sidesOf } from "../preview/table.ts";
+import { codeOf, diagramOf, sourceOf } from "../sources.ts";
 
 export interface Tagged {
   tag: string;
@@ -21,7 +25,8 @@ export interface Tagged {
 }
 
 /** `formula` has its dollars. */
-export type Part = string | Tagged | { formula: string } | { embed: Embed };
+export type Part =
+  string | Tagged | { formula: string } | { embed: Embed } | { html: string } | { diagram: string };
 
 export interface Source {
   doc: Text;
@@ -89,13 +94,6 @@ function sideOf({ from, to }: Span, source: Source): Tagged["attributes"] {
   return dir === null ? {} : { dir };
 }
 
-/** Returns the lines of a block as they are written, without the marks of quotes around it. */
-function sourceOf(node: SyntaxNode, source: Source): string {
-  const start = read({ from: source.doc.lineAt(node.from).from, to: node.from }, source);
-  const margin = new RegExp(`\n[ \t${start.includes(">") ? ">" : ""}]{0,${start.length}}`, "g");
-  return read(node, source).replace(margin, "\n");
-}
-
 function block(node: SyntaxNode, source: Source): Part[] {
   const { name } = node;
   const side = sideOf(node, source);
@@ -126,18 +124,17 @@ function block(node: SyntaxNode, source: Source): Part[] {
       return [code(node, source)];
     case "FormulaBlock":
       return [
-        tagged("div", { class: "formula", dir: "ltr" }, [
-          { formula: sourceOf(node, source).trim() },
-        ]),
+        tagged("div", { class: "formula", dir: "ltr" }, [{ formula: sourceOf(node, source.doc) }]),
       ];
     case "Table":
       return [table(node, source)];
     case "HorizontalRule":
       return [tagged("hr", {})];
     case "HTMLBlock":
+      return [{ html: sourceOf(node, source.doc) }];
     case "CommentBlock":
     case "ProcessingInstructionBlock":
-      return [tagged("div", { class: "source", dir: "ltr" }, [sourceOf(node, source)])];
+      return [tagged("div", { class: "source", dir: "ltr" }, [sourceOf(node, source.doc)])];
     default:
       return []; // marks, and the definitions of links
   }
@@ -145,8 +142,9 @@ function block(node: SyntaxNode, source: Source): Part[] {
 
 function task(node: SyntaxNode, source: Source): Part {
   const mark = node.firstChild ?? node;
-  const isDone = read(mark, source) !== "[ ]";
-  const box = tagged("input", { type: "checkbox", disabled: "", ...(isDone && { checked: "" }) });
+  const isTicked = read(mark, source) !== "[ ]";
+  const isDone = /x/i.test(read(mark, source));
+  const box = tagged("input", { type: "checkbox", disabled: "", ...(isTicked && { checked: "" }) });
   const said = trimmed(inline(node, { from: mark.to, to: node.to }, source));
   const label = tagged("label", {}, [box, ...said]);
   return tagged("p", { class: isDone ? "task done" : "task" }, [label]);
@@ -163,18 +161,24 @@ function callout(node: SyntaxNode, source: Source): Part | null {
   const title = inline(first, { from: node.from + found.to, to: line.to }, source);
   const rest = { from: line.to, to: first.to };
   const said = trimmed(inline(first, rest, source));
-  return tagged("blockquote", { ...sideOf(node, source), class: `callout ${found.mood}` }, [
-    tagged("p", { class: "callout-title" }, [kind, " ", ...title]),
+  const content = [
+    tagged(found.fold ? "summary" : "p", { class: "callout-title" }, [kind, " ", ...title]),
     ...(said.length > 0 ? [tagged("p", sideOf(rest, source), said)] : []),
     ...others.flatMap((child) => block(child, source)),
-  ]);
+  ];
+  return tagged(
+    "blockquote",
+    { ...sideOf(node, source), class: `callout ${found.mood}` },
+    found.fold ? [tagged("details", found.fold === "+" ? { open: "" } : {}, content)] : content,
+  );
 }
 
 function code(node: SyntaxNode, source: Source): Part {
-  const text = node
-    .getChildren("CodeText")
-    .map((each) => read(each, source))
-    .join("");
+  const diagram = diagramOf(node, source.doc);
+  if (diagram) {
+    return { diagram };
+  }
+  const text = codeOf(node, source.doc);
   const info = node.getChild("CodeInfo");
   const tree = info && loadedParser(read(info, source))?.parse(text);
   const parts: Part[] = tree ? [] : [text];
@@ -257,26 +261,28 @@ function span(node: SyntaxNode, source: Source): Part[] {
   if (name === "QuoteMark" || name === "HeaderMark") {
     return [];
   }
-  if (
-    name === "HardBreak" ||
-    (name === "HTMLTag" && /^<br\s*\/?>$/i.test(written) && isInCell(node))
-  ) {
-    return [tagged("br", {})];
+  const tag = tagAt(node, source.doc);
+  if (name === "HardBreak" || tag?.name === "br" || tag?.name === "hr") {
+    return [tag?.name === "hr" ? tagged("span", { class: "rule" }) : tagged("br", {})];
   }
   if (name === "Formula" || name === "Entity") {
-    return [name === "Formula" ? { formula: written } : (characterOf(written) ?? written)];
+    return [
+      name === "Formula"
+        ? { formula: sourceOf(node, source.doc) }
+        : (characterOf(written) ?? written),
+    ];
   }
   const style = styleOf(node, source.doc, source.isDendron);
   if (style === null) {
-    // Of a link to an address such as `javascript:` only the words stay.
-    const [opening, closing] = node.getChild("URL") ? node.getChildren("LinkMark") : [];
-    return inline(node, opening && closing ? { from: opening.to, to: closing.from } : node, source);
+    return inline(node, node, source);
   }
-  const { "data-web": isWeb, "data-target": href = "" } = style.attributes ?? {};
-  const said = inline(node, style, source);
+  const { "data-web": isWeb, "data-target": target } = style.attributes ?? {};
+  const label = tag && mediaLabel(tag);
+  const said = label ? [label] : inline(node, style, source);
+  const attributes = target === undefined ? style.attributes : {}; // a file cannot lead to other notes
   return isWeb === undefined
-    ? [tagged(style.tagName, style.class ? { class: style.class } : {}, said)]
-    : [tagged("a", { href, rel: "noreferrer" }, said)];
+    ? [tagged(style.tagName, { ...attributes, ...(style.class && { class: style.class }) }, said)]
+    : [tagged("a", { href: target ?? "", rel: "noreferrer" }, said)];
 }
 
 /** Returns parts without the blanks and line breaks at their ends. */

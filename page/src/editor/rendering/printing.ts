@@ -9,17 +9,20 @@ import type { DaemonEvent } from "../../api/event_stream.ts";
 import { afterEvents } from "../../api/events.ts";
 import type { NodeDocument } from "../../api/schema.ts";
 import { changesEdges, erases } from "../../api/use_answer.ts";
+import { element } from "../../viewers/elements.ts";
+import viewerStyles from "../../viewers/viewers.css" with { type: "text" };
+import htmlStyles from "../html/html.css" with { type: "text" };
 import { adopt, sheetOf } from "../look.ts";
 import { parser } from "../markdown_language.ts";
 import { followTree } from "../parsed.ts";
-import { element } from "../preview/widgets.ts";
 import { articleOf } from "./article.ts";
 import { Embeds } from "./embeds.ts";
-import styles from "./note.css" with { type: "text" };
+import noteStyles from "./note.css" with { type: "text" };
 
 const PAUSE_MS = 1000;
 const MOST_AHEAD = 64 * 1024 * 1024; // bytes of pictures that are fetched before anybody asks
 
+const styles = noteStyles + htmlStyles + viewerStyles;
 const sheet = sheetOf(styles);
 
 export interface Printer {
@@ -50,6 +53,9 @@ export function printerOf(
       adopt(root, each);
     }
     root.replaceChildren(article());
+    for (const folded of root.querySelectorAll("details")) {
+      folded.open = true; // paper cannot be unfolded
+    }
     document.body.append(host);
   };
   // It stays afterwards, because phones report the end of printing too early.

@@ -60,7 +60,7 @@ export const makeLink: StateCommand = ({ state, dispatch }) => {
 export const toggleTask: StateCommand = ({ state, dispatch }) => {
   const changes = state.changes(
     linesOf(state, state.selection.main).map(({ from, text }): ChangeSpec => {
-      const [, start = "", entry = "", tick] = /^([\s>]*?)((?:[-*+]|\d+[.)]) +)(?:\[([ xX])\])?/.exec(text) ?? /^([ \t>]*)/.exec(text) ?? [];
+      const [, start = "", entry = "", tick] = /^([\s>]*?)((?:[-*+]|\d+[.)]) +)(?:\[([ xX]|[^[\]](?=\] ))\])?/.exec(text) ?? /^([ \t>]*)/.exec(text) ?? [];
       const at = from + start.length + entry.length;
       return tick ? { from: at + 1, to: at + 2, insert: tick === " " ? "x" : " " } : { from: at, insert: entry ? "[ ] " : "- [ ] " };
     }),
@@ -75,7 +75,7 @@ export const toggleList: StateCommand = ({ state, dispatch }) => {
   const marks = lines
     .filter(({ text }) => lines.length === 1 || text.trim() !== "")
     .map(({ from, text }) => {
-      const [, start = "", mark = ""] = /^([ \t>]*)((?:[-*+]|\d+[.)]) +(?:\[[ xX]\] ?)?)?/.exec(text) ?? [];
+      const [, start = "", mark = ""] = /^([ \t>]*)((?:[-*+]|\d+[.)]) +(?:\[[ xX]\] ?|\[[^[\]]\] )?)?/.exec(text) ?? [];
       return { from: from + start.length, to: from + start.length + mark.length };
     });
   const plain = marks.filter(({ from, to }) => from === to);

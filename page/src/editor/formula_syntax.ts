@@ -1,0 +1,74 @@
+// Finds TeX between dollars: within a paragraph, and as a block of its own.
+
+import type { Line, MarkdownConfig } from "@lezer/markdown";
+
+const DISPLAY = /^\$\$(?!\$)(?:\\.|[^$\\`]|\$(?!\$))+\$\$/s;
+/** Prices are no formulas: no blank stands inside the dollars, and no digit follows them. */
+const INLINE = /^\$(?![\s$])(?:\\.|[^$\\\n`])+(?<!\s)\$(?!\d)/;
+/** Text within a formula may hold formulas. */
+const NESTED = /\\(?:text[a-z]*|[mh]box)\{(?:[^{}\n]|\{[^{}\n]*\})*\}/g;
+const LONGEST = 4000; // more would make long paragraphs slow
+
+const begins = ({ text, pos }: Line) => /^\$\$(?!.*\$\$)/.test(text.slice(pos));
+const count = (text: string, sought: string) => text.split(sought).length - 1;
+/** Whether a `$$` of a paragraph still waits for its end. */
+const isOpen = (text: string) => count(text.replace(/`[^`]*`|\\./g, " "), "$$") % 2 === 1;
+
+export const formulaSyntax: MarkdownConfig = {
+  defineNodes: ["Formula", { name: "FormulaBlock", block: true }],
+  parseInline: [
+    {
+      name: "Formula",
+      before: "Link",
+      parse(context, next, from) {
+        if (next !== "$".charCodeAt(0)) {
+          return -1;
+        }
+        const ahead = context.slice(from, from + LONGEST);
+        const masked = ahead.replace(NESTED, (text) => text.replaceAll("$", "x"));
+        const found = DISPLAY.exec(masked) ?? INLINE.exec(masked);
+        return found
+          ? context.addElement(context.elt("Formula", from, from + found[0].length))
+          : -1;
+      },
+    },
+  ],
+  parseBlock: [
+    {
+      name: "FormulaBlock",
+      before: "LinkReference",
+      endLeaf: (_, line, leaf) => begins(line) && !isOpen(leaf.content),
+      parse(context, line) {
+        if (!begins(line)) {
+          return false;
+        }
+        const from = context.lineStart + line.pos;
+        let to = from;
+        let environments = 0;
+        // An empty line ends it too, so that one that is not closed yet does not take all the text.
+        const goesOn = () =>
+          line.pos < line.text.length ||
+          (environments > 0 && to - from < LONGEST) ||
+          /^[\s>]*(?:\$\$\s*$|\\[a-z])/.test(context.peekLine());
+        do {
+          const end = to === from ? -1 : line.text.indexOf("$$");
+          if (end >= 0) {
+            const rest = line.text.slice(end + 2);
+            to = context.lineStart + end + 2;
+            context.addElement(context.elt("FormulaBlock", from, to));
+            if (rest.trim() !== "") {
+              const words = context.parser.parseInline(rest, to);
+              context.addElement(context.elt("Paragraph", to, to + rest.length, words));
+            }
+            context.nextLine();
+            return true;
+          }
+          environments += count(line.text, "\\begin{") - count(line.text, "\\end{");
+          to = context.lineStart + line.text.length;
+        } while (context.nextLine() && goesOn());
+        context.addElement(context.elt("FormulaBlock", from, to));
+        return true;
+      },
+    },
+  ],
+};

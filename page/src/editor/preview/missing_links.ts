@@ -1,0 +1,88 @@
+// Links to notes that do not exist look different. The daemon is asked as it is for a click.
+//
+// A style sheet marks them, so it reaches the links in tables and HTML too, and redraws no line.
+
+import { EditorView, ViewPlugin } from "@codemirror/view";
+import { Problem } from "../../api/client.ts";
+import { afterEvents } from "../../api/events.ts";
+import { paced } from "../../api/pace.ts";
+import { meantBy } from "../../thought/linking.ts";
+import { adopt } from "../look.ts";
+import { note } from "./state.ts";
+import { partsOf } from "./targets.ts";
+
+const LINKS = ".link[role=link]:not([data-web])";
+const LOOK = "color: var(--faint); text-decoration: underline dashed var(--faint) 1px;";
+
+let editors = 0;
+
+class MissingLinks {
+  readonly id = String(++editors);
+  readonly #sheet = new CSSStyleSheet();
+  readonly #missing = new Set<string>();
+  /** The targets whose answers still hold. */
+  readonly #checked = new Set<string>();
+  #checking = Promise.resolve();
+  readonly #pace = paced(() => {
+    this.#checking = this.#checking.then(() => this.#check());
+  });
+  readonly #observer = new MutationObserver(this.#pace.want);
+  readonly #stopEvents: () => void;
+
+  constructor(private readonly view: EditorView) {
+    const { key } = view.state.facet(note);
+    const watched = { subtree: true, childList: true, attributeFilter: ["role", "data-target"] };
+    this.#observer.observe(view.contentDOM, watched);
+    this.#stopEvents = afterEvents(
+      (event) => event.type.startsWith("node.") && event.key !== key,
+      () => {
+        this.#checked.clear();
+        this.#pace.want();
+      },
+    );
+  }
+
+  destroy(): void {
+    const { root } = this.view;
+    this.#observer.disconnect();
+    this.#stopEvents();
+    this.#pace.end();
+    root.adoptedStyleSheets = root.adoptedStyleSheets.filter((each) => each !== this.#sheet);
+  }
+
+  /** One request at a time, so that a page of links holds up nothing else. */
+  async #check(): Promise<void> {
+    const { dom, state } = this.view;
+    for (const link of dom.querySelectorAll(LINKS)) {
+      const target = link.getAttribute("data-target") ?? "";
+      const isOwn = link.isConnected && link.closest(".cm-editor") === dom;
+      if (isOwn && !this.#checked.has(target) && !target.startsWith("tag:")) {
+        this.#checked.add(target);
+        const key = await meantBy(partsOf(target)[0], state.facet(note).key).catch(unknown);
+        if (key !== undefined && dom.isConnected && (key === null) !== this.#missing.has(target)) {
+          this.#missing[key === null ? "add" : "delete"](target);
+          this.#paint();
+        }
+      }
+    }
+  }
+
+  #paint(): void {
+    const editor = `[data-editor="${this.id}"]`;
+    const targets = [...this.#missing].map((each) => `[data-target="${CSS.escape(each)}"]`);
+    this.#sheet.replaceSync(`${editor} .link:is(${targets}):not(${editor} .cm-editor *) {${LOOK}}`);
+    adopt(this.view.root, this.#sheet);
+  }
+}
+
+/** Without an answer a link keeps its look. When the daemon is back, all are checked again. */
+function unknown(error: unknown): undefined {
+  if (!(error instanceof Problem)) {
+    throw error;
+  }
+}
+
+export const missingLinks = ViewPlugin.fromClass(MissingLinks, {
+  provide: (plugin) =>
+    EditorView.editorAttributes.of((view) => ({ "data-editor": view.plugin(plugin)?.id ?? "" })),
+});

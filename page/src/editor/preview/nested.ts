@@ -1,0 +1,58 @@
+// What is shown inside of a note or in its place, only to read: other notes, PDFs and canvases.
+
+import { EditorState, type Extension } from "@codemirror/state";
+import { EditorView } from "@codemirror/view";
+import type { NodeDocument } from "../../api/schema.ts";
+import { loadPart } from "../../shell/loading.ts";
+import { nameOf } from "../../shell/reading.ts";
+import { contentOf, type FileOfNode, viewerFor } from "../../thought/file.ts";
+import { failure } from "../../viewers/elements.ts";
+import { isDendron } from "../dendron.ts";
+import { directionOf } from "../direction.ts";
+import { words } from "../texts.ts";
+import { note } from "./state.ts";
+
+export const loadPdf = () => import("../../viewers/pdf_viewer.ts");
+export const loadCanvas = () => import("../../viewers/canvas_viewer.ts");
+
+export interface Nesting {
+  node: NodeDocument;
+  /** What is embedded on the way here, each as `KEY#place`; the last one is `node`. */
+  within: readonly string[];
+  /** How a text is shown. */
+  look: Extension;
+  root: ShadowRoot;
+  signal: AbortSignal;
+}
+
+export function nestedText(text: string, { node, within, look, root, signal }: Nesting): Node {
+  const extensions = [
+    note.of({ key: node.key, title: () => node.label, within, isDendron: isDendron(node) }),
+    EditorState.readOnly.of(true),
+    EditorView.editable.of(false),
+    EditorView.contentAttributes.of({
+      "aria-label": words.embedded(nameOf(node)),
+      dir: directionOf(text) ?? "ltr",
+    }),
+    look,
+  ];
+  const view = new EditorView({ doc: text, extensions, root });
+  signal.addEventListener("abort", () => view.destroy());
+  return view.dom;
+}
+
+/** Returns the viewer of a PDF or a canvas, or a line that says why there is none. */
+export async function viewerOf(file: FileOfNode, at: string, nesting: Nesting): Promise<Node> {
+  const { node, signal } = nesting;
+  try {
+    const content = await contentOf(file, signal);
+    if (viewerFor(node) === "pdf") {
+      return await (await loadPart(loadPdf)).pdfViewer(content, node.label, at, signal);
+    }
+    const { canvasViewer, parseCanvas } = await loadPart(loadCanvas);
+    const canvas = parseCanvas(await content.text());
+    return canvasViewer(canvas, node.label, (text) => nestedText(text, nesting), signal);
+  } catch (error) {
+    return failure(error);
+  }
+}
