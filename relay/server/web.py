@@ -325,6 +325,8 @@ async def _app_file(
         raise web.HTTPNotFound
     headers = {"Cache-Control": "no-cache", "X-Frame-Options": "DENY"}
     if path.match("files/*.html"):  # the frame in which the app draws diagrams
+        # No service worker sees it. Its name has a hash, so the browser may keep it.
+        headers["Cache-Control"] = "public, max-age=31536000, immutable"
         headers["X-Frame-Options"] = "SAMEORIGIN"
         headers["Content-Security-Policy"] = "sandbox allow-scripts"
     return web.FileResponse(path, headers=headers)

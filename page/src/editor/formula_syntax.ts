@@ -1,18 +1,70 @@
 // Finds TeX between dollars: within a paragraph, and as a block of its own.
 
-import type { Line, MarkdownConfig } from "@lezer/markdown";
+import type { BlockContext, LeafBlockParser, Line, MarkdownConfig } from "@lezer/markdown";
 
 const DISPLAY = /^\$\$(?!\$)(?:\\.|[^$\\`]|\$(?!\$))+\$\$/s;
 /** Prices are no formulas: no blank stands inside the dollars, and no digit follows them. */
 const INLINE = /^\$(?![\s$])(?:\\.|[^$\\\n`])+(?<!\s)\$(?!\d)/;
 /** Text within a formula may hold formulas. */
 const NESTED = /\\(?:text[a-z]*|[mh]box)\{(?:[^{}\n]|\{[^{}\n]*\})*\}/g;
+const TASK_OR_TABLE = /^\[.\] |^\s*\||--:? ?\|/;
 const LONGEST = 4000; // more would make long paragraphs slow
 
 const begins = ({ text, pos }: Line) => /^\$\$(?!.*\$\$)/.test(text.slice(pos));
 const count = (text: string, sought: string) => text.split(sought).length - 1;
 /** Whether a `$$` of a paragraph still waits for its end. */
 const isOpen = (text: string) => count(text.replace(/`[^`]*`|\\./g, " "), "$$") % 2 === 1;
+
+/** Reads up to the closing `$$`. `before` is the part of the formula in the line above. */
+function readBlock(context: BlockContext, line: Line, from: number, before = ""): true {
+  let to = from;
+  let environments = count(before, "\\begin{") - count(before, "\\end{");
+  // An empty line ends it too, so that one that is not closed yet does not take all the text.
+  const goesOn = () =>
+    line.pos < line.text.length ||
+    (environments > 0 && to - from < LONGEST) ||
+    /^[\s>]*(?:\$\$\s*$|\\[a-z])/.test(context.peekLine());
+  do {
+    const end = context.lineStart <= from ? -1 : line.text.indexOf("$$");
+    if (end >= 0) {
+      const rest = line.text.slice(end + 2);
+      to = context.lineStart + end + 2;
+      context.addElement(context.elt("FormulaBlock", from, to));
+      if (rest.trim() !== "") {
+        const words = context.parser.parseInline(rest, to);
+        context.addElement(context.elt("Paragraph", to, to + rest.length, words));
+      }
+      context.nextLine();
+      return true;
+    }
+    environments += count(line.text, "\\begin{") - count(line.text, "\\end{");
+    to = context.lineStart + line.text.length;
+  } while (context.nextLine() && goesOn());
+  context.addElement(context.elt("FormulaBlock", from, to));
+  return true;
+}
+
+/** A long formula after words becomes a block, or a line such as `+ b` would begin a list. */
+const afterWords: LeafBlockParser = {
+  finish: () => false,
+  nextLine(context, line, leaf) {
+    if (!/[\\^=]/.test(line.text) || line.text.includes("$$")) {
+      return false; // it may be a price, or it ends here
+    }
+    const { content, start } = leaf;
+    const at = content.indexOf("$$", content.lastIndexOf("\n"));
+    if (at < 0 || TASK_OR_TABLE.test(content) || !isOpen(content)) {
+      return false;
+    }
+    const words = content.slice(0, content.lastIndexOf("$$"));
+    const from = start + words.length;
+    context.addLeafElement(
+      leaf,
+      context.elt("Paragraph", start, from, context.parser.parseInline(words, start)),
+    );
+    return readBlock(context, line, from, content.slice(words.length));
+  },
+};
 
 export const formulaSyntax: MarkdownConfig = {
   defineNodes: ["Formula", { name: "FormulaBlock", block: true }],
@@ -38,37 +90,9 @@ export const formulaSyntax: MarkdownConfig = {
       name: "FormulaBlock",
       before: "LinkReference",
       endLeaf: (_, line, leaf) => begins(line) && !isOpen(leaf.content),
-      parse(context, line) {
-        if (!begins(line)) {
-          return false;
-        }
-        const from = context.lineStart + line.pos;
-        let to = from;
-        let environments = 0;
-        // An empty line ends it too, so that one that is not closed yet does not take all the text.
-        const goesOn = () =>
-          line.pos < line.text.length ||
-          (environments > 0 && to - from < LONGEST) ||
-          /^[\s>]*(?:\$\$\s*$|\\[a-z])/.test(context.peekLine());
-        do {
-          const end = to === from ? -1 : line.text.indexOf("$$");
-          if (end >= 0) {
-            const rest = line.text.slice(end + 2);
-            to = context.lineStart + end + 2;
-            context.addElement(context.elt("FormulaBlock", from, to));
-            if (rest.trim() !== "") {
-              const words = context.parser.parseInline(rest, to);
-              context.addElement(context.elt("Paragraph", to, to + rest.length, words));
-            }
-            context.nextLine();
-            return true;
-          }
-          environments += count(line.text, "\\begin{") - count(line.text, "\\end{");
-          to = context.lineStart + line.text.length;
-        } while (context.nextLine() && goesOn());
-        context.addElement(context.elt("FormulaBlock", from, to));
-        return true;
-      },
+      parse: (context, line) =>
+        begins(line) && readBlock(context, line, context.lineStart + line.pos),
+      leaf: () => afterWords,
     },
   ],
 };

@@ -60,7 +60,7 @@ function startSandbox(): Promise<Window> {
     src: new URL(address, import.meta.url).href,
     "aria-hidden": "true",
     // Mermaid measures text, which needs a layout.
-    style: "position: fixed; top: 0; right: 0; width: 720px; visibility: hidden",
+    style: "position: fixed; top: 0; right: 0; width: 1000px; visibility: hidden",
   });
   return new Promise((resolve, reject) => {
     const waiting = new AbortController();

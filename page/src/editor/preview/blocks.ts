@@ -16,7 +16,8 @@ import { found, isActive, isWritten, note } from "./state.ts";
 import { Table } from "./table.ts";
 import { Formula } from "./widgets.ts";
 
-const HOLDS_BLOCKS = /^(?:Document|Blockquote|BulletList|OrderedList|ListItem|Paragraph|Task)$/;
+const HOLDS_BLOCKS = /^(?:Document|Blockquote|BulletList|OrderedList|ListItem)$/;
+const HOLDS_WORDS = /^(?:Paragraph|Task|Emphasis|StrongEmphasis|Marked|HTMLElement)$/;
 const DRAWN = new Set(["FormulaBlock", "FencedCode", "HTMLBlock", "Formula", "HTMLElement", "HTMLTag"]);
 const NEAR = 10_000; // letters
 const MOST_ROWS = 1000; // a longer table stays Markdown, of which only what is in view is drawn
@@ -58,7 +59,7 @@ function blocksIn(state: EditorState, span: Partial<Span> = {}): Range<Decoratio
           ranges.push(shown.range(lines.from, lines.to));
         }
       }
-      return HOLDS_BLOCKS.test(name);
+      return HOLDS_BLOCKS.test(name) || HOLDS_WORDS.test(name);
     },
   });
   return ranges;

@@ -116,7 +116,7 @@ class Painter {
     const isShut = callout !== null && isFolded(this.state, node, callout);
     for (const line of this.#linesOf(node)) {
       const edges = `${line.from === first.from ? " opens" : ""}${line.to >= node.to || isShut ? " closes" : ""}`;
-      this.#line(line, callout === null ? (node.parent?.name === "Blockquote" ? "quote inner" : "quote") : `callout ${callout.mood}${edges}`);
+      this.#line(line, callout === null ? (node.parent?.name === "Blockquote" ? "quote inner" : "quote") : `callout ${callout.mood}${edges}${node.parent?.name === "Blockquote" ? " nested" : ""}`);
     }
     if (callout !== null && first.to >= this.seen.from && !isWritten(this.state, first)) {
       const className = callout.hasTitle ? "callout-kind titled" : "callout-kind";

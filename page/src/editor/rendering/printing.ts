@@ -2,6 +2,7 @@
 //
 // A browser does not wait for anything when it prints. So what the note embeds is fetched beforehand.
 
+import { Text } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
 import { abilities } from "../../api/abilities.ts";
 import { Problem } from "../../api/client.ts";
@@ -9,6 +10,7 @@ import type { DaemonEvent } from "../../api/event_stream.ts";
 import { afterEvents } from "../../api/events.ts";
 import type { NodeDocument } from "../../api/schema.ts";
 import { changesEdges, erases } from "../../api/use_answer.ts";
+import { viewerFor } from "../../thought/file.ts";
 import { element } from "../../viewers/elements.ts";
 import viewerStyles from "../../viewers/viewers.css" with { type: "text" };
 import htmlStyles from "../html/html.css" with { type: "text" };
@@ -19,6 +21,8 @@ import { articleOf } from "./article.ts";
 import { Embeds } from "./embeds.ts";
 import noteStyles from "./note.css" with { type: "text" };
 
+/** A canvas or a PDF on its own page is printed as if its text embedded it. */
+const OWN_FILE = "![[#page=1]]\n\n";
 const PAUSE_MS = 1000;
 const MOST_AHEAD = 64 * 1024 * 1024; // bytes of pictures that are fetched before anybody asks
 
@@ -47,7 +51,8 @@ export function printerOf(
   const embeds = new Embeds(signal);
   const host = element("div", "printed");
   const root = host.attachShadow({ mode: "open" });
-  const article = () => articleOf(node(), view.state.sliceDoc(), embeds);
+  const text = () => (viewerFor(node()) ? OWN_FILE : "") + view.state.sliceDoc();
+  const article = () => articleOf(node(), text(), embeds);
   const show = () => {
     for (const each of [sheet, embeds.formulas?.sheet ?? sheet]) {
       adopt(root, each);
@@ -62,10 +67,10 @@ export function printerOf(
   addEventListener("beforeprint", show, { signal });
   signal.addEventListener("abort", () => host.remove());
   if (abilities.canStreamFiles) {
-    loadAhead(view, embeds, node().key, signal);
+    loadAhead(view, embeds, node(), signal);
   }
   const loadAll = () => {
-    const { doc } = view.state;
+    const doc = Text.of(text().split("\n"));
     embeds.forgetTexts();
     return embeds.load(node().key, parser.parse(doc.toString()), doc, Number.POSITIVE_INFINITY);
   };
@@ -86,7 +91,14 @@ export function printerOf(
   };
 }
 
-function loadAhead(view: EditorView, embeds: Embeds, key: string, signal: AbortSignal): void {
+function loadAhead(
+  view: EditorView,
+  embeds: Embeds,
+  node: NodeDocument,
+  signal: AbortSignal,
+): void {
+  const { key } = node;
+  const own = viewerFor(node) ? OWN_FILE : "";
   let load = () => Promise.resolve();
   let last = load();
   const queue = () => {
@@ -95,7 +107,10 @@ function loadAhead(view: EditorView, embeds: Embeds, key: string, signal: AbortS
   followTree(
     view,
     (tree, { doc }) => {
-      load = () => embeds.load(key, tree, doc, MOST_AHEAD);
+      load = async () => {
+        await embeds.load(key, parser.parse(own), Text.of(own.split("\n")), MOST_AHEAD);
+        await embeds.load(key, tree, doc, MOST_AHEAD);
+      };
       queue();
     },
     { pauseMs: PAUSE_MS, signal },

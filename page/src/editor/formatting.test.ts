@@ -1,0 +1,49 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { allowed, tagOf } from "./html/allowlist.ts";
+import { parser } from "./markdown_language.ts";
+
+function found(kind: RegExp, text: string): string[] {
+  const parts: string[] = [];
+  parser.parse(text).iterate({
+    enter: ({ name, from, to }) => void (kind.test(name) && parts.push(text.slice(from, to))),
+  });
+  return parts;
+}
+
+test("a formula may begin after words, and end before them", () => {
+  for (const formula of ["$$a\n= b$$", "$$\na\n$$", "$$\\text{if $x$}$$", "$\\text{if $x$}$"]) {
+    for (const before of ["", "So ", "- "]) {
+      assert.deepEqual(found(/^Formula/, `${before}${formula} and $c$`), [formula, "$c$"]);
+    }
+  }
+  assert.deepEqual(found(/^Formula/, "So $$\na^2\n+ b\n=\nc\n$$ too"), ["$$\na^2\n+ b\n=\nc\n$$"]);
+  assert.deepEqual(found(/^Formula/, "- Cafe $$\n- Inn $$\n\nUse `$$` or `$$`"), []);
+});
+
+test("an empty line does not end an environment or a comment", () => {
+  const formula = "$$\n\\begin{align}\na\n\nb\n\\end{align}\n\n$$";
+  assert.deepEqual(found(/^Formula/, formula), [formula]);
+  assert.deepEqual(found(/^Comment/, "%%\na\n\nb\n%%\nc"), ["%%\na\n\nb\n%%"]);
+  assert.deepEqual(found(/^Comment/, "a %% b\n%%\nc"), []);
+});
+
+test("tags pair as they nest", () => {
+  const pairs = (text: string) => found(/^HTMLElement/, text);
+  assert.deepEqual(pairs("a <B>b <b>c</b></b>"), ["<B>b <b>c</b></b>", "<b>c</b>"]);
+  assert.deepEqual(pairs("a <b><i>b</b></i>"), ["<b><i>b</b>"]);
+  assert.deepEqual(pairs("a <b =>*b*</b> <u>`</u>` <script>c</script>"), []);
+});
+
+test("any character ticks a task, but a link is none", () => {
+  assert.deepEqual(found(/^TaskMarker/, "- [/] a\n- [-] b\n- [c](d)\n\n[?] e"), ["[/]", "[-]"]);
+});
+
+test("only harmless attributes and styles are kept", () => {
+  const style = "COLOR:rgb(1,2,3);margin:0 -9px;position:fixed;background:url(a);width:calc(1px)";
+  assert.deepEqual(allowed(tagOf(`<font id=a onclick='b' title="&lt;" style="${style}">`)), {
+    name: "span",
+    attributes: { title: "<", style: "color: rgb(1,2,3)" },
+  });
+  assert.equal(allowed(tagOf("<form>")), null);
+});
