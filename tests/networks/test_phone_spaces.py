@@ -22,7 +22,7 @@ def home(lab: Lab) -> Iterator[PhoneHome]:
 
 def switch(phone, name: str) -> None:
     phone.page.get_by_role("button", name="Notes", exact=True).click()
-    phone.page.get_by_role("main").get_by_role("link", name=name, exact=True).click()
+    phone.page.get_by_role("banner").get_by_role("link", name=name, exact=True).click()
     expect(phone.page.locator(".space-line strong")).to_have_text(name)
 
 

@@ -200,7 +200,7 @@ def test_somebody_comes_and_goes(browser: Browser, circle: Circle) -> None:
         page.get_by_role("button", name="Create invitation").click()
         ticket = page.get_by_role("textbox", name="Invitation").input_value()
 
-        other.get_by_role("link", name="Circles").click()
+        open_view(other, "Circles")
         news = other.get_by_role("heading", level=1)
         expect(news).to_contain_text("No circles yet.")
         keep_picture(other, "circle-none-narrow-light")
@@ -255,7 +255,7 @@ def test_an_open_circle_says_who_reads_it(browser: Browser) -> None:
         assert (made["mode"], made["preset"]) == ("open", "multilingual")
         ticket = ada.api.request("POST", f"/v1/circles/{made['id']}/invites", {})
 
-        other.get_by_role("link", name="Circles").click()
+        open_view(other, "Circles")
         field = other.get_by_role("textbox", name="Invitation")
         field.fill(ticket.document["ticket"])
         other.get_by_role("button", name="Join").click()

@@ -18,7 +18,7 @@ from tests.support.daemons.daemons import wait_until
 from tests.support.replicas.moved_vaults import read_files, save_files
 
 FILES = {
-    "Bread.md": "Rye and **salt**. #food\n",
+    "Bread.md": "Rye and **salt**, $x^2$. ![[Soup]] #food\n",
     "Soup.md": "With [[Bread]]. #food\n",
     "Old/Draft.md": "Words of the **draft**.\n",
     "Old/Deep/plan.txt": "A plan.",
@@ -65,6 +65,7 @@ def test_a_note_is_read_in_the_trash_and_restored(browser, api, vault):
         open_view(page, "Trash")
         page.locator(".alive").get_by_role("link", name="Bread").click()
         expect(page.locator(".trash-preview strong")).to_have_text("salt")
+        expect(page.locator(".trash-preview math")).to_be_visible()
         assert barriers(page) == []
         keep_picture(page, "trash-preview")
 

@@ -120,7 +120,7 @@ def read_trashed(connection: apsw.Connection, number: int) -> tuple[Node, str]:
     node, pending = read_node(connection, number), read_pending(connection, number)
     is_pending = pending is not None and pending.kind is not ErasureKind.VERSIONS
     if node is None or node.deleted_ms is None or is_pending or is_erased(node):
-        raise NotFoundError(Message("trash.not_found", "That is not in the trash."))
+        raise NotFoundError(Message("trash.gone", "That is not in the trash."))
     return node, load_body(connection, number, 1).text()
 
 

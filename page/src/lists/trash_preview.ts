@@ -1,14 +1,12 @@
-// Shows a deleted note as it is printed.
+// Shows a deleted note as it is printed. What it embeds is only named.
 
 import { Text } from "@codemirror/state";
 import type { NodeDocument } from "../api/schema.ts";
-import { adopt, sheetOf } from "../editor/look.ts";
+import { adopt } from "../editor/look.ts";
 import { parser } from "../editor/markdown_language.ts";
 import { articleOf } from "../editor/rendering/article.ts";
 import { Embeds } from "../editor/rendering/embeds.ts";
-import styles from "../editor/rendering/note.css" with { type: "text" };
-
-const sheet = sheetOf(styles);
+import { sheet } from "../editor/rendering/printing.ts";
 
 export async function showNote(
   host: HTMLElement,
@@ -18,7 +16,16 @@ export async function showNote(
 ): Promise<void> {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
   const embeds = new Embeds(signal);
-  adopt(root, sheet);
-  root.replaceChildren(articleOf(node, text, embeds));
-  void [parser, Text];
+  try {
+    await embeds.load(node.key, parser.parse(text), Text.of(text.split("\n")), 0);
+  } catch (error) {
+    if (!signal.aborted) {
+      throw error;
+    }
+  }
+  if (!signal.aborted) {
+    adopt(root, sheet);
+    adopt(root, embeds.formulas?.sheet ?? sheet);
+    root.replaceChildren(articleOf(node, text, embeds));
+  }
 }

@@ -25,9 +25,9 @@ test("what another tab made leads as far as it can", () => {
 });
 
 test("without a name one is on the land", () => {
-  assert.deepEqual(placeOf(""), ["land"]);
-  assert.deepEqual(placeOf("#/"), ["land"]);
-  assert.deepEqual(placeOf("#open=CODE"), ["land"]);
+  assert.deepEqual(placeOf(""), ["home"]);
+  assert.deepEqual(placeOf("#/"), ["home"]);
+  assert.deepEqual(placeOf("#open=CODE"), ["home"]);
 });
 
 test("an address with a broken escape leads somewhere", () => {

@@ -27,7 +27,7 @@ const PAUSE_MS = 1000;
 const MOST_AHEAD = 64 * 1024 * 1024; // bytes of pictures that are fetched before anybody asks
 
 const styles = noteStyles + htmlStyles + viewerStyles;
-const sheet = sheetOf(styles);
+export const sheet = sheetOf(styles);
 
 export interface Printer {
   print(): Promise<void>;
