@@ -112,7 +112,7 @@ _RELAY: Final = {
     "Memory with its database and 200 idle devices": "the same, with its database",
 }
 _BROWSER: Final = {
-    "From opening until the land is drawn": "page opened, land there",
+    "From opening until the graph view is drawn": "page opened, land there",
     "Panning the land": "land while it is moved",
     "A keystroke appears on another device": (
         "letter typed, seen on another device's page"

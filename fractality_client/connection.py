@@ -116,7 +116,7 @@ class DaemonAbsentError(FractalityError):
     """No daemon serves this home."""
 
     def __init__(self, home: Path) -> None:
-        super().__init__(f"The daemon is not running for {home}.")
+        super().__init__(f"Fractality is not running for {home}.")
         self.home = home
 
 

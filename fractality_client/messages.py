@@ -1,6 +1,6 @@
 """Texts for people that also have a stable code, so that programs need not parse them.
 
-    raise NotFoundError(Message("node.not_found", "There is no node '{key}'.", key=key))
+    raise NotFoundError(Message("node.not_found", "There is no note '{key}'.", key=key))
 
 The web app translates by the code (`page/README.md`). A released code keeps its meaning
 and the names of its values; its English may be reworded.

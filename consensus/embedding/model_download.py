@@ -92,7 +92,7 @@ def _advice(error: Exception, folder: Path) -> str:
             "Try again when {folder} is writable and has free space",
             folder=folder.parent,
         )
-    return Message("model.download_offline", "Try again when this machine is online")
+    return Message("model.download_offline", "Try again when this computer is online")
 
 
 def _is_complete(folder: Path, model: PublishedModel) -> bool:

@@ -92,7 +92,7 @@ class WorkerLife(msgspec.Struct):
 _LOST: Final = Message(
     "model.process_crashed",
     "The embedding process ended unexpectedly; it is started again. If this happens"
-    " again and again, check whether this machine has enough free memory.",
+    " again and again, check whether this computer has enough free memory.",
 )
 _FAULTS: Final = {
     "libraries": Message(

@@ -49,8 +49,8 @@ def refuse_direction_controls(text: str, field: str) -> None:
         detail = Message(
             "circle.direction_control",
             "character {position} is an invisible direction control ({code}), which"
-            " can make people read something else than was written: remove it, or type"
-            " the text again",
+            " can make people read something other than what was written: remove it,"
+            " or type the text again",
             position=found.start() + 1,
             code=f"U+{ord(found[0]):04X}",
         )

@@ -96,7 +96,7 @@ def seal(
     if len(encoded) > MAX_ENVELOPE_BYTES:
         detail = Message(
             "change.too_large",
-            "must fit an envelope of {limit} MiB",
+            "must be a change of at most {limit} MiB",
             limit=MAX_ENVELOPE_BYTES // 2**20,
         )
         raise InvalidError("changes", detail)

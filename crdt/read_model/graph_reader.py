@@ -318,7 +318,7 @@ class GraphReader(StoreReader):
         """Return the number of a node that is visible or in the trash."""
         number = self._index.keys.number(key)
         if self._index.states[number] not in (VISIBLE, TRASHED):
-            message = Message("node.not_found", "There is no node '{key}'.", key=key)
+            message = Message("node.not_found", "There is no note '{key}'.", key=key)
             raise NotFoundError(message)
         return number
 

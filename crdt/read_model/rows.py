@@ -90,27 +90,26 @@ def absence_of(key: str, field: str, *, is_in_trash: bool) -> NotFoundError:
     if is_in_trash and field:
         message = Message(
             "node.end_in_trash",
-            "The node '{key}' ({field}) is in the trash. 'fractality restore-node'"
-            " brings it back.",
+            "The note '{key}' ({field}) is in the trash. 'fractality restore-node'"
+            " restores it.",
             key=key,
             field=field,
         )
     elif is_in_trash:
         message = Message(
             "node.in_trash",
-            "The node '{key}' is in the trash. 'fractality restore-node' brings it"
-            " back.",
+            "The note '{key}' is in the trash. 'fractality restore-node' restores it.",
             key=key,
         )
     elif field:
         message = Message(
             "node.end_not_found",
-            "There is no node '{key}' ({field}).",
+            "There is no note '{key}' ({field}).",
             key=key,
             field=field,
         )
     else:
-        message = Message("node.not_found", "There is no node '{key}'.", key=key)
+        message = Message("node.not_found", "There is no note '{key}'.", key=key)
     return NotFoundError(message)
 
 

@@ -148,7 +148,7 @@ class ScopedReader(GraphReader):
 
     def _checked(self, number: int, key: str) -> int:
         if not self._includes(number):
-            message = Message("node.not_found", "There is no node '{key}'.", key=key)
+            message = Message("node.not_found", "There is no note '{key}'.", key=key)
             raise NotFoundError(message)
         return number
 

@@ -208,7 +208,7 @@ def founding_of(roster: Roster) -> Statement:
     raise ConflictError(
         Message(
             "circle.founder_unknown",
-            "This device does not know yet who founded the circle.",
+            "This device does not know yet who created the circle.",
         )
     )
 

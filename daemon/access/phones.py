@@ -62,7 +62,7 @@ class Phones:
         if len(self.paired) >= MAX_PHONES:
             message = Message(
                 "phone.too_many",
-                "This device has {limit} phones, and can have no more. Remove one:"
+                "This device has {limit} phones, which is the limit. Remove one:"
                 " 'fractality sessions' lists them.",
                 limit=MAX_PHONES,
             )

@@ -97,7 +97,7 @@ class ProgramWriter:
                 # A node in the trash counts: a deletion may come again with its key.
                 if not reader.has(command.key):
                     message = Message(
-                        "node.not_found", "There is no node '{key}'.", key=command.key
+                        "node.not_found", "There is no note '{key}'.", key=command.key
                     )
                     raise NotFoundError(message)
             case PutEdge():

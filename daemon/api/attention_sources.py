@@ -36,7 +36,7 @@ async def stored_attention(service: Service) -> AsyncIterator[Attention]:
     if count := await service.read(lambda reader: reader.pending_erasures()):
         cause = Message(
             "attention.erasures",
-            "other devices erased content of {count} of the nodes; it can be restored"
+            "other devices erased content of {count} of the notes; it can be restored"
             " for a few days",
             count=count,
         )
@@ -81,7 +81,7 @@ async def conflict_attention(service: Service) -> list[Attention]:
     found = await service.read(lambda reader: reader.conflicts(limit=_MOST_CONFLICTS))
     names = {e.node.key: item_in(e.node.metadata) or e.node.key for e in found}
     cause = Message("attention.conflict", "edits conflict; both versions were kept")
-    fix = Message("attention.conflict.fix", "To settle it: fractality conflicts")
+    fix = Message("attention.conflict.fix", "To resolve it: fractality conflicts")
     return [
         Attention("notice", "conflict", name, cause, fix) for name in names.values()
     ]

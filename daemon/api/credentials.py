@@ -81,7 +81,7 @@ def _note_connection(
             HTTPStatus.TOO_MANY_REQUESTS,
             Message(
                 "program.too_many_connections",
-                "This program has {limit} connections open, and may have no more."
+                "This program has {limit} connections open, which is the limit."
                 " Close one of them.",
                 limit=MAX_CONNECTIONS,
             ),

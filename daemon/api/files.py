@@ -165,7 +165,7 @@ async def _add(call: Call) -> WantedFile:
 
 @route(
     "GET /v1/nodes/{key}/files",
-    "List the files that are attached to a thought",
+    "List the files that are attached to a note",
     {200: shapes.AttachedList},
     programs="read",
 )
@@ -186,7 +186,7 @@ async def list_attached(call: Call, query: AttachedQuery) -> web.Response:
 
 @route(
     "POST /v1/nodes/{key}/files",
-    "Store a file, and attach it to a thought",
+    "Store a file, and attach it to a note",
     {200: shapes.AttachedFile, 201: shapes.AttachedFile},
     stream="application/octet-stream",
     programs="write",
@@ -259,7 +259,7 @@ async def get_file(call: Call) -> web.StreamResponse:
     files, hash_ = call.service.files, hash_of(call.path["hash"])
     described = await files.find(hash_)
     if described is None:
-        message = Message("file.not_found", "No thought has a file with this hash.")
+        message = Message("file.not_found", "No note has a file with this hash.")
         raise NotFoundError(message)
     wanted = described.wanted
     assert wanted is not None  # noqa: S101  # `described` finds only such files

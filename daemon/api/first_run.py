@@ -124,7 +124,7 @@ class RecoveryContent(DeviceContent, frozen=True, kw_only=True):
 
     words: str
     place: str
-    """Address of another device or a relay, or path of a shared folder."""
+    """Address of another device or a relay, or path of a transfer folder."""
     belongs_to: str | None = None
     """Id of the space, if the place has several with the name of the person."""
 

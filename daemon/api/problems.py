@@ -119,8 +119,8 @@ def problem_of(error: Exception) -> Problem:
         case _:
             detail = Message(
                 "daemon.internal_error",
-                "The daemon had an internal error. This request changed nothing. The"
-                " daemon's log says where the error happened.",
+                "Fractality had an internal error. This request changed nothing. Its"
+                " log says where the error happened.",
             )
             return problem(HTTPStatus.INTERNAL_SERVER_ERROR, detail)
 

@@ -141,7 +141,7 @@ def _text(code: str, name: str) -> Message:
         ),
         "folder": Message(
             "remnant.shared_folder",
-            "The shared folder {name} keeps it, encrypted, until all devices that use"
+            "The transfer folder {name} keeps it, encrypted, until all devices that use"
             " it have erased their copies.",
             name=name,
         ),
@@ -162,7 +162,7 @@ def _text(code: str, name: str) -> Message:
         ),
         "rewrite": Message(
             "remnant.unused_pages",
-            "Unused parts of the store's file may hold fragments until the daemon's"
+            "Unused parts of the store's file may hold fragments until Fractality's"
             " next start.",
         ),
         "other-trash": Message(
@@ -184,7 +184,7 @@ def _text(code: str, name: str) -> Message:
         ),
         "outside": Message(
             "remnant.outside",
-            "The key of the node and the name of its file stay. So do exports, backups"
+            "The key of the note and the name of its file stay. So do exports, backups"
             " that you made, files in a browser's cache, and what you published in"
             " circles. Change a password anyway.",
         ),

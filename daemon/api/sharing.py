@@ -74,7 +74,7 @@ async def post_share(call: Call, body: ShareContent) -> web.Response:
 
 @route(
     "POST /v1/spaces/move",
-    "Move files into or out of a shared folder",
+    "Move files into or out of a shared space's folder",
     {200: CrossingDocument},
 )
 async def post_file_move(call: Call, body: FileMoveContent) -> web.Response:

@@ -143,7 +143,7 @@ async def get_health(call: Call) -> web.Response:
             HTTPStatus.SERVICE_UNAVAILABLE,
             Message(
                 "daemon.not_ready",
-                "The daemon is starting or stopping. Try again in a moment.",
+                "Fractality is starting or stopping. Try again in a moment.",
             ),
         )
     return json_response(Health("serving"))

@@ -129,11 +129,12 @@ class FilesByFolder:
             try:
                 if not await self._files.take(file, self._content(file.hash, whole)):
                     logger.warning(
-                        "an attachment in a shared folder does not match its hash"
+                        "an attachment in a transfer folder does not match its hash"
                     )
             except (PeerError, StoreError) as error:
                 logger.warning(
-                    "skipped an attachment in a shared folder: %s", type(error).__name__
+                    "skipped an attachment in a transfer folder: %s",
+                    type(error).__name__,
                 )
 
     async def _content(

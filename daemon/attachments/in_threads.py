@@ -67,7 +67,7 @@ class AttachmentsInThreads:
         described = self._wait(self._attachments.find(hash_of(hash_)))
         wanted = None if described is None else described.wanted
         if wanted is None:
-            message = Message("file.not_found", "No thought has a file with this hash.")
+            message = Message("file.not_found", "No note has a file with this hash.")
             raise NotFoundError(message)
         yield from self._pieces(wanted)
 

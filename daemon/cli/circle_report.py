@@ -12,21 +12,21 @@ from daemon.client import Document
 
 _MARKUP: Final = re.compile(r"[\\`*_\[\]<>&|~#$@!=%^{}]|:(?=//)|(?<=www)\.")
 _BLOCK: Final = re.compile(r"^[-+]|(?<=\d)[.)](?= |$)")
-_TALLY: Final = "This is the plain tally."
+_TALLY: Final = "These are the totals."
 TALLIES: Final = {
     "too_few": (
-        "Too few votes to identify sides: that needs 20 people with 7 votes"
+        "Too few votes to find opinion groups: that needs 20 people with 7 votes"
         f" each. {_TALLY}"
     ),
-    "no_sides": f"The votes show no two sides beyond what chance would give. {_TALLY}",
+    "no_sides": f"The votes show no distinct opinion groups beyond chance. {_TALLY}",
 }
 _LISTS_OF_SIDES: Final = (
-    ("Common ground", "Most of those who voted on it agree, on each side."),
-    ("What divides", "One side is for it, and the other one is against it."),
+    ("Common ground", "In each group, most of those who voted on it agree."),
+    ("Divisive posts", "One group agrees, and the other disagrees."),
 )
 _LISTS_OF_TALLY: Final = (
     ("Most agreed", "At least three agree, and more than two thirds of all who voted."),
-    ("Contested", "At least a third of those who decided oppose the rest."),
+    ("Contested", "Not counting passes, at least a third voted against the rest."),
 )
 
 
@@ -38,7 +38,7 @@ def markdown_of(name: str, report: Document) -> str:
 def votes_in_words(votes: Document) -> str:
     """Return a count of votes."""
     if not any(votes.values()):
-        return "no vote yet"
+        return "no votes yet"
     return (
         f"{votes['affirm']} for, {votes['dissent']} against, {votes['passed']} passed"
     )
@@ -83,20 +83,18 @@ def _lines(name: str, report: Document) -> Iterator[str]:
     yield from title_lines(name, report)
     yield (
         f"{_people(turnout['authors'])} published"
-        f" {many(turnout['texts'], 'contribution')}."
+        f" {many(turnout['texts'], 'post')}."
         f" {_people(turnout['voters'])} cast {many(turnout['votes'], 'vote')}.\n"
     )
     yield from hidden_lines(report)
     yield _basis(report)
     yield from list_lines(report, lambda x: [votes_in_words(x["votes"]).capitalize()])
     yield "\n## Topics\n"
-    yield (
-        "Topics group similar contributions. Only the votes show what people think.\n"
-    )
+    yield ("Topics group similar posts. Only the votes show what people think.\n")
     for topic in report["topics"]:
         yield from _topic(topic)
     if not turnout["topics"]:
-        yield "None yet: a topic needs contributions from three people."
+        yield "None yet: a topic needs posts from three people."
     elif more := turnout["topics"] - len(report["topics"]):
         yield f"\nNot listed: {many(more, 'smaller topic')}."
     yield hash_line(report)
@@ -107,9 +105,9 @@ def _basis(report: Document) -> str:
         return TALLIES[report["basis"]]
     larger, smaller = report["turnout"]["sides"]
     return (
-        f"The votes show two sides: A with {larger} people, and B with {smaller}."
-        " Nobody's side is named. People with fewer than 7 votes are on no side, and"
-        " at most two per invitation branch count."
+        f"The votes show two opinion groups: A with {larger} people, and B with"
+        f" {smaller}. Who is in which group is not shown. People with fewer than 7"
+        " votes are in no group, and at most two per invitation branch count."
     )
 
 
@@ -121,7 +119,7 @@ def _listed(
     for number, each in enumerate(texts, start=1):
         sides = zip("AB", each["sides"], strict=False)
         parts = counts(each)
-        parts += (f"Side {name}: {votes_in_words(votes)}" for name, votes in sides)
+        parts += (f"Group {name}: {votes_in_words(votes)}" for name, votes in sides)
         if each.get("by_guest"):
             parts.append("Proposed by a guest")
         yield f"{number}. “{_text(each['text'])}”  "
@@ -138,8 +136,8 @@ def _group(group: Document) -> str:
     label = group["label"]
     mark = " **Divided.**" if label["divided"] else ""
     return (
-        f"“{_text(label['text'])}” {_people(group['people'])} talk about it. On this"
-        f" text: {votes_in_words(label['votes'])}.{mark}"
+        f"“{_text(label['text'])}” {_people(group['people'])} posted about it. On this"
+        f" post: {votes_in_words(label['votes'])}.{mark}"
     )
 
 

@@ -12,8 +12,8 @@ from daemon.client import Document
 embedded_option = click.option(
     "--with-embedded/--without-embedded",
     default=None,
-    help="Copy attachments that the notes embed from outside into the shared folder."
-    "  [default: ask, or else not]",
+    help="Copy attachments that the notes embed from outside into the shared space's"
+    " folder.  [default: ask, or else not]",
 )
 
 
@@ -36,6 +36,6 @@ def review_crossing(
     print_paths("These embedded attachments are outside:", plan["embedded"])
     if with_embedded is None and plan["embedded"]:
         if may_ask:
-            return confirm("Copy these attachments into the shared folder?")
+            return confirm("Copy these attachments into the shared space's folder?")
         hint("Members do not get them. To include them, add --with-embedded.")
     return bool(with_embedded)

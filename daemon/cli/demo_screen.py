@@ -23,8 +23,8 @@ _FIGURES_WIDTH: Final = 48
 """Columns that the figures of a consensus node take beside its label."""
 _LABEL_WIDTH: Final = 72
 _COLOURS: Final = ("green", "yellow", "magenta", "cyan", "blue", "red")
-_DEVICE_TITLES: Final = ("device", "thoughts", "graph", "published", "set", "result")
-_NODE_TITLES: Final = ("consensus node", "people", "resonance", "affirm", "dissent")
+_DEVICE_TITLES: Final = ("device", "notes", "graph", "published", "set", "result")
+_NODE_TITLES: Final = ("topic", "people", "score", "for", "against")
 
 
 class PlainScreen:

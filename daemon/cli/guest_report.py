@@ -29,7 +29,7 @@ def _lines(report: Document) -> Iterator[str]:
     turnout = report["turnout"]
     yield from title_lines(report["name"], report)
     yield (
-        f"On {many(turnout['texts'], 'text')}, {many(turnout['members'], 'member')}"
+        f"On {many(turnout['texts'], 'post')}, {many(turnout['members'], 'member')}"
         f" cast {many(turnout['member_votes'], 'vote')}, and"
         f" {many(turnout['guests'], 'guest')} cast"
         f" {many(turnout['guest_votes'], 'vote')}. The round is"
@@ -44,7 +44,7 @@ def _lines(report: Document) -> Iterator[str]:
 
 def _access(report: Document) -> str:
     if report["access"] != "codes":
-        return f"Guests came by an open link. {OPEN_LINK}"
+        return f"Guests joined through an open link. {OPEN_LINK}"
     turnout = report["turnout"]
     said = (
         f"Each guest needed a one-time code, of which {turnout['codes']:,} were made."
@@ -62,8 +62,8 @@ def _basis(report: Document) -> str:
         for each in report["turnout"]["sides"]
     )
     return (
-        f"The votes show two sides: A with {larger}, and B with {smaller}. People with"
-        " fewer than 7 votes are on no side."
+        f"The votes show two opinion groups: A with {larger}, and B with {smaller}."
+        " People with fewer than 7 votes are in no group."
     )
 
 

@@ -33,7 +33,7 @@ _EXIT_MEANINGS: Final = {
     Exit.DONE: "success",
     Exit.FAILED: "any other failure, or a confirmation was declined",
     Exit.WRONG_USAGE: "invalid arguments or input",
-    Exit.NOT_RUNNING: "the daemon is not running",
+    Exit.NOT_RUNNING: "Fractality is not running",
     Exit.REFUSED: "refused: a conflict, a home that is in use, or a wrong key or token",
     Exit.NOT_FOUND: "the node, device or other object was not found",
     Exit.INTERRUPTED: "interrupted by Ctrl-C",

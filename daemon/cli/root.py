@@ -24,7 +24,7 @@ from daemon.home.machine_home import give_back
 from fractality_client import platform
 
 SECTIONS: Final = {
-    "Nodes": {
+    "Notes": {
         "add": "thoughts.adding.add",
         "show": "thoughts.reading.show",
         "list": "thoughts.reading.list_nodes",
@@ -112,7 +112,7 @@ _PLACES: Final = {
     name: place for commands in SECTIONS.values() for name, place in commands.items()
 }
 _FIRST_STEPS: Final = (
-    ("fractality run", "Set up and start the daemon; leave it running."),
+    ("fractality run", "Set up and start Fractality; leave it running."),
     ("fractality open", "Open your notes in the browser."),
     ("fractality folder add DIR", "Sync a folder of Markdown notes."),
     ("fractality add TEXT", "Write a note."),

@@ -55,9 +55,7 @@ class Story:
         """
         self._begin()
         self._found()
-        self._screen.begin_part(
-            "Everyone publishes; each device computes the consensus"
-        )
+        self._screen.begin_part("Everyone publishes; each device computes the topics")
         self._say(SAID_TOGETHER)
         self._wait_for_one_result()
         self._vote()
@@ -160,7 +158,7 @@ class Story:
 
     def _vote(self) -> None:
         self._screen.begin_part(
-            "Resonance is not agreement: they vote on what divides them"
+            "Similar posts are not agreement: they vote on what divides them"
         )
         circle = str(self._circle)
         contested = self._contested(self._main[PERSONS[0]])
@@ -196,9 +194,7 @@ class Story:
         self._wait_for_one_result()
 
     def _vote_on_texts(self) -> None:
-        self._screen.begin_part(
-            "They vote on contributions; all devices get the same report"
-        )
+        self._screen.begin_part("They vote on posts; all devices get the same report")
         route, before = f"/v1/circles/{self._circle}", self.report()["turnout"]["votes"]
         for text, others in ASKED.items():
             for person, device in self._main.items():

@@ -345,7 +345,7 @@ class Overview(msgspec.Struct, frozen=True):
         if status.link is not None:
             return Message(
                 "sync.exchanging",
-                "sending {outgoing} and getting {incoming} envelopes",
+                "sending {outgoing} and receiving {incoming} changes",
                 outgoing=status.pending_out,
                 incoming=status.pending_in,
             )

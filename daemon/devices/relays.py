@@ -270,5 +270,5 @@ _VISITING: Final = "transport.relay.visiting"
 _REMOVED_BEFORE: Final = Message(
     "relay.removed_before",
     "This relay was removed from the space before, and a removal is final. Nothing was"
-    " changed. Use another relay, or ask who runs this one to give it new keys.",
+    " changed. Use another relay, or ask this one's operator to give it new keys.",
 )

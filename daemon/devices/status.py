@@ -293,7 +293,7 @@ def explain(trouble: Trouble) -> tuple[str, str | None]:
         case Carried(folder):
             return Message(
                 "sync.through_folder",
-                "changes are on their way through the folder {folder}",
+                "changes are on their way through the transfer folder {folder}",
                 folder=folder,
             ), _CARRIED
         case AtRelay() | OldRelay() | NotBrought() | UnknownRelay():
@@ -401,7 +401,7 @@ def _of_strange_changes(
             return (
                 Message(
                     "sync.mass_deletion",
-                    "it deleted {count:,} of {total:,} nodes at once; here they stay",
+                    "it deleted {count:,} of {total:,} notes at once; here they stay",
                     count=nodes,
                     total=all_nodes,
                 ),
@@ -473,7 +473,7 @@ _SIDES: Final[Mapping[type, tuple[tuple[str, str], tuple[str, str]]]] = {
             Message("sync.removed_here", "this device was removed from the space"),
             Message(
                 "sync.removed_here.fix",
-                "What it holds is still here. To take part again with it: fractality"
+                "Its notes are still here. To take part again with it: fractality"
                 " join CODE --again",
             ),
         ),
@@ -535,23 +535,23 @@ _SIDES: Final[Mapping[type, tuple[tuple[str, str], tuple[str, str]]]] = {
         (
             Message(
                 "sync.copied_here",
-                "this home was copied: two devices write in its name",
+                "this home was copied: two devices use its identity",
             ),
             Message(
                 "sync.copied_here.fix",
-                "Stop one of them. It can join again and keep what it holds:"
+                "Stop one of them. It can join again and keep its notes:"
                 " fractality join CODE --again",
             ),
         ),
         (
             Message(
                 "sync.copied_there",
-                "its home was copied: two devices write in its name",
+                "its home was copied: two devices use its identity",
             ),
             Message(
                 "sync.copied_there.fix",
-                "'fractality revoke' it. Then both can join again and keep what they"
-                " hold: fractality join CODE --again",
+                "'fractality revoke' it. Then both can join again and keep their"
+                " notes: fractality join CODE --again",
             ),
         ),
     ),

@@ -106,7 +106,7 @@ def steps_left(left: LeftBehind, *, is_enrolled: bool) -> list[str]:
     if left.circles:
         steps.append(
             "These circles must be founded and joined again:"
-            f" {', '.join(left.circles)}. Your own thoughts stay in your graph; publish"
+            f" {', '.join(left.circles)}. Your own notes stay in your graph; publish"
             " them again."
         )
     return steps
@@ -116,7 +116,7 @@ def announcement(home: Path, left: LeftBehind, separator: str) -> str:
     """Return what the upgrade of a home will do, and what is to do after it."""
     first = (
         "This home is of an older Fractality, and will be upgraded with all your"
-        f" thoughts. Its old store stays in {home / BEFORE_UPGRADE_NAME}."
+        f" notes. Its old store stays in {home / BEFORE_UPGRADE_NAME}."
     )
     return separator.join((first, *steps_left(left, is_enrolled=False)))
 

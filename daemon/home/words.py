@@ -8,8 +8,8 @@ from daemon.home.setup import new_device
 
 WORDS_PURPOSE: Final = """\
 The phrase is a key, not a copy of your data. To recover your data, you also need
-another of your devices, a relay, a shared folder or a backup. Anyone who has the phrase
-and access to one of these can read everything, too."""
+another of your devices, a relay, a transfer folder or a backup. Anyone who has the
+phrase and access to one of these can read everything, too."""
 _WORDS_A_ROW: Final = 4
 
 

@@ -130,7 +130,7 @@ class Land(RunningPart):
         self._owner.check_writable()
         if region not in {each.id for each in self._reader.plan.regions}:
             message = Message(
-                "land.region_not_found", "There is no such region on the land."
+                "land.region_not_found", "There is no such region in the graph."
             )
             raise NotFoundError(message)
         await self._owner.write(

@@ -23,7 +23,7 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
     FolderFault.ABSENT: (
         Message(
             "notes_folder.absent",
-            "the folder is not there now; your notes are safe in the graph",
+            "the folder is not there now; your notes are safe in Fractality",
         ),
         Message(
             "notes_folder.absent.fix",
@@ -33,7 +33,7 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
     FolderFault.FULL: (
         Message(
             "notes_folder.full",
-            "the disk of the folder is full: new changes wait in the graph",
+            "the disk of the folder is full: new changes wait in Fractality",
         ),
         Message("folder.full.fix", "Free some space there; syncing then continues."),
     ),
@@ -42,7 +42,7 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
         Message(
             "folder.read_only.fix",
             "Allow this user to write there; syncing then continues. If systemd starts"
-            " the daemon, run 'fractality service install' again.",
+            " Fractality, run 'fractality service install' again.",
         ),
     ),
     FolderFault.NOT_DOWNLOADED: (
@@ -70,7 +70,7 @@ _FAILING: Final = (
     Message("notes_folder.failing", "the disk of the folder reports errors"),
     Message(
         "notes_folder.failing.fix",
-        "Check it. What was read before is safe in the graph.",
+        "Check it. What was read before is safe in Fractality.",
     ),
 )
 _STORE_FULL: Final = (
@@ -94,8 +94,8 @@ _HAS_ERASED: Final = (
     ),
     Message(
         "notes_folder.erased.fix",
-        "To delete them for good: 'fractality folder resume --delete-erased'. To sync"
-        " them again: 'fractality folder resume --sync-erased'.",
+        "To delete them permanently: 'fractality folder resume --delete-erased'. To"
+        " sync them again: 'fractality folder resume --sync-erased'.",
     ),
 )
 UNWATCHED: Final = (
@@ -235,7 +235,7 @@ def _trouble(
             ),
             Message(
                 "notes_folder.store_failing.fix",
-                "It is tried again. See 'fractality status' and the log of the daemon.",
+                "It is tried again. See 'fractality status' and the log.",
             ),
         )
     if question := _question(kept.runner.gone, _erased(kept)):
@@ -270,7 +270,7 @@ def _question(
             Message(
                 "notes_folder.files_gone",
                 "{count} of {total} files are gone from the folder, or empty; all are"
-                " safe in the graph",
+                " safe in Fractality",
                 count=len(gone.paths),
                 total=gone.known,
             ),

@@ -51,7 +51,7 @@ long."""
 _TAKING_MS: Final = 3_000
 """So long after a sign that another device takes very much, more signs may come."""
 _CLOSED: Final = Message(
-    "daemon.stopping", "The store is closed; the daemon is stopping."
+    "daemon.stopping", "The store is closed; Fractality is stopping."
 )
 _RETIRED: Final = Message(
     "daemon.joining",

@@ -279,7 +279,7 @@ def _not_by_relay(link: PairingLink, relay: TypedPlace, failure: RelayFailure) -
     if failure is RelayFailure.UNKNOWN_HERE:
         cause = Message(
             "pairing.number_unknown_at_relay",
-            "No device invites under the number {number} at {relay}.",
+            "No device is waiting to pair with the number {number} at {relay}.",
             number=link.code.nameplate,
             relay=relay,
         )
@@ -320,13 +320,13 @@ def _nobody(link: PairingLink, address: TypedPlace | None, *, is_seeking: bool) 
     if address is not None:
         where = Message(
             "pairing.no_answer_at_address",
-            "Nobody who invites devices answers at {address}.",
+            "No device is waiting to pair at {address}.",
             address=address,
         )
     elif is_seeking:
         where = Message(
             "pairing.number_unknown",
-            "No device on this network invites under the number {number}.",
+            "No device on this network is waiting to pair with the number {number}.",
             number=number,
         )
     else:

@@ -92,7 +92,7 @@ def new_device_of(
         message = Message(
             "pairing.another_person",
             "That code belongs to another person's devices. Only a device of the same"
-            " person keeps what it holds. Nothing was changed.",
+            " person keeps its notes. Nothing was changed.",
         )
         raise ConflictError(message)
     addresses = tuple((joined.inviter, each) for each in joined.addresses)
@@ -127,7 +127,7 @@ def check_replaceable(replica: Replica) -> None:
     held = (
         Message("pairing.has_devices", "has other devices")
         if has_others
-        else Message("pairing.has_thoughts", "has held thoughts")
+        else Message("pairing.has_thoughts", "has had notes")
     )
     message = Message(
         "pairing.would_lose_data",

@@ -273,7 +273,7 @@ class Pairing:
         if invitation is None:
             told = Message(
                 "pairing.no_invitation",
-                "No invitation was opened since the daemon started.",
+                "No invitation was opened since Fractality started.",
             )
             return InvitationStatus("none", None, told, 0, None, self._revision)
         newcomer = invitation.newcomer

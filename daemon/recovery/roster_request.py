@@ -78,7 +78,7 @@ async def ask_device(
             message = Message(
                 "recovery.no_device",
                 "No device that belongs to this recovery phrase answers at {address}."
-                " Nothing was changed here. Is the daemon running there? 'fractality"
+                " Nothing was changed here. Is Fractality running there? 'fractality"
                 " pair' shows its address.",
                 address=address,
             )

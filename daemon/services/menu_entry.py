@@ -12,7 +12,7 @@ _ENTRY: Final = """\
 [Desktop Entry]
 Type=Application
 Name=Fractality
-Comment=Your thoughts, on your own devices
+Comment=Your notes, on your own devices
 Exec={command}
 Categories=Office;
 """

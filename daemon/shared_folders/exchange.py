@@ -335,7 +335,7 @@ class FolderExchange:
             await self._port.keep_checkpoint(len(files), read)
         except PeerError as error:
             logger.warning(
-                "ignored a checkpoint in a shared folder: %s", type(error).__name__
+                "ignored a checkpoint in a transfer folder: %s", type(error).__name__
             )
         while await self._take_envelopes():
             pass
@@ -354,7 +354,7 @@ class FolderExchange:
             await self._port.keep_statements(writer, statements)
         except PeerError as error:
             logger.warning(
-                "ignored statements in a shared folder: %s", type(error).__name__
+                "ignored statements in a transfer folder: %s", type(error).__name__
             )
         return True
 
@@ -372,7 +372,7 @@ class FolderExchange:
             await self._port.keep_envelopes(writer, envelopes[known:])
         except PeerError as error:
             logger.warning(
-                "ignored envelopes in a shared folder: %s", type(error).__name__
+                "ignored envelopes in a transfer folder: %s", type(error).__name__
             )
         return True
 

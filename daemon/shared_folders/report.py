@@ -36,7 +36,7 @@ _FAULTS: Final[Mapping[FolderFault, tuple[str, str]]] = {
         Message(
             "folder.read_only.fix",
             "Allow this user to write there; syncing then continues. If systemd starts"
-            " the daemon, run 'fractality service install' again.",
+            " Fractality, run 'fractality service install' again.",
         ),
     ),
     FolderFault.UNREADABLE: (
@@ -146,11 +146,11 @@ def explain_folder(
         return (
             Message(
                 "sync.copied_here",
-                "this home was copied: two devices write in its name",
+                "this home was copied: two devices use its identity",
             ),
             Message(
                 "sync.copied_here.fix",
-                "Stop one of them. It can join again and keep what it holds:"
+                "Stop one of them. It can join again and keep its notes:"
                 " fractality join CODE --again",
             ),
         )

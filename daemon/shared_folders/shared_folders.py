@@ -84,7 +84,7 @@ class _Used(msgspec.Struct, eq=False):
     standing: FolderStanding = msgspec.field(default_factory=FolderStanding)
     last_ms: int | None = None
     steps: _Steps = msgspec.field(
-        default_factory=lambda: _Steps(Visits("shared folder sync"))
+        default_factory=lambda: _Steps(Visits("transfer folder sync"))
     )
     inner_steps: _Steps = msgspec.field(
         default_factory=lambda: _Steps(Visits("inner folder sync"))
@@ -279,7 +279,7 @@ class SharedFolders(RunningPart):
             await step()
         except Exception as error:  # noqa: BLE001  # it is tried again
             # If the store of this device failed, `status` says so.
-            logger.warning("could not sync a shared folder: %s", logged(error))
+            logger.warning("could not sync a transfer folder: %s", logged(error))
         steps.served = asked
         return LOOK_SECONDS
 

@@ -32,7 +32,7 @@ def create_thought(
     if not outcome.is_created:
         message = Message(
             "node.exists",
-            "The node '{key}' already exists and was not changed.",
+            "The note '{key}' already exists and was not changed.",
             key=key,
         )
         raise ConflictError(message)

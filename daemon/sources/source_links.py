@@ -127,7 +127,7 @@ class SourceLinks:
             key, field = (link.target, "to") if scope.key else (link.source, "from")
             message = Message(
                 "node.end_not_found",
-                "There is no node '{key}' ({field}).",
+                "There is no note '{key}' ({field}).",
                 key=key,
                 field=field,
             )

@@ -52,7 +52,7 @@ _CODE_OVER: Final = Message(
 )
 _NOBODY: Final = Message(
     "space.inviter_not_found",
-    "No device that invites under this code was found. Is the invitation still open?"
+    "No device with this code was found. Is the invitation still open?"
     " Give the address that it shows, too. From another network, the space needs a"
     " relay or an open port.",
 )

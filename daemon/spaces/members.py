@@ -107,7 +107,7 @@ async def check_leaving(devices: Overview, files: Attachments) -> None:
         message = Message(
             "space.leave_unsent",
             "This device was removed before all its changes had reached the others."
-            " Nothing was deleted. Export what you need, then leave by force.",
+            " Nothing was deleted. Export what you need, then leave anyway.",
         )
         raise ConflictError(message, "force")
     if own is None or not own.role.may_write:
@@ -117,14 +117,14 @@ async def check_leaving(devices: Overview, files: Attachments) -> None:
         message = Message(
             "space.leave_unsynced",
             "No other device or relay is known to have all that this device has."
-            " Nothing was deleted. Let it sync first, or leave by force.",
+            " Nothing was deleted. Let it sync first, or leave anyway.",
         )
         raise ConflictError(message, "force")
     if count := await files.count_only_here():
         message = Message(
             "space.leave_files",
             "No other device or relay is known to have {count} of the attachments."
-            " Nothing was deleted. Let them sync first, or leave by force.",
+            " Nothing was deleted. Let them sync first, or leave anyway.",
             count=count,
         )
         raise ConflictError(message, "force")
@@ -133,8 +133,8 @@ async def check_leaving(devices: Overview, files: Attachments) -> None:
         message = Message(
             "space.leave_last_admin",
             "This device is the only admin, so nobody could invite or remove members"
-            " any more. Nothing was deleted. Invite another admin first, or leave by"
-            " force.",
+            " any more. Nothing was deleted. Invite another admin first, or leave"
+            " anyway.",
         )
         raise ConflictError(message, "force")
 

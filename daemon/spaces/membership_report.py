@@ -16,7 +16,7 @@ _REMOVED: Final = Message(
 )
 _REMOVED_FIX: Final = Message(
     "attention.removed.fix",
-    "What it holds is still here. Join again with an invitation, or with 'fractality"
+    "Its notes are still here. Join again with an invitation, or with 'fractality"
     " space follow SPACE' if another device of yours is a member. Or export it, and run"
     " 'fractality space leave SPACE'.",
 )
@@ -39,7 +39,7 @@ _EXPELLED: Final = Message(
 )
 _NO_ESCROW: Final = Message(
     "attention.no_escrow",
-    "its roster is too large for your recovery phrase alone to bring it back",
+    "its member list is too large for your recovery phrase alone to restore it",
 )
 
 

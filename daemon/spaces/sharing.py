@@ -123,7 +123,8 @@ async def plan_move(person: PersonSpaces, paths: Sequence[Path], to: Path) -> Cr
             if not files or any(marked_around(root / each) != own for each in files):
                 detail = Message(
                     "share.not_movable",
-                    "must be synced files, or folders with such but no shared folder",
+                    "must be synced files, or folders that contain some and no shared"
+                    " space",
                 )
                 raise InvalidError("paths", detail)
             for each in files:

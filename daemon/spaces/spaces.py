@@ -52,7 +52,7 @@ DAMAGED_SPACE: Final = Message(
     " for a new invitation or restore a backup of it.",
 )
 SPACE_FAULT: Final = Message(
-    "space.fault", "It had an internal error; see the daemon's log."
+    "space.fault", "It had an internal error; see Fractality's log."
 )
 
 
@@ -159,7 +159,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
         if space in self._spaces:
             message = Message(
                 "space.already_here",
-                "This device has that space already. To join it anew, leave it first.",
+                "This device has that space already. To rejoin it, leave it first.",
             )
             raise ConflictError(message)
         if len(self._spaces) >= MAX_SPACES:

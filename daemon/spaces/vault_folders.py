@@ -234,8 +234,8 @@ class VaultFolders:
         )
         fix = Message(
             "attention.not_shared.fix",
-            "Copy what the members may read into the shared folder. Then delete or"
-            " rename this one.",
+            "Copy what the members may read into the shared space's folder. Then"
+            " delete or rename this one.",
         )
         return Attention(
             "notice", "conflict", f"{place.vault}/{place.path}", cause, fix
@@ -260,7 +260,8 @@ def _rename(folder: str, to: Path) -> None:
 def _occupied(vault: NotesFolderReport, record: FolderRecord) -> Attention:
     cause = Message(
         "attention.path_occupied",
-        "the shared folder belongs here, but something personal is in its place",
+        "the shared space's folder belongs here, but something personal is in its"
+        " place",
     )
     fix = Message("attention.path_occupied.fix", "If this persists, rename that.")
     path = str(Path(vault.path, record.path))

@@ -18,7 +18,7 @@ from relay.collective.wording import NO_AGREEMENT, counted, removals, votes, wri
 from relay.collective.words import Phrase, phrases_in, spans_in
 
 _MODELS: Final = {ENGLISH.tag: "English", MULTILINGUAL.tag: "Multilingual"}
-_HEADLINE: Final = "<h1>What several circles think about.</h1>"
+_HEADLINE: Final = "<h1>Topics that several circles share.</h1>"
 _TO_MAP: Final = '<p><a class="button" href="/map">Open the map</a></p>'
 
 
@@ -30,12 +30,12 @@ def front_page(overview: MapOverview) -> str:
         overview,
         "Relay",
         f'<div class="front">{_HEADLINE}<p>This is a Fractality relay with a public'
-        " map. A <em>circle</em> is a group whose members share short texts and vote on"
-        " them. Where three or more circles have written similar texts, the map has a"
-        f" <em>node</em>. It has {counted(count, 'node')} now.</p>{_TO_MAP}"
+        " map. A <em>circle</em> is a group whose members share short posts and vote on"
+        " them. Where three or more circles have written similar posts, the map has a"
+        f" <em>topic</em>. It has {counted(count, 'topic')} now.</p>{_TO_MAP}"
         f"{_section('Strongest', strongest)}<h2>Take part</h2><p>Ask a member of a"
         " circle for an invitation, or the operator of this relay for a map code to"
-        " found one. Only circles that were founded on the map appear on it. Programs"
+        " create one. Only circles that were created on the map appear on it. Programs"
         " can query it with GraphQL at <code>/v1/graphql</code>.</p></div>",
     )
 
@@ -45,8 +45,8 @@ def empty_page(overview: MapOverview) -> str:
     return _map_page(
         overview,
         "The collective map",
-        '<div class="front"><h1>Nothing resonates across circles yet.</h1><p>When three'
-        " circles of this map write similar texts, they will stand here.</p></div>",
+        '<div class="front"><h1>No shared topics yet.</h1><p>When three'
+        " circles of this map write similar posts, they appear here.</p></div>",
     )
 
 
@@ -55,13 +55,13 @@ def root_page(overview: MapOverview, root: int, area: MapArea, now_ms: int) -> s
     tabs = "".join(
         f'<a class="button" href="{paths.branch_path(each.branch)}"'
         + (' aria-current="page">' if each.branch == root else ">")
-        + f"{_MODELS[each.model]}: {counted(each.nodes, 'node')}</a>"
+        + f"{_MODELS[each.model]}: {counted(each.nodes, 'topic')}</a>"
         for each in overview.roots
     )
     strongest = [_node_item(each.node) for each in overview.strongest]
     rising = [
         _node_item(
-            each.node, f"Similar texts in {counted(gained, 'more circle')} this week."
+            each.node, f"Similar posts in {counted(gained, 'more circle')} this week."
         )
         for each in overview.rising
         if (gained := each.gained_at(now_ms))
@@ -82,12 +82,12 @@ def area_page(overview: MapOverview, area: MapArea, chosen: bytes | None = None)
     label = best[0].label if best else ""
     count = sum(each.nodes for each in area.topics) or len(area.nodes)
     up = "/map" if area.parent is None else paths.branch_path(area.parent)
-    title = f'Around <q dir="auto">{text_html(label)}</q>' if label else "A topic"
+    title = f'Around <q dir="auto">{text_html(label)}</q>' if label else "A region"
     strongest = [_node_item(each) for each in best[:LISTED]]
     return _map_page(
         overview,
-        label or "A topic",
-        f'<h1 class="long">{title}</h1><p>A topic of {counted(count, "node")}.'
+        label or "A region",
+        f'<h1 class="long">{title}</h1><p>A region of {counted(count, "topic")}.'
         f' {NO_AGREEMENT}</p><nav aria-label="Zoom"><a class="button" href="{up}">'
         'Zoom out</a><a class="button" href="/map">Whole map</a></nav>'
         f'<div class="beside">{_figure(area, chosen)}'
@@ -102,7 +102,7 @@ def node_page(
     node = placed.node
     said = votes(node, node.affirm, node.dissent)
     if node.label_circles > 1:
-        said += f" {node.label_circles:,} circles have exactly this text."
+        said += f" {node.label_circles:,} circles have exactly this post."
     circles = [_holder_item(node, each) for each in node.holders]
     if node.circles > len(circles):
         note = f"The {len(circles)} circles with most people, of {node.circles:,}."
@@ -117,8 +117,8 @@ def node_page(
         f' href="{paths.cell_path(placed.cell, node)}">Show on the map</a></nav>'
         f'<div class="halves">{_section("What each circle says", circles)}'
         f"{_section('Near it', [_node_item(each) for each in near])}</div>"
-        f"<h2>Compute it again</h2><p>Its score, for how similar and how recent its"
-        f" texts are, is {node.decayed(now_ms) / 10_000:.2f}. Get"
+        f"<h2>Verify this result</h2><p>Its score, for how similar and how recent its"
+        f" posts are, is {node.decayed(now_ms) / 10_000:.2f}. Get"
         f' <a href="{paths.inputs_path(node)}" download="inputs.jsonl">its inputs</a>,'
         f" and run <code>fractality verify inputs.jsonl --preset {preset}</code>. Its"
         f" key there is <code>{node.key.hex()}</code>.</p>{_ids(node)}",
@@ -135,11 +135,11 @@ def search_page(
         path = escape(paths.search_path(words, found.cursor))
         more = f'<a class="button" rel="next" href="{path}">Search further</a>'
     if items:
-        note = f"Nodes with all these words in their texts. {NO_AGREEMENT}"
+        note = f"Topics with all these words in their posts. {NO_AGREEMENT}"
     elif more:
         note = "Nothing yet: these words are common, but rare together."
     else:
-        note = "No node was found. The search is for whole words, and needs them all."
+        note = "No topic was found. The search is for whole words, and needs them all."
     return _map_page(
         overview,
         words,
@@ -170,7 +170,7 @@ def _figure(area: MapArea, chosen: bytes | None = None) -> str:
             DrawnMark(_topic_path(x), _topic_label(x), x.centre, x.nodes, is_topic=True)
             for x in area.topics[:MOST_MARKS]
         ]
-        caption = "Each ring is a topic, sized by its nodes. Choose one to zoom in."
+        caption = "Each ring is a region, sized by its topics. Choose one to zoom in."
     else:
         nodes = sorted(area.nodes, key=lambda each: each.id != chosen)[:MOST_MARKS]
         marks = [
@@ -183,14 +183,14 @@ def _figure(area: MapArea, chosen: bytes | None = None) -> str:
             )
             for x in nodes
         ]
-        caption = "Each dot is a node, sized by its circles."
+        caption = "Each dot is a topic, sized by its circles."
         if len(nodes) < len(area.nodes):
             caption += f" The strongest {len(nodes)} are drawn; the list has all."
     if not marks:
-        return "<p>There are no nodes here now.</p>"
+        return "<p>There are no topics here now.</p>"
     return (
-        f"<figure>{draw(marks)}<figcaption>{caption} What is near has a similar"
-        " meaning.</figcaption></figure>"
+        f"<figure>{draw(marks)}<figcaption>{caption} Similar topics are close"
+        " together.</figcaption></figure>"
     )
 
 
@@ -198,13 +198,13 @@ def _everything(area: MapArea) -> str:
     """Return the links to all topics or nodes of an area."""
     topics = [
         f'<li><a href="{_topic_path(each)}" dir="auto">{text_html(_topic_label(each))}'
-        f"</a><small>A topic of {counted(each.nodes, 'node')}, around this text."
+        f"</a><small>A region of {counted(each.nodes, 'topic')}, around this post."
         "</small></li>"
         for each in area.topics
     ]
     nodes = [_node_item(each) for each in area.nodes]
-    return _section("All topics", topics, "columns") + _section(
-        "All nodes", nodes, "columns"
+    return _section("All regions", topics, "columns") + _section(
+        "All topics", nodes, "columns"
     )
 
 
@@ -213,7 +213,7 @@ def _topic_path(topic: CollectiveTopic) -> str:
 
 
 def _topic_label(topic: CollectiveTopic) -> str:
-    return topic.strongest.node.label if topic.strongest else "A new topic"
+    return topic.strongest.node.label if topic.strongest else "A new region"
 
 
 def _section(title: str, items: Sequence[str], kind: str = "column") -> str:
@@ -237,7 +237,7 @@ def _holder_item(node: CollectiveNode, holder: HoldingCircle) -> str:
         f'<li><q dir="auto">{text_html(holder.label)}</q>'
         f'<small class="votes">{votes(node, holder.affirm, holder.dissent)}</small>'
         f"<small><bdi>{text_html(holder.name)}</bdi>, where"
-        f" {counted(holder.people, 'person')} wrote similar texts.</small></li>"
+        f" {counted(holder.people, 'person')} wrote similar posts.</small></li>"
     )
 
 
@@ -250,7 +250,8 @@ def _ids(node: CollectiveNode) -> str:
     )
     return (
         "<details><summary>Ids, for a report to the operator</summary><dl>"
-        f"<dt>Node</dt><dd><code>{node.id.hex()}</code></dd>{circles}</dl></details>"
+        f"<dt>Topic (node)</dt><dd><code>{node.id.hex()}</code></dd>"
+        f"{circles}</dl></details>"
     )
 
 
@@ -262,7 +263,7 @@ def _found_item(node: CollectiveNode, phrases: Sequence[Phrase]) -> str:
         best = max(node.holders, key=lambda x: len(phrases_in(x.label, missing)))
         line += (
             f'<blockquote><q dir="auto">{_marked(best.label, phrases)}</q><small>The'
-            f" text of <bdi>{text_html(best.name)}</bdi>."
+            f" post of <bdi>{text_html(best.name)}</bdi>."
             f" {votes(node, best.affirm, best.dissent)}</small></blockquote>"
         )
     return f"<li>{line}</li>"

@@ -11,8 +11,8 @@ from consensus.collective.collective_nodes import CollectiveNode
 from relay.collective.takedowns import Takedowns
 
 NO_AGREEMENT: Final = (
-    "Similar is not the same: texts for and against a thing can be close on this map."
-    " Votes count only for the text beside which they stand."
+    "Similar is not the same: posts for and against a thing can be close on this map."
+    " Votes count only for the post beside them."
 )
 
 
@@ -25,7 +25,7 @@ def counted(count: int, noun: str) -> str:
 def writers(node: CollectiveNode) -> str:
     """Return who wrote something like the label of a node."""
     people, circles = counted(node.people, "person"), counted(node.circles, "circle")
-    return f"Similar texts by {people} in {circles}."
+    return f"Similar posts by {people} in {circles}."
 
 
 def votes(node: CollectiveNode, affirm: int, dissent: int) -> str:
@@ -33,15 +33,15 @@ def votes(node: CollectiveNode, affirm: int, dissent: int) -> str:
     if not node.label_circles:  # release 0.5.0 stored sums over different texts
         return "Votes are being counted again."
     if not (affirm or dissent):
-        return "No votes on this text."
-    return f"Votes on this text: {affirm:,} for, {dissent:,} against."
+        return "No votes on this post."
+    return f"Votes on this post: {affirm:,} for, {dissent:,} against."
 
 
 def removals(takedowns: Takedowns) -> str:
     """Return what the operator has taken off the map, or nothing."""
     counts = {
-        "text": takedowns.texts,
-        "node": takedowns.nodes,
+        "post": takedowns.texts,
+        "topic": takedowns.nodes,
         "circle": takedowns.circles,
     }
     removed = [counted(count, noun) for noun, count in counts.items() if count]

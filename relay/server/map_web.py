@@ -149,10 +149,10 @@ class MapWeb:
         placed = await self._named(request)
         if placed is None:
             if await self._is_taken_down(request):
-                text = "The operator of this relay has taken this node off the map."
+                text = "The operator of this relay has taken this topic off the map."
                 return await self._notice(HTTPStatus.GONE, "This was removed", text)
             title = "This is not on the map, or not any more"
-            text = "A node leaves the map when fewer than three circles have its texts."
+            text = "A topic leaves the map when fewer than three circles share it."
             return await self._notice(HTTPStatus.NOT_FOUND, title, text)
         near = await self._reader.read(
             reading.read_neighbours, self._cells, placed.node

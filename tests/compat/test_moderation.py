@@ -116,5 +116,5 @@ def test_a_relay_of_0_5_0_is_named_as_too_old(ending):
 
     wait_until(lambda: relay.sql("SELECT count(*) FROM open_circles.contribution"))
     wait_until(lambda: ada.api.get("/v1/circles/mill")["reader"]["cause"])
-    assert "too old to hide texts" in TODAY.run(ada.home, "circle", "show").stdout
+    assert "too old to hide posts" in TODAY.run(ada.home, "circle", "show").stdout
     assert "Traceback" not in relay.log + ada.log

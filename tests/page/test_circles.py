@@ -150,7 +150,9 @@ def test_a_vote_is_seen_by_all(browser: Browser, circle: Circle) -> None:
     """Also one of somebody else, at once; and it can be taken back."""
     with signed_in(browser, circle.members[0].api) as page:
         open_view(page, "Circles")
-        page.get_by_role("link", name="Swim in the pond again").click()
+        page.get_by_role("main").get_by_role(
+            "link", name="Swim in the pond again"
+        ).click()
         texts = page.get_by_role("complementary")
         expect(texts.get_by_text("We swim in the pond again")).to_be_visible()
         expect(texts).to_contain_text("3 agree.")
@@ -260,7 +262,7 @@ def test_an_open_circle_says_who_reads_it(browser: Browser) -> None:
         field.fill(ticket.document["ticket"])
         other.get_by_role("button", name="Join").click()
         question = other.get_by_role("dialog", name="A relay reads this circle")
-        expect(question).to_contain_text("reads all thoughts, votes and pseudonyms")
+        expect(question).to_contain_text("reads all posts, votes and pseudonyms")
         assert ben.api.get("/v1/circles")["items"] == []
         question.get_by_role("button", name="Accept and join").click()
         expect(other.get_by_text(f"The relay {relay.name} reads all")).to_be_visible()

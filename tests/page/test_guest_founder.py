@@ -179,7 +179,7 @@ def test_a_member_is_told_and_a_text_is_hidden(browser, town, tmp_path):
         assert barriers(page) == []
         keep_picture(page, "founder-hiding")
         follow(page, "Report")
-        says(page, "A founder has hidden 1 text.")
+        says(page, "A founder has hidden 1 post.")
 
         follow(member, "Your posts")
         says(member, "A founder has hidden it.")
@@ -202,7 +202,7 @@ def test_the_report_is_read_published_and_checked(browser, town):
         press(page, "Make it public")
         says(page, "Everybody with the link can read this report.")
         report = page.locator(".opinion-report")
-        expect(report).to_contain_text("1 member gave 1 vote, and 3 guests gave 3")
+        expect(report).to_contain_text("1 member cast 1 vote, and 3 guests cast 3")
         expect(report).to_contain_text("The round is closed.")
         expect(report).to_contain_text("Guests3 for, 0 against, 0 passed.")
         expect(report).to_contain_text(OPEN_LINK)

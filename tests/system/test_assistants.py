@@ -104,7 +104,7 @@ async def test_the_daemon_sets_the_limits(daemon: Daemon, api: Api) -> None:
 
     assert (added["type"], added["network"]) == ("task", "work")
     assert refused.is_error
-    assert "There is no node" in str(refused.content)
+    assert "There is no note" in str(refused.content)
     assert unwritten.is_error
     assert "may only read" in str(unwritten.content)
 
@@ -113,7 +113,7 @@ def test_a_thought_with_a_wrong_link_is_not_added(daemon: Daemon, api: Api) -> N
     """The assistant tries again, so half of it would be there twice."""
     tools = GraphTools(lambda: GraphClient.of_home(daemon.home))
 
-    with pytest.raises(ToolError, match="There is no node"):
+    with pytest.raises(ToolError, match="There is no note"):
         tools.add_thought("Halfway", link_to="nobody")
 
     assert api.get("/v1/search", q="halfway", mode="text")["items"] == []

@@ -109,7 +109,7 @@ def test_all_agree_before_and_after_hiding():
         assert text["text"] not in circle.texts(2)
         assert "no such" in cleo.run("vote", text["id"], "pass").stderr
         assert circle.get(1, "contributions")["items"][0]["hidden"]
-        assert "1 text, 1 yours" in ben.run("circle", "show").stdout
+        assert "1 post, 1 yours" in ben.run("circle", "show").stdout
         listed = (
             x.run("circle", "contributions", "--hidden") for x in (ada, ben, cleo)
         )

@@ -198,7 +198,7 @@ def test_a_ticket_is_good_as_often_as_it_says(town: Town) -> None:
         lambda: town.told("dan")["fingerprint"] == town.told("ada")["fingerprint"]
     )
     assert refused.status == 409
-    assert "used as often as it may be" in refused.document["detail"]
+    assert "used up" in refused.document["detail"]
     assert not _has_circle(town.daemons["eve"])
     assert town.daemons["eve"].stop() == 0
 

@@ -53,9 +53,9 @@ def test_nothing_is_claimed_before_a_vote(circle):
     """Though three thoughts resonate."""
     said = run(circle, 0, "circle", "report")
 
-    assert "3 people published 5 contributions. 0 people cast 0 votes." in said
+    assert "3 people published 5 posts. 0 people cast 0 votes." in said
     assert said.count("Nothing yet.") == 2
-    assert "3 people talk about it. On this text: no vote yet." in said
+    assert "3 people posted about it. On this post: no votes yet." in said
 
 
 def test_a_text_in_no_node_is_found_and_voted_on(circle):
@@ -69,10 +69,8 @@ def test_a_text_in_no_node_is_found_and_voted_on(circle):
     assert "0 for, 1 against, 0 passed." in run(circle, 2, "vote", short, "dissent")
     wait_until(lambda: told(circle, 0, ALONE)["votes"]["dissent"] == 1)
     assert [told(circle, each, ALONE)["vote"] for each in (0, 2)] == [None, "dissent"]
-    assert "No vote yet." in run(circle, 2, "vote", short, "withdraw")
-    assert "no such contribution" in run(
-        circle, 2, "vote", "0" * 12, "affirm", status=5
-    )
+    assert "No votes yet." in run(circle, 2, "vote", short, "withdraw")
+    assert "no such post" in run(circle, 2, "vote", "0" * 12, "affirm", status=5)
 
 
 def test_a_round_asks_for_each_text_once(circle):

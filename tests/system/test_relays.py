@@ -74,7 +74,9 @@ def test_a_device_pairs_through_the_relay_with_two_tries() -> None:
             )
             return ended.stdout + ended.stderr
 
-        assert "No device invites under the number 7" in join("7-orbit-ladder")
+        assert "No device is waiting to pair with the number 7" in join(
+            "7-orbit-ladder"
+        )
         opened = laptop.api.request("POST", "/v1/pairing", {}).document
         assert opened["relay"] == place
         # The laptop's own confirmation may still be on its way.

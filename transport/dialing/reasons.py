@@ -69,9 +69,7 @@ class RelayFailure(MessageEnum):
     NOT_PROVED = Message(
         "relay.not_authenticated", "what answered could not prove to be the relay"
     )
-    BROKE_OFF = Message(
-        "relay.connection_lost", "the connection with the relay broke off"
-    )
+    BROKE_OFF = Message("relay.connection_lost", "the connection to the relay was lost")
     VERSION = Message("relay.newer_version", "the relay is newer than this program")
     MALFORMED = Message(
         "relay.protocol_error",
@@ -421,7 +419,7 @@ FIXES: Final[Mapping[FailureCause | RelayFailure, str]] = {
     ),
     RelayFailure.WRONG_CODE: Message(
         "relay.wrong_access_code.fix",
-        "Ask the relay's operator for the code, and write it behind the address:"
+        "Ask the relay's operator for the code, and write it after the address:"
         " 'fractality relay add ADDRESS#CODE'.",
     ),
     RelayFailure.REMOVED: Message(

@@ -155,7 +155,7 @@ class ProvisioningTooLargeError(FractalityError):
             Message(
                 "circle_join.history_too_long",
                 "The history of this circle is too long to be sent to a new member."
-                " Nothing was changed. Found a new circle.",
+                " Nothing was changed. Create a new circle.",
             )
         )
 
@@ -273,11 +273,12 @@ _UNASKED: Final = Message(
 
 REFUSAL_TEXTS: Final[Mapping[CircleJoinFault, str]] = {
     CircleJoinFault.EXPIRED: Message(
-        "circle_join.ticket_expired", "This ticket has expired. Ask for another one."
+        "circle_join.ticket_expired",
+        "This invitation has expired. Ask for another one.",
     ),
     CircleJoinFault.USED_UP: Message(
         "circle_join.ticket_used_up",
-        "This ticket has been used as often as it may be. Ask for another one.",
+        "This invitation has been used up. Ask for another one.",
     ),
     CircleJoinFault.FULL: Message(
         "circle_join.circle_full",
@@ -291,18 +292,18 @@ REFUSAL_TEXTS: Final[Mapping[CircleJoinFault, str]] = {
     ),
     CircleJoinFault.CLOSED: Message(
         "circle_join.inviter_gone",
-        "The person who gave you this ticket is no longer in the circle. Ask another"
-        " member for a ticket.",
+        "The person who gave you this invitation is no longer in the circle. Ask"
+        " another member for an invitation.",
     ),
     CircleJoinFault.PAUSED: Message(
         "circle_join.inviter_paused",
-        "The device that issued this ticket is paused. Try again when it is no longer"
-        " paused.",
+        "The device that issued this invitation is paused. Try again when it is no"
+        " longer paused.",
     ),
     CircleJoinFault.FAILED: Message(
         "circle_join.inviter_failed",
-        "The inviting device had a fault and could not add you. Nothing was changed"
-        " here. Try again; if that fails, ask for another ticket.",
+        "The inviting device had an error and could not add you. Nothing was changed"
+        " here. Try again; if that fails, ask for another invitation.",
     ),
 }
 """What the person who was refused is told."""

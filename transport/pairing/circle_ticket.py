@@ -137,7 +137,7 @@ def _complaint(encoded: bytes) -> str:
 
 _NO_TICKET: Final = Message(
     "circle_join.not_a_ticket",
-    "it is not a ticket: a ticket begins with {prefix}",
+    "it is not an invitation: an invitation begins with {prefix}",
     prefix=PREFIX,
 )
 _INCOMPLETE: Final = Message(

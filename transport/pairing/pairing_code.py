@@ -159,7 +159,16 @@ def _split_words(joined: str) -> tuple[str, str]:
         for place in range(1, len(joined))
         if joined[:place] in known and joined[place:] in known
     ]
-    if len(cuts) != 1:
+    if not cuts:
+        raise InvalidError(
+            "code",
+            Message(
+                "pairing_code.incomplete",
+                "it is incomplete. A code is a number and two words, such as"
+                " 7-orbit-ladder",
+            ),
+        )
+    if len(cuts) > 1:
         raise InvalidError(
             "code",
             Message(

@@ -80,7 +80,7 @@ def parse_relay_invitation(text: str, field: str = "address") -> RelayInvitation
             field,
             Message(
                 "relay.invalid_access_code",
-                "it has an invalid access code behind the #",
+                "it has an invalid access code after the #",
             ),
         )
     return RelayInvitation(parse_relay_address(address, field), code)

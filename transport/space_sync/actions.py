@@ -112,7 +112,7 @@ class EndCause(MessageEnum):
     )
     TOO_MANY_DEVICES = Message(
         "session_end.too_many_devices",
-        "the device claims envelopes of too many devices",
+        "the device claims changes of too many devices",
     )
     OVERACKNOWLEDGED = Message(
         "session_end.acknowledged_too_much",
@@ -126,7 +126,7 @@ class EndCause(MessageEnum):
         "session_end.repeated_data", "the device kept sending what this one already has"
     )
     BROKEN_ENVELOPE = Message(
-        "session_end.invalid_envelope", "the device sent an invalid envelope"
+        "session_end.invalid_envelope", "the device sent an invalid change"
     )
     BROKEN_STATEMENT = Message(
         "session_end.invalid_statement", "the device sent an invalid statement"
@@ -140,7 +140,7 @@ class EndCause(MessageEnum):
     )
     COPIED_HERE = Message(
         "session_end.copied_here",
-        "two devices write in the name of this one: its home was copied",
+        "two devices use this one's identity: its home was copied",
     )
     ROLLED_BACK_HERE = Message(
         "session_end.rolled_back_here",
@@ -160,7 +160,7 @@ class EndCause(MessageEnum):
         "session_end.unknown_there", "the device does not know this one"
     )
     STRANGER_THERE = Message(
-        "session_end.unknown_here", "the device is not in the roster"
+        "session_end.unknown_here", "the device is not in the device list"
     )
     DISK_FULL = Message("session_end.disk_full_here", "the disk of this device is full")
     DISK_FULL_THERE = Message(
@@ -184,7 +184,7 @@ class StallCause(MessageEnum):
         "stall.unacknowledged", "the device does not acknowledge what was sent to it"
     )
     WITHHELD = Message(
-        "stall.withheld", "the device does not send envelopes that it claims to have"
+        "stall.withheld", "the device does not send changes that it claims to have"
     )
     PAUSED_HERE = Message("stall.paused_here", "paused here")
     PAUSED_THERE = Message("sync.paused_there", "paused there")
@@ -198,14 +198,12 @@ class StallCause(MessageEnum):
         "stall.key_missing_there", "the other device lacks an encryption key"
     )
     REFUSED_THERE = Message(
-        "stall.refused_there", "the other device does not accept an envelope"
+        "stall.refused_there", "the other device does not accept a change"
     )
     KEY_MISSING_HERE = Message(
         "stall.key_missing_here", "this device lacks an encryption key"
     )
-    REFUSED_HERE = Message(
-        "stall.refused_here", "this device does not accept an envelope"
-    )
+    REFUSED_HERE = Message("stall.refused_here", "this device does not accept a change")
     CHECKPOINT_AWAITED = Message(
         "stall.checkpoint_awaited",
         "the other device is receiving a checkpoint from a third one",

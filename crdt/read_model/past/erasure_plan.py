@@ -71,7 +71,7 @@ def _known(connection: apsw.Connection, index: GraphIndex, key: str) -> Node:
         raise NotFoundError(
             Message(
                 "erasure.node_not_found",
-                "There is no node '{key}'. Nothing was erased.",
+                "There is no note '{key}'. Nothing was erased.",
                 key=key,
             )
         )

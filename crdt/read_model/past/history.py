@@ -222,7 +222,7 @@ def read_version(
     if node is None or change not in known or before.was_absent:
         message = Message(
             "version.not_found",
-            "There is no such version of this node, or it is not kept any more.",
+            "There is no such version of this note, or it is not kept any more.",
         )
         raise NotFoundError(message)
     edges = {(each.type, each.target): each for each in _edges(connection, index, node)}

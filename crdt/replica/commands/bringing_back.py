@@ -94,7 +94,7 @@ def _restore_erased(batch: WriteBatch, number: int, node: Node) -> Outcome:
     if not pending or not before or before.fields is None:
         message = Message(
             "node.erased",
-            "The node '{key}' was erased, and cannot be restored.",
+            "The note '{key}' was erased, and cannot be restored.",
             key=node.key,
         )
         raise NotFoundError(message)

@@ -35,7 +35,7 @@ def resolve_conflict(batch: WriteBatch, command: ResolveConflict) -> Outcome:
     if name not in found:
         message = Message(
             "conflict.settled",
-            "There is no such conflict, or it was settled meanwhile. Nothing was"
+            "There is no such conflict, or it was already resolved. Nothing was"
             " changed.",
         )
         raise NotFoundError(message)

@@ -165,7 +165,7 @@ def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
     before = batch.node(number)
     if before is None or before.deleted_ms is None:
         message = Message(
-            "trash.not_found", "There is no node '{key}' in the trash.", key=command.key
+            "trash.not_found", "There is no note '{key}' in the trash.", key=command.key
         )
         raise NotFoundError(message)
     if isinstance(command, Revive):
@@ -174,7 +174,7 @@ def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
     if batch.now_ms > expiry_ms(batch.connection, number, before.deleted_ms):
         message = Message(
             "trash.expired",
-            "The node '{key}' was deleted more than 30 days ago.",
+            "The note '{key}' was deleted more than 30 days ago.",
             key=command.key,
         )
         raise NotFoundError(message)

@@ -47,8 +47,8 @@ def rename_node(batch: WriteBatch, command: RenameNode) -> Outcome:
     if batch.is_visible(batch.index.keys.number(command.to)):
         message = Message(
             "node.key_taken",
-            "There is a node '{key}' already. Nothing was changed. Choose another key,"
-            " or merge the two nodes.",
+            "There is a note '{key}' already. Nothing was changed. Choose another key,"
+            " or merge the two notes.",
             key=command.to,
         )
         raise ConflictError(message)
@@ -73,7 +73,7 @@ def merge_node(batch: WriteBatch, command: MergeNode) -> Outcome:
     into, kept = visible_node(batch, command.into)
     if number == into:
         raise InvalidError(
-            "into", Message("node.merge_with_itself", "must be another node")
+            "into", Message("node.merge_with_itself", "must be another note")
         )
     both = joined(batch, number, into)
     own = as_used(program_metadata(node.metadata)) | program_metadata(kept.metadata)

@@ -154,7 +154,7 @@ class TreeDraft:
         if stored is not None or key in self.added:
             message = Message(
                 "node.exists",
-                "The node '{key}' already exists and was not changed.",
+                "The note '{key}' already exists and was not changed.",
                 key=key,
             )
             raise ConflictError(message)

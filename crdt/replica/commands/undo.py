@@ -66,7 +66,7 @@ def bring_back(batch: WriteBatch, number: int, change: int) -> None:
     if before.was_absent:
         message = Message(
             "version.before_creation",
-            "The node did not exist then. To remove it, use 'fractality rm'.",
+            "The note did not exist then. To remove it, use 'fractality rm'.",
         )
         raise ConflictError(message)
     revert(batch, number, former_node(batch, number, node, before, None))

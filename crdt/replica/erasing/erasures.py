@@ -197,14 +197,14 @@ class Erasures:
             raise NotFoundError(
                 Message(
                     "erasure.node_not_found",
-                    "There is no node '{key}'. Nothing was erased.",
+                    "There is no note '{key}'. Nothing was erased.",
                     key=key,
                 )
             )
         if kind is ErasureKind.VERSIONS and node.deleted_ms is not None:
             message = Message(
                 "erasure.node_in_trash",
-                "The node '{key}' is in the trash. Nothing was erased. Erase all of"
+                "The note '{key}' is in the trash. Nothing was erased. Erase all of"
                 " it, or restore it first.",
                 key=key,
             )

@@ -123,7 +123,7 @@ async def preview_map(call: Call, body: MapChoice) -> web.Response:
 
 @route(
     "POST /v1/nodes/{key}/collective",
-    "Ask what a collective map holds near a thought",
+    "Ask what a collective map holds near a note",
     {200: FoundOnMapList},
 )
 async def ask_map(call: Call, body: MapQuestion) -> web.Response:

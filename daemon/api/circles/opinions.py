@@ -182,7 +182,7 @@ async def named_text(
     if not found:
         message = Message(
             "circle.contribution_not_found",
-            "There is no such contribution or consensus node in this circle now. A"
+            "There is no such post or topic in this circle now. A"
             " text that its author changes gets another id.",
         )
         raise NotFoundError(message)

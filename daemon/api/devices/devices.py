@@ -144,7 +144,7 @@ class SyncPlan(WithMessages, frozen=True):
 
 
 class SyncPlace(WithMessages, frozen=True):
-    """A relay or a shared folder, after it was given what it lacked."""
+    """A relay or a transfer folder, after it was given what it lacked."""
 
     kind: Literal["relay", "folder"]
     name: str

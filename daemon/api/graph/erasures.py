@@ -95,7 +95,7 @@ async def post_erasure(call: Call, body: ErasureContent) -> web.Response:
     """Erase on all devices; this cannot be undone here."""
     service = call.service
     if not body.keys and (body.versions or not body.trash):
-        raise InvalidError("keys", Message("erasure.no_node", "must name a node"))
+        raise InvalidError("keys", Message("erasure.no_node", "must name a note"))
     request = ErasureRequest(body.keys, body.versions, body.trash, body.related)
     if not body.dry_run:
         service.owner.check_writable()

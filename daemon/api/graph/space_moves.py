@@ -96,7 +96,7 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
             raise NotGrantedError(_READ_ONLY)
         note = await source.owner.run(partial(_read, key=key))
         if note is None:  # it has just been deleted
-            message = Message("node.not_found", "There is no node '{key}'.", key=key)
+            message = Message("node.not_found", "There is no note '{key}'.", key=key)
             raise NotFoundError(message)
         names = [each.label for each in note.files]
         if body.dry_run:

@@ -103,7 +103,7 @@ def _room(call: Call, pinned: Sequence[int]) -> Metadata:
             return encode_pin(hashed, None)
     message = Message(
         "pin.too_many",
-        "You have {limit} pins, and more are not possible. Remove one first.",
+        "You have {limit} pins, which is the limit. Remove one first.",
         limit=MAX_PINS,
     )
     raise ConflictError(message)

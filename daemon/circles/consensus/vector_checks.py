@@ -47,7 +47,7 @@ TRIES: Final = 3
 _PAUSE_SECONDS: Final = 30.0
 _NO_MODEL: Final = Message(
     "circle.no_model",
-    "There is no model for embeddings on this device, so the vectors of contributions"
+    "There is no model for embeddings on this device, so the vectors of posts"
     " are not checked against their texts.",
 )
 

@@ -423,7 +423,7 @@ class Circles(RunningPart, MeshListener):
         if len(self._circles) >= MAX_CIRCLES:
             message = Message(
                 "circle.too_many",
-                "You are or were in {limit} circles already, and there can be no more."
+                "You are or were in {limit} circles already, which is the limit."
                 " Nothing was changed.",
                 limit=MAX_CIRCLES,
             )

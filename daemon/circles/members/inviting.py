@@ -277,6 +277,6 @@ _NOT_IN_IT: Final = Message(
 )
 _UNREACHABLE: Final = Message(
     "circle.no_address",
-    "This device has no address at which others could reach it, so no ticket was made."
-    " Connect it to a network and invite again.",
+    "This device has no address at which others could reach it, so no invitation was"
+    " made. Connect it to a network and invite again.",
 )

@@ -279,9 +279,10 @@ _FOREIGN: Final = Message(
 )
 _NOBODY: Final = Message(
     "circle_join.no_answer",
-    "The device that gave this ticket does not answer. It has to be running, and to be"
-    " reachable from here at one of the addresses that the ticket names. From another"
-    " network, ask for a new ticket once it has a relay or an open port.",
+    "The device that gave this invitation does not answer. It has to be running, and"
+    " to be reachable from here at one of the addresses that the invitation names."
+    " From another network, ask for a new invitation once it has a relay or an open"
+    " port.",
 )
 _NOTHING_KEPT: Final = Message(
     "circle_join.nothing_kept", "Nothing was kept on this device; try again later."

@@ -56,11 +56,11 @@ _REFUSED: Final = Message(
 )
 _TOO_OLD: Final = Message(
     "circle.reader_too_old",
-    "the relay is too old to hide texts or to show the question",
+    "the relay is too old to hide posts or to show the question",
 )
 _LOST: Final = Message(
     "circle.reader_lost",
-    "the relay has lost this circle, and this device has no receipt to bring it back",
+    "the relay has lost this circle, and this device has no receipt to restore it",
 )
 
 
@@ -251,23 +251,23 @@ async def found_at(
     except RelayError as error:
         message = Message(
             "circle.relay_refused",
-            "The circle was not founded: {reason}. Nothing was changed. Its relay must"
+            "The circle was not created: {reason}. Nothing was changed. Its relay must"
             " run with --open-circles. Add its access code to the address.",
             reason=error.failure,
         )
         if is_on_map:
             message = Message(
                 "circle.map_refused",
-                "The circle was not founded: {reason}. Nothing was changed. Its relay"
-                " must run 0.4.0 or newer, with --open-circles. Ask who runs it for a"
+                "The circle was not created: {reason}. Nothing was changed. Its relay"
+                " must run 0.4.0 or newer, with --open-circles. Ask its operator for a"
                 " map code, and add that to the address in place of the access code.",
                 reason=error.failure,
             )
         if has_guests and error.failure is REFUSALS[RefusalCause.UNKNOWN]:
             message = Message(
                 "circle.guests_refused",
-                "The circle was not founded: its relay is too old for guests. Nothing"
-                " was changed. Ask who runs it to update it to 0.6.0 or newer.",
+                "The circle was not created: its relay is too old for guests. Nothing"
+                " was changed. Ask its operator to update it to 0.6.0 or newer.",
             )
         raise ConflictError(message) from None
     return made
@@ -324,19 +324,19 @@ def check_accepted(
         message = Message(
             "circle_join.guests_warning",
             "This circle admits guests: its founders can let anybody with a link read"
-            " all texts in it and vote on them. The relay at {relay} reads all"
-            " thoughts, votes and pseudonyms in it, and shows them to everybody who"
-            " knows the circle's id. Nobody can take that back later. Nothing was sent"
-            " yet. To accept that, join with --accept-guests.",
+            " all posts in it and vote on them. The relay at {relay} reads all posts,"
+            " votes and pseudonyms in it, and shows them to everybody who knows the"
+            " circle's id. Nobody can take that back later. Nothing was sent yet. To"
+            " accept that, join with --accept-guests.",
             relay=reader.address,
         )
         raise ConflictError(message, "accepts_guests")
     if reader.is_on_map and not mapping:
         message = Message(
             "circle_join.map_warning",
-            "This circle is on the public map of the relay at {relay}. That relay"
-            " reads all thoughts, votes and pseudonyms in it. It shows everybody the"
-            " circle's name, and of each consensus the text of one member, with the"
+            "This circle is on the public collective map of the relay at {relay}. That"
+            " relay reads all posts, votes and pseudonyms in it. It shows everybody"
+            " the circle's name, and one member's post for each topic, with the"
             " numbers of people and votes. Nobody can take that back later. Nothing"
             " was sent yet. To accept that, join with --accept-map.",
             relay=reader.address,
@@ -345,7 +345,7 @@ def check_accepted(
     if not (reading or mapping or guests):
         message = Message(
             "circle_join.open_warning",
-            "This circle is open: the relay at {relay} reads all thoughts, votes and"
+            "This circle is public: the relay at {relay} reads all posts, votes and"
             " pseudonyms in it, and shows them to everybody who knows the circle's id."
             " Nobody can take that back later. Nothing was sent yet. To accept that,"
             " join with --accept-open.",

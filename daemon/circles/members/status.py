@@ -126,7 +126,7 @@ def _of_this_person(facts: Facts) -> HealthReport | None:
             Message("circle_sync.removed", "you were removed from this circle"),
             Message(
                 "circle_sync.removed.fix",
-                "Your own nodes stay as they are; the members drop what you published."
+                "Your own notes stay as they are; the members drop what you published."
                 " You cannot join it again.",
             ),
         )
@@ -145,7 +145,7 @@ def _fault(facts: Facts) -> HealthReport | None:
             CircleHealth.STALLED,
             Message(
                 "circle_sync.results_differ",
-                "a member holds the same contributions and computed another consensus",
+                "a member holds the same posts and computed different topics",
             ),
             Message(
                 "circle_sync.results_differ.fix",
@@ -200,7 +200,7 @@ def _alone(facts: Facts) -> HealthReport:
             Message("circle_sync.alone", "nobody else is in this circle yet"),
             Message(
                 "circle_sync.alone.fix",
-                "'fractality circle invite' makes a ticket with which somebody can"
+                "'fractality circle invite' makes an invitation with which somebody can"
                 " join.",
             ),
         )

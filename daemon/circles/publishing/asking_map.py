@@ -37,7 +37,7 @@ _ROOT: Final = 0
 _REVEALS_NOTHING: Final = Message(
     "map.fetches_all",
     "This map is small, so all of it is fetched. The relay sees your address, and"
-    " learns nothing of your thought.",
+    " learns nothing about your note.",
 )
 
 
@@ -55,10 +55,10 @@ def what_it_reveals(cells: int) -> str:
         return _REVEALS_NOTHING
     return Message(
         "map.fetches_cells",
-        "Your thought and its vector stay on this device. The relay sees your address,"
-        " and which {fetched} of its {cells:,} cells of meaning are fetched, with the"
+        "Your note and its vector stay on this device. The relay sees your address,"
+        " and which {fetched} of its {cells:,} regions are fetched, with the"
         " branches that lead to them. From that it can tell the subject of your"
-        " thought, but not what you say of it.",
+        " note, but not what it says.",
         fetched=SEARCHED,
         cells=cells,
     )

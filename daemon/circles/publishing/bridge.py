@@ -150,7 +150,7 @@ class Bridge:
         if not found:
             message = Message(
                 "consensus.not_found",
-                "There is no such consensus node in this circle now. Consensus nodes"
+                "There is no such topic in this circle now. Topics"
                 " change when members publish and withdraw.",
             )
             raise NotFoundError(message)
@@ -159,7 +159,7 @@ class Bridge:
                 "key",
                 Message(
                     "consensus.ambiguous_id",
-                    "matches several consensus nodes; give more digits",
+                    "matches several topics; give more digits",
                 ),
             )
         return view, view.node(bytes.fromhex(found[0]))

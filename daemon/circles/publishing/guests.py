@@ -44,7 +44,7 @@ if TYPE_CHECKING:  # it loads OpenSSL
 
 _NO_GUESTS: Final = Message(
     "guests.not_founded_so",
-    "This circle was founded without guests, and that cannot be changed. Found a new"
+    "This circle was created without guests, and that cannot be changed. Create a new"
     " one with --open-at and --guests.",
 )
 _PAUSED: Final = Message(

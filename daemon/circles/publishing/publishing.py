@@ -55,8 +55,8 @@ WITHDRAWN: Final = (
 )
 _NO_MEANING: Final = Message(
     "circle.text_without_meaning",
-    "the text has no meaning that the model can represent, so nothing could resonate"
-    " with it",
+    "the text has no meaning that the model can represent, so it cannot be compared"
+    " with other posts",
 )
 
 EmbedText: TypeAlias = Callable[[Preset, str, float], Awaitable[Embedding]]
@@ -142,7 +142,7 @@ def publishable(label: str) -> str:
         detail = Message(
             "circle.text_too_long",
             "the text has {size} bytes of UTF-8, and a circle takes at most {limit}:"
-            " write a shorter node and publish that one",
+            " write a shorter note and publish that one",
             size=size,
             limit=MAX_TEXT_BYTES,
         )

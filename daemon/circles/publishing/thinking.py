@@ -95,8 +95,8 @@ class Consideration(msgspec.Struct, frozen=True):
         threshold = self.circle.preset.value.join
         if resonance is None:
             return (
-                "It was not published: nobody else has contributed anything yet that it"
-                " could resonate with."
+                "It was not published: nobody else has posted anything yet to compare"
+                " it with."
             )
         if resonance < threshold:
             return (

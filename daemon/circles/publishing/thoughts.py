@@ -90,8 +90,8 @@ class Thoughts:
         if name not in self._jobs:
             message = Message(
                 "thought.job_not_found",
-                "There is no such job. Only the newest {limit} are kept, until the"
-                " daemon restarts.",
+                "There is no such job. Only the newest {limit} are kept, until"
+                " Fractality restarts.",
                 limit=MOST_JOBS,
             )
             raise NotFoundError(message)
@@ -117,7 +117,7 @@ class Thoughts:
         except EmbeddingError as error:
             job.cause = str(error)
         except FractalityError as error:
-            job.cause = "An error kept the thought from being compared; it is stored."
+            job.cause = "An error kept the note from being compared; it is stored."
             logger.warning(
                 "could not compare a node with a circle's contributions: %s",
                 type(error).__name__,

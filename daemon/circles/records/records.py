@@ -88,7 +88,7 @@ _PERMANENT: Final = frozenset({RecordFault.SUPERSEDED, RecordFault.BEYOND_BOUND}
 """Faults of records that can never stand, so they need not be offered again."""
 _NOT_PUBLISHED: Final = Message(
     "circle.not_published",
-    "This node is not published to the circle. If another of your devices has renamed"
+    "This note is not published to the circle. If another of your devices has renamed"
     " it, give the key that it had before.",
 )
 _NO_MEMBER: Final = Message(
@@ -98,7 +98,7 @@ _NO_MEMBER: Final = Message(
 )
 _NEWER: Final = Message(
     "circle.newer_text_published",
-    "Another of your devices has just published a newer text of this node, so nothing"
+    "Another of your devices has just published a newer text of this note, so nothing"
     " was changed. Look at that text, and try again if you still want to.",
 )
 

@@ -33,7 +33,7 @@ _COLUMNS: Final = (
 )
 
 
-@click.command(short_help="Attach files to a node.")
+@click.command(short_help="Attach files to a note.")
 @click.argument(
     "paths",
     metavar="FILE...",
@@ -41,7 +41,7 @@ _COLUMNS: Final = (
     nargs=-1,
     required=True,
 )
-@click.option("--to", "key", type=NODE_KEY, help="Link the files to this node.")
+@click.option("--to", "key", type=NODE_KEY, help="Link the files to this note.")
 @pass_session
 def attach(session: Session, paths: tuple[Path, ...], key: str | None) -> None:
     """Store each FILE as an attachment: an image, a document or any other file.

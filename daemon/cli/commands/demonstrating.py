@@ -28,7 +28,7 @@ class NoModelHereError(FractalityError):
 @click.option("--keep", is_flag=True, help="Leave the daemons running at the end.")
 @pass_session
 def demo(session: Session, *, keep: bool) -> None:
-    """Run a demonstration: four people with six devices share thoughts in a circle.
+    """Run a demonstration: four people with six devices share posts in a circle.
 
     The daemons and their connections are real. They use temporary homes, which are
     removed at the end; your own data is not touched. The demonstration takes one or

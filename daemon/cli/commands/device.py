@@ -76,7 +76,7 @@ def init(
     """Create a new identity and its first device, and show the recovery phrase.
 
     The recovery phrase (24 words) is shown only once. It is a key, not a copy of your
-    data: recovery also needs another of your devices, a relay, a shared folder or a
+    data: recovery also needs another of your devices, a relay, a transfer folder or a
     backup.
     """
     from daemon.home.setup import initialise
@@ -208,7 +208,7 @@ def passphrase(session: Session) -> None:
     click.echo("This home now opens only with the new passphrase.")
 
 
-@click.command(short_help="Run the daemon in the foreground.")
+@click.command(short_help="Run Fractality in the foreground.")
 @click.option(
     "--port",
     type=WholeNumber(0, 65535),
@@ -275,7 +275,7 @@ def recover(
 
     ADDRESS is the address of another of your devices whose daemon is running
     ('fractality pair' shows it there), or of your relay, without an access code. FOLDER
-    is a shared folder of your devices. For a backup, use 'fractality restore'.
+    is a transfer folder of your devices. For a backup, use 'fractality restore'.
 
     The new device downloads your graph when you start it. It cannot detect whether the
     latest changes or device removals were withheld from it.
@@ -394,7 +394,7 @@ def _shared_folders(home: Path) -> list[Path]:
     return [each for each in paths if {*paths}.isdisjoint(each.parents)]
 
 
-@click.command(short_help="Start the daemon automatically, in the background.")
+@click.command(short_help="Start Fractality automatically, in the background.")
 @click.argument("verb", type=click.Choice(["install", "remove", "run", "status"]))
 @click.option(
     "--system",

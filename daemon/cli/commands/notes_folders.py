@@ -14,6 +14,7 @@ from daemon.cli.attention_report import (
     print_of_other_spaces,
 )
 from daemon.cli.commands.moving_files import move, rename
+from daemon.cli.folder_path import FolderPath
 from daemon.cli.output import (
     Column,
     pasteable,
@@ -49,7 +50,7 @@ folder.add_command(rename)
 
 
 @folder.command("add", short_help="Start syncing a notes folder.")
-@click.argument("path", type=click.Path(path_type=Path, file_okay=False))
+@click.argument("path", type=FolderPath())
 @click.option(
     "--source",
     metavar="NAME",
@@ -58,7 +59,7 @@ folder.add_command(rename)
 @click.option(
     "--with-new-thoughts",
     is_flag=True,
-    help="Also write nodes that did not come from a file into the folder. Anyone who"
+    help="Also write notes that did not come from a file into the folder. Anyone who"
     " can read the folder can then read them.",
 )
 @click.option(
@@ -87,8 +88,8 @@ def add(
 ) -> None:
     """Start syncing the notes folder PATH with your graph.
 
-    Each note becomes a node. On your other devices, add either an empty folder or one
-    that already contains the same notes.
+    On your other devices, add either an empty folder or one that already contains the
+    same notes.
 
     With --space, all members of that space can read what is in the folder. It may be
     inside a personal notes folder, which then skips it.
@@ -185,14 +186,14 @@ def configure(
 @click.argument("path", required=False, type=click.Path(path_type=Path))
 @pass_session
 def remove(session: Session, path: Path | None) -> None:
-    """Stop syncing the notes folder PATH. Its files and their nodes are kept."""
+    """Stop syncing the notes folder PATH. Its files and your notes are kept."""
     chosen = _chosen(session, path)
     session.client().call("DELETE", "/v1/notes-folders", query={"path": chosen})
     if session.as_json:
         print_json({"path": chosen})
         return
     click.echo(
-        f"Stopped syncing {safe_line(chosen)}. Its files and their nodes are kept."
+        f"Stopped syncing {safe_line(chosen)}. Its files and your notes are kept."
     )
 
 

@@ -83,7 +83,7 @@ def _summary(answer: Document) -> str:
     if not space["devices"]:
         is_copied = any(each["complete"] for each in answer.get("folders", ()))
         place = (
-            "on this device and in a shared folder"
+            "on this device and in a transfer folder"
             if is_copied
             else "only on this device"
         )

@@ -11,7 +11,7 @@ from daemon.client import Document
 
 _NAMES: Final = {
     "sync": "devices, relays, circles",
-    "shared_folder": "writing to a shared folder",
+    "shared_folder": "writing to a transfer folder",
     "notes_folder": "notes folder",
     "backup_schedule": "daily backups",
 }

@@ -21,6 +21,7 @@ from daemon.cli.commands.devices.pairing import JOIN_SECONDS, await_joiner
 from daemon.cli.commands.paused import print_paused
 from daemon.cli.crossing_report import embedded_option, print_paths, review_crossing
 from daemon.cli.exits import Exit
+from daemon.cli.folder_path import FolderPath
 from daemon.cli.output import Column, hint, pasteable, print_json, print_table
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
@@ -124,7 +125,7 @@ def _create(
 
 
 @space.command(short_help="Share a folder of your vault.")
-@click.argument("folder", type=click.Path(exists=True, file_okay=False, path_type=Path))
+@click.argument("folder", type=FolderPath(exists=True))
 @click.option("--as", "member", metavar="MEMBER", help="Your name in a new space.")
 @click.option(
     "--to",
@@ -248,7 +249,7 @@ def invite(
 @_device_option
 @click.option(
     "--folder",
-    type=click.Path(file_okay=False, path_type=Path),
+    type=FolderPath(),
     help="Sync its notes with this new folder, which may be inside your vault.",
 )
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")

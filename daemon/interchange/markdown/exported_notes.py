@@ -123,7 +123,7 @@ class ExportedNotes:
         if any(line.key == node.key for line in self._file.notes.values()):
             detail = Message(
                 "import.changed_file_ignored",
-                "it was changed, but its thought has a note and keeps the old file",
+                "it was changed, but its attachment has a text and keeps the old file",
             )
             yield RecordFailure(path, detail)
             return

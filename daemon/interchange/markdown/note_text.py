@@ -109,7 +109,7 @@ def check_whole(content: bytes) -> None:
             "text",
             Message(
                 "note.too_large",
-                "a thought can hold at most {limit} MiB of it",
+                "a note can hold at most {limit} MiB of it",
                 limit=limit,
             ),
         )

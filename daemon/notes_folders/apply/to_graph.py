@@ -31,7 +31,7 @@ from daemon.notes_folders.reconcile.states import FileNow, FolderNodes, Scanned
 from daemon.notes_folders.transfers import TransferPendingError
 from fractality_client.messages import message_of
 
-_OTHER: Final = "its thought has another file; rename this one to keep both"
+_OTHER: Final = "its note has another file; rename this one to keep both"
 
 
 class GraphChanges:

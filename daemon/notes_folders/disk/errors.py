@@ -35,7 +35,7 @@ NO_NAME_FOR_COPY: Final = Message(
     "attachment.no_name_for_copy", "two versions exist; rename this one to keep both"
 )
 NO_FILE: Final = Message(
-    "attachment.no_longer_described", "its thought describes no file any more"
+    "attachment.no_longer_described", "its attachment record describes no file any more"
 )
 ERASED: Final = Message(
     "note.erased", "a file of this name was erased, and this may be an old copy of it"

@@ -44,6 +44,6 @@ def checked_chunks(store: FileBytes, digest: bytes) -> Iterator[bytes]:
     if hashed.digest() != digest:  # any program may write such a node
         detail = Message(
             "attachment.invalid_description",
-            "its thought does not describe it correctly",
+            "its attachment record does not describe it correctly",
         )
         raise BlockedFileError(detail)

@@ -146,7 +146,7 @@ class _MovePlan:
         node = self._names.node(key)
         if node is None:
             raise NotFoundError(
-                Message("node.not_found", "There is no node '{key}'.", key=key)
+                Message("node.not_found", "There is no note '{key}'.", key=key)
             )
         return node
 

@@ -10,7 +10,7 @@ const message = (code: string, values: Values = {}) => ({ code, values, text: "E
 const german = (code: string, values?: Values) => translate(message(code, values), messages, "de");
 
 test("a message is translated by its code, and so are the messages in it", () => {
-  assert.equal(german("sync.paused_there"), "dort angehalten");
+  assert.equal(german("sync.paused_there"), "dort pausiert");
   const reason = message("connection.no_route", {
     addresses: message("connection.addresses", { count: 2 }),
   });
@@ -19,7 +19,7 @@ test("a message is translated by its code, and so are the messages in it", () =>
       reason,
       duration: message("duration.minutes", { count: 5 }),
     }),
-    "kein Weg dorthin: 2 Adressen versucht, nächster Versuch in 5 min",
+    "nicht erreichbar: 2 Adressen versucht, nächster Versuch in 5 min",
   );
 });
 
@@ -30,7 +30,7 @@ test("counts are grouped as the language does it, and ports are not", () => {
 
 test("a name stays as it is, whatever it looks like", () => {
   for (const key of ["revoked", "sync.paused_there", "{key} $&"]) {
-    assert.equal(german("node.not_found", { key }), `Es gibt keinen Gedanken „${key}“.`);
+    assert.equal(german("node.not_found", { key }), `Es gibt keine Notiz „${key}“.`);
   }
 });
 

@@ -195,7 +195,7 @@ class FakeDaemon:
         if rest == ["restore"] and key in self.trash:
             self.nodes[key] = self.trash.pop(key)
         if key not in self.nodes:
-            return problem(404, f"There is no node {key}.")
+            return problem(404, f"There is no note {key}.")
         match [request.method, *rest]:
             case ["GET"] | ["POST", "restore"]:
                 return ok(self.nodes[key])
@@ -245,7 +245,7 @@ class FakeDaemon:
         source, target = document.pop("from"), document.pop("to")
         for end in (source, target):
             if end not in self.nodes:
-                return problem(404, f"There is no node {end}.")
+                return problem(404, f"There is no note {end}.")
         return ok(self.link(source, target, **document), status=201)
 
     def _batch(self, content: bytes) -> Answer:

@@ -36,7 +36,7 @@ CIRCLE_COLUMNS: Final = (
     Column("id", spare=True),
     Column("me"),
     Column("members", right=True),
-    Column("thoughts", right=True),
+    Column("posts", right=True),
     Column("mine", right=True, spare=True),
     Column("links", right=True),
     Column("state", wide=True),
@@ -46,17 +46,17 @@ _MEMBER_COLUMNS: Final = (
     Column("id", spare=True),
     Column("role", spare=True),
     Column("invited by", wide=True, spare=True),
-    Column("thoughts", right=True),
+    Column("posts", right=True),
     Column("state", wide=True),
 )
 _JOIN_SECONDS: Final = 120.0
 _MAX_TICKET: Final = 8192
-_GUESTS: Final = "founders can let anybody with a link read all texts and vote"
+_GUESTS: Final = "founders can let anybody with a link read all posts and vote"
 
 
 @click.group("circle", short_help="Create, join, show and leave circles.")
 def circle() -> None:
-    """Create, join, show and leave circles: private groups that share short texts.
+    """Create, join, show and leave circles: private groups that share short posts.
 
     A circle sees only what you publish to it. The rest of your graph stays private.
     """
@@ -76,20 +76,20 @@ def circle() -> None:
 @click.option(
     "--open-at",
     metavar="RELAY",
-    help="Create an open circle: this relay can read everything in it, and shows it"
+    help="Create a public circle: this relay can read everything in it, and shows it"
     " to anyone who knows the circle's id. Cannot be changed later. Use - to"
     " read the address from standard input.",
 )
 @click.option(
     "--on-map",
     is_flag=True,
-    help="Publish the circle's consensus on that relay's collective map. The address"
+    help="Publish the circle's topics on that relay's collective map. The address"
     " must end in # and a map code. Cannot be changed later.",
 )
 @click.option(
     "--guests",
     is_flag=True,
-    help="Allow founders to let anybody with a link read all texts and vote, at that"
+    help="Allow founders to let anybody with a link read all posts and vote, at that"
     " relay. Cannot be changed later.",
 )
 @click.option("--question", metavar="TEXT", help="What the circle asks, in one line.")
@@ -127,30 +127,30 @@ def found(
     if session.as_json:
         print_json(answer)
         return
-    click.echo(f"Founded {safe_line(answer['name'])}. You are {_me(answer)} in it.")
+    click.echo(f"Created {safe_line(answer['name'])}. You are {_me(answer)} in it.")
     _tell_reader(answer)
     hint("To invite people: fractality circle invite")
 
 
-@circle.command("invite", short_help="Create an invitation ticket.")
+@circle.command("invite", short_help="Create an invitation.")
 @click.argument("which", metavar="[CIRCLE]", required=False)
 @click.option(
     "--uses",
     type=WholeNumber(1, 100),
     default=1,
     show_default=True,
-    help="How many people can join with this ticket.",
+    help="How many people can join with this invitation.",
 )
 @click.option(
     "--valid",
     type=Duration(),
     default="7d",
     show_default=True,
-    help="How long the ticket is valid, such as 30m, 12h or 7d.",
+    help="How long the invitation is valid, such as 30m, 12h or 7d.",
 )
 @pass_session
 def invite(session: Session, *, which: str | None, uses: int, valid: int) -> None:
-    """Create a ticket that lets others join CIRCLE.
+    """Create an invitation that lets others join CIRCLE.
 
     CIRCLE is optional if you are in only one.
     """
@@ -165,32 +165,32 @@ def invite(session: Session, *, which: str | None, uses: int, valid: int) -> Non
     until = safe_line(answer["expires_at"])[:16].replace("T", " ")
     people = "one person" if uses == 1 else f"{uses} people"
     hint(
-        f"This ticket lets {people} join {safe_line(chosen['name'])} until {until} UTC."
-        " Anybody who has it can join, so send it over a private channel."
+        f"This invitation lets {people} join {safe_line(chosen['name'])} until {until}"
+        " UTC. Anybody who has it can join, so send it over a private channel."
     )
     click.echo(safe_line(answer["ticket"]))
     # Others run this, in homes of their own.
     click.secho(
-        "To join: fractality circle join -    (then paste the ticket, which keeps it"
-        " out of the shell history)",
+        "To join: fractality circle join -    (then paste the invitation, which keeps"
+        " it out of the shell history)",
         err=True,
         dim=True,
     )
 
 
-@circle.command("join", short_help="Join a circle with a ticket.")
+@circle.command("join", short_help="Join a circle with an invitation.")
 @click.argument("ticket")
 @click.option("--as", "alias", metavar="ALIAS", help="Your name in this circle.")
 @click.option(
     "--accept-open", is_flag=True, help="Accept that a relay can read the circle."
 )
 @click.option(
-    "--accept-map", is_flag=True, help="Accept that the circle's consensus is public."
+    "--accept-map", is_flag=True, help="Accept that the circle's topics are public."
 )
 @click.option(
     "--accept-guests",
     is_flag=True,
-    help="Accept that founders can let anybody with a link read all texts and vote.",
+    help="Accept that founders can let anybody with a link read all posts and vote.",
 )
 @pass_session
 def join(
@@ -202,10 +202,10 @@ def join(
     accept_map: bool,
     accept_guests: bool,
 ) -> None:
-    """Join a circle with a TICKET from one of its members.
+    """Join a circle with an invitation (TICKET) from one of its members.
 
-    With - as TICKET, the ticket is read from standard input. If the inviting device is
-    offline, your request can be queued at a relay.
+    With - as TICKET, the invitation is read from standard input. If the inviting device
+    is offline, your request can be queued at a relay.
     """
     if ticket == "-":
         ticket = sys.stdin.readline(_MAX_TICKET)
@@ -240,11 +240,13 @@ def _tell_reader(document: Document) -> None:
     if document["reader"] is not None:
         address = safe_line(document["reader"]["address"])
         click.echo(
-            f"The relay at {address} reads all thoughts, votes and pseudonyms in it,"
+            f"The relay at {address} reads all posts, votes and pseudonyms in it,"
             " and shows them to everybody who knows the circle's id."
         )
         if document["reader"].get("on_map"):
-            click.echo("Its name and its consensus are on that relay's public map.")
+            click.echo(
+                "Its name and its topics are on that relay's public collective map."
+            )
         if document.get("has_guests"):
             click.echo(f"Its {_GUESTS}.")
 
@@ -356,7 +358,7 @@ def print_circle(document: Document) -> None:
         fields.append(("guests", _GUESTS))
     if hidden := counts.get("hidden"):
         fields.append(
-            ("hidden", f"{many(hidden, 'text')}, {counts['mine_hidden']} yours")
+            ("hidden", f"{many(hidden, 'post')}, {counts['mine_hidden']} yours")
         )
     if document["fix"]:
         fields.append(("to do", safe_line(document["fix"])))
@@ -364,7 +366,7 @@ def print_circle(document: Document) -> None:
 
 
 def _holdings(counts: Document) -> str:
-    thoughts = many(counts["contributions"], "contribution")
+    thoughts = many(counts["contributions"], "post")
     return (
         f"{thoughts} from {many(counts['members'], 'member')}, {counts['mine']} yours"
     )
@@ -398,7 +400,7 @@ def _member_row(
         safe_line(member["alias"]) + (" (you)" if member["is_me"] else ""),
         safe_line(member["id"])[:SHORT_ID],
         safe_line(member["role"]),
-        f"{let_in}, vouched for" if member["vouched"] else let_in,
+        f"{let_in}, verified" if member["vouched"] else let_in,
         str(member["contributions"]),
         state,
     )
@@ -411,14 +413,14 @@ def _member_row(
     "relay",
     metavar="RELAY",
     help="Address and access code of a relay that runs with --open-circles; - reads"
-    " them from standard input. Not needed for an open circle.",
+    " them from standard input. Not needed for a public circle.",
 )
 @pass_session
 def anchor(session: Session, *, which: str | None, relay: str | None) -> None:
     """Store a signed, timestamped hash of the current consensus at a relay.
 
     Anyone who knows the circle's id can later use this anchor to verify the result. The
-    relay learns the id, your pseudonym and the number of contributions, but no text.
+    relay learns the id, your pseudonym and the number of posts, but no text.
     """
     if relay == "-":
         relay = sys.stdin.readline(_MAX_TICKET).strip()
@@ -442,9 +444,9 @@ def anchor(session: Session, *, which: str | None, relay: str | None) -> None:
 def leave(session: Session, *, which: str | None, yes: bool) -> None:
     """Leave CIRCLE permanently.
 
-    You cannot return under this pseudonym, and your contributions no longer count.
-    Members may keep copies of what they have read. If you are a founder, your question
-    is removed, and texts that you hid are shown again.
+    You cannot return under this pseudonym, and your posts no longer count. Members may
+    keep copies of what they have read. If you are a founder, your question is removed,
+    and posts that you hid are shown again.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
@@ -479,20 +481,20 @@ def remove(session: Session, *, member: str, circle: str | None, yes: bool) -> N
         print_json(answer)
         return
     click.echo(
-        f"Removed {name}. New contributions are encrypted with a new key, which {name}"
+        f"Removed {name}. New posts are encrypted with a new key, which {name}"
         f" does not get. What {name} could read before stays readable."
     )
 
 
-@circle.command("vouch", short_help="Vouch for a member.")
+@circle.command("vouch", short_help="Verify that a member is a real person.")
 @click.argument("member")
 @CIRCLE_OPTION
 @pass_session
 def vouch(session: Session, *, member: str, circle: str | None) -> None:
-    """Vouch for MEMBER, who then counts as if you had invited them.
+    """Verify MEMBER, who then counts as if you had invited them.
 
     To limit Sybil attacks, at most two people per invitation branch count towards a
-    consensus node. Vouching moves MEMBER out of their inviter's branch.
+    topic. Verifying moves MEMBER out of their inviter's branch.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)
@@ -502,7 +504,7 @@ def vouch(session: Session, *, member: str, circle: str | None) -> None:
     if session.as_json:
         print_json(answer)
         return
-    click.echo(f"You vouched for {safe_line(person['alias'])}.")
+    click.echo(f"You verified {safe_line(person['alias'])}.")
 
 
 circle.add_command(moderation.hide)

@@ -32,21 +32,20 @@ from daemon.client import Document, ProblemError
 
 CONSENSUS_COLUMNS: Final = (
     Column("key"),
-    Column("resonance", right=True),
+    Column("similarity", right=True),
     Column("people", right=True, spare=True),
-    Column("affirm", right=True),
-    Column("dissent", right=True),
+    Column("for", right=True),
+    Column("against", right=True),
     Column("status", spare=True),
     Column("label", wide=True),
 )
 _ID: Final = re.compile(r"[0-9a-fA-F]{8,64}")
 _WHAT_IT_IS: Final = (
-    "Resonance measures similarity of meaning. Affirm and dissent show what people"
-    " think."
+    "A topic groups posts with similar meaning. Only the votes show who agrees."
 )
 
 
-@click.command(short_help="Publish a node's text to a circle.")
+@click.command(short_help="Post a note to a circle.")
 @click.argument("key", type=NODE_KEY)
 @CIRCLE_OPTION
 @click.option(
@@ -60,7 +59,7 @@ _WHAT_IT_IS: Final = (
 def publish(
     session: Session, *, key: str, circle: str | None, with_bytes: bool, yes: bool
 ) -> None:
-    """Publish the text of the node KEY to a circle.
+    """Publish the text of the note KEY to a circle.
 
     Before anything is sent, this command shows exactly what members will receive, and
     asks you to confirm.
@@ -111,14 +110,14 @@ def _print_preview(circle: Document, preview: Document, *, with_bytes: bool) -> 
         click.echo("This text is already published there.\n", err=True)
 
 
-@click.command(short_help="Withdraw a contribution from a circle.")
+@click.command(short_help="Withdraw a post from a circle.")
 @click.argument("key", type=WHOLE_KEY)
 @CIRCLE_OPTION
 @pass_session
 def withdraw(session: Session, *, key: str, circle: str | None) -> None:
-    """Withdraw the text of the node KEY from a circle.
+    """Withdraw the text of the note KEY from a circle.
 
-    This also works after the node has been deleted.
+    This also works after the note has been deleted.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)
@@ -131,19 +130,19 @@ def withdraw(session: Session, *, key: str, circle: str | None) -> None:
     hint(paragraph(answer["notice"]))
 
 
-@click.command(short_help="Show a circle's clusters of similar contributions.")
+@click.command(short_help="Show a circle's topics: groups of similar posts.")
 @click.argument("key", required=False)
 @CIRCLE_OPTION
 @click.option(
     "--history", "part", flag_value="history", help="Show how KEY changed over time."
 )
 @click.option(
-    "--tree", "part", flag_value="tree", help="Show your own nodes around KEY."
+    "--tree", "part", flag_value="tree", help="Show your own notes around KEY."
 )
 @click.option(
     "--search",
     metavar="WORDS",
-    help="List only consensus nodes that contain all these words.",
+    help="List only topics that contain all these words.",
 )
 @pass_session
 def consensus(
@@ -154,15 +153,14 @@ def consensus(
     part: str | None,
     search: str | None,
 ) -> None:
-    """List the consensus nodes of a circle, or show the one with this KEY.
+    """List the topics of a circle, or show the one with this KEY.
 
-    A consensus node is a cluster of similar contributions from at least three people. A
-    unique prefix of KEY is enough.
+    A topic is a cluster of similar posts from at least three people. A unique prefix of
+    KEY is enough.
     """
     if part is not None and key is None:
         message = (
-            f"--{part} needs the KEY of a consensus node. 'fractality consensus' lists"
-            " them."
+            f"--{part} needs the KEY of a topic. 'fractality consensus' lists them."
         )
         raise click.UsageError(message)
     client = session.client()
@@ -185,9 +183,7 @@ def consensus(
 
 def _print_list(answer: Any) -> None:
     if not items(answer):
-        click.echo(
-            "No consensus nodes yet. One needs similar contributions from three people."
-        )
+        click.echo("No topics yet. One needs similar posts from three people.")
         return
     print_table(CONSENSUS_COLUMNS, [_row(each) for each in items(answer)])
     hint(_WHAT_IT_IS)
@@ -207,20 +203,20 @@ def _row(node: Document) -> tuple[str, ...]:
 
 def _print_one(node: Document) -> None:
     click.secho(label_of(node), bold=True)
-    said = f"{node['affirm']} affirm, {node['dissent']} dissent"
+    said = f"{node['affirm']} for, {node['dissent']} against"
     if node["vote"]:
         said += f" (you: {safe_line(node['vote'])})"
     people = many(node["contributor_count"], "contributor")
     fields = [
         ("key", safe_line(node["key"])),
-        ("resonance", f"{node['resonance_score']:.2f}, {safe_line(node['status'])}"),
-        ("holds", f"{many(node['member_count'], 'contribution')} from {people}"),
+        ("similarity", f"{node['resonance_score']:.2f}, {safe_line(node['status'])}"),
+        ("holds", f"{many(node['member_count'], 'post')} from {people}"),
         ("votes", said),
     ]
     if node["keywords"]:
         fields.append(("keywords", safe_line(", ".join(node["keywords"]))))
     if node["linked"]:
-        fields.append(("your nodes", safe_line(", ".join(node["linked"]))))
+        fields.append(("your notes", safe_line(", ".join(node["linked"]))))
     print_fields(fields, indent=2)
     for facet in node.get("facets", ()):
         _print_facet(facet)
@@ -235,7 +231,7 @@ def _print_facet(facet: Document) -> None:
     label = facet["label"]
     click.secho(f"\n  {safe_line(label['text'])}", bold=True)
     click.echo(
-        f"  {safe_line(label['id'])[:SHORT_KEY]}  a facet with {facet['people']}"
+        f"  {safe_line(label['id'])[:SHORT_KEY]}  a subtopic with {facet['people']}"
         " people;"
         f" {votes_in_words(label['votes'])}{'; divided' if label['divided'] else ''}"
     )
@@ -247,9 +243,9 @@ def _print_history(answer: Document) -> None:
         return
     columns = (
         Column("since"),
-        Column("resonance", right=True),
+        Column("similarity", right=True),
         Column("people", right=True),
-        Column("thoughts", right=True),
+        Column("posts", right=True),
     )
     rows = [
         (
@@ -267,7 +263,7 @@ def _print_tree(answer: Document) -> None:
     click.secho(label_of(answer), bold=True)
     if not answer["items"]:
         click.echo(
-            "None of your nodes is linked to it. To link one: fractality integrate"
+            "None of your notes is linked to it. To link one: fractality integrate"
         )
     for each in answer["items"]:
         indent = "  " * (each["depth"] + 1)
@@ -276,16 +272,16 @@ def _print_tree(answer: Document) -> None:
         click.echo(f"{named}  {number(each['resonance'])}")
 
 
-@click.command(short_help="Vote on a consensus node or a contribution.")
+@click.command(short_help="Vote on a topic or a post.")
 @click.argument("key")
 @click.argument("choice", type=click.Choice(["affirm", "dissent", "pass", "withdraw"]))
 @CIRCLE_OPTION
 @pass_session
 def vote(session: Session, *, key: str, choice: str, circle: str | None) -> None:
-    """Affirm KEY, dissent from it, pass, or withdraw your vote.
+    """Vote on KEY: agree (affirm), disagree (dissent), pass, or withdraw your vote.
 
-    KEY is the key of a consensus node, or an id from 'fractality circle contributions'.
-    All members of the circle can see your vote.
+    KEY is the key of a topic, or an id from 'fractality circle contributions'. All
+    members of the circle can see your vote.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)
@@ -306,15 +302,15 @@ def vote(session: Session, *, key: str, choice: str, circle: str | None) -> None
         print_json(answer)
         return
     done = {
-        "affirm": "You affirm",
-        "dissent": "You dissent from",
+        "affirm": "You agree with",
+        "dissent": "You disagree with",
         "withdraw": "You withdrew your vote on",
     }[choice]
     click.echo(f"{done}: {label_of(answer)}")
-    click.echo(f"{answer['affirm']} affirm, {answer['dissent']} dissent.")
+    click.echo(f"{answer['affirm']} for, {answer['dissent']} against.")
 
 
-@click.command(short_help="Copy a consensus node into your graph.")
+@click.command(short_help="Save a topic as a note.")
 @click.argument("consensus_key", metavar="CONSENSUS_KEY")
 @click.argument("node", type=NODE_KEY, required=False)
 @CIRCLE_OPTION
@@ -322,10 +318,10 @@ def vote(session: Session, *, key: str, choice: str, circle: str | None) -> None
 def integrate(
     session: Session, *, consensus_key: str, node: str | None, circle: str | None
 ) -> None:
-    """Copy a consensus node into your graph, and link it to your node NODE.
+    """Save a topic as a note, and link it to your note NODE.
 
-    The copy is updated when the consensus node changes. Without NODE, it is linked to
-    your own nodes in that cluster.
+    The copy is updated when the topic changes. Without NODE, it is linked to your own
+    notes in that cluster.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)
@@ -335,5 +331,5 @@ def integrate(
         print_json(answer)
         return
     kept = safe_line(answer["node"]["key"])
-    linked = safe_line(", ".join(answer["linked"])) or "no node yet"
+    linked = safe_line(", ".join(answer["linked"])) or "no note yet"
     click.echo(f"Kept as {kept}, linked to {linked}.")

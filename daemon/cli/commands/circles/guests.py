@@ -23,7 +23,9 @@ _CIRCLE: Final = click.option(
 )
 _FORCE: Final = click.option("--force", is_flag=True, help="Replace an existing file.")
 _IDS: Final = click.argument("ids", metavar="ID...", nargs=-1)
-_ALL: Final = click.option("--all", "is_all", is_flag=True, help="All that wait.")
+_ALL: Final = click.option(
+    "--all", "is_all", is_flag=True, help="All pending proposals."
+)
 _PROPOSALS: Final = "guests/proposals"
 _MOST_CODES: Final = 20_000
 
@@ -32,8 +34,8 @@ _MOST_CODES: Final = 20_000
 def guests() -> None:
     """Let people without Fractality vote in a circle, in their browser.
 
-    The circle must have been founded with --open-at and --guests. Only its founders
-    can use these commands.
+    The circle must have been created with --open-at and --guests. Only its founders can
+    use these commands.
     """
 
 
@@ -67,7 +69,7 @@ def show(session: Session, *, which: str | None, qr: str | None) -> None:
 def open_round(session: Session, *, which: str | None, access: str) -> None:
     """Open the round, or change who may vote in it.
 
-    Everybody with the link can then read the circle's texts. While codes are required,
+    Everybody with the link can then read the circle's posts. While codes are required,
     the votes of guests without a code are not counted.
     """
     _change(session, which, {"is_open": True, "access": access})
@@ -107,7 +109,7 @@ def codes(session: Session, count: int, *, which: str | None) -> None:
 @_CIRCLE
 @pass_session
 def proposals(session: Session, *, which: str | None) -> None:
-    """List the texts that guests have proposed, which only founders see."""
+    """List the posts that guests have proposed, which only founders see."""
     client = session.client()
     answer = client.get(circle_path(chosen_circle(client, which), _PROPOSALS))
     if session.as_json:
@@ -130,7 +132,7 @@ def proposals(session: Session, *, which: str | None) -> None:
 def accept(
     session: Session, ids: tuple[str, ...], *, is_all: bool, which: str | None
 ) -> None:
-    """Put proposed texts to the vote of members and guests."""
+    """Put proposed posts to the vote of members and guests."""
     _settle(session, which, _chosen_ids(ids, is_all=is_all), is_accepted=True)
 
 
@@ -142,7 +144,7 @@ def accept(
 def decline(
     session: Session, ids: tuple[str, ...], *, is_all: bool, which: str | None
 ) -> None:
-    """Delete proposed texts."""
+    """Delete proposed posts."""
     _settle(session, which, _chosen_ids(ids, is_all=is_all), is_accepted=False)
 
 
@@ -181,15 +183,15 @@ def records(session: Session, file: str, *, which: str | None, force: bool) -> N
     _save(session, which, "guests/records", Path(file), force=force)
 
 
-@click.command("export", short_help="Export texts and votes as CSV files.")
+@click.command("export", short_help="Export posts and votes as CSV files.")
 @click.argument("file")
 @_CIRCLE
 @_FORCE
 @pass_session
 def export(session: Session, file: str, *, which: str | None, force: bool) -> None:
-    """Save texts and votes as a zip file of CSV tables, in the format of Polis.
+    """Save posts and votes as a zip file of CSV tables, in the format of Polis.
 
-    The tables name no author, key, code or time of a vote. Hidden texts are left out.
+    The tables name no author, key, code or time of a vote. Hidden posts are left out.
     """
     _save(session, which, "export", Path(file), force=force)
 

@@ -48,28 +48,28 @@ def question(
         click.echo(f"{safe_line(answer['name'])} has no question.")
 
 
-@click.command("hide", short_help="Hide a text from a circle.")
+@click.command("hide", short_help="Hide a post from a circle.")
 @click.argument("id_", metavar="ID")
 @CIRCLE_OPTION
 @pass_session
 def hide(session: Session, *, id_: str, circle: str | None) -> None:
-    """Hide the text with this ID from 'fractality circle contributions'.
+    """Hide the post with this ID from 'fractality circle contributions'.
 
-    Only a founder can. The text leaves the consensus, lists, rounds and the report,
-    which says how many are hidden. Its author stays a member, and sees that it is
-    hidden. It is not deleted, and devices with Fractality 0.5.0 still show it.
+    Only a founder can. The post leaves the topics, lists, rounds and the report, which
+    says how many are hidden. Its author stays a member, and sees that it is hidden. It
+    is not deleted, and devices with Fractality 0.5.0 still show it.
     """
     _set_hidden(session, circle, id_, is_hidden=True)
 
 
-@click.command("unhide", short_help="Show a hidden text again.")
+@click.command("unhide", short_help="Show a hidden post again.")
 @click.argument("id_", metavar="ID")
 @CIRCLE_OPTION
 @pass_session
 def unhide(session: Session, *, id_: str, circle: str | None) -> None:
-    """Show the hidden text with this ID again, with its votes.
+    """Show the hidden post with this ID again, with its votes.
 
-    'fractality circle contributions --hidden' lists the hidden texts.
+    'fractality circle contributions --hidden' lists the hidden posts.
     """
     _set_hidden(session, circle, id_, is_hidden=False)
 

@@ -25,8 +25,8 @@ from daemon.record_lines import record_lines
 
 _COLUMNS: Final = (
     Column("id"),
-    Column("affirm", right=True),
-    Column("dissent", right=True),
+    Column("for", right=True),
+    Column("against", right=True),
     Column("pass", right=True, spare=True),
     Column("you"),
     Column("by", spare=True),
@@ -35,8 +35,8 @@ _COLUMNS: Final = (
 _HIDDEN_COLUMNS: Final = (Column("id"), Column("by"), Column("text", wide=True))
 _ANSWERS: Final = {"a": "affirm", "d": "dissent", "p": "pass"}
 _DONE: Final = {
-    "affirm": "You affirm",
-    "dissent": "You dissent from",
+    "affirm": "You agree with",
+    "dissent": "You disagree with",
     "pass": "You pass on",
     None: "You withdrew your vote on",
 }
@@ -47,13 +47,13 @@ _AT_ONCE: Final = 1_000
 @click.command("contributions")
 @_WHICH
 @click.option(
-    "--search", metavar="WORDS", help="List only texts that contain all these words."
+    "--search", metavar="WORDS", help="List only posts that contain all these words."
 )
 @click.option("--agreed", is_flag=True, help="Sort by agreement, highest first.")
 @click.option(
     "--hidden",
     is_flag=True,
-    help="List hidden texts: all of them if you are a founder, otherwise your own.",
+    help="List hidden posts: all of them if you are a founder, otherwise your own.",
 )
 @pass_session
 def contributions(
@@ -64,7 +64,7 @@ def contributions(
     agreed: bool,
     hidden: bool,
 ) -> None:
-    """List a circle's contributions and their votes."""
+    """List a circle's posts and their votes."""
     client = session.client()
     chosen = chosen_circle(client, which)
     path = circle_path(chosen, "contributions")
@@ -81,8 +81,8 @@ def contributions(
         return
     print_question(chosen, err=True)
     if not found:
-        nothing = "No hidden texts to list." if hidden else "No contributions yet."
-        click.echo("No contribution contains these words." if search else nothing)
+        nothing = "No hidden posts to list." if hidden else "No posts yet."
+        click.echo("No post contains these words." if search else nothing)
     elif hidden:
         print_table(_HIDDEN_COLUMNS, [*map(_hidden_row, found.values())])
     else:
@@ -90,8 +90,8 @@ def contributions(
         hint("To vote on one: fractality vote ID affirm (or dissent, or pass)")
     if not hidden and (own := chosen["counts"].get("mine_hidden")):
         hint(
-            f"A founder has hidden {own} of your texts. To list them: fractality circle"
-            " contributions --hidden"
+            f"A founder has hidden {own} of your posts. To list them: fractality"
+            " circle contributions --hidden"
         )
 
 
@@ -120,14 +120,14 @@ def _row(told: Document) -> tuple[str, ...]:
     type=WholeNumber(1, 500),
     default=20,
     show_default=True,
-    help="Maximum number of contributions to vote on.",
+    help="Maximum number of posts to vote on.",
 )
 @pass_session
 def quick_round(session: Session, *, which: str | None, limit: int) -> None:
-    """Vote on contributions one by one.
+    """Vote on posts one by one.
 
     Those on which a vote is most informative come first. All members of the circle can
-    see your votes. With --json, the contributions are only listed.
+    see your votes. With --json, the posts are only listed.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
@@ -154,7 +154,7 @@ def quick_round(session: Session, *, which: str | None, limit: int) -> None:
 def report(session: Session, *, which: str | None) -> None:
     """Print a circle's report as Markdown.
 
-    The report lists common ground, divisive contributions and topics.
+    The report lists common ground, divisive posts and topics.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
@@ -171,8 +171,8 @@ def report(session: Session, *, which: str | None) -> None:
 def records(session: Session, *, which: str | None) -> None:
     """Export a circle's records for 'fractality verify'.
 
-    The output lists the members, and reveals every contribution and vote to whoever
-    gets it, including hidden texts.
+    The output lists the members, and reveals every post and vote to whoever gets it,
+    including hidden posts.
     """
     client = session.client()
     answer = client.get(circle_path(chosen_circle(client, which), "records"))
@@ -214,7 +214,7 @@ def vote_on_text(
 def _ask(client: Client, circle: Document, id_: str, text: str, way_out: str) -> bool:
     """Ask for a vote on a text, and cast it; return whether the person gave one."""
     click.secho(f"\n{paragraph(text)}", bold=True, err=True)
-    letter = choose(f"[a]ffirm, [d]issent, [p]ass, or Enter to {way_out}", _ANSWERS)
+    letter = choose(f"[a]gree, [d]isagree, [p]ass, or Enter to {way_out}", _ANSWERS)
     if letter is not None:
         content = {"contribution": id_, "vote": _ANSWERS[letter]}
         client.call("POST", circle_path(circle, "votes"), content)

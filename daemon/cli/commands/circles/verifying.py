@@ -8,27 +8,27 @@ import click
 from daemon.cli.output import print_json
 
 
-@click.command(short_help="Recompute a circle's consensus from exported records.")
+@click.command(short_help="Recompute a circle's topics from exported records.")
 @click.argument("file", type=click.File("rb"))
 @click.option(
     "--preset",
     type=click.Choice(["strict", "broad", "multilingual"]),
     default="strict",
     show_default=True,
-    help="The preset that the circle was founded with.",
+    help="The preset that the circle was created with.",
 )
 @click.option("--report", is_flag=True, help="Also compute the circle's report.")
 def verify(file: BinaryIO, preset: str, *, report: bool = False) -> None:
-    """Compute the consensus of the contributions in FILE and print it as JSON.
+    """Compute the consensus of the posts in FILE and print it as JSON.
 
     Two results are identical if they have the same result_hash. With - as FILE, the
     input is read from standard input.
 
     FILE has one JSON object per line, as printed by 'fractality circle records'.
-    {"record": HEX} is a contribution. {"vote": HEX} is a vote, which affects only the
-    report. {"moderation": HEX} is a decision of a founder, such as hiding a text.
-    {"member": HEX, "inviter": HEX or null, "vouched": true or false} describes a
-    membership; an author without such a line counts as a founder.
+    {"record": HEX} is a post. {"vote": HEX} is a vote, which affects only the report.
+    {"moderation": HEX} is a decision of a founder, such as hiding a post. {"member":
+    HEX, "inviter": HEX or null, "vouched": true or false} describes a membership; an
+    author without such a line counts as a founder.
 
     With a file from 'fractality guests records', each guest's signature is checked, the
     preset is that of the file, and --report also prints guest_report.

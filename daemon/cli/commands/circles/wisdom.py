@@ -22,7 +22,7 @@ _SHORT_ID: Final = 8
 _INDENT: Final = " " * (_SHORT_ID + 2)
 
 
-@click.command(short_help="Search a collective map for ideas similar to a node.")
+@click.command(short_help="Search a collective map for topics similar to a note.")
 @click.argument("key", type=NODE_KEY)
 @click.option(
     "--at",
@@ -57,11 +57,11 @@ def wisdom(
     yes: bool,
     **choice: str | None,
 ) -> None:
-    """Search a collective map for ideas similar to the node KEY.
+    """Search a collective map for topics similar to the note KEY.
 
-    The node and its embedding stay on this device, which downloads whole cells of the
+    The note and its embedding stay on this device, which downloads whole cells of the
     map and searches them locally. The command first explains what the choice of cells
-    reveals. Each result has the circles' own texts, each with the votes on it.
+    reveals. Each result has the circles' own posts, each with the votes on it.
     """
     known = session.client()
     client = Client(known.home, known.port, known.token, _SECONDS)
@@ -103,7 +103,7 @@ def _named(answer: Document, beginning: str) -> Document:
 
 def _print(answer: Document) -> None:
     if not items(answer):
-        click.echo("The map has nothing similar to this node.")
+        click.echo("The map has nothing similar to this note.")
         return
     # Not a table: a text that is cut to fit can lose its "not".
     for each in items(answer):
@@ -111,19 +111,19 @@ def _print(answer: Document) -> None:
         for line in _details(each):
             click.echo(_INDENT + line)
         click.echo()
-    hint("Similar texts can say the opposite. Only votes show agreement.")
+    hint("Similar posts can say the opposite. Only votes show agreement.")
     hint("To keep a result, add --keep ID.")
 
 
 def _details(node: Document) -> Iterator[str]:
     holders = node.get("holders", ())
     if holders:
-        yield f"On this text: {_votes(node)}."
+        yield f"On this post: {_votes(node)}."
     else:
-        yield "Votes on this text are not known: the relay is older than 0.6.0."
+        yield "Votes on this post are not known: the relay is older than 0.6.0."
     yield (
-        f"Similar texts by {node['people']:,} people in {node['circles']:,} circles;"
-        f" {node['resonance']:.2f} near your node."
+        f"Similar posts by {node['people']:,} people in {node['circles']:,} circles;"
+        f" {node['resonance']:.2f} near your note."
     )
     for each in holders:
         name, text = safe_line(each["name"]), safe_line(each["label"])

@@ -414,7 +414,7 @@ def _peer_row(peer: Document) -> tuple[str, ...]:
 @click.option(
     "--check",
     is_flag=True,
-    help="Exit with status 1 if a relay or shared folder is missing changes, a"
+    help="Exit with status 1 if a relay or transfer folder is missing changes, a"
     " notes folder could not be read, or there is a question or a problem.",
 )
 @pass_session
@@ -422,8 +422,8 @@ def sync(session: Session, *, change: str | None, check: bool) -> None:
     """Sync with all your devices now, and report the status of each.
 
     The command returns once your notes folders have been read and your relays and
-    shared folders have all changes, so that you can unplug a USB drive. If that fails,
-    it says why. It covers all spaces; --pause and --resume apply to one.
+    transfer folders have all changes, so that you can unplug a USB drive. If that
+    fails, it says why. It covers all spaces; --pause and --resume apply to one.
     """
     document = {"wait": True} if change is None else {"paused": change == "pause"}
     clients = session.clients()[: None if change is None else 1]

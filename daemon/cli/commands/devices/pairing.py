@@ -222,7 +222,7 @@ def _wait_until_served(session: Session, device: str) -> None:
                 return
         time.sleep(0.1)
     hint(
-        "The device has joined, but the daemon does not answer yet. To find out why:"
+        "The device has joined, but Fractality does not answer yet. To find out why:"
         " fractality doctor"
     )
 

@@ -12,6 +12,7 @@ from crdt.errors import FractalityError
 from daemon.cli.asking import confirm
 from daemon.cli.commands.devices.pairing import print_qr_code
 from daemon.cli.exits import Exit
+from daemon.cli.folder_path import FolderPath
 from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
 from daemon.cli.text import safe_line
@@ -59,7 +60,7 @@ def add(session: Session, *, app: str | None) -> None:
 
 
 @phone.command(short_help="Write the phone app to a folder, for a web host.")
-@click.argument("folder", type=click.Path(file_okay=False, path_type=Path))
+@click.argument("folder", type=FolderPath())
 @pass_session
 def files(session: Session, *, folder: Path) -> None:
     """Write the phone app's files to FOLDER, for any static HTTPS host."""

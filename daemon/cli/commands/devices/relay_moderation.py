@@ -62,14 +62,14 @@ def take_down(session: Session, /, *, kind: str, what: str, **place: Any) -> Non
     "--with-circles",
     is_flag=True,
     allow_from_autoenv=False,
-    help="Also take the circles that were founded with it off the map.",
+    help="Also take the circles that were created with it off the map.",
 )
 @place_options
 @pass_session
 def revoke_code(
     session: Session, /, *, name: str, with_circles: bool, **place: Any
 ) -> None:
-    """Revoke the map code of NAME, so that it founds no more circles.
+    """Revoke the map code of NAME, so that it creates no more circles.
 
     Its existing circles keep working, and stay on the map unless you add
     --with-circles. To give its holder a new code, use another name.
@@ -84,9 +84,9 @@ def revoke_code(
     )
     fate = "now off the map" if done.takes_circles else "still on the map"
     said = (
-        f"Circles founded with it, {fate}: {circles:,}."
+        f"Circles created with it, {fate}: {circles:,}."
         if circles
-        else "No circle was founded with it; check that the name is right."
+        else "No circle was created with it; check that the name is right."
     )
     _tell(session, done, f"The map code of {done.name} is revoked. {said}")
 

@@ -285,7 +285,7 @@ def _welcome(host: str, relay: "RunningRelay", *, is_behind_proxy: bool) -> None
 
 @click.command(
     name="map-code",
-    short_help="Show a code for founding circles on the collective map.",
+    short_help="Show a code for creating circles on the collective map.",
     context_settings={"auto_envvar_prefix": "FRACTALITY_RELAY"},
 )
 @click.argument("name")
@@ -296,7 +296,7 @@ def _welcome(host: str, relay: "RunningRelay", *, is_behind_proxy: bool) -> None
     help="The relay's folder, as for 'relay run'.",
 )
 def show_map_code(name: str, folder: Path) -> None:
-    """Show the map code for NAME, a person or group that may found circles on the map.
+    """Show the map code for NAME, a person or group that may create circles on the map.
 
     Map codes limit Sybil attacks, so give each holder only one. A collective node needs
     three circles, and at most two with the same code count. A given NAME always has the

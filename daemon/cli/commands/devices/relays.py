@@ -47,12 +47,14 @@ _SHORT_ID: Final = 8
 _MAX_ADDRESS: Final = 1024
 
 
-@click.group("relay", short_help="Sync through a relay or shared folder; run a relay.")
+@click.group(
+    "relay", short_help="Sync through a relay or transfer folder; run a relay."
+)
 def relay() -> None:
     """Sync devices that are not online at the same time, or not in the same network.
 
-    Use a relay, which is an always-on server, or a shared folder, which is a synced or
-    removable folder: a USB drive, a NAS, Nextcloud, Dropbox or Syncthing. Both store
+    Use a relay, which is an always-on server, or a transfer folder, which is a synced
+    or removable folder: a USB drive, a NAS, Nextcloud, Dropbox or Syncthing. Both store
     only encrypted data, which they cannot read.
     """
 
@@ -69,18 +71,18 @@ relay.add_command(distribute_relay)
 relay.add_command(work)
 
 
-@relay.command("add", short_help="Add a relay or a shared folder.")
+@relay.command("add", short_help="Add a relay or a transfer folder.")
 @click.argument("place", metavar="ADDRESS|FOLDER")
 @pass_session
 def add(session: Session, *, place: str) -> None:
-    """Sync through the relay at ADDRESS, or through the shared folder FOLDER.
+    """Sync through the relay at ADDRESS, or through the transfer folder FOLDER.
 
     ADDRESS is HOST:PORT or https://HOST/PATH; all your devices then use the relay. If
     it requires an access code, append # and the code. With - as ADDRESS, the address is
     read from standard input, which keeps the code out of the shell history. A relay
     that another of your devices has added needs no code.
 
-    Add a shared folder on each of your devices. Its path can differ between machines.
+    Add a transfer folder on each of your devices. Its path can differ between machines.
     """
     folder = as_folder(place)
     if folder is not None:
@@ -107,10 +109,10 @@ def add(session: Session, *, place: str) -> None:
         click.echo(pasteable(text))
 
 
-@relay.command("list", short_help="List your relays and shared folders.")
+@relay.command("list", short_help="List your relays and transfer folders.")
 @pass_session
 def list_relays(session: Session) -> None:
-    """List your relays and shared folders, and whether they have all changes."""
+    """List your relays and transfer folders, and whether they have all changes."""
     client = session.client()
     relays, folders = (
         items(client.get(f"/v1/{kind}")) for kind in ("relays", "folders")
@@ -124,20 +126,20 @@ def list_relays(session: Session) -> None:
         print_table(FOLDER_COLUMNS, [folder_row(each) for each in folders])
     if not relays and not folders:
         text = (
-            "No relays or shared folders. To add one: fractality relay add"
+            "No relays or transfer folders. To add one: fractality relay add"
             " ADDRESS|FOLDER"
         )
         click.echo(pasteable(text))
 
 
-@relay.command("remove", short_help="Remove a relay or a shared folder.")
+@relay.command("remove", short_help="Remove a relay or a transfer folder.")
 @click.argument("which", metavar="RELAY|FOLDER")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def remove(session: Session, *, which: str, yes: bool) -> None:
     """Permanently remove RELAY (an address or an id), or stop syncing through FOLDER.
 
-    A removed relay receives no more changes. The files in a shared folder are not
+    A removed relay receives no more changes. The files in a transfer folder are not
     deleted. Your devices keep all data.
     """
     folder = as_folder(which)

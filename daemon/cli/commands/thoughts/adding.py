@@ -26,22 +26,22 @@ _LINK: Final = "link"
 """Type of the edges to nodes that an option names, as to those in a text."""
 
 
-@click.command(short_help="Add a node.")
+@click.command(short_help="Add a note.")
 @click.argument("words", metavar="TEXT", nargs=-1)
 @click.option("--file", type=click.File("rb"), help="Read the text from this file.")
-@click.option("--key", help="Key of the new node.  [default: derived from the text]")
+@click.option("--key", help="Key of the new note.  [default: derived from the text]")
 @click.option(
-    "--parent", type=NODE_KEY, help="Add the new node as a child of this node."
+    "--parent", type=NODE_KEY, help="Add the new note as a child of this note."
 )
 @click.option(
     "--link",
     "links",
     multiple=True,
-    help="Link the new node to this node. Can be repeated.",
+    help="Link the new note to this note. Can be repeated.",
 )
 @click.option("--tag", "tags", multiple=True, help="Add this tag. Can be repeated.")
-@click.option("--type", "node_type", help="Type of the node.  [default: thought]")
-@click.option("--network", help="Network of the node.  [default: default]")
+@click.option("--type", "node_type", help="Type of the note.  [default: thought]")
+@click.option("--network", help="Network of the note.  [default: default]")
 @pass_session
 def add(
     session: Session,
@@ -55,10 +55,10 @@ def add(
     tags: tuple[str, ...],
     **named: str | None,
 ) -> None:
-    """Add TEXT as a new node. To change an existing node, use 'fractality edit'.
+    """Add TEXT as a new note. To change an existing note, use 'fractality edit'.
 
     TEXT needs no quotes; - reads it from standard input. If it has several lines, the
-    first becomes the label. #tag and [[node]] in the text create tags and links.
+    first becomes the label. #tag and [[note]] in the text create tags and links.
     """
     label, body = _texts(words, file)
     client = session.client()
@@ -129,7 +129,7 @@ def _edges(
         for target in targets
     )
     for name in unknown:
-        hint(f"{safe_line(name)} matches no node, or several: no link was created.")
+        hint(f"{safe_line(name)} matches no note, or several: no link was created.")
     return commands
 
 
@@ -175,7 +175,7 @@ def _tell_alike(client: Client, key: str, text: str) -> None:
     for hit in hits:
         node = node_of(hit)
         if node["key"] != key and hit["resonance"] >= _ALIKE:
-            hint(f"A similar node exists: {safe_line(node['key'])}  {label_of(node)}")
+            hint(f"A similar note exists: {safe_line(node['key'])}  {label_of(node)}")
 
 
 def _refuse_taken(client: Client, key: str) -> None:
@@ -187,8 +187,8 @@ def _refuse_taken(client: Client, key: str) -> None:
             return
         raise
     detail = (
-        f"The node {key} already exists and was not changed. To change it: fractality"
-        " edit. To add a new node, choose another --key."
+        f"The note {key} already exists and was not changed. To change it: fractality"
+        " edit. To add a new note, choose another --key."
     )
     raise ProblemError({"title": "Conflict", "status": 409, "detail": detail})
 

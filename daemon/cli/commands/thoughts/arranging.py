@@ -25,14 +25,14 @@ TAGGED: Final = "tagged"
 """Type of the edges to tags, the same as an import of notes makes."""
 
 
-@click.command(short_help="Move nodes to another parent.")
+@click.command(short_help="Move notes to another parent.")
 @several_keys
 @click.option("--parent", type=NODE_KEY, required=True, help="The new parent.")
 @pass_session
 def move(session: Session, *, keys: tuple[str, ...], parent: str) -> None:
-    """Move each node KEY, with its descendants, to another parent.
+    """Move each note KEY, with its descendants, to another parent.
 
-    The nodes become its last children. Other edges are kept. With - as KEY, the keys
+    The notes become its last children. Other edges are kept. With - as KEY, the keys
     are read from standard input.
     """
     client = session.client()
@@ -40,14 +40,14 @@ def move(session: Session, *, keys: tuple[str, ...], parent: str) -> None:
     _tell(session, parent, f"Moved {_named(keys)} below {safe_line(parent)}.")
 
 
-@click.command(short_help="Change a node's key.")
+@click.command(short_help="Change a note's key.")
 @click.argument("key", type=NODE_KEY)
 @click.argument("new_key")
 @pass_session
 def rename(session: Session, *, key: str, new_key: str) -> None:
-    """Change the key of the node KEY to NEW_KEY.
+    """Change the key of the note KEY to NEW_KEY.
 
-    The node keeps its edges, body and energy. To change its title, use 'fractality edit
+    The note keeps its edges, body and energy. To change its title, use 'fractality edit
     KEY --label'.
     """
     client = session.client()
@@ -55,15 +55,15 @@ def rename(session: Session, *, key: str, new_key: str) -> None:
     _tell(session, new_key, f"Renamed {safe_line(key)} to {safe_line(new_key)}.")
 
 
-@click.command(short_help="Merge duplicate nodes.")
+@click.command(short_help="Merge duplicate notes.")
 @several_keys
-@click.option("--into", type=NODE_KEY, required=True, help="The node to keep.")
+@click.option("--into", type=NODE_KEY, required=True, help="The note to keep.")
 @pass_session
 def merge(session: Session, *, keys: tuple[str, ...], into: str) -> None:
-    """Merge each node KEY into another node, and move KEY to the trash.
+    """Merge each note KEY into another note, and move KEY to the trash.
 
-    The target node gets the edges, and each body is appended to its own. Where both
-    nodes have a value, the target's is kept.
+    The target note gets the edges, and each body is appended to its own. Where both
+    notes have a value, the target's is kept.
     """
     client = session.client()
     check_present(client, keys)
@@ -71,13 +71,13 @@ def merge(session: Session, *, keys: tuple[str, ...], into: str) -> None:
     _tell(session, into, f"Merged {_named(keys)} into {safe_line(into)}.")
 
 
-@click.command(short_help="Tag nodes, or list the nodes with a tag.")
+@click.command(short_help="Tag notes, or list the notes with a tag.")
 @click.argument("name", metavar="TAG")
 @partial(several_keys, are_required=False)
 @click.option("--remove", is_flag=True, help="Remove the tag instead.")
 @pass_session
 def tag(session: Session, *, name: str, keys: tuple[str, ...], remove: bool) -> None:
-    """Add TAG to each node KEY. Without KEY, list the nodes that have the tag."""
+    """Add TAG to each note KEY. Without KEY, list the notes that have the tag."""
     from daemon.interchange.markdown.links import normal_tags
 
     plain = next(normal_tags([name]), None)
@@ -132,11 +132,11 @@ def _list_tagged(session: Session, client: Client, node: str) -> None:
         nodes = [node_of(each) for each in found]
         print_nodes(client, NODE_COLUMNS, nodes, map(node_row, nodes))
     else:
-        hint("No node has this tag.")
+        hint("No note has this tag.")
 
 
 def _named(keys: tuple[str, ...]) -> str:
-    return safe_line(keys[0]) if len(keys) == 1 else many(len(keys), "node")
+    return safe_line(keys[0]) if len(keys) == 1 else many(len(keys), "note")
 
 
 def _tell(session: Session, key: str, text: str) -> None:

@@ -24,7 +24,7 @@ _SHOWN_LINES: Final = 12
 @click.option(
     "--keep",
     type=click.Choice(["first", "second", "both"]),
-    help="Settle the conflicts of NOTE, or only the one with this ID.",
+    help="Resolve the conflicts of NOTE, or only the one with this ID.",
 )
 @pass_session
 def conflicts(
@@ -33,7 +33,7 @@ def conflicts(
     """List the places in which edits contradict each other, and conflict copies.
 
     NOTE is a key or the path of a file in its folder. --keep applies to all devices.
-    Editing the place, or deleting the copy, also settles a conflict.
+    Editing the place, or deleting the copy, also resolves a conflict.
     """
     if keep and note is None:
         raise click.UsageError("--keep needs a NOTE.")
@@ -53,7 +53,9 @@ def conflicts(
         for each in found:
             _print_conflict(each)
         place = f"{shell_word(found[0]['key'])} {shell_word(found[0]['id'])}"
-        hint(f"To settle one: fractality conflicts {place} --keep first (second, both)")
+        hint(
+            f"To resolve one: fractality conflicts {place} --keep first (second, both)"
+        )
 
 
 def _listed(client: Client, note: str | None) -> list[Document]:

@@ -19,7 +19,7 @@ _WAITS = {
 }
 
 
-@click.command(short_help="Permanently erase a node, its history or the trash.")
+@click.command(short_help="Permanently erase a note, its history or the trash.")
 @click.argument("keys", metavar="[KEY]...", nargs=-1, type=NODE_KEY)
 @click.option("--versions", is_flag=True, help="Erase only the earlier versions.")
 @click.option("--trash", is_flag=True, help="Erase everything in the trash.")
@@ -35,13 +35,13 @@ def erase(
     only: bool,
     yes: bool,
 ) -> None:
-    """Erase nodes and their history on all devices. This cannot be undone here.
+    """Erase notes and their history on all devices. This cannot be undone here.
 
-    With --versions, a node keeps its current state and loses its history. Other devices
-    hide the content immediately, and scrub it after 7 days.
+    With --versions, a note keeps its current state and loses its history. Other devices
+    hide the content immediately, and erase their copies after 7 days.
     """
     if not keys and (versions or not trash):
-        raise click.UsageError("Specify a node or --trash.")
+        raise click.UsageError("Specify a note or --trash.")
     client = session.client()
     asked = {"keys": keys, "versions": versions, "trash": trash, "related": not only}
     if not yes:
@@ -60,12 +60,12 @@ def erase(
         return
     what = "the earlier versions of " if versions else ""
     count = len(keys) if versions else answer["count"]
-    click.echo(f"Erased {what}{many(count, 'node')} on this device.")
+    click.echo(f"Erased {what}{many(count, 'note')} on this device.")
     _print_remains(answer)
 
 
 def _plan(plan: Document, *, versions: bool) -> str:
-    lines = [f"This affects {many(plan['count'], 'node')}:"]
+    lines = [f"This affects {many(plan['count'], 'note')}:"]
     for node in plan["items"]:
         named = "earlier versions" if versions else "with its history"
         reason = named if node["reason"] == "named" else node["reason"]
@@ -87,10 +87,10 @@ def _print_remains(answer: Document) -> None:
 @click.command(short_help="Review erasures made by other devices.")
 @click.argument("keys", metavar="[KEY]...", nargs=-1)
 @click.option("--keep", "answer", flag_value="keep", help="Restore the content.")
-@click.option("--now", "answer", flag_value="now", help="Scrub it on this device now.")
+@click.option("--now", "answer", flag_value="now", help="Erase it on this device now.")
 @pass_session
 def erasures(session: Session, *, keys: tuple[str, ...], answer: str | None) -> None:
-    """List content that other devices erased and this one has not scrubbed yet.
+    """List content that other devices erased and this one still has a copy of.
 
     Also lists where erased content remains. --keep and --now apply to the given keys,
     or to all.
@@ -106,7 +106,10 @@ def erasures(session: Session, *, keys: tuple[str, ...], answer: str | None) -> 
     for item in state["pending"]:
         what = "earlier versions of " if item["kind"] == "versions" else ""
         who = safe_line(item["device"] or "another device")
-        end = _WAITS.get(item["waits_for"]) or f"scrubbed here on {item['due'][:10]}"
+        end = (
+            _WAITS.get(item["waits_for"])
+            or f"will be erased here on {item['due'][:10]}"
+        )
         click.echo(f"{who} erased {what}{safe_line(item['key'])}: {end}")
     if state["count"] > len(state["pending"]):
         click.echo(f"… and {state['count'] - len(state['pending']):,} more")

@@ -15,27 +15,27 @@ from daemon.client import Client, Document, ProblemError, node_path
 _EFFECTS = {"remove": "removes", "restore": "restores", "change": "reverts"}
 
 
-@click.command(short_help="Show or restore earlier versions of a node.")
+@click.command(short_help="Show or restore earlier versions of a note.")
 @click.argument("key", type=NODE_KEY)
 @click.option(
     "--show",
     "shown",
     metavar="N",
     type=int,
-    help="Show the node as it was before change N.",
+    help="Show the note as it was before change N.",
 )
 @click.option(
     "--restore",
     "restored",
     metavar="N",
     type=int,
-    help="Restore the node to its state before change N.",
+    help="Restore the note to its state before change N.",
 )
 @pass_session
 def history(
     session: Session, *, key: str, shown: int | None, restored: int | None
 ) -> None:
-    """List the changes to the node KEY, newest first: number, time, device, fields.
+    """List the changes to the note KEY, newest first: number, time, device, fields.
 
     In a shared space, the member's name is shown in place of the device.
     """
@@ -102,7 +102,7 @@ def _version(version: Document) -> str:
 
 @click.command(short_help="Confirm or reject another device's mass deletion.")
 @click.argument("device", required=False)
-@click.option("--keep", "answer", flag_value="keep", help="Restore the nodes.")
+@click.option("--keep", "answer", flag_value="keep", help="Restore the notes.")
 @click.option("--delete", "answer", flag_value="delete", help="Delete them here, too.")
 @pass_session
 def deletions(session: Session, *, device: str | None, answer: str | None) -> None:
@@ -125,7 +125,7 @@ def deletions(session: Session, *, device: str | None, answer: str | None) -> No
     client.call("POST", path, {"keep": answer == "keep"})
     if not session.as_json:
         what = "are restored" if answer == "keep" else "will be deleted here, too"
-        click.echo(f"The nodes {what}. It can take a minute.")
+        click.echo(f"The notes {what}. It can take a minute.")
 
 
 def _list_deletions(session: Session, items: list[Document]) -> None:
@@ -133,7 +133,7 @@ def _list_deletions(session: Session, items: list[Document]) -> None:
         print_json({"items": items})
         return
     for item in items:
-        name, nodes = item["name"], f"{item['nodes']:,} of {item['all_nodes']:,} nodes"
+        name, nodes = item["name"], f"{item['nodes']:,} of {item['all_nodes']:,} notes"
         click.echo(f"{safe_line(name)} deleted {nodes}.")
         command = f"fractality deletions {shell_word(name)}"
         hint(f"To keep them: {command} --keep (or --delete)")
@@ -176,7 +176,7 @@ def _confirm_undo() -> None:
 
 def _plan(plan: Document) -> str:
     when = plan["time"][:16].replace("T", " ")
-    count = many(plan["nodes"], "node")
+    count = many(plan["nodes"], "note")
     lines = [f"The last step is from {when}. Undoing it affects {count}:"]
     lines += (
         f"  {_EFFECTS[node['effect']]} {safe_line(node['key'])}"

@@ -44,11 +44,11 @@ _SHOWN: Final = 200
 _Direction: TypeAlias = Literal["out", "in", "both"]
 
 
-@click.command(short_help="Show nodes.")
+@click.command(short_help="Show notes.")
 @several_keys
 @pass_session
 def show(session: Session, keys: tuple[str, ...]) -> None:
-    """Show each node KEY: its metadata, neighbours and body.
+    """Show each note KEY: its metadata, neighbours and body.
 
     With - as KEY, the keys are read from standard input, one per line.
     """
@@ -69,7 +69,7 @@ def _print_node(client: Client, node: Document) -> None:
     fields = [
         ("key", safe_line(node["key"])),
         ("type", f"{safe_line(node['type'])} in {safe_line(node['network'])}"),
-        ("energy", f"{number(node['energy']['atp'])} ATP"),
+        ("energy", number(node["energy"]["atp"])),
         ("created", ago(node["created_at"], now)),
         ("changed", f"{ago(node['updated_at'], now)}, version {node['version']}"),
     ]
@@ -120,11 +120,11 @@ def _print_body(text: str) -> None:
         click.echo(f"  {line}".rstrip())
 
 
-@click.command("list", short_help="List nodes.")
-@click.option("--type", "node_type", help="Only nodes of this type.")
-@click.option("--network", help="Only nodes of this network.")
-@click.option("--prefix", help="Only nodes whose keys begin with this text.")
-@click.option("--trash", is_flag=True, help="Only nodes in the trash.")
+@click.command("list", short_help="List notes.")
+@click.option("--type", "node_type", help="Only notes of this type.")
+@click.option("--network", help="Only notes of this network.")
+@click.option("--prefix", help="Only notes whose keys begin with this text.")
+@click.option("--trash", is_flag=True, help="Only notes in the trash.")
 @click.option(
     "--recent",
     is_flag=True,
@@ -138,7 +138,7 @@ def _print_body(text: str) -> None:
     help="Maximum number of results.",
 )
 @click.option(
-    "--all", "everything", is_flag=True, help="List all nodes, without a limit."
+    "--all", "everything", is_flag=True, help="List all notes, without a limit."
 )
 @click.option(
     "--keys", "only_keys", is_flag=True, help="Print only keys, one per line."
@@ -156,7 +156,7 @@ def list_nodes(
     everything: bool,
     only_keys: bool,
 ) -> None:
-    """List nodes, sorted by key or by their last change."""
+    """List notes, sorted by key or by their last change."""
     query = {
         "type": node_type,
         "network": network,
@@ -180,13 +180,13 @@ def list_nodes(
             else:
                 print_more_nodes(NODE_COLUMNS, rows)
         elif count == 0:
-            hint("No nodes in the trash." if trash else _unless_awaited(client))
+            hint("No notes in the trash." if trash else _unless_awaited(client))
         if page["next"] and not everything:
-            hint("There are more nodes. To list all: --all")
+            hint("There are more notes. To list all: --all")
             return
 
 
-def _unless_awaited(client: Client, nothing: str = "No nodes found.") -> str:
+def _unless_awaited(client: Client, nothing: str = "No notes found.") -> str:
     """Return `nothing`, or that all nodes are still to come from other devices."""
     (space,) = client.get("/v1/status")["spaces"]
     is_awaited = space["devices"] and not any(
@@ -196,7 +196,7 @@ def _unless_awaited(client: Client, nothing: str = "No nodes found.") -> str:
     if space["nodes"] or not is_awaited:
         return nothing
     return (
-        "No nodes here yet: they have not synced from your other devices. To see the"
+        "No notes here yet: they have not synced from your other devices. To see the"
         " sync status: fractality devices"
     )
 
@@ -216,7 +216,7 @@ def _print_pages(pages: Iterator[Document]) -> None:
     click.echo(("" if separator == "," else separator) + '],"next":null}')
 
 
-@click.command(short_help="Search nodes by words and by meaning.")
+@click.command(short_help="Search notes by words and by meaning.")
 @click.argument("query", nargs=-1, required=True)
 @click.option(
     "--limit",
@@ -225,14 +225,14 @@ def _print_pages(pages: Iterator[Document]) -> None:
     show_default=True,
     help="Maximum number of results.",
 )
-@click.option("--type", "node_type", help="Only nodes of this type.")
-@click.option("--network", help="Only nodes of this network.")
-@click.option("--tag", help="Only nodes with this tag, or with a tag nested under it.")
+@click.option("--type", "node_type", help="Only notes of this type.")
+@click.option("--network", help="Only notes of this network.")
+@click.option("--tag", help="Only notes with this tag, or with a tag nested under it.")
 @click.option("--folder", help="Only notes from this folder, such as work/2026.")
 @click.option(
-    "--since", help="Only nodes last changed since this date, such as 2026-03-01."
+    "--since", help="Only notes last changed since this date, such as 2026-03-01."
 )
-@click.option("--until", help="Only nodes last changed before this date.")
+@click.option("--until", help="Only notes last changed before this date.")
 @click.option(
     "--mode",
     type=click.Choice(["hybrid", "text", "vector"]),
@@ -260,7 +260,7 @@ def search(
     only_keys: bool,
     **filters: str | None,
 ) -> None:
-    """List the nodes that best match QUERY."""
+    """List the notes that best match QUERY."""
     asked: dict[str, str | int | None] = {
         "q": " ".join(query),
         "limit": limit,
@@ -296,9 +296,9 @@ def _print_hits(client: Client, hits: list[Document], *, is_worded: bool) -> Non
     for hit in worded:
         _print_hit(next(places), node_of(hit), hit.get("highlight") or "")
     if not worded and is_worded:
-        hint("No node has these words.")
+        hint("No note has these words.")
     if similar:
-        click.echo(("\n" if worded else "") + click.style("Close in meaning", dim=True))
+        click.echo(("\n" if worded else "") + click.style("Related notes", dim=True))
     for hit in similar:
         _print_hit(next(places), node_of(hit), "")
         if passage := hit.get("passage"):
@@ -341,14 +341,14 @@ def _plain(escaped: str) -> str:
     return safe_line(html.unescape(escaped))
 
 
-@click.command(short_help="List nodes that are close in meaning.")
+@click.command(short_help="List related notes.")
 @click.argument("key", type=NODE_KEY)
 @click.option(
     "--threshold",
     type=Number(0, 1),
     default=0.5,
     show_default=True,
-    help="Minimum resonance (cosine similarity): 0 is unrelated, 1 is identical.",
+    help="Minimum cosine similarity: 0 is unrelated, 1 is identical.",
 )
 @click.option(
     "--limit",
@@ -359,7 +359,7 @@ def _plain(escaped: str) -> str:
 )
 @pass_session
 def resonant(session: Session, *, key: str, threshold: float, limit: int) -> None:
-    """List the nodes that are close in meaning to the node KEY, the closest first."""
+    """List the notes that are close in meaning to the note KEY, the closest first."""
     client = session.client()
     query: Query = {"threshold": threshold, "limit": limit}
     answer = client.get(node_path(key, "resonant"), query)
@@ -369,11 +369,11 @@ def resonant(session: Session, *, key: str, threshold: float, limit: int) -> Non
     found = items(answer)
     if not found:
         hint(
-            f"No node is that close in meaning to {safe_line(key)}."
+            f"No note is that close in meaning to {safe_line(key)}."
             " A lower --threshold shows more."
         )
         return
-    columns = (Column("resonance", right=True), *NODE_COLUMNS)
+    columns = (Column("similarity", right=True), *NODE_COLUMNS)
     rows = [(f"{each['resonance']:.2f}", *node_row(node_of(each))) for each in found]
     print_nodes(client, columns, map(node_of, found), rows)
     hint_at_limit(answer, limit)
@@ -396,7 +396,7 @@ def resonant(session: Session, *, key: str, threshold: float, limit: int) -> Non
     help="Follow edges from KEY, to KEY, or both.",
 )
 @click.option("--type", "edge_type", help="Follow only edges of this type.")
-@click.option("--network", help="Only nodes of this network.")
+@click.option("--network", help="Only notes of this network.")
 @click.option(
     "--order",
     type=click.Choice(["distance", "energy"]),
@@ -451,7 +451,7 @@ def neighbours(
 @click.argument("start", metavar="A", type=NODE_KEY)
 @click.argument("goal", metavar="B", type=NODE_KEY)
 @click.option("--max-cost", type=Number(min=0), help="Ignore paths that cost more.")
-@click.option("--network", help="Only nodes of this network.")
+@click.option("--network", help="Only notes of this network.")
 @pass_session
 def path(
     session: Session,

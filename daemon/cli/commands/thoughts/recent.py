@@ -27,7 +27,7 @@ _MOST: Final = 1000
 @click.command(short_help="List what was written or changed today.")
 @pass_session
 def today(session: Session) -> None:
-    """List the nodes that were created or changed since midnight, newest first."""
+    """List the notes that were created or changed since midnight, newest first."""
     midnight = datetime.combine(datetime.now().astimezone(), time()).astimezone(UTC)
     _print_recent(session, {"since": midnight.isoformat(), "limit": _MOST})
 
@@ -42,7 +42,7 @@ def today(session: Session) -> None:
 )
 @pass_session
 def log(session: Session, limit: int) -> None:
-    """List the most recently changed nodes, and the device that changed each."""
+    """List the most recently changed notes, and the device that changed each."""
     _print_recent(session, {"limit": limit})
 
 

@@ -39,11 +39,11 @@ def _assignment(
     return metadata
 
 
-@click.command(short_help="Change nodes.")
+@click.command(short_help="Change notes.")
 @partial(several_keys, are_piped=False)
-@click.option("--label", help="New label of the node.")
-@click.option("--type", "node_type", help="New type of the node.")
-@click.option("--network", help="New network of the node.")
+@click.option("--label", help="New label of the note.")
+@click.option("--type", "node_type", help="New type of the note.")
+@click.option("--network", help="New network of the note.")
 @click.option(
     "--set",
     "metadata",
@@ -75,9 +75,9 @@ def edit(
     body_file: IO[bytes] | None,
     **named: str | None,
 ) -> None:
-    """Change each node KEY. Fields that no option names are left unchanged.
+    """Change each note KEY. Fields that no option names are left unchanged.
 
-    Without options, the nodes open in your editor ($EDITOR), one after the other.
+    Without options, the notes open in your editor ($EDITOR), one after the other.
     """
     named["type"] = named.pop("node_type")
     changes: Document = {name: each for name, each in named.items() if each is not None}
@@ -87,7 +87,7 @@ def edit(
     # One byte above the limit is enough for the daemon to refuse the text.
     body = None if body_file is None else body_file.read(MAX_BODY_BYTES + 1)
     if len(keys) > 1 and (body is not None or "label" in changes):
-        text = "--label and --body-file are for one node; nothing was changed"
+        text = "--label and --body-file are for one note; nothing was changed"
         raise click.UsageError(text)
     check_present(client, keys)
     if changes:
@@ -147,11 +147,11 @@ def _edit_by_hand(client: Client, key: str) -> bool:
     return bool(changes) or text != body
 
 
-@click.command("rm", short_help="Move nodes to the trash.")
+@click.command("rm", short_help="Move notes to the trash.")
 @several_keys
 @pass_session
 def remove(session: Session, keys: tuple[str, ...]) -> None:
-    """Move each node KEY to the trash. You can restore it for 30 days.
+    """Move each note KEY to the trash. You can restore it for 30 days.
 
     With - as KEY, the keys are read from standard input, one per line.
     """
@@ -167,11 +167,11 @@ def remove(session: Session, keys: tuple[str, ...]) -> None:
         hint(f"To restore it within 30 days: fractality restore-node {named}")
 
 
-@click.command("restore-node", short_help="Restore a node from the trash.")
+@click.command("restore-node", short_help="Restore a note from the trash.")
 @partial(several_keys, are_whole=True)
 @pass_session
 def restore_node(session: Session, keys: tuple[str, ...]) -> None:
-    """Restore each node KEY from the trash, with its body and its edges."""
+    """Restore each note KEY from the trash, with its body and its edges."""
     client = session.client()
     carry_out(client, [{"op": "restore_node", "key": key} for key in keys])
     for key in keys:
@@ -273,18 +273,18 @@ def _is_amount(ctx: click.Context, text: str) -> bool:
     return text not in keys_beginning(client, text)
 
 
-@click.command(cls=_PulseCommand, short_help="Add energy to nodes.")
+@click.command(cls=_PulseCommand, short_help="Add energy to notes.")
 @several_keys
 @click.option(
     "--energy",
     type=Number(min=0),
     default=1.0,
     show_default=True,
-    help="Amount to add, in ATP.",
+    help="Amount of energy to add.",
 )
 @pass_session
 def pulse(session: Session, keys: tuple[str, ...], energy: float) -> None:
-    """Add energy to each node KEY.
+    """Add energy to each note KEY.
 
     Energy is an activity score that decays over time. With - as KEY, the keys are read
     from standard input.
@@ -296,4 +296,4 @@ def pulse(session: Session, keys: tuple[str, ...], energy: float) -> None:
         if session.as_json:
             print_json(answer)
             continue
-        click.echo(f"{safe_line(key)} now has {number(answer['atp'])} ATP.")
+        click.echo(f"{safe_line(key)} now has energy {number(answer['atp'])}.")

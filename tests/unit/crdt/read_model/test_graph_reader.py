@@ -178,7 +178,7 @@ def test_a_node_in_the_trash_is_not_just_absent() -> None:
         for ask in (home.reader.node, home.reader.body):
             with pytest.raises(NotFoundError, match="restore-node"):
                 ask("old")
-            with pytest.raises(NotFoundError, match="There is no node 'older'"):
+            with pytest.raises(NotFoundError, match="There is no note 'older'"):
                 ask("older")
 
 

@@ -178,7 +178,7 @@ async def test_a_relay_that_invents_is_called_so(around: Around) -> None:
     chain.append(chain[-1][:-1] + bytes([chain[-1][-1] ^ 1]))
     exchange.stop()
 
-    await until(lambda: "invalid envelope" in (seen(here).cause or ""))
+    await until(lambda: "invalid change" in (seen(here).cause or ""))
     assert not here.mesh.view.this_device.forked
 
 

@@ -182,7 +182,7 @@ async def test_letters_may_come_before_those_that_they_follow() -> None:
 @pytest.mark.parametrize(
     ("trouble", "ending"),
     [
-        (NotFoundError("no node"), NO_NODE),
+        (NotFoundError("no note"), NO_NODE),
         (DiskFullError("full"), NOT_STORED),
         (ZeroDivisionError(), FAULT),
     ],
@@ -215,7 +215,7 @@ async def test_a_room_that_failed_is_replaced() -> None:
 @pytest.mark.parametrize(
     ("trouble", "ending"),
     [
-        (NotFoundError("no node"), NO_NODE),
+        (NotFoundError("no note"), NO_NODE),
         (DiskFullError("full"), NOT_STORED),
         (MalformedError("no state vector"), MALFORMED),
     ],

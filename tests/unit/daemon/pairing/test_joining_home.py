@@ -282,7 +282,7 @@ async def test_a_device_that_holds_something_is_not_replaced(
         shown = replica.digest
     opened = await inviter.pairing.open()
 
-    with pytest.raises(ConflictError, match="held thoughts"):
+    with pytest.raises(ConflictError, match="had notes"):
         await inviter.join(home, opened.code)
 
     with open_home(home) as (replica, _):
@@ -386,7 +386,7 @@ async def test_what_is_written_meanwhile_stops_the_joining(
 
         inviter.meanwhile = think
 
-        with pytest.raises(ConflictError, match="held thoughts"):
+        with pytest.raises(ConflictError, match="had notes"):
             await joiner.join(parse_link(code), PLACE, "tablet")
 
         await served.owner.write(PutNode("on", "It goes on"))

@@ -65,9 +65,9 @@ async def test_every_node_is_reached_by_zooming(
 
     seen = await crawl(web, "/map/(topics|cells)/")
 
-    listed = [nodes_in(page.partition("All nodes")[2]) for page in seen.values()]
+    listed = [nodes_in(page.partition("All topics")[2]) for page in seen.values()]
     assert len(set().union(*listed)) == len(THINGS) > max(map(len, listed))
-    topics = seen["/map"].partition("All topics")[2]
+    topics = seen["/map"].partition("All regions")[2]
     assert len(links_in(topics)) >= max(few_topics, 2)
     assert "/map/topics/" in topics
     cells = [page for path, page in seen.items() if "cells" in path]
@@ -96,9 +96,9 @@ async def test_the_map_says_that_something_was_removed(
         ClientSession(f"http://127.0.0.1:{relay.port}") as web,
     ):
         gone = await get(web, f"/map/{node.hex()}", 410)
-        assert "taken this node off the map" in gone
+        assert "taken this topic off the map" in gone
         for page in (gone, await get(web, "/"), await get(web, "/map")):
-            assert ("removed 1 node" in page, "insult" in page) == (True, False)
+            assert ("removed 1 topic" in page, "insult" in page) == (True, False)
         async with web.get(f"/v1/map/nodes/{node.hex()}/inputs") as answer:
             assert answer.status == 410
 
@@ -139,7 +139,7 @@ async def test_wrong_addresses_are_explained(web: ClientSession) -> None:
         ("/map/search?words=%00", 400, "must have a letter or a digit"),
         (f"/map/search?words={'a' * 281}", 400, "at most 280 characters"),
         ("/map/search?words=a&after=zz", 400, "cursor of an earlier page"),
-        ("/map/search?words=%22%3E%3Cimg+%FF", 200, "No node was found"),
+        ("/map/search?words=%22%3E%3Cimg+%FF", 200, "No topic was found"),
         ("/map/topics/999999999", 404, "topic is not on the map"),
         (f"/map/cells/{2**31 - 1}", 404, "topic is not on the map"),
         (f"/map/topics/{2**31}", 404, "topic is not on the map"),
@@ -152,7 +152,7 @@ async def test_wrong_addresses_are_explained(web: ClientSession) -> None:
 
 @pytest.mark.parametrize(
     ("has_open_circles", "said"),
-    [(True, "It has 0 nodes now"), (False, "It has no public content")],
+    [(True, "It has 0 topics now"), (False, "It has no public content")],
 )
 async def test_a_new_relay_has_a_front_page(
     tmp_path: Path, dsn: str, *, has_open_circles: bool, said: str
@@ -166,4 +166,4 @@ async def test_a_new_relay_has_a_front_page(
         assert (said in words_on(page), relay.code in page) == (True, False)
         assert ("/map" in links_in(page)) == has_open_circles
         if has_open_circles:
-            assert "Nothing resonates" in await get(web, "/map")
+            assert "No shared topics" in await get(web, "/map")

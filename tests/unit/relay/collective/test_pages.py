@@ -39,9 +39,9 @@ def test_each_text_has_its_own_votes() -> None:
     """The page says that circles are missing, and has the ids for the operator."""
     said = words_on(pages.node_page(OVERVIEW, mill(circles=25), (), 0))
 
-    assert said.startswith("Sell the mill Votes on this text: 4 for, 1 against.")
-    assert "Never sell the mill Votes on this text: 7 for, 2 against. west" in said
-    assert "Similar texts by 9 people in 25 circles" in said
+    assert said.startswith("Sell the mill Votes on this post: 4 for, 1 against.")
+    assert "Never sell the mill Votes on this post: 7 for, 2 against. west" in said
+    assert "Similar posts by 9 people in 25 circles" in said
     assert "The 2 circles with most people, of 25" in said
     assert (mill().node.id.hex() in said, named("west").hex() in said) == (True, True)
 
@@ -53,7 +53,7 @@ def test_a_search_shows_the_text_that_has_the_words() -> None:
 
     assert "<mark>Never</mark> sell the mill" in page
     assert re.search(
-        r"Sell the mill Votes on this text: 4 for.*Never sell .* 7 for", words_on(page)
+        r"Sell the mill Votes on this post: 4 for.*Never sell .* 7 for", words_on(page)
     )
 
 
@@ -77,7 +77,7 @@ def test_sums_of_the_last_release_are_not_shown() -> None:
         ),
         (
             Takedowns(2, 1, 3, 0, None),
-            "The operator has removed 2 texts, 1 node and 3 circles from this map.",
+            "The operator has removed 2 posts, 1 topic and 3 circles from this map.",
         ),
     ],
 )

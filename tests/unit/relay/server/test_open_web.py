@@ -150,7 +150,7 @@ async def test_nobody_joins_an_open_circle_by_mistake(tmp_path: Path, dsn: str) 
         homes(tmp_path, "ada", "ben") as (ada, ben),
     ):
         invitation = await ticket(await opened(ada, relay, relay.code))
-        with pytest.raises(ConflictError, match="reads all thoughts") as refused:
+        with pytest.raises(ConflictError, match="reads all posts") as refused:
             await ben.circles.join(invitation, "ben")
         assert refused.value.field == "accepts_reader"
         assert not ben.circles.all()
@@ -166,7 +166,7 @@ async def test_a_relay_is_not_made_to_read(
         homes(tmp_path, "ada") as (ada,),
     ):
         code = "wrong" if has_open_circles else relay.code
-        with pytest.raises(ConflictError, match="not founded"):
+        with pytest.raises(ConflictError, match="not created"):
             await opened(ada, relay, code)
         assert not ada.circles.all()
 

@@ -92,6 +92,20 @@ def test_a_slip_of_the_pen_is_told(typed: str) -> None:
     assert "lantern" not in str(raised.value)
 
 
+@pytest.mark.parametrize(
+    ("typed", "advice"),
+    [
+        ("12-foo", "incomplete"),
+        ("7-orbit", "incomplete"),
+        ("7-catchair", "put a space"),
+    ],
+)
+def test_a_space_is_only_asked_for_where_it_helps(typed: str, advice: str) -> None:
+    """That is where the letters can be split into two words in several ways."""
+    with pytest.raises(InvalidError, match=advice):
+        parse_code(typed)
+
+
 @given(st.text(max_size=80))
 def test_no_text_does_harm(text: str) -> None:
     """Whatever is typed or pasted is a code or an error that says what one is."""

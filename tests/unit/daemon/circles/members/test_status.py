@@ -78,4 +78,4 @@ def test_different_results_are_told_before_all_else_that_may_be() -> None:
     )
 
     assert found.cause is not None
-    assert "another consensus" in found.cause
+    assert "different topics" in found.cause

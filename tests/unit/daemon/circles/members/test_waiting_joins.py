@@ -72,7 +72,7 @@ async def test_a_refusal_comes_by_the_relay_too(tmp_path: Path) -> None:
         circle.check_relays()
 
         await until(lambda: cleo.circles.waiting.all[0].refusal is not None)
-        assert "used as often" in str(cleo.circles.waiting.all[0].refusal)
+        assert "used up" in str(cleo.circles.waiting.all[0].refusal)
         assert cleo.circles.all() == []
 
 

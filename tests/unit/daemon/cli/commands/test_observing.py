@@ -32,7 +32,7 @@ def test_a_daemon_that_does_not_run_is_told(
     assert result.exit_code == 3
     assert result.stdout == ""
     assert result.stderr == (
-        f"Error: The daemon is not running for {command_line.home}."
+        f"Error: Fractality is not running for {command_line.home}."
         f" Start it with: fractality --home {command_line.home} run\n"
     )
 

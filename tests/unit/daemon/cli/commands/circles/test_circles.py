@@ -36,7 +36,7 @@ def test_founding(daemon: FakeDaemon, command_line: CommandLine) -> None:
 
     shown = command_line.run("circle", "found", "Mill town", "--as", "ada")
 
-    assert shown.stdout == "Founded Mill town. You are member-a1a1 in it.\n"
+    assert shown.stdout == "Created Mill town. You are member-a1a1 in it.\n"
     wanted = {"name": "Mill town", "preset": "strict", "alias": "ada", "open_at": None}
     assert sent(daemon) == ("POST", "/v1/circles", wanted)
 
@@ -114,7 +114,7 @@ def test_who_reads_an_open_circle_is_told(
 
     shown = command_line.run("circle", "join", "fractality-circle-x", "--accept-open")
 
-    assert "The relay at relay:1 reads all thoughts" in shown.stdout
+    assert "The relay at relay:1 reads all posts" in shown.stdout
 
 
 def test_a_ticket_that_is_refused(
@@ -140,9 +140,9 @@ def test_lists(circle: FakeDaemon, command_line: CommandLine) -> None:
 
     shown = command_line.run("circle", "show", "Mill town").stdout
     assert "strict, no relay can read it" in shown
-    assert "5 contributions from 2 members, 3 yours" in shown
+    assert "5 posts from 2 members, 3 yours" in shown
     assert "member-a1a1 (you)" in shown
-    assert "member-a1a1, vouched for" in shown
+    assert "member-a1a1, verified" in shown
     assert command_line.json("circle", "show", "5eed") == CIRCLE
 
 
@@ -258,10 +258,10 @@ def test_consensus(circle: FakeDaemon, command_line: CommandLine) -> None:
     head, row = command_line.run("consensus").stdout.splitlines()
     assert head.split() == [
         "KEY",
-        "RESONANCE",
+        "SIMILARITY",
         "PEOPLE",
-        "AFFIRM",
-        "DISSENT",
+        "FOR",
+        "AGAINST",
         "STATUS",
         "LABEL",
     ]
@@ -279,8 +279,8 @@ def test_consensus(circle: FakeDaemon, command_line: CommandLine) -> None:
     circle.answers["GET", f"{PATH}/consensus/c0ffee"] = detail
     shown = command_line.run("consensus", "c0ffee").stdout
     for told in (
-        "4 contributions from 3 contributors",
-        "2 affirm, 1 dissent (you: affirm)",
+        "4 posts from 3 contributors",
+        "2 for, 1 against (you: affirm)",
     ):
         assert told in shown
     assert "So it is  bob" in shown
@@ -332,7 +332,7 @@ def test_voting(
     shown = command_line.run("vote", "c0ffee", choice)
 
     assert sent(circle)[2] == {"vote": document}
-    assert shown.stdout.endswith("2 affirm, 1 dissent.\n")
+    assert shown.stdout.endswith("2 for, 1 against.\n")
     assert command_line.run("vote", "c0ffee", "like").exit_code == 2
 
 
@@ -359,7 +359,7 @@ def test_members_are_removed_and_vouched_for(
     assert sent(circle)[0] == "GET"
     removed = command_line.run("circle", "remove", "b2b2", "--yes")
     assert removed.stdout.startswith("Removed bob.")
-    assert command_line.run("circle", "vouch", "bob").stdout == "You vouched for bob.\n"
+    assert command_line.run("circle", "vouch", "bob").stdout == "You verified bob.\n"
     assert command_line.run("circle", "vouch", "eve").exit_code == 5
 
 

@@ -103,6 +103,16 @@ def test_a_folder_that_is_missing_is_not_made_in_silence(
     assert "does not exist. Creating it." in result.stderr
 
 
+def test_a_file_is_no_notes_folder(command_line: CommandLine, tmp_path: Path) -> None:
+    """The refusal says what to do instead."""
+    (tmp_path / "Home.md").touch()
+
+    result = command_line.run("folder", "add", str(tmp_path / "Home.md"))
+
+    assert result.exit_code == 2
+    assert "Choose a folder, not a file." in result.stderr
+
+
 def test_list_shows_state_and_trouble(
     daemon: FakeDaemon, command_line: CommandLine
 ) -> None:

@@ -61,7 +61,7 @@ def test_a_mass_deletion_is_answered_by_the_command_shown(
 
     result = command_line.run("deletions")
 
-    assert result.stdout == "old phone deleted 40 of 90 nodes.\n"
+    assert result.stdout == "old phone deleted 40 of 90 notes.\n"
     assert "deletions 'old phone' --keep" in result.stderr.replace('"', "'")
 
 

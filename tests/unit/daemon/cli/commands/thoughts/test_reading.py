@@ -25,7 +25,7 @@ def test_show_prints_a_card(daemon: FakeDaemon, command_line: CommandLine) -> No
         "The garden\n"
         "key      garden\n"
         "type     thought in default\n"
-        "energy   1 ATP\n"
+        "energy   1\n"
         "created  2024-05-01\n"
         "changed  2024-05-01, version 1\n"
         "\n"
@@ -149,7 +149,7 @@ def test_list_says_that_there_are_more(
     result = command_line.run("list", "--limit", "2")
 
     assert len(result.stdout.splitlines()) == 3
-    assert result.stderr == "There are more nodes. To list all: --all\n"
+    assert result.stderr == "There are more notes. To list all: --all\n"
 
 
 def test_list_all_follows_the_pages(
@@ -172,8 +172,8 @@ def test_list_all_follows_the_pages(
 
 def test_an_empty_list_is_told(daemon: FakeDaemon, command_line: CommandLine) -> None:
     """Nothing to list leaves stdout empty, and JSON a list without items."""
-    assert command_line.run("list").output == "No nodes found.\n"
-    assert command_line.run("list", "--trash").stderr == "No nodes in the trash.\n"
+    assert command_line.run("list").output == "No notes found.\n"
+    assert command_line.run("list", "--trash").stderr == "No notes in the trash.\n"
     assert command_line.json("list", "--all") == {"items": [], "next": None}
 
 
@@ -190,7 +190,7 @@ def test_nodes_that_are_still_to_come_are_told(
 
     other["digest_equal"] = True
     daemon.answers["GET", "/v1/status"] = ok({"spaces": [space]})
-    assert command_line.run("list").stderr == "No nodes found.\n"
+    assert command_line.run("list").stderr == "No notes found.\n"
 
 
 def test_search_joins_its_words(daemon: FakeDaemon, command_line: CommandLine) -> None:
@@ -209,10 +209,10 @@ def test_search_joins_its_words(daemon: FakeDaemon, command_line: CommandLine) -
     assert command_line.run("search", "bees").stdout == "1  wasps  Wasps\n    in bees\n"
     daemon.answers["GET", "/v1/search"] = ok({"items": [near, hit], "next": None})
     assert command_line.run("search", "bees").stdout == (
-        "1  wasps  Wasps\n    in bees\n\nClose in meaning\n2  hives  Hives\n"
+        "1  wasps  Wasps\n    in bees\n\nRelated notes\n2  hives  Hives\n"
     )
     daemon.answers["GET", "/v1/search"] = ok({"items": [near], "next": None})
-    assert command_line.run("search", "bees").stderr == "No node has these words.\n"
+    assert command_line.run("search", "bees").stderr == "No note has these words.\n"
 
 
 def test_search_shows_the_passage_that_is_near(
@@ -249,7 +249,7 @@ def test_resonant_tells_how_near(daemon: FakeDaemon, command_line: CommandLine) 
     assert result.stdout.splitlines()[1].split()[:3] == ["1", "0.88", "Wasps"]
     assert daemon.requests[0].query == {"threshold": "0.7", "limit": "20"}
     daemon.answers["GET", "/v1/nodes/bees/resonant"] = ok({"items": [], "next": None})
-    assert "No node is that close" in command_line.run("resonant", "bees").stderr
+    assert "No note is that close" in command_line.run("resonant", "bees").stderr
 
 
 def test_neighbours_tells_the_steps(

@@ -55,7 +55,7 @@ def test_add_reads_tags_and_links(
     }
     (batch,) = (each for each in daemon.requests if each.path == "/v1/batch")
     assert batch.query == {"links": "existing"}
-    assert "nowhere matches no node, or several" in result.stderr
+    assert "nowhere matches no note, or several" in result.stderr
 
 
 def test_add_takes_a_long_text(
@@ -90,7 +90,7 @@ def test_add_tells_of_a_near_duplicate(
 
     told = command_line.run("add", "Bees need a garden")
 
-    assert told.stderr == "A similar node exists: garden  A garden for bees\n"
+    assert told.stderr == "A similar note exists: garden  A garden for bees\n"
     assert told.exit_code == 0
     daemon.answers["GET", "/v1/search"] = problem(503, "The model is gone.")
     assert command_line.run("add", "Bees need a garden").exit_code == 0
@@ -105,7 +105,7 @@ def test_add_never_replaces_a_node(
     result = command_line.run("add", "Wasps", "--key", "bees")
 
     assert result.exit_code == 4
-    assert "The node bees already exists" in result.stderr
+    assert "The note bees already exists" in result.stderr
     assert daemon.nodes["bees"]["label"] == "Bees"
 
 
@@ -133,7 +133,7 @@ def test_add_under_an_absent_parent_makes_nothing(
     result = command_line.run("add", "Bees", "--parent", "garden")
 
     assert result.exit_code == 5
-    assert result.stderr == "Error: There is no node garden.\n"
+    assert result.stderr == "Error: There is no note garden.\n"
     assert daemon.nodes == {}
 
 
@@ -434,12 +434,12 @@ def test_pulse_tells_the_energy(daemon: FakeDaemon, command_line: CommandLine) -
     """One unit unless told otherwise; a negative one is wrong usage."""
     daemon.put("bees", "Bees")
 
-    assert command_line.run("pulse", "bees").stdout == "bees now has 2 ATP.\n"
+    assert command_line.run("pulse", "bees").stdout == "bees now has energy 2.\n"
     assert command_line.json("pulse", "bees", "--energy", "0.25") == {"atp": 1.25}
     assert command_line.run("pulse", "bees", "--energy", "-1").exit_code == 2
     daemon.put("wasps", "Wasps")
     told = command_line.run("pulse", "bees", "wasps").stdout
-    assert told == "bees now has 2 ATP.\nwasps now has 2 ATP.\n"
+    assert told == "bees now has energy 2.\nwasps now has energy 2.\n"
     assert command_line.run("pulse", "bees", "hornets").exit_code == 5
     refused = command_line.run("pulse", "bees", "--energy", "much")
     assert "'much' is not a valid number." in refused.stderr
