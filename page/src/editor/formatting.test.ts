@@ -24,6 +24,10 @@ test("a formula may begin after words, and end before them", () => {
 test("an empty line does not end an environment or a comment", () => {
   const formula = "$$\n\\begin{align}\na\n\nb\n\\end{align}\n\n$$";
   assert.deepEqual(found(/^Formula/, formula), [formula]);
+  assert.deepEqual(found(/^Formula/, "$$\na\n\nb_2\n$$ or$$\nc\n$$"), [
+    "$$\na\n\nb_2\n$$",
+    "$$\nc\n$$",
+  ]);
   assert.deepEqual(found(/^Comment/, "%%\na\n\nb\n%%\nc"), ["%%\na\n\nb\n%%"]);
   assert.deepEqual(found(/^Comment/, "a %% b\n%%\nc"), []);
 });

@@ -8,6 +8,7 @@ const INLINE = /^\$(?![\s$])(?:\\.|[^$\\\n`])+(?<!\s)\$(?!\d)/;
 /** Text within a formula may hold formulas. */
 const NESTED = /\\(?:text[a-z]*|[mh]box)\{(?:[^{}\n]|\{[^{}\n]*\})*\}/g;
 const TASK_OR_TABLE = /^\[.\] |^\s*\||--:? ?\|/;
+const LIKE_TEX = /^[^$]*[\\^_=]|^[\s>]*\$\$\s*$/;
 const LONGEST = 4000; // more would make long paragraphs slow
 
 const begins = ({ text, pos }: Line) => /^\$\$(?!.*\$\$)/.test(text.slice(pos));
@@ -19,20 +20,24 @@ const isOpen = (text: string) => count(text.replace(/`[^`]*`|\\./g, " "), "$$") 
 function readBlock(context: BlockContext, line: Line, from: number, before = ""): true {
   let to = from;
   let environments = count(before, "\\begin{") - count(before, "\\end{");
-  // An empty line ends it too, so that one that is not closed yet does not take all the text.
+  // An empty line before prose ends it too, so that one that is not closed yet does not take all the text.
   const goesOn = () =>
     line.pos < line.text.length ||
     (environments > 0 && to - from < LONGEST) ||
-    /^[\s>]*(?:\$\$\s*$|\\[a-z])/.test(context.peekLine());
+    LIKE_TEX.test(context.peekLine());
   do {
     const end = context.lineStart <= from ? -1 : line.text.indexOf("$$");
     if (end >= 0) {
-      const rest = line.text.slice(end + 2);
+      const after = line.text.slice(end + 2);
+      const rest = isOpen(after) ? after.slice(0, after.lastIndexOf("$$")) : after;
       to = context.lineStart + end + 2;
       context.addElement(context.elt("FormulaBlock", from, to));
       if (rest.trim() !== "") {
         const words = context.parser.parseInline(rest, to);
         context.addElement(context.elt("Paragraph", to, to + rest.length, words));
+      }
+      if (rest !== after) {
+        return readBlock(context, line, to + rest.length); // the next one begins in this line
       }
       context.nextLine();
       return true;
@@ -48,7 +53,7 @@ function readBlock(context: BlockContext, line: Line, from: number, before = "")
 const afterWords: LeafBlockParser = {
   finish: () => false,
   nextLine(context, line, leaf) {
-    if (!/[\\^=]/.test(line.text) || line.text.includes("$$")) {
+    if (!LIKE_TEX.test(line.text) || line.text.includes("$$")) {
       return false; // it may be a price, or it ends here
     }
     const { content, start } = leaf;
