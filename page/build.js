@@ -274,7 +274,7 @@ async function buildTests() {
     ...COMMON,
     entryPoints: ["src/**/*.test.ts"],
     platform: "node",
-    external: ["*/pdf_viewer.ts"], // it needs a browser
+    external: ["*/pdf_library.ts"], // it needs a browser
     supported: {},
     outdir,
     outExtension: { ".js": ".mjs" },

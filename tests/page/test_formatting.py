@@ -118,11 +118,11 @@ def test_a_diagram_follows_the_theme(page: Page) -> None:
 def test_pdfs_and_canvases_have_their_own_page(
     page: Page, notes: Api, tmp_path: Path
 ) -> None:
-    """A link leads to a page of a PDF. No viewer is loaded before it is needed."""
+    """A link leads to a page of a PDF. No library is loaded before it is needed."""
     put_note(notes, "cites", "See [[paper.pdf#page=12|the paper]].")
     link = show(page, "cites").get_by_role("link", name="the paper")
     expect(link).to_be_visible()
-    assert not re.search(r"pdf_|canvas_|html_block", " ".join(page.evaluate(LOADED)))
+    assert not re.search(r"pdf_|html_parser", " ".join(page.evaluate(LOADED)))
     assert len(page.frames) == 1
     link.click()
     viewer = page.locator(".file-viewer")

@@ -1,10 +1,8 @@
-// Shows a canvas, on the screen and on paper. It is loaded when a canvas is shown.
+// Shows a canvas, on the screen and on paper.
 
 import { element, withAttributes } from "./elements.ts";
 import type { Arrow, Canvas, Point } from "./json_canvas.ts";
 import { zoomFrame } from "./zooming.ts";
-
-export { parseCanvas } from "./json_canvas.ts";
 
 const PAPER = { width: 640, height: 820 };
 const MOST_SCALE = 2;

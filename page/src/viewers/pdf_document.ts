@@ -1,36 +1,21 @@
 // Opens a PDF with PDF.js and draws its pages. Its scripts, forms and links are never activated.
 
-import address from "worker:./pdf_worker.ts";
-import {
-  getDocument,
-  type PDFDocumentProxy,
-  type PDFPageProxy,
-  PDFWorker,
-} from "pdfjs-dist/legacy/build/pdf.mjs";
-import { PartNotLoaded } from "../shell/loading.ts";
+import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { loadPart, PartNotLoaded } from "../shell/loading.ts";
 import { ownScript } from "../shell/own_worker.ts";
 import { element } from "./elements.ts";
 import { words } from "./texts.ts";
 
 const MOST_PIXELS = 2 ** 23; // phones refuse much larger canvases
 
-/** Character maps and symbol fonts come as modules: a phone's content policy lets it fetch nothing. */
-class BundledData {
-  async fetch({ kind, filename }: { kind: string; filename: string }): Promise<Uint8Array> {
-    const files = await (kind === "cMapUrl" ? import("pdf:cmaps") : import("pdf:standard_fonts"));
-    const content = files.default[filename];
-    if (content === undefined) {
-      throw new Error(`${filename} is not bundled.`);
-    }
-    return Uint8Array.from(atob(content), (each) => each.charCodeAt(0));
-  }
-}
+export const loadPdfJs = () => loadPart(() => import("./pdf_library.ts"));
 
 /** It stays open until `signal` ends. Throws an error for people to read. */
 export async function openPdf(content: Blob, signal: AbortSignal): Promise<PDFDocumentProxy> {
+  const { BundledData, getDocument, PDFWorker, workerAddress } = await loadPdfJs();
   const data = await content.arrayBuffer();
   signal.throwIfAborted();
-  const port = new Worker(ownScript(address), { type: "module" });
+  const port = new Worker(ownScript(workerAddress), { type: "module" });
   const task = getDocument({
     data,
     worker: PDFWorker.create({ port, verbosity: 0 }),

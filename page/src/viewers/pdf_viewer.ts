@@ -1,8 +1,8 @@
-// Shows a PDF. Only the pages near the view are drawn. It is loaded when a PDF is shown.
+// Shows a PDF. Only the pages near the view are drawn.
 
-import { type PDFDocumentProxy, TextLayer } from "pdfjs-dist/legacy/build/pdf.mjs";
+import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { element, failure, withAttributes } from "./elements.ts";
-import { drawPage, openPdf } from "./pdf_document.ts";
+import { drawPage, loadPdfJs, openPdf } from "./pdf_document.ts";
 import { words } from "./texts.ts";
 import { zoomFrame } from "./zooming.ts";
 
@@ -130,6 +130,7 @@ async function fill(sheet: HTMLElement, pdf: PDFDocumentProxy, number: number): 
   sheet.replaceChildren(await drawPage(page, sheet.clientWidth * devicePixelRatio), container);
   sheet.style.setProperty("--ratio", `${width / height}`);
   sheet.style.setProperty("--total-scale-factor", `${viewport.scale * page.userUnit}`);
+  const { TextLayer } = await loadPdfJs();
   await new TextLayer({
     textContentSource: page.streamTextContent(),
     container,

@@ -1,6 +1,6 @@
-// Makes the elements of a block of HTML. It is loaded when a text has one.
+// Makes the elements of a block of HTML.
 
-import { type DefaultTreeAdapterMap, parseFragment } from "parse5";
+import type { DefaultTreeAdapterMap, parseFragment } from "parse5";
 import { element, withAttributes } from "../../viewers/elements.ts";
 import type { Embed, Target } from "../preview/addresses.ts";
 import { allowed } from "./allowlist.ts";
@@ -14,8 +14,17 @@ export interface References {
   embed(embed: Embed): Node | string;
 }
 
+export async function loadHtml() {
+  const parser = await import("./html_parser.ts");
+  return { htmlOf: htmlOf.bind(null, parser.parseFragment) };
+}
+
 /** Tags that are not allowed are shown as they are written. */
-export function htmlOf(source: string, references: References): (Node | string)[] {
+function htmlOf(
+  parse: typeof parseFragment,
+  source: string,
+  references: References,
+): (Node | string)[] {
   const written = (at?: { startOffset: number; endOffset: number } | null) =>
     at ? source.slice(at.startOffset, at.endOffset) : "";
 
@@ -44,6 +53,6 @@ export function htmlOf(source: string, references: References): (Node | string)[
     return [made];
   }
 
-  const { childNodes } = parseFragment(source, { sourceCodeLocationInfo: true });
+  const { childNodes } = parse(source, { sourceCodeLocationInfo: true });
   return childNodes.flatMap((node) => shown(node, 0));
 }

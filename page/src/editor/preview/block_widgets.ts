@@ -5,12 +5,10 @@ import { tellNotLoaded } from "../../shell/notice.tsx";
 import { followColourScheme } from "../../viewers/colour_scheme.ts";
 import { drawDiagram } from "../../viewers/diagrams.ts";
 import { element, failure, withAttributes } from "../../viewers/elements.ts";
-import type { References } from "../html/html_block.ts";
+import { loadHtml, type References } from "../html/html_block.ts";
 import { Embedded } from "./embedded.ts";
 import { leadingTo } from "./targets.ts";
 import { AbortableWidget, writeAt } from "./widgets.ts";
-
-export const loadHtml = () => import("../html/html_block.ts");
 
 export class HtmlBlock extends AbortableWidget {
   constructor(private readonly source: string) {

@@ -3,17 +3,16 @@
 import { EditorState, type Extension } from "@codemirror/state";
 import { EditorView } from "@codemirror/view";
 import type { NodeDocument } from "../../api/schema.ts";
-import { loadPart } from "../../shell/loading.ts";
 import { nameOf } from "../../shell/reading.ts";
 import { contentOf, type FileOfNode, viewerFor } from "../../thought/file.ts";
+import { canvasViewer } from "../../viewers/canvas_viewer.ts";
 import { failure } from "../../viewers/elements.ts";
+import { parseCanvas } from "../../viewers/json_canvas.ts";
+import { pdfViewer } from "../../viewers/pdf_viewer.ts";
 import { isDendron } from "../dendron.ts";
 import { directionOf } from "../direction.ts";
 import { words } from "../texts.ts";
 import { note } from "./state.ts";
-
-export const loadPdf = () => import("../../viewers/pdf_viewer.ts");
-export const loadCanvas = () => import("../../viewers/canvas_viewer.ts");
 
 export interface Nesting {
   node: NodeDocument;
@@ -47,9 +46,8 @@ export async function viewerOf(file: FileOfNode, at: string, nesting: Nesting): 
   try {
     const content = await contentOf(file, signal);
     if (viewerFor(node) === "pdf") {
-      return await (await loadPart(loadPdf)).pdfViewer(content, node.label, at, signal);
+      return await pdfViewer(content, node.label, at, signal);
     }
-    const { canvasViewer, parseCanvas } = await loadPart(loadCanvas);
     const canvas = parseCanvas(await content.text());
     return canvasViewer(canvas, node.label, (text) => nestedText(text, nesting), signal);
   } catch (error) {

@@ -6,15 +6,17 @@ import { Problem } from "../../api/client.ts";
 import type { NodeDocument } from "../../api/schema.ts";
 import { loadPart } from "../../shell/loading.ts";
 import { addressOfPicture, contentOf, fileOf, viewerFor, waysToShow } from "../../thought/file.ts";
+import { printedCanvas } from "../../viewers/canvas_viewer.ts";
 import { drawDiagram } from "../../viewers/diagrams.ts";
 import { element } from "../../viewers/elements.ts";
+import { parseCanvas } from "../../viewers/json_canvas.ts";
+import { pictureOfPage } from "../../viewers/pdf_viewer.ts";
+import { loadHtml } from "../html/html_block.ts";
 import { parser } from "../markdown_language.ts";
 import { dataPicture } from "../preview/addresses.ts";
-import { loadHtml } from "../preview/block_widgets.ts";
 import { loadLanguage } from "../preview/code_languages.ts";
 import { DEEPEST, embeddedText, labelOf, nodeCalled, onTheirWay } from "../preview/embedded.ts";
 import { embedOf } from "../preview/inline.ts";
-import { loadCanvas, loadPdf } from "../preview/nested.ts";
 import { partsOf } from "../preview/targets.ts";
 import { loadFormulas } from "../preview/widgets.ts";
 import { diagramOf, sourceOf } from "../sources.ts";
@@ -127,7 +129,7 @@ export class Embeds {
     }
     if (viewer === "pdf") {
       this.#bytes += content.size;
-      const page = await (await loadPart(loadPdf)).pictureOfPage(content, at).catch(unreadable);
+      const page = await pictureOfPage(content, at).catch(unreadable);
       return page && this.#picture(node.label + at, page);
     }
     return this.#picture(node.label, content);
@@ -154,7 +156,6 @@ async function embeddedCanvas(
   at: string,
   content: Blob,
 ): Promise<EmbeddedNote> {
-  const { parseCanvas, printedCanvas } = await loadPart(loadCanvas);
   const canvas = parseCanvas(await content.text());
   const texts = canvas.cards.map(({ text }) => text);
   return { node, place: node.key + at, texts, draw: (render) => printedCanvas(canvas, render) };
