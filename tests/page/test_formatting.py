@@ -95,7 +95,9 @@ def test_folding_and_reading_change_nothing(page: Page, notes: Api) -> None:
 def test_writing_between_widgets_keeps_their_source(page: Page, notes: Api) -> None:
     """After an insertion of several lines, the editor reads its elements back."""
     put_note(notes, "written", TEXT)
-    expect(show(page, "written", "!").locator("math").first).to_be_visible()
+    text = show(page, "written", "!")
+    expect(text.locator(".diagram img")).to_be_visible()
+    expect(text.locator("[aria-busy]")).to_have_count(0)  # no line moves any more
     page.keyboard.insert_text("one\ntwo")
     page.locator(".cm-line", has_text="So").click(position={"x": 1, "y": 10})
     page.keyboard.insert_text("three\nfour ")
