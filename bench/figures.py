@@ -113,7 +113,7 @@ _RELAY: Final = {
 }
 _BROWSER: Final = {
     "From opening until the graph view is drawn": "page opened, land there",
-    "Panning the land": "land while it is moved",
+    "Panning the graph view": "land while it is moved",
     "A keystroke appears on another device": (
         "letter typed, seen on another device's page"
     ),

@@ -68,7 +68,6 @@ export const de: Texts = {
   shell: {
     main: "Hauptnavigation",
     land: "Graph",
-    spaces: "Bereiche",
     tree: "Notizen",
     standing: "Sync-Status",
     notSaved: "Noch nicht gespeichert",
@@ -1340,8 +1339,6 @@ export const later: LaterTexts = {
     title: "Bereiche",
     personal: "Persönlich",
     personalMeans: "Dieser Bereich wird nie geteilt.",
-    shared: "Geteilte Bereiche",
-    about: "Notizen, die du mit anderen schreibst. Deinen persönlichen Bereich sehen sie nicht.",
     closedName: (id: string) => `Geschlossener Bereich ${id}`,
     closeIn: (space: string) => `${space}: verwandte Notizen`,
     shareFiles: {

@@ -66,7 +66,6 @@ export const en = {
   shell: {
     main: "Main navigation",
     land: "Graph",
-    spaces: "Spaces",
     tree: "Notes",
     standing: "Sync status",
     notSaved: "Not saved yet",
@@ -1329,8 +1328,6 @@ export const later = {
     title: "Spaces",
     personal: "Personal",
     personalMeans: "It is never shared.",
-    shared: "Shared spaces",
-    about: "Notes that you write with other people. They cannot see your personal space.",
     headline: "Your spaces.",
     headlineMore: "Each has its own notes and its own members.",
     whoReads: "Who can read this",

@@ -175,6 +175,9 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "encoding": ("nonsense", "rot13"),
     "below": (),
     "tree": ("", "oak"),
+    "derived": ("", "maybe", "2"),
+    "old": ("", "-1", "1.5", "9" * 30),
+    "new": ("", "-1", "1.5", "9" * 30),
     "written": ("", "maybe", "2"),
     "partial": ("", "maybe", "2"),
     "as_attachments": ("", "maybe", "2"),
@@ -292,6 +295,8 @@ EXAMPLES: Final = {
     "GET /v1/nodes/{key}/history": Example("a"),
     "GET /v1/nodes/{key}/history/{change}": Example("a", refusal=404),
     "POST /v1/nodes/{key}/history/{change}/restore": Example("a", refusal=404),
+    "GET /v1/nodes/{key}/diff": Example("a"),
+    "GET /v1/trash/{key}": Example("trashed"),
     "GET /v1/conflicts": Example(),
     "POST /v1/nodes/{key}/conflicts/{id}": Example(
         "a", document={"keep": "both"}, broken={"keep": (1, None, "all")}, refusal=404
@@ -373,6 +378,9 @@ EXAMPLES: Final = {
         document={"keys": ["a"], "to": "none/x"},
         refusal=404,
         broken={"keys": (1,), "paths": (1,), "to": (1, ""), "name": (1,)},
+    ),
+    "POST /v1/tree/delete": Example(
+        document={"keys": ["doomed"]}, broken={"keys": (1, None), "paths": (1, None)}
     ),
     "GET /v1/tree/folders": Example(),
     "POST /v1/tree/folders": Example(
@@ -501,6 +509,12 @@ EXAMPLES: Final = {
     "POST /v1/setup/words": Example(refusal=409),
     "POST /v1/setup/confirm": Example(
         document={"shown": "0", "answers": ["a", "b", "c"]}, refusal=409
+    ),
+    "POST /v1/setup/start": Example(document={}, refusal=409),
+    "GET /v1/recovery-phrase": Example(),
+    "POST /v1/recovery-phrase/show": Example(refusal=409),
+    "POST /v1/recovery-phrase/confirm": Example(
+        document={"answers": ["a", "b", "c"]}, refusal=409
     ),
     "POST /v1/setup/join": Example(document={"code": "7-orbit-ladder"}, refusal=409),
     "PUT /v1/setup/backup": Example(content=b"", refusal=409),

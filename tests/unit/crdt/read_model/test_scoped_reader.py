@@ -41,7 +41,9 @@ NOT_SCOPED: Final = {
     "minor_nodes",
     "pins",
     "trash_start_ms",
+    "trashed",
     "trends",
+    "unconfirmed_phrase",
     "undo_plan",
 }
 """Readings of the whole graph; no program may ask for them."""

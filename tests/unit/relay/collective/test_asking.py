@@ -63,7 +63,7 @@ async def test_the_relay_hears_only_cells(tmp_path: Path, dsn: str) -> None:
     assert levels
     assert all([*ids] == sorted(ids) for ids in levels)
     assert (len(asked), asked) == (SEARCHED, sorted(asked))
-    assert f"which {SEARCHED} of its {cells} cells" in what_it_reveals(cells)
+    assert f"which {SEARCHED} of its {cells} regions" in what_it_reveals(cells)
 
 
 @pytest.mark.parametrize(

@@ -62,7 +62,7 @@ def test_add_sends_the_path(daemon: FakeDaemon, command_line: CommandLine) -> No
 
     result = command_line.run("relay", "add", "/home/ada/drop")
 
-    assert daemon.requests[-1].document == {
+    assert daemon.requests[-2].document == {
         "path": str(Path("/home/ada/drop").absolute())
     }
     assert "on your other devices, too" in " ".join(result.stdout.split())
