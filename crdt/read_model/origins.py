@@ -146,7 +146,7 @@ def read_files(connection: apsw.Connection, prefix: str) -> list[tuple[str, Node
     source = prefix.partition("/")[0]
     rows = connection.execute(
         f"SELECT {_SOURCE} || '/' || {_ITEM}, key FROM node WHERE {_HAS_ORIGIN}"
-        f" AND state = 1 AND {_SOURCE} {'=' if source else '>'} ?"
+        f" AND +state = 1 AND {_SOURCE} {'=' if source else '>'} ?"
         f" AND (type = 'file' OR {_ITEM} LIKE '%.md')",
         (source,),
     )

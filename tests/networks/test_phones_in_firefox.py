@@ -98,8 +98,8 @@ def test_it_pairs_catches_offline_and_links_through_the_relay(lab: Lab) -> None:
 
         phone.go_to(lab.away)
         firefox.wait_for("Connected through your relay.")
-        firefox.go("say")
-        firefox.use(".say textarea", "On the train")
-        firefox.use("#say-new")
+        firefox.use(".tabs button:not([aria-expanded])")
+        firefox.use("dialog input", "On the train")
+        firefox.use("dialog .button-main")
         wait_until(lambda: len(home.labels()) == 3, 60)
         firefox.quit()

@@ -114,6 +114,8 @@ def test_a_device_joins_by_clicks(browser: Browser, tmp_path: Path) -> None:
         )
         expect(page.get_by_role("button", name="my other computer")).to_be_visible()
         keep_picture(page, "first-run-narrow-light")
+        page.get_by_text("Device name and passphrase").click()
+        page.get_by_label("Device name", exact=True).fill("Attic")
         page.get_by_role("button", name="my other computer").click()
         code = page.get_by_label("Pairing code")
         code.fill("7-orbit")
@@ -133,6 +135,7 @@ def test_a_device_joins_by_clicks(browser: Browser, tmp_path: Path) -> None:
         keep_picture(page, "folder-offer")
         page.get_by_role("button", name="Sync this folder").click()
         wait_until(lambda: read_files(tmp_path / "copy") == files)
+        assert daemon.api.get("/v1/status")["device"]["name"] == "Attic"
         expect(page.get_by_text("Put it on this computer")).to_have_count(0)
         expect(page.get_by_role("link", name="Close the roof").first).to_be_visible()
 

@@ -133,6 +133,7 @@ def test_regions_are_named_after_what_is_said_there(
     with signed_in(browser, full, WIDE, color_scheme="dark") as page:
         open_view(page, "Graph")
         land = page.get_by_role("group", name="Graph")
+        page.keyboard.press("Alt+b")
         regions = land.locator(".land-region")
         expect(regions.nth(1)).to_be_visible()
         keep_picture(page, "land-full-dark")

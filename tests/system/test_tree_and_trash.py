@@ -105,3 +105,24 @@ def test_a_diff_has_both_versions_whole():
         parts = diff_parts(old, new)
         assert "".join(each.text for each in parts if each.kind != "added") == old
         assert "".join(each.text for each in parts if each.kind != "removed") == new
+
+
+def test_a_deleted_folder_leaves_and_returns_on_both_devices(tmp_path):
+    """With its attachment, and without a question."""
+    folders = [tmp_path / each / "V" for each in ("here", "there")]
+    save_files(folders[0], FILES)
+    folders[1].mkdir(parents=True)
+    with devices(tmp_path, "laptop", "desk") as both:
+        for device, folder in zip(both, folders, strict=True):
+            content = {"path": str(folder), "source": "V"}
+            assert (
+                device.api.request("POST", "/v1/notes-folders", content).status == 201
+            )
+        wait_until(lambda: read_files(folders[1]) == FILES)
+        api = both[0].api
+
+        assert delete(api, paths=["V/A"]).status == 200
+        step = api.get("/v1/undo")["step"]
+        wait_until(lambda: not any((each / "A").exists() for each in folders))
+        assert api.request("POST", "/v1/undo", {"step": step}).status == 200
+        wait_until(lambda: all(read_files(each) == FILES for each in folders))

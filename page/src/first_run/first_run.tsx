@@ -1,13 +1,13 @@
 // The first start: a person without a home says how to begin.
 
-import { useState } from "preact/hooks";
+import { useContext, useState } from "preact/hooks";
 import { ask, type Problem } from "../api/client.ts";
 import { Button, Headline } from "../shell/pieces.tsx";
 import { Rings } from "../shell/rings.tsx";
 import { goInstead, type Place } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
-import { type DeviceContent, Trouble, Wishes } from "./form.tsx";
+import { type DeviceContent, DeviceWishes, Trouble, Wishes } from "./form.tsx";
 import { WithBackup, WithDevice, WithWords } from "./known_person.tsx";
 import { setup } from "./setup.ts";
 
@@ -16,16 +16,19 @@ const { ways } = texts.firstRun;
 
 export function FirstRun() {
   const [form, setForm] = useState<keyof typeof FORMS | null>(null);
+  const wishes = useState<DeviceContent>({});
   const Form = form && FORMS[form];
   return (
     <main class="first-run">
-      {Form ? <Form onBack={() => setForm(null)} /> : <Choices onForm={setForm} />}
+      <DeviceWishes.Provider value={wishes}>
+        {Form ? <Form onBack={() => setForm(null)} /> : <Choices onForm={setForm} />}
+      </DeviceWishes.Provider>
     </main>
   );
 }
 
 function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
-  const [wishes, setWishes] = useState<DeviceContent>({});
+  const [wishes] = useContext(DeviceWishes);
   const [problem, setProblem] = useState<Problem | null>(null);
   const start = (...first: Place) => {
     setProblem(null);
@@ -57,7 +60,7 @@ function Choices({ onForm }: { onForm: (form: keyof typeof FORMS) => void }) {
               {ways.words}
             </Button>
           </p>
-          <Wishes given={wishes} onGiven={setWishes} />
+          <Wishes />
         </>
       ) : (
         <p role="status">{setup.value && messageOf(setup.value, "detail")}</p>

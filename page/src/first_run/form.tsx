@@ -1,7 +1,7 @@
 // The form of one way to begin, with what all ways ask for.
 
-import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { type ComponentChildren, createContext } from "preact";
+import { useContext, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Problem } from "../api/client.ts";
 import type { NewcomerContent } from "../api/schema.ts";
 import { Field, Labelled, PRIVATE } from "../shell/field.tsx";
@@ -13,6 +13,9 @@ import { WORD_COUNT, wordsIn } from "./words.ts";
 
 /** What a person wants for the new device, whatever the way. */
 export type DeviceContent = Pick<NewcomerContent, "name" | "key_source" | "passphrase">;
+
+/** They stay when the person goes from one way to another. */
+export const DeviceWishes = createContext<[DeviceContent, (wishes: DeviceContent) => void]>([{}, () => undefined]);
 
 interface WayProps {
   title: string;
@@ -30,7 +33,7 @@ interface WayProps {
 export function Way({ title, more, action, canBegin = true, onBegin, onBack, children }: WayProps) {
   const [problem, setProblem] = useState<Problem | null>(null);
   const [isBusy, setBusy] = useState(false);
-  const [wishes, setWishes] = useState<DeviceContent>({});
+  const [wishes] = useContext(DeviceWishes);
   const pressed = useRef<Element | null>(null);
   useLayoutEffect(() => {
     if (problem !== null && pressed.current instanceof HTMLElement) {
@@ -57,7 +60,7 @@ export function Way({ title, more, action, canBegin = true, onBegin, onBack, chi
       <Headline more={more}>{title}</Headline>
       <fieldset disabled={isBusy}>
         {children}
-        <Wishes given={wishes} onGiven={setWishes} />
+        <Wishes />
       </fieldset>
       <Trouble problem={problem} />
       <p class="way-buttons">
@@ -104,7 +107,8 @@ export function WordsField({ value, onText }: { value: string; onText: (text: st
   );
 }
 
-export function Wishes({ given, onGiven }: { given: DeviceContent; onGiven: (wishes: DeviceContent) => void }) {
+export function Wishes() {
+  const [given, onGiven] = useContext(DeviceWishes);
   const [first = "key-file"] = setup.value?.key_sources ?? [];
   const lock = (passphrase: string) => {
     const { passphrase: _, key_source: __, ...others } = given;

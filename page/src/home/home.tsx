@@ -39,7 +39,7 @@ export function Home() {
           {words.commands}
         </Button>
       </p>
-      <Cards />
+      {(value || problem) && <Cards />}
       <ErrorLine problem={problem} onRetry={refresh} />
       <ul class="home-recent" aria-label={words.recent}>
         {value?.items.map((node) => (

@@ -1,6 +1,8 @@
 // The sidebar. Closed, it is a column of icons; in a narrow window, a bar at the top.
 
+import { useEffect, useState } from "preact/hooks";
 import { spaceId } from "../api/space.ts";
+import { Resting } from "../api/use_answer.ts";
 import { canEdit } from "../spaces/current.ts";
 import { texts } from "../texts/texts.ts";
 import { askForFolder, askForNote } from "../tree/arranging.ts";
@@ -26,6 +28,9 @@ const NEW_MENU = [
 ];
 
 export function Sidebar() {
+  // The daemon answers in turn, so the open screen asks first.
+  const [isStarting, setStarting] = useState(true);
+  useEffect(() => setStarting(false), []);
   return (
     <header class={hasTree.value ? "sidebar is-open" : "sidebar"}>
       <div class="sidebar-top">
@@ -68,7 +73,7 @@ export function Sidebar() {
           </>
         )}
       </div>
-      {hasTree.value && <Tree />}
+      <Resting.Provider value={isStarting}>{hasTree.value && <Tree />}</Resting.Provider>
       <nav class="sidebar-foot" aria-label={words.views}>
         <ScreenLink screen="graph" icon="graph" name={texts.shell.land} />
         {spaceId === null && (

@@ -704,7 +704,7 @@ export const de: Texts = {
     name: "Willkommen bei Fractality",
     promise: "Deine Notizen liegen verschlüsselt auf diesem Gerät. Es gibt kein Konto und keinen Server.",
     ways: {
-      folder: { name: "Ordner mit Notizen öffnen", how: "Ein Obsidian-Vault, ein Logseq-Graph oder ein Ordner mit Markdown-Dateien. Er bleibt, wo er ist." },
+      folder: { name: "Ordner mit Notizen öffnen", how: "Ein Obsidian-Vault, ein Logseq-Graph oder ein Ordner mit Markdown-Dateien. Die Dateien bleiben unverschlüsselt." },
       new: { name: "Leer beginnen", how: "Du kannst später einen Ordner hinzufügen oder Notizen importieren." },
       device: { name: "Mit meinem anderen Computer verbinden", how: "Gib den Kopplungscode ein, den er anzeigt." },
       backup: "Sicherung wiederherstellen",

@@ -704,7 +704,7 @@ export const en = {
     name: "Welcome to Fractality",
     promise: "Your notes are stored on this device, encrypted. There is no account and no server.",
     ways: {
-      folder: { name: "Open a folder of notes", how: "An Obsidian vault, a Logseq graph or any folder of Markdown files. It stays where it is." },
+      folder: { name: "Open a folder of notes", how: "An Obsidian vault, a Logseq graph or any folder of Markdown files. They stay plain, unencrypted files." },
       new: { name: "Start empty", how: "You can add a folder or import notes later." },
       device: { name: "Connect to my other computer", how: "Enter the pairing code that it shows." },
       backup: "Restore a backup",

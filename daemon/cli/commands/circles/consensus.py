@@ -25,6 +25,7 @@ from daemon.cli.commands.circles.opinions import ask_about_label, vote_on_text
 from daemon.cli.commands.completion import NODE_KEY, WHOLE_KEY
 from daemon.cli.exits import Exit
 from daemon.cli.output import Column, hint, print_fields, print_json, print_table
+from daemon.cli.paging import whole_list
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items, label_of
 from daemon.cli.text import many, number, safe_line, shell_word
@@ -168,7 +169,10 @@ def consensus(
     path = "consensus" if key is None else f"consensus/{quote(key, safe='')}"
     if part is not None:
         path = f"{path}/{part}"
-    answer = client.get(circle_path(chosen, path), {"q": search} if not key else None)
+    if key is None:
+        answer = whole_list(client, circle_path(chosen, path), {"q": search})
+    else:
+        answer = client.get(circle_path(chosen, path))
     if session.as_json:
         print_json(answer)
     elif key is None:
