@@ -2,6 +2,7 @@
 
 import json
 import os
+import select
 import subprocess
 
 import pytest
@@ -137,8 +138,10 @@ def test_an_author_at_a_terminal_is_asked_about_the_label(circle):
         stderr=subprocess.STDOUT,
     ) as process:
         printed = b""
-        for question, answer in ((b"Publish it?", b"y\n"), (b"[d]issent", b"d\n")):
+        for question, answer in ((b"Publish it?", b"y\n"), (b"[d]isagree", b"d\n")):
             while question not in printed:
+                if not select.select([process.stdout], [], [], 60)[0]:
+                    process.kill()  # it asks something else, and would wait forever
                 printed += (more := process.stdout.read1())
                 assert more, printed
             os.write(typing, answer)

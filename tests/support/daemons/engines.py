@@ -171,11 +171,15 @@ class Firefox(_WithActions):
         self._ask("WebDriver:PerformActions", actions=[source])
 
     def compose(self, reading: str, character: str) -> None:
+        self.value("""void (window.isComposed = false,
+            addEventListener("compositionend", () => isComposed = true))""")
         self._ask("Marionette:SetContext", value="chrome")
         steps = [[reading[: end + 1], False] for end in range(len(reading))]
         for step in (*steps, [character, True]):
             self._ask("WebDriver:ExecuteScript", script=_COMPOSE_IN_FIREFOX, args=step)
         self._ask("Marionette:SetContext", value="content")
+        # It comes from another process than the keys, which could overtake it.
+        wait_until(lambda: self.value("window.isComposed"), 60)
 
 
 class WebKit(_WithActions):
