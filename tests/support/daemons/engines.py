@@ -172,7 +172,7 @@ class Firefox(_WithActions):
 
     def compose(self, reading: str, character: str) -> None:
         self.value("""void (window.isComposed = false,
-            addEventListener("compositionend", () => isComposed = true))""")
+            addEventListener("compositionend", () => window.isComposed = true))""")
         self._ask("Marionette:SetContext", value="chrome")
         steps = [[reading[: end + 1], False] for end in range(len(reading))]
         for step in (*steps, [character, True]):
