@@ -119,10 +119,12 @@ class GraphClient:
         node_type: str | None = None,
         network: str | None = None,
         wait: float | None = None,
+        syntax: Literal["words", "operators"] = "words",
     ) -> list[shapes.SearchHit]:
         """Return the nodes that fit a text by words (`text`), by meaning or by both.
 
         `hybrid` uses words alone if the model needs more than `wait` seconds (0.3).
+        With `operators`, the text may have `"a phrase"`, `-word`, `tag:` and others.
         """
         return self.search_results(
             text,
@@ -131,6 +133,7 @@ class GraphClient:
             node_type=node_type,
             network=network,
             wait=wait,
+            syntax=syntax,
         ).items
 
     def search_results(
@@ -142,6 +145,7 @@ class GraphClient:
         node_type: str | None = None,
         network: str | None = None,
         wait: float | None = None,
+        syntax: Literal["words", "operators"] = "words",
     ) -> shapes.SearchList:
         """Search as `search` does; `cause` says why words alone were used."""
         query: Query = {
@@ -151,6 +155,7 @@ class GraphClient:
             "type": node_type,
             "network": network,
             "wait": None if wait is None else str(wait),
+            "syntax": None if syntax == "words" else syntax,  # older daemons refuse it
         }
         return self._ask(shapes.SearchList, "GET", "/v1/search", query=query)
 

@@ -169,12 +169,23 @@ class PassageDocument(msgspec.Struct, frozen=True):
     """The text in one line, without the signs of Markdown."""
 
 
+class MatchLocation(msgspec.Struct, frozen=True):
+    """Where a text matched."""
+
+    text: str
+    """The first words that matched, as they stand there."""
+    line: int | None
+    """In the body of a note, from 1."""
+    page: int | None = None
+    """In a PDF, from 1."""
+
+
 class SearchHit(msgspec.Struct, frozen=True):
     """A node that a search found."""
 
     node: NodeDocument
     found_by: Literal["words", "meaning", "both"]
-    """Whether it has the words, is close in meaning, or both."""
+    """`meaning` if it is close in meaning, `both` if it also has all words."""
     score: float
     resonance: float | None
     """Closeness of meaning, 0 to 1; null while embeddings are off."""
@@ -184,6 +195,10 @@ class SearchHit(msgspec.Struct, frozen=True):
     """Null if the label, or all of a short body, is nearer in meaning."""
     found_in: Literal["label", "text", "properties"] | None = None
     """What `highlight` is an excerpt of. That of a text has no signs of Markdown."""
+    location: MatchLocation | None = None
+    """Where `highlight` stands in the text of a note or an attachment."""
+    has_all_words: bool = False
+    """Whether it has all words in some form; always false with the mode `vector`."""
 
 
 class SearchList(msgspec.Struct, frozen=True):

@@ -17,6 +17,7 @@ from crdt.graph import energy
 from crdt.ids import EdgeId, NodeKey, edge_id, source_hash
 from crdt.index.adjacency import PRESENT, Adjacency
 from crdt.index.key_table import KeyTable
+from crdt.index.vocabulary import Vocabulary
 
 GHOST: Final = 0
 """An edge names the node, but no device has created it (or not yet)."""
@@ -33,6 +34,7 @@ class GraphIndex:
         """Start empty; position 0 of every column is unused."""
         self.keys = KeyTable()
         self.edges = Adjacency()
+        self.vocabulary = Vocabulary()
         self.states = bytearray(1)
         self.landmarks = array("d", [energy.EMPTY_LANDMARK])
         self.shares: dict[int, tuple[energy.Share, ...]] = {}

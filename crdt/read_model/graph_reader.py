@@ -8,6 +8,7 @@ by key.
 
 import sys
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from itertools import islice
 from typing import Final
 
@@ -69,7 +70,13 @@ from crdt.read_model.rows import (
 )
 from crdt.read_model.stream_history import Trend, read_history, read_trends
 from crdt.read_model.streams import Bucket, Point, mean_points
-from crdt.read_model.words.hits import Hit, find_hits
+from crdt.read_model.words.file_texts import unread_files
+from crdt.read_model.words.filters import Filter
+from crdt.read_model.words.hits import Hit, Search, Similarity
+from crdt.read_model.words.languages import are_english, sampled_bodies
+from crdt.read_model.words.names import labelled_like
+from crdt.read_model.words.operators import ParsedQuery, SearchCondition
+from crdt.read_model.words.text_search import TextSearch
 from crdt.store.bodies import body_updates_since, load_body
 from crdt.store.database import Database, StoreReader, store_errors
 from crdt.store.erasures import ErasureKind, all_pending
@@ -483,7 +490,7 @@ class GraphReader(StoreReader):
 
     def search(
         self,
-        query: str,
+        query: str | ParsedQuery,
         *,
         limit: int,
         now_ms: int,
@@ -494,23 +501,52 @@ class GraphReader(StoreReader):
         scopes: Sequence[NodeScope] = (),
         skip: int = 0,
         excerpts: bool = True,
+        similarity: Similarity | None = None,
     ) -> list[Hit]:
         """Return nodes that have the words of `query`, best first, after `skip` others.
 
         With `all_words` a node must have every word. Of equally relevant nodes, the one
-        with more energy comes first.
+        with more energy comes first. `scopes` must have what the query's operators are
+        `matching`.
         """
         chosen = [] if among is None else [ChosenNodes(numbers=among)]
         with store_errors():
-            return find_hits(
-                self._connection,
-                query,
-                range(skip, skip + limit),
+            search = Search(
+                self._texts,
+                self._index,
+                ParsedQuery(query) if isinstance(query, str) else query,
                 [NodeScope.of(node_type, network), *chosen, *scopes],
                 all_words=all_words,
-                excerpts=excerpts,
-                energy=lambda number: self._index.atp(number, now_ms),
+                similarity=similarity or Similarity(),
             )
+            return search.hits(range(skip, skip + limit), now_ms, excerpts=excerpts)
+
+    def matching(self, condition: SearchCondition) -> NodeScope:
+        """Return the nodes that the operators of a query allow."""
+        with store_errors():
+            return Filter(self._texts, self._index.vocabulary, self.tagged).scope(
+                condition
+            )
+
+    def has_title(self, title: str) -> bool:
+        """Whether a note or a file has exactly this title, whatever its case."""
+        with store_errors():
+            nodes = labelled_like(self._connection, title, with_files=True)
+        return any(node.label.casefold() == title.strip().casefold() for node in nodes)
+
+    def unread_files(self) -> list[tuple[int, str, object, object]]:
+        """Return the attachments whose text is not extracted; see `unread_files`."""
+        with store_errors():
+            return unread_files(self._connection)
+
+    def is_english(self) -> bool | None:
+        """Whether the notes are in English; None if there is too little to tell."""
+        with store_errors():
+            return are_english(sampled_bodies(self._connection))
+
+    @cached_property
+    def _texts(self) -> TextSearch:
+        return TextSearch(self._connection, is_scoped=not self._has_indexes)
 
     def tagged(self, tag: str) -> list[int]:
         """Return the numbers of the nodes with a tag or one below it, and no tags."""

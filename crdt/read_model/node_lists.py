@@ -50,6 +50,8 @@ class ChosenNodes(NodeScope, frozen=True):
     """A scope that has only some of its nodes, such as those with a tag."""
 
     numbers: Sequence[int] = ()
+    is_inverted: bool = False
+    """Whether it has all other nodes instead."""
 
 
 class ChangedNodes(NodeScope, frozen=True):
@@ -73,7 +75,8 @@ def scope_conditions(scopes: Iterable[NodeScope]) -> tuple[list[str], list[str]]
     values: list[str] = []
     for scope in scopes:
         if isinstance(scope, ChosenNodes):
-            conditions.append("node.id IN (SELECT value FROM json_each(?))")
+            operator = "NOT IN" if scope.is_inverted else "IN"
+            conditions.append(f"node.id {operator} (SELECT value FROM json_each(?))")
             values.append(json.dumps(scope.numbers))
         elif isinstance(scope, ChangedNodes):
             conditions.append(f"node.updated_ms >= {scope.since_ms:d}")
@@ -125,6 +128,20 @@ def read_by_key(
         (*values, limit),
     )
     return [to_node(row) for row in rows]
+
+
+def last_changed(
+    connection: apsw.Connection, scopes: Sequence[NodeScope], limit: int
+) -> list[int]:
+    """Return the numbers of the nodes in some scopes: notes first, then by time."""
+    conditions, values = scope_conditions(scopes)
+    rows = connection.execute(
+        "SELECT id FROM node"
+        f" WHERE {' AND '.join([f'+state = {VISIBLE}', *conditions])}"
+        f" ORDER BY {IS_WRITTEN} DESC, updated_ms DESC, id DESC LIMIT ?",
+        (*values, limit),
+    )
+    return [number for (number,) in rows]
 
 
 def read_liveliest(

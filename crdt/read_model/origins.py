@@ -25,6 +25,17 @@ IN_FOLDER: Final = (
 """The condition of SQL for nodes below a folder. It takes `folder/` twice."""
 
 
+def read_paths(connection: apsw.Connection) -> list[tuple[int, str]]:
+    """Return (number, path) of visible notes with a file, and of attachments."""
+    rows = connection.execute(
+        f"SELECT id, {_ITEM} FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} >= ''"
+        f" AND +state = 1 AND {_ITEM} LIKE '%.md' UNION ALL"
+        f" SELECT id, coalesce({_ITEM}, label) FROM node"
+        " WHERE type = 'file' AND type != 'thought' AND state = 1"
+    )
+    return [(number, str(path)) for number, path in rows]
+
+
 def read_origins(
     connection: apsw.Connection, source: str | None = None
 ) -> list[tuple[NodeKey, Origin]]:

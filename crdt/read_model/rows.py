@@ -240,6 +240,7 @@ def empty_nodes(connection: apsw.Connection, numbers: Iterable[int]) -> None:
     rows = [(number,) for number in numbers]
     connection.executemany(f"{EMPTY_NODES} WHERE id = ?", rows)
     connection.executemany("DELETE FROM node_text WHERE rowid = ?", rows)
+    connection.executemany("DELETE FROM file_text WHERE node = ?", rows)
 
 
 def insert_edges(

@@ -104,7 +104,10 @@ class Maintenance:
             if not has_older_texts(self._connection):
                 return False
         with self._writer.transaction():
-            return index_older_texts(self._connection, _INDEX_AT_ONCE)
+            has_more = index_older_texts(self._connection, _INDEX_AT_ONCE)
+        if not has_more:
+            self._writer.index.vocabulary.clear()
+        return has_more
 
     def weigh_energy(self, now_ms: int) -> bool:
         """Compute some energy anew that a removed device gave.

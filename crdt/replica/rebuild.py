@@ -48,6 +48,8 @@ _EMPTY_THE_READ_MODEL: Final = f"""
     UPDATE edge SET state = {REMOVED};
     DELETE FROM index_column;
     DELETE FROM index_change;
+    DELETE FROM file_text;
+    DELETE FROM file_chunk;
     INSERT INTO node_text (node_text) VALUES ('delete-all');
 """
 _LACKS_EDGES: Final = (

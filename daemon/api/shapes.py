@@ -191,11 +191,14 @@ class SearchQuery(Request, frozen=True):
     until: str | None = None
     """The first time of the last change that is too late."""
     all_words: bool = False
-    """With the mode `text`: only nodes that have every word."""
+    """A node that is found by its words must have all of them, in some form."""
     cursor: str | None = None
     wait: Annotated[float, msgspec.Meta(gt=0, le=30)] | None = None
     """The longest wait for the model, in seconds. By default `hybrid` waits 0.3 and
     then uses words alone; `vector` waits 60 and then fails."""
+    syntax: Literal["words", "operators"] = "words"
+    """With `operators`, `q` may have `"a phrase"`, `-word`, `OR`, `tag:`, `path:`,
+    `file:` and `[property:value]`."""
 
 
 class ResonantQuery(Request, frozen=True):

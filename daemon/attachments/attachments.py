@@ -122,6 +122,8 @@ class Attachments(RunningPart):
             changed=self._tell,
         )
         self.references: Final = References()
+        self.has_changes: Final = asyncio.Event()
+        """Set when a file has arrived or its node has changed; see `TextIndexer`."""
         self._deps = deps
         self._changed: dict[str, None] = {}
         self._is_changed = asyncio.Event()
@@ -143,6 +145,7 @@ class Attachments(RunningPart):
         self._listeners.append(listener)
 
     def _tell(self, *, has_new: bool = False) -> None:
+        self.has_changes.set()
         for listener in self._listeners:
             listener(has_new)
 
@@ -235,6 +238,7 @@ class Attachments(RunningPart):
         """Note a file that was added to the store in another way, as by an import."""
         self.local_files.note_whole(file.hash, file.size)
         self.exchange.added(file.hash)
+        self.has_changes.set()
 
     async def read(
         self, file: WantedFile, start: int, end: int
@@ -430,6 +434,8 @@ class Attachments(RunningPart):
             for file in released | corrected:
                 await self.exchange.forget(file)
             self._fetch({hash_of(each.hash) for each in found.values() if each})
+            if any(found.values()):
+                self.has_changes.set()
             if before != (after := set(self.references)):
                 self._tell(has_new=not after <= before)
 

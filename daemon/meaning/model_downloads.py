@@ -30,6 +30,8 @@ class ModelState(WithMessages, frozen=True):
     """Whether the settings say that search uses it."""
     cause: str | None
     """Why the last download failed."""
+    is_suggested: bool = False
+    """In the list: whether it fits the notes' language better than the wanted one."""
 
 
 class ModelDownloads:

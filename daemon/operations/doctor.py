@@ -6,6 +6,7 @@ Rule: `examine` changes nothing, shows no secret and works while a daemon runs.
 
 import os
 import shutil
+import subprocess
 import sys
 from collections.abc import Iterator, Mapping
 from getpass import getpass
@@ -215,7 +216,21 @@ def _meaning(config: Config) -> str:
     folder = find_model(config.model)
     if folder is None:
         return f"off: {off}; 'fractality model' lists the models"
-    return f"on; the model is in {folder}"
+    if _loads_onnxruntime():
+        return f"on; the model is in {folder}"
+    return (
+        f"on, with the slow encoder; the model is in {folder}. onnxruntime cannot be"
+        " loaded, so embedding takes about three times as long. It needs Python 3.14"
+        " or older, and is not built for Intel Macs or musl"
+    )
+
+
+def _loads_onnxruntime() -> bool:
+    """Try it in another process: a library that does not fit the machine may crash."""
+    command = sys.executable, "-P", "-c", "import onnxruntime"
+    environment = {**os.environ, "ORT_DISABLE_TELEMETRY": "1"}
+    ran = subprocess.run(command, env=environment, capture_output=True, check=False)  # noqa: S603  # ours
+    return ran.returncode == 0
 
 
 def _token(home: Path) -> str:

@@ -10,6 +10,7 @@ from typing import Final
 
 from crdt.errors import DamagedError, DiskFullError, NotAskableError, StoreError
 from crdt.read_model.stream_archive import archive_files, read_streams
+from crdt.read_model.words.file_texts import file_problems
 from crdt.store.database import (
     DATABASE_NAME,
     Connection,
@@ -49,6 +50,7 @@ _FORMER: Final = (
     " changes made before this device rejoined are missing. The daemon retries every"
     " hour, and deletes nothing in that folder."
 )
+_FILES_SHOWN: Final = 20
 _FAULTS_SHOWN: Final = 3
 _KEPT: Final[dict[KeySource, str]] = {
     "systemd-credential": "stored by systemd, which passes it to the service",
@@ -106,10 +108,28 @@ def examine_file(home: Path, key: bytes) -> Iterator[Finding]:
             yield check("pages", lambda: _pages(connection), RESTORE)
             yield check("writes", lambda: _writes(connection, marked), RESTORE)
             yield check("archive", lambda: _archive(connection, home), _ARCHIVE)
+            yield from _unsearched_files(connection)
             if former_stores(home):
                 yield check(
                     "former device", lambda: _former(connection, home, key), _FORMER
                 )
+
+
+def _unsearched_files(connection: Connection) -> Iterator[Finding]:
+    """Name the attachments whose text is not searched. That is no fault of the home."""
+    try:
+        with store_errors():
+            has_table = connection.table_exists(None, "file_text")
+            problems = file_problems(connection) if has_table else []
+    except StoreError:
+        return  # the check of the pages says what is wrong
+    if problems:
+        named = ", ".join(
+            f"{key} ({problem})" for key, problem in problems[:_FILES_SHOWN]
+        )
+        more = ", ..." if len(problems) > _FILES_SHOWN else ""
+        detail = f"{len(problems)} not searched, or only in part: {named}{more}"
+        yield Finding(ok=True, title="attachments", detail=detail)
 
 
 def _is_legacy(connection: Connection) -> bool:

@@ -16,6 +16,7 @@ from daemon.attachments.attachments import AttachmentDeps, Attachments, files_ke
 from daemon.attachments.file_store import FileStore
 from daemon.attachments.in_threads import AttachmentsInThreads
 from daemon.attachments.local_files import LocalFiles
+from daemon.attachments.text_indexer import TextIndexer
 from daemon.devices.mesh import Mesh
 from daemon.devices.presences import (
     Presences,
@@ -40,7 +41,7 @@ from daemon.wikilinks.link_reader import LinkReader
 from daemon.wikilinks.wikilinks import Wikilinks
 from daemon.wiring.store import OpenStore
 from fractality_client import platform
-from transport.lifetime import ended_with
+from transport.lifetime import ended_with, run_apart
 
 
 async def open_wikilinks(store: OpenStore, mesh: Mesh) -> Wikilinks:
@@ -161,7 +162,9 @@ async def open_attachments(store: OpenStore, mesh: Mesh) -> Attachments:
     files = Attachments(local_files, mesh, deps)
     store.listeners.append(files.committed)
     mesh.register(files.exchange)
-    return await store.parts.enter_async_context(files)
+    await store.parts.enter_async_context(files)
+    run_apart(store.parts, TextIndexer(owner, files, deps.reader).run())
+    return files
 
 
 async def open_erasing(store: OpenStore, files: Attachments) -> Erasing:

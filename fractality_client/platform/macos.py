@@ -110,6 +110,12 @@ def resident_bytes() -> int:
     return 0
 
 
+def used_memory() -> int:
+    import resource
+
+    return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss  # bytes on macOS
+
+
 def steady_ns() -> int:
     return time.clock_gettime_ns(time.CLOCK_MONOTONIC)
 

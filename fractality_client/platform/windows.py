@@ -161,6 +161,10 @@ def resident_bytes() -> int:
     return int(counters[2])
 
 
+def used_memory() -> int:
+    return resident_bytes()
+
+
 def steady_ns() -> int:
     return time.perf_counter_ns()
 

@@ -269,7 +269,7 @@ def test_search_finds_labels_and_bodies(api: Api) -> None:
 
     assert [hit["node"]["key"] for hit in hits] == ["s1", "s2"]
     fields = {"node", "found_by", "score", "resonance", "highlight", "passage"}
-    fields |= {"found_in"}
+    fields |= {"found_in", "location", "has_all_words"}
     assert all(hit.keys() == fields for hit in hits)
     assert hits[0]["score"] >= hits[1]["score"]
     assert (hits[0]["resonance"], "<mark>" in hits[0]["highlight"]) == (None, True)

@@ -52,7 +52,7 @@ class PassageChange(msgspec.Struct, frozen=True):
     """Theirs, concatenated."""
 
 
-def cut(body: str) -> list[Passage]:
+def cut(body: str, limit: int = MAX_PASSAGES) -> list[Passage]:
     """Return the first passages of a body; none if it is no longer than one.
 
     A passage ends with a paragraph if it can, so most of them stay as they are when the
@@ -60,7 +60,7 @@ def cut(body: str) -> list[Passage]:
     """
     found: list[Passage] = []
     start = 0
-    while start < len(body) and len(found) < MAX_PASSAGES:
+    while start < len(body) and len(found) < limit:
         some = body[start : start + PASSAGE_BYTES].encode()[:PASSAGE_BYTES]
         window = some.decode(errors="ignore")
         if start + len(window) < len(body):
@@ -163,8 +163,8 @@ def read_passage(
     stored = connection.execute(
         "SELECT text_hash FROM passage WHERE id = ?", (_rows(model, 0)[0] + number,)
     ).fetchone()
-    passages = cut(load_body(connection, number >> PLACE_BITS, 1).text())
     place = number % MAX_PASSAGES
+    passages = cut(load_body(connection, number >> PLACE_BITS, 1).text(), place + 2)
     if stored is None or place >= len(passages):
         return None
     found = passages[place]

@@ -19,8 +19,9 @@ from crdt.index.passage_index import PLACE_BITS
 from crdt.read_model.meaning.passages import MODEL_SHIFT
 from crdt.read_model.node_lists import scope_conditions
 
-FEW_VECTORS: Final = 10_000
-"""So many are all ranked. Of more, the signs choose at most so many candidates."""
+FEW_VECTORS: Final = 2_000
+"""So many are all ranked. Of more, the signs choose candidates."""
+_MOST_CANDIDATES: Final = 10_000
 CANDIDATES: Final = 400
 CANDIDATE_DIVISOR: Final = 1_000
 """The signs choose `CANDIDATES` at first, or one in so many vectors if that is more."""
@@ -97,7 +98,7 @@ def nearest_vectors(
         return _ranked(connection, table, query, "vectors", limit)
     count = max(CANDIDATES, total // CANDIDATE_DIVISOR, 4 * limit)
     enough = count // 2  # among fewer, the signs would miss some of the nearest
-    while count <= FEW_VECTORS:
+    while count <= min(total, _MOST_CANDIDATES):
         found = rank_vectors(connection, table, query, candidates(count))
         if len(found) >= limit and sum(each.compared for each in found) >= enough:
             return found[:limit]

@@ -1,4 +1,4 @@
-"""The search by words: terms, their index, and the ranking.
+"""The search by words: terms, their index, operators, and the ranking.
 
-Read first: `text_search`.
+Read first: `hits`.
 """

@@ -1,35 +1,56 @@
-"""Answers a search by words: the best nodes, each with an excerpt."""
+"""Answers a search: one ranking by words and meaning, with an excerpt for each hit.
 
-import heapq
-import re
-from collections.abc import Callable, Sequence
-from typing import Final, Literal, TypeAlias
+Rule: the order does not depend on the page that is asked for.
+"""
 
-import apsw
+from collections.abc import Mapping, Sequence
+from typing import Final
+
 import msgspec
 
 from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
+from crdt.index.graph_index import VISIBLE, GraphIndex
+from crdt.read_model.node_lists import ChosenNodes, last_changed
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.plain_text import lines_around, plain_text, without_pictures
-from crdt.read_model.words.text_index import file_name, properties
-from crdt.read_model.words.text_search import (
-    Fit,
-    SoughtWord,
-    find_matches,
-    first_place,
+from crdt.read_model.words.excerpts import (
+    Excerpt,
+    file_excerpt,
     highlight,
-    parts,
-    words,
+    note_excerpt,
 )
-from crdt.store.bodies import load_body
-from crdt.unicode_forms import normalized
+from crdt.read_model.words.file_texts import chunk_at
+from crdt.read_model.words.operators import ParsedQuery
+from crdt.read_model.words.query_words import any_of, content_words, query_words
+from crdt.read_model.words.relevance import Occurrences, Relevance, Scorer, Tier
+from crdt.read_model.words.terms import count_terms
+from crdt.read_model.words.text_index import (
+    body_of,
+    file_name,
+    properties,
+    update_vocabulary,
+)
+from crdt.read_model.words.text_search import (
+    CANDIDATES,
+    MOST_SCORED,
+    TextSearch,
+    rarest,
+)
+from crdt.read_model.words.word_forms import WordForms
 
-FoundIn: TypeAlias = Literal["label", "text", "properties"]
-_LEAST: Final = 0.01
-_BRACKETS: Final = re.compile(r"[\[\]()<>|`]")
-_REACH: Final = 400
-"""Characters of Markdown around a match that are enough for an excerpt."""
+_LEAST_SCORE: Final = 0.001
+_READ_FOR_HEADINGS: Final = 12
+
+
+class Similarity(msgspec.Struct, frozen=True):
+    """What the search by meaning has found."""
+
+    resonances: Mapping[str, float] = {}
+    """Of the nearest nodes, by key."""
+    threshold: float = 0.0
+    """The least resonance of a hit that has none of the words."""
+    weight: float = 0.5
+    """See `meaning_weight`."""
 
 
 class Hit(msgspec.Struct, frozen=True):
@@ -37,75 +58,177 @@ class Hit(msgspec.Struct, frozen=True):
 
     node: Node
     score: float
-    """The relevance, above 0 and at most 1."""
-    highlight: str | None
-    """HTML excerpt with the words found in `mark` elements."""
-    found_in: FoundIn | None
-    """What it is an excerpt of."""
-    fit: Fit
+    """Above 0 and at most 1; a later hit never has a higher one."""
+    has_all_words: bool
+    coverage: float
+    """See `Relevance`."""
+    excerpt: Excerpt | None = None
+
+    @property
+    def highlight(self) -> str | None:
+        """The excerpt as HTML, with the words in `mark` elements."""
+        return None if self.excerpt is None else self.excerpt.html
+
+
+class _Candidate(msgspec.Struct, frozen=True):
     number: int
+    node: Node
+    found: Occurrences
+    relevance: Relevance
 
 
-def find_hits(
-    connection: apsw.Connection,
-    query: str,
-    page: range,
-    scopes: Sequence[NodeScope],
-    *,
-    all_words: bool,
-    excerpts: bool,
-    energy: Callable[[int], float],
-) -> list[Hit]:
-    """Return the nodes that have some places in the ranking."""
-    wanted, limit = words(query), page.stop
-    if not wanted:
-        return []
-    found = find_matches(connection, wanted, limit, scopes, all_words=all_words)
-    if not found and (wanted := parts(wanted)):
-        found = find_matches(connection, wanted, limit, scopes, all_words=all_words)
+class Search:
+    """One search for a text among the nodes of some scopes."""
 
-    def rank(number: int) -> tuple[float, ...]:
-        fit, share = found[number]
-        # Those without relevance keep their order, so that pages do not overlap.
-        return (-fit, -share, -energy(number), -number) if share else (1,)
+    def __init__(
+        self,
+        texts: TextSearch,
+        index: GraphIndex,
+        query: ParsedQuery,
+        scopes: Sequence[NodeScope],
+        *,
+        all_words: bool,
+        similarity: Similarity,
+    ) -> None:
+        """The scopes include the condition of the query."""
+        text = query.text
+        update_vocabulary(texts.connection, index.vocabulary)
+        self._texts, self._index, self._scopes = texts, index, scopes
+        self._key = text.strip()
+        self._lists_all = not query.has_plain_words
+        self._similarity = similarity
+        forms = WordForms(index.vocabulary)
+        self._words = query_words(text, forms, texts.count)
+        is_strict = len(self._words) == 1 or (all_words and not self._lists_all)
+        self._sufficient = [] if is_strict else content_words(self._words, forms)
+        """A node with one of these is a partial match."""
+        self._scorer = Scorer(
+            text, self._words, index.states.count(VISIBLE), similarity.weight
+        )
+        self._every = " AND ".join(word.expression for word in self._words)
+        self._bodies: dict[int, str] = {}
 
-    hits: list[Hit] = []
-    for number in heapq.nsmallest(limit, found, key=rank)[page.start :]:
-        node, (fit, share) = read_node(connection, number), found[number]
-        if node is not None and node.deleted_ms is None:
-            score = (fit + share if share else _LEAST) / len(Fit)
-            shown = _excerpt(connection, number, node, wanted) if excerpts else None
-            excerpt, found_in = shown or (None, None)
-            hits.append(Hit(node, score, excerpt, found_in, fit, number))
-    return hits
+    def hits(self, page: range, now_ms: int, *, excerpts: bool) -> list[Hit]:
+        """Return the hits at some places of the ranking."""
+
+        def order(each: _Candidate) -> tuple[float, ...]:
+            energy = self._index.atp(each.number, now_ms)
+            return each.relevance.tier, each.relevance.score, energy, each.number
+
+        similarity = self._similarity
+        close = [
+            self._index.keys.number(key)
+            for key, resonance in similarity.resonances.items()
+            if resonance >= similarity.threshold
+        ]
+        ranked = self._scored([*dict.fromkeys([*self._by_words(), *close])])
+        ranked.sort(key=order, reverse=True)
+        for each in ranked[:_READ_FOR_HEADINGS]:
+            if each.relevance.has_all_words and each.found.body:
+                self._scorer.add_headings(each.relevance, self._body(each))
+        ranked.sort(key=order, reverse=True)
+        shown = [
+            (each, _score(each.relevance)) for each in ranked[page.start : page.stop]
+        ]
+        if len(ranked) < page.stop:
+            numbers = [
+                *dict.fromkeys([e.number for e in ranked] + self._rest(page.stop))
+            ]
+            rest = numbers[max(page.start, len(ranked)) : page.stop]
+            shown += [(each, _LEAST_SCORE) for each in self._scored(rest)]
+        return [
+            Hit(
+                each.node,
+                score,
+                each.relevance.has_all_words or self._lists_all,
+                each.relevance.coverage,
+                self._excerpt(each) if excerpts else None,
+            )
+            for each, score in shown
+        ]
+
+    def _by_words(self) -> list[int]:
+        """Return the candidates for the ranking."""
+        texts, words, scopes = self._texts, self._words, self._scopes
+        if not words:
+            return []
+        found = texts.newest(self._every, scopes, CANDIDATES)
+        if len(found) == CANDIDATES:  # else these include all names and phrases
+            whole = " AND ".join(e.without_short_prefix().expression for e in words)
+            best = texts.best(whole, scopes)
+            found = [*dict.fromkeys(best + found)][:CANDIDATES]
+            found += texts.named(self._scorer.typed, scopes)
+            if number := self._index.keys.number(self._key):
+                found += texts.newest(
+                    self._every, [*scopes, ChosenNodes(numbers=[number])]
+                )
+        elif self._sufficient:
+            found += texts.best(any_of(rarest(self._sufficient)), scopes)
+        return found
+
+    def _rest(self, limit: int) -> list[int]:
+        """Return all matches up to a limit, those with all words first."""
+        expressions = [self._every] if self._words else []
+        if self._sufficient:
+            expressions.append(any_of(self._sufficient))
+        found: dict[int, None] = {}
+        for expression in expressions:
+            if len(found) < limit:
+                best = self._texts.best(expression, self._scopes, limit)
+                if len(best) == MOST_SCORED:
+                    best += self._texts.newest(expression, self._scopes, limit)
+                found |= dict.fromkeys(best)
+        if self._lists_all:
+            found |= dict.fromkeys(
+                last_changed(self._texts.connection, self._scopes, limit)
+            )
+        return [*found]
+
+    def _scored(self, numbers: Sequence[int]) -> list[_Candidate]:
+        occurrences = self._texts.occurrences(self._words, numbers)
+        resonances = self._similarity.resonances
+        # A node that is not among the nearest is about as far as the last of them.
+        farthest = min(resonances.values(), default=0.0)
+        candidates = []
+        for number in numbers:
+            node = read_node(self._texts.connection, number)
+            if node is not None and node.deleted_ms is None:
+                found = occurrences.get(number) or Occurrences()
+                resonance = resonances.get(node.key, farthest)
+                relevance = self._scorer.relevance(node, found, resonance)
+                candidates.append(_Candidate(number, node, found, relevance))
+        return candidates
+
+    def _body(self, hit: _Candidate) -> str:
+        if hit.number not in self._bodies:
+            self._bodies[hit.number] = body_of(
+                self._texts.connection, hit.number, hit.node
+            )
+        return self._bodies[hit.number]
+
+    def _excerpt(self, hit: _Candidate) -> Excerpt | None:
+        """Return an excerpt of the label if that has the words, else of the text."""
+        found, matcher = hit.found, self._scorer.matcher
+        if found.body.keys() - found.label.keys() and (
+            shown := self._text_excerpt(hit)
+        ):
+            return shown
+        if found.label and (html := highlight(hit.node.label, matcher)):
+            return Excerpt(html, "label")
+        lines = [*properties(hit.node), file_name(hit.node)] if found.properties else []
+        marked = (highlight(line, matcher) for line in lines)
+        return next((Excerpt(each, "properties") for each in marked if each), None)
+
+    def _text_excerpt(self, hit: _Candidate) -> Excerpt | None:
+        offset, matcher = self._scorer.best_offset(hit.found.body), self._scorer.matcher
+        if shown := note_excerpt(self._body(hit), offset, matcher):
+            return shown
+        offset -= count_terms(self._body(hit))  # a file's text follows the body
+        chunk = chunk_at(self._texts.connection, hit.number, offset)
+        if chunk is None:
+            return None
+        return file_excerpt(chunk.text, offset - chunk.first_term, matcher, chunk.page)
 
 
-def _excerpt(
-    connection: apsw.Connection, number: int, node: Node, wanted: Sequence[SoughtWord]
-) -> tuple[str, FoundIn] | None:
-    """Return an excerpt of the label if that has the words, else of the text."""
-    in_label = highlight(node.label, wanted)
-    if in_label and all(highlight(node.label, [word]) for word in wanted):
-        return in_label, "label"
-    text = load_body(connection, number, 1).text() if node.has_body else ""
-    if found := _text_excerpt(normalized("NFC", text), wanted):
-        return found, "text"
-    if in_label:
-        return in_label, "label"
-    lines = [*properties(node), file_name(node)]
-    excerpts = (highlight(line, wanted) for line in lines)
-    return next(((each, "properties") for each in excerpts if each), None)
-
-
-def _text_excerpt(text: str, wanted: Sequence[SoughtWord]) -> str | None:
-    at = first_place(text, wanted)
-    if at is None:
-        return None
-    start, end = lines_around(text, at, at + _REACH // 2, _REACH)
-    piece = text[start:end]
-    # The words may stand where no reader sees them, as in the address of a link.
-    forms = without_pictures(piece), piece, _BRACKETS.sub(" ", piece)
-    for shown in map(plain_text, forms):
-        if (begin := first_place(shown, wanted)) is not None:
-            return highlight(shown, wanted, begin) or highlight(shown, wanted)
-    return None
+def _score(relevance: Relevance) -> float:
+    return max(_LEAST_SCORE, (relevance.tier + min(1.0, relevance.score)) / len(Tier))

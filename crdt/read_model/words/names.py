@@ -7,7 +7,7 @@ import apsw
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.text_search import words
+from crdt.read_model.words.query_words import phrase, typed_words
 
 _MOST: Final = 200
 _MOST_DELETED: Final = 2_000
@@ -38,19 +38,21 @@ def mentioning(
     connection: apsw.Connection, name: str, limit: int = -1
 ) -> list[NodeKey]:
     """Return the nodes with the words of a name in their text or their properties."""
-    terms = " ".join(term for word in words(name) for term in word.terms)
+    terms = " ".join(term for word in typed_words(name) for term in word)
     if not terms:
         return []
     rows = connection.execute(
         "SELECT node.key FROM node_text JOIN node ON node.id = node_text.rowid"
-        " WHERE node_text MATCH ? LIMIT ?",
+        " WHERE node_text MATCH ?"
+        # The text of a file has no links.
+        " AND (node.has_body OR node.id NOT IN (SELECT node FROM file_text)) LIMIT ?",
         (f'{{body properties}} : "{terms}"', limit),
     )
     return [NodeKey(str(key)) for (key,) in rows]
 
 
 def _labelled(connection: apsw.Connection, name: str, condition: str) -> list[Node]:
-    every = " AND ".join(f'"{" ".join(word.terms)}"' for word in words(name))
+    every = " AND ".join(map(phrase, typed_words(name)))
     if not every:
         return []
     rows = connection.execute(_LABELLED.format(condition), (f"label : ({every})",))

@@ -20,6 +20,7 @@ import msgspec
 
 from crdt.unicode_forms import normalized
 
+LONGEST_WORD: Final = 48
 _SIGN: Final = "\ue000"
 """A term for a sign begins with this character, which SQLite takes for a letter. Then
 comes the code point of the sign."""
@@ -28,9 +29,11 @@ _SIGNS: Final = re.compile(
     r"(?:(?<=[+$<=>])|(?<=\.)(?<![\w.].)(?=\w)|(?<=[#@])(?=\w)|(?<=\w[#%]))"
 )
 """ASCII signs that are terms. Some are so only beside a word."""
+_DIGIT_OR_SIGN: Final = re.compile(f"[0-9{_SIGN}]")
 _PIECE: Final = re.compile(r"\S+")
 _ASCII_TERM: Final = re.compile(rf"[A-Za-z0-9]+|{_SIGNS.pattern}")
 _FORM: Final = re.compile(r"[^\x00-/:-@\[-`{-\x7f]+")
+_IN_TERM: Final = bytes(_FORM.match(chr(byte)) is not None for byte in range(256))
 _WITHOUT_SPACES: Final = (
     "[\u0e00-\u109f\u1100-\u11ff\u1780-\u17ff\u1950-\u19ff\u1a20-\u1aaf\u1b00-\u1b7f"
     "\u3005-\u3007\u3040-\u31ff\u3400-\u9fff\ua000-\ua4cf\ua980-\ua9ff\uaa60-\uaa7f"
@@ -99,9 +102,20 @@ def term_forms(text: str) -> list[str]:
     return _FORM.findall(index_text(text).lower())
 
 
+def count_terms(text: str) -> int:
+    """Return the number of `term_forms`, several times as fast."""
+    prepared = f" {index_text(text)}".encode(errors="replace")
+    return prepared.translate(_IN_TERM).count(b"\0\1")
+
+
 def is_word(form: str) -> bool:
     """Whether a term can be the beginning of another: it is no sign or lone letter."""
     return not form.startswith(_SIGN) and not _lone_letter().match(form)
+
+
+def has_forms(form: str) -> bool:
+    """Whether a term can be inflected or misspelled, unlike a number or an id."""
+    return 1 < len(form) <= LONGEST_WORD and not _DIGIT_OR_SIGN.search(form)
 
 
 @cache

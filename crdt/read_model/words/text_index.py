@@ -3,6 +3,7 @@
 The index is derived, like all rows, and keeps only the terms of a text.
 """
 
+import threading
 from collections.abc import Iterable
 from typing import Any, Final
 
@@ -10,8 +11,10 @@ import apsw
 
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import DEFAULT_NETWORK, DEFAULT_NODE_TYPE, Node
+from crdt.index.vocabulary import Vocabulary
 from crdt.read_model.rows import read_node
-from crdt.read_model.words.terms import index_text
+from crdt.read_model.words.file_texts import current_file_texts
+from crdt.read_model.words.terms import has_forms, index_text, term_forms
 from crdt.store.bodies import load_body
 
 ALL_INDEXED: Final = "DELETE FROM setting WHERE name = 'unindexed texts'"
@@ -22,44 +25,89 @@ _MERGED_PAGES: Final = 32
 """Written at once, in about 2 ms."""
 _CHANGES_IF_NONE: Final = 1
 """SQLite counts the command itself as one (documentation of FTS5, "merge")."""
+_UPDATING: Final = threading.Lock()
 _UNINDEXED: Final = "SELECT value FROM setting WHERE name = 'unindexed texts'"
 
 
 def replace_texts(
     connection: apsw.Connection, rows: Iterable[tuple[int, Node, str]], *, are_new: bool
-) -> None:
-    """Index (row number, node, body) for text search; hidden nodes are left out."""
+) -> list[str]:
+    """Index (row number, node, body) for text search; hidden nodes are left out.
+
+    Returns the indexed texts, which the `Vocabulary` needs after the commit.
+    """
     texts = list(rows)
     if not texts:
-        return
+        return []
+    extracted: dict[int, str] = {}
     if not are_new:
         connection.executemany(
             "DELETE FROM node_text WHERE rowid = ?", [(number,) for number, *_ in texts]
         )
+        extracted = current_file_texts(connection, {n: node for n, node, _ in texts})
+    indexed = [
+        (
+            number,
+            index_text(node.label),
+            index_text(f"{body}\n{extracted[number]}" if number in extracted else body),
+            index_text(_indexed_properties(node)),
+        )
+        for number, node, body in texts
+        if node.deleted_ms is None
+    ]
     connection.executemany(
         "INSERT INTO node_text (rowid, label, body, properties) VALUES (?, ?, ?, ?)",
-        [
-            (
-                number,
-                index_text(node.label),
-                index_text(body),
-                index_text(_indexed_properties(node)),
-            )
-            for number, node, body in texts
-            if node.deleted_ms is None
-        ],
+        indexed,
     )
+    return [text for row in indexed for text in row[1:]]
 
 
-def index_again(connection: apsw.Connection, numbers: Iterable[int]) -> None:
-    """Index some nodes anew, in the caller's transaction."""
+def index_again(connection: apsw.Connection, numbers: Iterable[int]) -> list[str]:
+    """Index some nodes anew, in the caller's transaction; see `replace_texts`."""
     nodes = [(number, read_node(connection, number)) for number in numbers]
     texts = [
-        (number, node, load_body(connection, number, 1).text() if node.has_body else "")
+        (number, node, body_of(connection, number, node))
         for number, node in nodes
         if node is not None
     ]
-    replace_texts(connection, texts, are_new=False)
+    return replace_texts(connection, texts, are_new=False)
+
+
+def body_of(connection: apsw.Connection, number: int, node: Node) -> str:
+    """Return the body of a node, empty if it has none."""
+    return load_body(connection, number, 1).text() if node.has_body else ""
+
+
+def update_vocabulary(connection: apsw.Connection, vocabulary: Vocabulary) -> None:
+    """Bring the vocabulary up to date, through the connection of a reader."""
+    with _UPDATING:
+        if not vocabulary.is_loaded:
+            vocabulary.is_loaded = True  # first, so that no commit is missed
+            try:
+                vocabulary.add(filter(has_forms, _indexed_terms(connection)))
+            except BaseException:
+                vocabulary.clear()
+                raise
+        terms = {
+            term for text in vocabulary.take_pending() for term in term_forms(text)
+        }
+        vocabulary.add(filter(has_forms, terms))
+
+
+def _indexed_terms(connection: apsw.Connection) -> list[str]:
+    connection.pragma("query_only", 0)
+    try:
+        connection.execute(
+            "CREATE VIRTUAL TABLE IF NOT EXISTS temp.term"
+            " USING fts5vocab(main, node_text, row)"
+        )
+    finally:
+        connection.pragma("query_only", 1)
+    terms: str | None = connection.execute(
+        "SELECT group_concat(term, ' ') FROM temp.term"
+        " WHERE term >= 'a' AND term NOT GLOB '*[0-9]*'"
+    ).get
+    return (terms or "").split()
 
 
 def index_older_texts(connection: apsw.Connection, count: int) -> bool:
@@ -119,7 +167,7 @@ def properties(node: Node) -> list[str]:
         lines.append(node.network)
     if node.metadata:
         shown = shown_metadata(node.metadata)
-        lines += [f"{name}: {_words_of(value)}" for name, value in shown.items()]
+        lines += [f"{name}: {value_text(value)}" for name, value in shown.items()]
     return lines
 
 
@@ -139,17 +187,17 @@ def _indexed_properties(node: Node) -> str:
     return "\n".join(lines)
 
 
-def _words_of(value: Any) -> str:
+def value_text(value: Any) -> str:
     """Return a metadata value as text, without the signs of JSON."""
     match value:
         case str():
             return value
         case dict():
             return ", ".join(
-                f"{name}: {_words_of(each)}" for name, each in value.items()
+                f"{name}: {value_text(each)}" for name, each in value.items()
             )
         case list():
-            return ", ".join(map(_words_of, value))
+            return ", ".join(map(value_text, value))
         case None:
             return ""
         case _:

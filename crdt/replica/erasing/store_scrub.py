@@ -64,6 +64,7 @@ class StoreScrub:
                 if last is not None:
                     return replace(progress, last_block=last)
             case ScrubStage.INDEX_BEGIN:
+                self._writer.index.vocabulary.clear()
                 merge_all_texts(self._connection, is_first=True)
             case ScrubStage.INDEX:
                 if merge_all_texts(self._connection, is_first=False):

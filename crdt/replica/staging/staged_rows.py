@@ -64,6 +64,7 @@ class StagedRows(msgspec.Struct, eq=False):
     """New texts of bodies."""
     _states: dict[int, int] = {}
     """The state column of each changed node, when the rows are written."""
+    _indexed_texts: list[str] = []
 
     def is_visible(self, index: GraphIndex, number: int) -> bool:
         """Whether a node is visible, with the staged changes."""
@@ -106,6 +107,7 @@ class StagedRows(msgspec.Struct, eq=False):
     def show(self, index: GraphIndex) -> None:
         """Show the rows to readers of the index, after the commit."""
         index.set_all_landmarks(self.landmarks)
+        index.vocabulary.note(self._indexed_texts)
         for network, half_life in self.half_lives.items():
             index.set_half_life(network, half_life)
         for number, state in self._states.items():
@@ -161,8 +163,8 @@ class StagedRows(msgspec.Struct, eq=False):
         states = index.states
         new = [row for row in rows if states[row[0]] == GHOST]
         old = [row for row in rows if states[row[0]] != GHOST]
-        replace_texts(connection, new, are_new=True)
-        replace_texts(connection, old, are_new=False)
+        self._indexed_texts += replace_texts(connection, new, are_new=True)
+        self._indexed_texts += replace_texts(connection, old, are_new=False)
 
     def _log_states(
         self, connection: apsw.Connection, index: GraphIndex, new: set[int]

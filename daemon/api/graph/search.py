@@ -3,22 +3,21 @@
 from collections.abc import Sequence
 from typing import Final, Literal, TypeAlias
 
-import msgspec
 from aiohttp import web
 
 from consensus.errors import EmbeddingError
 from consensus.rule.result import ConsensusNode
 from consensus.views.movement import Movement
 from crdt.errors import InvalidError
-from crdt.graph.records import MINOR_TYPES
 from crdt.graph.scope import NodeScope
-from crdt.ids import CircleId, NodeKey
+from crdt.ids import CircleId
 from crdt.read_model.meaning.vector_search import SimilarNode
 from crdt.read_model.node_lists import ChangedNodes, ChosenNodes, NodesInFolder
 from crdt.read_model.stream_history import Trend
-from crdt.read_model.words.hits import Hit
+from crdt.read_model.words.hits import Hit, Similarity
+from crdt.read_model.words.operators import ParsedQuery, parse_query
 from crdt.read_model.words.plain_text import plain_text, without_pictures
-from crdt.read_model.words.text_search import Fit, fuse_rankings
+from crdt.read_model.words.relevance import meaning_weight
 from crdt.unicode_forms import normalized
 from daemon.api import shapes
 from daemon.api.graph.nodes import bounds, decode_number, documents, encode_cursor
@@ -36,10 +35,10 @@ _ONE: Final = 10_000
 _MOST_SKIPPED: Final = 100_000
 _Page: TypeAlias = tuple[list[shapes.SearchHit], bool]
 """Some hits, and whether more follow."""
-_PLACES: Final[dict[Fit | None, int]] = {Fit.KEY: -2, Fit.BEGINS: -1, Fit.MINOR: 1}
-"""What stands before or after the other nodes of a hybrid search."""
-_FUSED: Final = 100
-"""Least length of the two rankings that a hybrid search combines."""
+_NEAREST: Final = 60
+"""How many nodes the search by meaning contributes to a hybrid search, at least."""
+_WEAK_MATCH: Final = 0.5
+"""With a smaller share of the words, a hit by meaning shows its passage instead."""
 
 
 @route(
@@ -61,24 +60,25 @@ async def search(call: Call, query: shapes.SearchQuery) -> web.Response:
             ),
         )
     page = range(skip, skip + query.limit + 1)  # one more tells whether there are more
-    match query.mode:
-        case "text":
-            hits, has_more = await _by_words(call, query, page)
-        case "vector":
-            seconds = query.wait or VECTOR_SECONDS
-            question = await call.service.meaning.question(query.q, seconds)
-            hits, has_more = await _by_meaning(call, query, question, page)
-        case "hybrid":
-            seconds = query.wait or HYBRID_SECONDS
+    parsed = await _parsed(call, query)
+    scopes, meaning = await _scopes(call, query, parsed), call.service.meaning
+    has_text = parsed.has_plain_words or bool(parsed.text)
+    if query.mode == "vector" and has_text:
+        embedded = await meaning.question(parsed.text, query.wait or VECTOR_SECONDS)
+        hits = await _by_meaning(call, query, embedded, scopes, page)
+    else:
+        question = None
+        if query.mode == "hybrid" and has_text:
             try:
-                question = await call.service.meaning.question(query.q, seconds)
+                question = await meaning.question(
+                    parsed.text, query.wait or HYBRID_SECONDS
+                )
             except EmbeddingError as error:
-                hits, has_more = await _by_words(call, query, page)
-                cause = str(error) if call.service.meaning.is_on else None
-            else:
-                hits, has_more = await _by_both(call, query, question, page)
+                cause = str(error) if meaning.is_on else None
+        hits = await _ranked(call, query, parsed, question, scopes=scopes, page=page)
+    items, has_more = hits
     following = encode_cursor(str(page[-1])) if has_more else None
-    return json_response(shapes.SearchList(hits, following, cause))
+    return json_response(shapes.SearchList(items, following, cause))
 
 
 @route(
@@ -190,9 +190,24 @@ async def _pattern(
     )
 
 
-async def _scopes(call: Call, query: shapes.SearchQuery) -> list[NodeScope]:
+async def _parsed(call: Call, query: shapes.SearchQuery) -> ParsedQuery:
+    """Read the operators, unless the text is the name of a note: `Plan [draft]`."""
+    plain = ParsedQuery(query.q)
+    parsed = parse_query(query.q) if query.syntax == "operators" else plain
+    if parsed != plain and await call.service.read(lambda r: r.has_title(query.q)):
+        return plain
+    return parsed
+
+
+async def _scopes(
+    call: Call, query: shapes.SearchQuery, parsed: ParsedQuery
+) -> list[NodeScope]:
     """Return the filters of a query."""
     scopes = [NodeScope.of(query.type, query.network)]
+    if (condition := parsed.condition) is not None:
+        scopes.append(
+            await call.service.read(lambda reader: reader.matching(condition))
+        )
     if query.tag is not None:
         from daemon.interchange.markdown.links import normal_tags  # slow to load
 
@@ -207,46 +222,16 @@ async def _scopes(call: Call, query: shapes.SearchQuery) -> list[NodeScope]:
     return scopes
 
 
-async def _worded(
+async def _by_meaning(
     call: Call,
     query: shapes.SearchQuery,
-    page: range,
+    question: EmbeddedQuestion,
     scopes: Sequence[NodeScope],
-    *,
-    excerpts: bool = True,
-) -> list[Hit]:
-    return await call.service.read(
-        lambda reader: reader.search(
-            query.q,
-            limit=len(page),
-            skip=page.start,
-            now_ms=call.service.wall_ms(),
-            scopes=scopes,
-            all_words=query.all_words,
-            excerpts=excerpts,
-        )
-    )
-
-
-async def _by_words(call: Call, query: shapes.SearchQuery, page: range) -> _Page:
-    hits = await _worded(call, query, page, await _scopes(call, query))
-    shown = documents(call, [hit.node for hit in hits[: query.limit]])
-    found = [
-        shapes.SearchHit(
-            each, "words", hit.score, None, hit.highlight, None, hit.found_in
-        )
-        for each, hit in zip(shown, hits, strict=False)
-    ]
-    return found, len(hits) > len(found)
-
-
-async def _by_meaning(
-    call: Call, query: shapes.SearchQuery, question: EmbeddedQuestion, page: range
+    page: range,
 ) -> _Page:
-    scopes = await _scopes(call, query)
-    found = (await _find_similar(call, query, question, page.stop, scopes))[
-        page.start :
-    ]
+    nearest = await call.service.meaning.find(question, page.stop, *scopes)
+    least = _threshold(query, question)
+    found = [each for each in nearest if each.resonance >= least][page.start :]
     similar = found[: query.limit]
     passages = await _passages(call, question, similar)
     shown = documents(call, [each.node for each in similar])
@@ -264,17 +249,8 @@ async def _by_meaning(
     return hits, len(found) > len(hits)
 
 
-async def _find_similar(
-    call: Call,
-    query: shapes.SearchQuery,
-    question: EmbeddedQuestion,
-    limit: int,
-    scopes: Sequence[NodeScope],
-) -> list[SimilarNode]:
-    """Return the nodes that are near enough to the question in meaning."""
-    found = await call.service.meaning.find(question, limit, *scopes)
-    least = question.least if query.threshold is None else query.threshold
-    return [each for each in found if each.resonance >= least]
+def _threshold(query: shapes.SearchQuery, question: EmbeddedQuestion) -> float:
+    return question.least if query.threshold is None else query.threshold
 
 
 async def _passages(
@@ -290,76 +266,81 @@ async def _passages(
     }
 
 
-async def _by_both(
-    call: Call, query: shapes.SearchQuery, question: EmbeddedQuestion, page: range
+async def _ranked(
+    call: Call,
+    query: shapes.SearchQuery,
+    parsed: ParsedQuery,
+    question: EmbeddedQuestion | None,
+    *,
+    scopes: Sequence[NodeScope],
+    page: range,
 ) -> _Page:
-    """Return the rankings by words and by meaning as one.
-
-    A node found by words must have all of them: nodes with only some words are many,
-    and in measurements they displaced the right answers (docs/search.md).
-    """
-    query = msgspec.structs.replace(query, all_words=True)
-    size, scopes = max(query.limit, _FUSED), await _scopes(call, query)
-    hits = await _worded(call, query, range(size + page.stop), scopes, excerpts=False)
-    close = await _find_similar(call, query, question, size, scopes)
-    found = _fused(call, hits, close, size)[page.start :]
-    ranked = dict(found[: query.limit])
-    similar = {each.node.key: each for each in close if each.node.key in ranked}
-    chosen = ChosenNodes(numbers=[e.number for e in hits if e.node.key in ranked])
-    worded = {e.node.key: e for e in await _worded(call, query, range(size), [chosen])}
-    passages = await _passages(call, question, [*similar.values()])
-    near = await _resonances(call, question, [*similar.values()], [*ranked])
-    nodes = {each.node.key: each.node for each in hits} | {
-        key: each.node for key, each in similar.items()
-    }
-    shown = documents(call, [nodes[key] for key in ranked])
-    items = [
-        shapes.SearchHit(
-            each,
-            _reason(has_words=key in worded, is_close=key in similar),
-            score,
-            near.get(key),
-            worded[key].highlight if key in worded else None,
-            passages.get(key),
-            worded[key].found_in if key in worded else None,
+    """Return the ranking by words and, with a question, by meaning."""
+    nearest: list[SimilarNode] = []
+    least = 0.0
+    if question is not None:
+        count = max(query.limit, _NEAREST)
+        nearest = await call.service.meaning.find(question, count, *scopes)
+        least = _threshold(query, question)
+    similarity = Similarity(
+        {each.node.key: each.resonance for each in nearest},
+        least,
+        meaning_weight(each.node for each in nearest),
+    )
+    found = await call.service.read(
+        lambda reader: reader.search(
+            parsed,
+            limit=len(page),
+            skip=page.start,
+            now_ms=call.service.wall_ms(),
+            scopes=scopes,
+            all_words=query.all_words,
+            similarity=similarity,
         )
-        for each, (key, score) in zip(shown, ranked.items(), strict=True)
+    )
+    hits = {hit.node.key: hit for hit in found[: query.limit]}
+    close = {
+        e.node.key: e for e in nearest if e.resonance >= least and e.node.key in hits
+    }
+    passages: dict[str, shapes.PassageDocument] = {}
+    near: dict[str, float] = {}
+    if question is not None:
+        passages = await _passages(call, question, [*close.values()])
+        near = await _resonances(call, question, nearest, [*hits])
+    shown = documents(call, [hit.node for hit in hits.values()])
+    items = [
+        _hit_document(
+            node, hit, near.get(key), passages.get(key), is_close=key in close
+        )
+        for node, (key, hit) in zip(shown, hits.items(), strict=True)
     ]
     return items, len(found) > len(items)
 
 
-def _fused(
-    call: Call, hits: Sequence[Hit], close: Sequence[SimilarNode], size: int
-) -> list[tuple[NodeKey, float]]:
-    """Return (key, score), the best first. The first `size` hits by words are fused.
-
-    Labels that begin with the words come before all that, and what only belongs to
-    notes after it.
-    """
-    now_ms = call.service.wall_ms()
-    fused = fuse_rankings(
-        ([each.node.key for each in hits[:size]], [each.node.key for each in close]),
-        lambda key: call.service.reader.atp(key, now_ms),
+def _hit_document(
+    node: shapes.NodeDocument,
+    hit: Hit,
+    resonance: float | None,
+    passage: shapes.PassageDocument | None,
+    *,
+    is_close: bool,
+) -> shapes.SearchHit:
+    found_by: Literal["words", "meaning", "both"] = "words"
+    if is_close:
+        found_by = "both" if hit.has_all_words else "meaning"
+    is_weak = found_by == "meaning" and hit.coverage < _WEAK_MATCH
+    excerpt = None if is_weak and (passage or not hit.node.has_body) else hit.excerpt
+    return shapes.SearchHit(
+        node,
+        found_by,
+        hit.score,
+        resonance,
+        excerpt.html if excerpt else None,
+        passage,
+        excerpt.found_in if excerpt else None,
+        excerpt.location if excerpt else None,
+        hit.has_all_words,
     )
-    fits = {e.node.key: Fit.MINOR for e in close if e.node.type in MINOR_TYPES}
-    fits |= {each.node.key: each.fit for each in hits[:size]}
-    keys = sorted(
-        (NodeKey(key) for key, _ in fused),
-        key=lambda key: _PLACES.get(fits.get(key), 0),
-    )
-    # Hits by words change places among each other: those as typed get the first ones.
-    worded = [key for key in keys if Fit.MINOR < fits.get(key, Fit.SOME) < Fit.BEGINS]
-    typed = iter(sorted(worded, key=lambda key: fits[key] != Fit.AS_TYPED))
-    keys = [next(typed) if key in worded else key for key in keys]
-    keys = [*dict.fromkeys([*keys, *(each.node.key for each in hits[size:])])]
-    scores = [score for _, score in fused]  # a later place never has a higher one
-    return [(key, scores[min(at, len(scores) - 1)]) for at, key in enumerate(keys)]
-
-
-def _reason(*, has_words: bool, is_close: bool) -> Literal["words", "meaning", "both"]:
-    if has_words and is_close:
-        return "both"
-    return "words" if has_words else "meaning"
 
 
 async def _resonances(

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 import click
 
 from daemon.cli.embedding_progress import progress_text
+from daemon.cli.model_hint import hint_at_model
 from daemon.cli.output import hint, print_json
 from daemon.cli.progress import progress
 from daemon.cli.session import Session, pass_session
@@ -111,6 +112,7 @@ def _show(session: Session) -> None:
         click.echo(
             f"{each['name']:13} {each['languages']:13} {bytes_:>8}  {state}{mark}"
         )
+    hint_at_model(session)
     if embeddings.get("cause"):
         click.echo(f"\n{safe_line(embeddings['cause'])}")
     elif embeddings.get("queued"):

@@ -13,6 +13,7 @@ from daemon.cli.commands.devices.folders import FOLDER_COLUMNS, folder_row
 from daemon.cli.commands.notes_folders import NOTES_FOLDER_COLUMNS, notes_folder_row
 from daemon.cli.commands.paused import print_paused
 from daemon.cli.embedding_progress import progress_text
+from daemon.cli.model_hint import hint_at_model
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import (
     hint,
@@ -71,6 +72,7 @@ def status(session: Session) -> None:
     click.secho(f"{_summary(answer)}\n", bold=True)
     print_fields(fields)
     _print_parts(answer)
+    hint_at_model(session)
     print_attention(answer.get("attention"))
 
 

@@ -22,6 +22,7 @@ from daemon.cli.asking import confirm, with_source
 from daemon.cli.exits import Exit
 from daemon.cli.import_report import ImportReport, print_failures
 from daemon.cli.importable import Importable, open_importable
+from daemon.cli.model_hint import hint_at_model
 from daemon.cli.output import hint, print_json
 from daemon.cli.progress import ProgressBar, counted, progress
 from daemon.cli.session import Session, pass_session
@@ -154,6 +155,7 @@ def import_file(
             question = None
     if not session.as_json:
         report.print(notes, is_trial=dry_run)
+        hint_at_model(session)
     if question:
         click.echo(f"{question} {_HOW_TO_DELETE}", err=True)
     if question or report.failed:

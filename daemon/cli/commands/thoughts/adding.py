@@ -144,7 +144,11 @@ def _unknown_names(client: Client, text: str) -> list[str]:
 
 def _named(client: Client, name: str) -> str | None:
     """Return the key of the node with this key or label, None if there is none."""
-    hits = items(client.get("/v1/search", {"q": name, "mode": "text", "limit": 20}))
+    hits = items(
+        client.get(
+            "/v1/search", {"q": name, "mode": "text", "all_words": "true", "limit": 20}
+        )
+    )
     nodes = [node_of(hit) for hit in hits]
     for field in ("key", "label"):
         for node in nodes:

@@ -239,6 +239,12 @@ def _print_pages(pages: Iterator[Document]) -> None:
     help="Search by words (text), by meaning (vector) or both.  [default: hybrid]",
 )
 @click.option(
+    "--syntax",
+    type=click.Choice(["words", "operators"]),
+    help='With operators, QUERY may have "a phrase", -word, OR, tag:, path:, file: and'
+    " [property:value]. Quote it for the shell.  [default: words]",
+)
+@click.option(
     "--wait",
     is_flag=True,
     help="If the model is still loading, wait for it instead of using words alone.",
@@ -288,20 +294,18 @@ def search(
 
 
 def _print_hits(client: Client, hits: list[Document], *, is_worded: bool) -> None:
-    """Print numbered hits, those by words first; say so if nothing has the words."""
-    worded = [hit for hit in hits if hit["found_by"] != "meaning"]
-    similar = [hit for hit in hits if hit["found_by"] == "meaning"]
-    numbers = number_nodes(client, map(node_of, worded + similar))
-    places = (f"{number:>{len(numbers[-1])}}  " for number in numbers)
-    for hit in worded:
-        _print_hit(next(places), node_of(hit), hit.get("highlight") or "")
-    if not worded and is_worded:
+    """Print numbered hits; say so if none has any of the words."""
+    numbers = number_nodes(client, map(node_of, hits))
+    if is_worded and all(
+        e["found_by"] == "meaning" and not e.get("highlight") for e in hits
+    ):
         hint("No note has these words.")
-    if similar:
-        click.echo(("\n" if worded else "") + click.style("Related notes", dim=True))
-    for hit in similar:
-        _print_hit(next(places), node_of(hit), "")
-        if passage := hit.get("passage"):
+    for place, hit in zip(numbers, hits, strict=True):
+        highlight = hit.get("highlight") or ""
+        if page := (hit.get("location") or {}).get("page"):
+            highlight = f"page {page}: {highlight}"
+        _print_hit(f"{place:>{len(numbers[-1])}}  ", node_of(hit), highlight)
+        if not highlight and (passage := hit.get("passage")):
             click.echo(f"    {_beginning(passage['text'])}")
 
 

@@ -36,6 +36,7 @@ NOT_SCOPED: Final = {
     "networks",
     "conflicts",
     "erasure_plan",
+    "is_english",
     "land_fields",
     "pending_erasures",
     "minor_nodes",
@@ -45,6 +46,7 @@ NOT_SCOPED: Final = {
     "trends",
     "unconfirmed_phrase",
     "undo_plan",
+    "unread_files",
 }
 """Readings of the whole graph; no program may ask for them."""
 
@@ -145,7 +147,8 @@ def test_every_reading_is_tried() -> None:
     }
     by_key = {"figures", "atp"}  # figures of a node already read
     beyond = {"attached"}  # what belongs to a node that may be read, wherever it is
-    scoped = {name.split()[0] for name in READS} | {"tagged"}  # it has its own test
+    scoped = {name.split()[0] for name in READS}
+    scoped |= {"tagged", "matching", "has_title"}  # they have their own tests
     assert methods == scoped | by_key | beyond | NOT_SCOPED
 
 

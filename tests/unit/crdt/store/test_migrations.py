@@ -47,6 +47,7 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
             *("notes_folder", "agreed_note", "agreed_content", "agreed_file"),
             *("past_block", "shard_block", "text_version", "unmerged_node"),
             *("property_change", "replaced_property", "merge_base", "agreed_folder"),
+            *("file_text", "file_chunk"),
         ):
             database.writer.execute(f"DROP TABLE {table}")
         database.writer.execute(

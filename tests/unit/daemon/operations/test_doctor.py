@@ -133,6 +133,17 @@ def test_whether_meaning_works_is_told(home: Path) -> None:
     assert "somewhere" in named or "fractality model" in named
 
 
+@pytest.mark.parametrize("source", ["", "raise ImportError"])
+def test_the_slow_encoder_is_told(home, tmp_path, monkeypatch, source) -> None:
+    """Also if onnxruntime is installed, but does not load."""
+    (tmp_path / "onnxruntime.py").write_text(source)
+    monkeypatch.setenv("PYTHONPATH", str(tmp_path))
+
+    detail = found(home, FRACTALITY_EMBEDDINGS="true")["meaning"].detail
+
+    assert detail.startswith("on, with the slow encoder" if source else "on;")
+
+
 def test_a_home_in_use_is_examined_too(home: Path) -> None:
     """Beside an open replica the pages and the last acknowledged write are there."""
     with locked(home), open_home(home) as (replica, _):

@@ -80,7 +80,7 @@ def exact(vectors, query, scopes, *, with_passages):
 
 
 @pytest.mark.parametrize("name", SCOPES)
-@pytest.mark.parametrize("few", [2 * NODES, ranking.FEW_VECTORS])
+@pytest.mark.parametrize("few", [2 * NODES, 10_000])
 def test_a_search_finds_the_nearest_and_is_never_short(graph, name, few, monkeypatch):
     """Also if signs choose candidates, and hardly any of these pass the filters."""
     monkeypatch.setattr(ranking, "FEW_VECTORS", few)

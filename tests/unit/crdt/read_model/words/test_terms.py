@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
-from crdt.read_model.words.terms import find_terms, term_forms
+from crdt.read_model.words.terms import count_terms, find_terms, term_forms
 from crdt.read_model.words.text_index import replace_texts
 from crdt.store.database import Database
 from tests.support.replicas.replicas import STORE_KEY, scratch_folder
@@ -49,6 +49,7 @@ def test_terms_stand_where_they_are_found(text: str) -> None:
     found = list(find_terms(composed))
 
     assert [term.form for term in found] == term_forms(text)
+    assert count_terms(text) == len(found)
     for before, after in pairwise(found):
         assert before.end <= after.start or before.start == after.start
 

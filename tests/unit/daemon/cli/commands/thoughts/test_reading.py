@@ -209,7 +209,7 @@ def test_search_joins_its_words(daemon: FakeDaemon, command_line: CommandLine) -
     assert command_line.run("search", "bees").stdout == "1  wasps  Wasps\n    in bees\n"
     daemon.answers["GET", "/v1/search"] = ok({"items": [near, hit], "next": None})
     assert command_line.run("search", "bees").stdout == (
-        "1  wasps  Wasps\n    in bees\n\nRelated notes\n2  hives  Hives\n"
+        "1  hives  Hives\n2  wasps  Wasps\n    in bees\n"
     )
     daemon.answers["GET", "/v1/search"] = ok({"items": [near], "next": None})
     assert command_line.run("search", "bees").stderr == "No note has these words.\n"
