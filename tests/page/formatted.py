@@ -7,6 +7,7 @@ from urllib.parse import quote
 from playwright.sync_api import Locator, Page, expect
 
 from tests.support.daemons.daemons import Api
+from tests.support.daemons.pdfs import pdf
 from tests.system.test_api_tree import imported, zipped
 
 TEXT: Final = r"""H<sub>2</sub>O, <kbd>Ctrl</kbd>,
@@ -62,30 +63,6 @@ def svg(content: str = "") -> str:
         '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 30 30">'
         f'<circle cx="15" cy="15" r="9" fill="red"/>{content}</svg>'
     )
-
-
-def pdf(pages: int, catalog: str = "") -> bytes:
-    """Return a PDF whose pages say `Sheet 1` and so on, and are red in the middle."""
-    kids = " ".join(f"{4 + 2 * each} 0 R" for each in range(pages))
-    objects = [
-        f"<</Type/Catalog/Pages 2 0 R{catalog}>>",
-        f"<</Type/Pages/Count {pages}/Kids[{kids}]/MediaBox[0 0 400 400]>>",
-        "<</Type/Font/Subtype/Type1/BaseFont/Helvetica>>",
-    ]
-    for each in range(pages):
-        drawn = f"BT /F 24 Tf 40 340 Td (Sheet {each + 1}) Tj ET"
-        drawn += " 1 0 0 rg 180 180 40 40 re f"
-        fonts = "/Resources<</Font<</F 3 0 R>>>>"
-        objects += [
-            f"<</Type/Page/Parent 2 0 R/Contents {5 + 2 * each} 0 R{fonts}>>",
-            f"<</Length {len(drawn)}>>\nstream\n{drawn}\nendstream",
-        ]
-    text, table = "%PDF-1.4\n", f"xref\n0 {len(objects) + 1}\n0000000000 65535 f \n"
-    for number, content in enumerate(objects, 1):
-        table += f"{len(text):010} 00000 n \n"
-        text += f"{number} 0 obj\n{content}\nendobj\n"
-    trailer = f"trailer\n<</Size {len(objects) + 1}/Root 1 0 R>>"
-    return f"{text}{table}{trailer}\nstartxref\n{len(text)}\n%%EOF\n".encode()
 
 
 def import_vault(api: Api, more: dict[str, str | bytes] | None = None) -> None:

@@ -1,10 +1,14 @@
 """A person finds notes by keys alone, and never makes a twin by mistake."""
 
+import json
+
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
+from tests.page.formatted import import_vault
 from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import Api, node_path, wait_until
+from tests.support.daemons.pdfs import pdf
 
 
 @pytest.fixture(scope="module")
@@ -25,7 +29,7 @@ def find(page: Page, words: str) -> Locator:
     page.keyboard.press("/")
     expect(page.locator(".say textarea")).to_be_focused()
     page.keyboard.type(words)
-    return page.locator(f'.say [data-words="{words}"]')
+    return page.locator(f".say [data-words={json.dumps(words, ensure_ascii=False)}]")
 
 
 def count_of(api: Api, label: str) -> int:
@@ -50,7 +54,7 @@ def test_arrows_choose_and_enter_opens(browser: Browser, orchard: Api) -> None:
         page.keyboard.press("Enter")
 
         expect(page.locator(".sheet h1")).to_have_text("Row 38")
-        assert page.evaluate("history.state") == ["thought", "row-38", "?apple"]
+        assert page.evaluate("history.state") == ["thought", "row-38", ":3:apple"]
 
 
 def test_enter_waits_for_the_hits(browser: Browser, orchard: Api) -> None:
@@ -58,8 +62,8 @@ def test_enter_waits_for_the_hits(browser: Browser, orchard: Api) -> None:
     with signed_in(browser, orchard) as page:
         held: list[Route] = []
         page.keyboard.press("/")
-        page.route("**/v1/search?*mode=text*", held.append)
-        with page.expect_request("**/v1/search?*mode=text*"):
+        page.route("**/v1/search?*", held.append)
+        with page.expect_request("**/v1/search?*"):
             page.locator(".say textarea").fill("Apple harvest")
         page.keyboard.press("Enter")
         wait_until(lambda: page.evaluate("1") and held)
@@ -90,12 +94,12 @@ def test_all_hits_are_seen_and_filtered(browser: Browser, orchard: Api) -> None:
     with signed_in(browser, orchard, NARROW, color_scheme="light") as page:
         found = find(page, "red apple")
         held: list[Route] = []
-        page.route("**/v1/search?*limit=30", held.append)
+        page.route("**/v1/search?*limit=30&syntax=operators", held.append)
         found.get_by_role("button", name="Show all results").click()
         found.get_by_role("button", name="Show more results").click()
         wait_until(lambda: page.evaluate("1") and held)
         held[0].continue_()
-        expect(found.get_by_role("link")).to_have_count(40)
+        expect(found.get_by_role("link")).to_have_count(41)
         page.get_by_label("Changed").select_option("in the last week")
         page.get_by_label("Tag").fill("cider")
         expect(found.get_by_role("link")).to_have_count(1)
@@ -125,7 +129,7 @@ def test_words_wait_while_the_daemon_is_away(browser: Browser, orchard: Api) -> 
 
         page.keyboard.press("/")
         expect(page.locator(".say textarea")).to_have_value("Row boats leak")
-        page.keyboard.press("Enter")
+        page.keyboard.press("Control+Enter")
 
         expect(page.locator(".sheet h1")).to_have_text("Row boats leak")
         wait_until(lambda: count_of(orchard, "Row boats leak") == 1)
@@ -141,10 +145,30 @@ def test_a_search_is_repeated_when_the_model_has_started(
     near = {"own": [], "others": [], "place": None, "cause": None}
     with signed_in(browser, orchard) as page:
         page.route("**/v1/near", lambda route: route.fulfill(json=near))
-        page.route(
-            "**/v1/search?*limit=12", lambda route: route.fulfill(json=answers.pop(0))
-        )
+        page.route("**/v1/search?*", lambda route: route.fulfill(json=answers.pop(0)))
         page.keyboard.press("/")
         page.locator(".say textarea").fill("picking time")
 
         expect(page.locator(".say").get_by_text("Apple harvest")).to_be_visible()
+
+
+def test_a_hit_opens_at_its_line_or_page(browser: Browser, orchard: Api) -> None:
+    """The list is that of the API, with operators and typos."""
+    text = "A medlar.\n\n" + "Nothing here.\n\n" * 200 + "Prune the medlar in March."
+    import_vault(orchard, {"Trees.md": text, "bill.pdf": pdf(9, word="Medlar")})
+    wait_until(lambda: len(orchard.get("/v1/search", q="medlar")["items"]) == 2)
+    with signed_in(browser, orchard) as page:
+        ranked = orchard.get("/v1/search", q="medlar apple", limit=8)["items"]
+        names = find(page, "medlar apple").locator(".said")
+        expect(names).to_have_text([each["node"]["label"] for each in ranked])
+        expect(page.locator(".say-hit").first).to_have_attribute("aria-current", "true")
+        keep_picture(page, "find-partial")
+
+        page.locator(".say textarea").fill("medlar marhc -file:bill")
+        page.keyboard.press("Enter")
+        expect(page.locator(".cm-line", has_text="Prune the")).to_be_in_viewport()
+
+    with signed_in(browser, orchard) as page:
+        expect(find(page, '"medlar 7"').get_by_role("link")).to_contain_text("Page 7")
+        page.keyboard.press("Enter")
+        expect(page.get_by_role("spinbutton")).to_have_value("7")

@@ -15,6 +15,7 @@ from playwright.sync_api import expect
 
 from consensus.embedding.model_folder import find_model
 from tests.support.daemons.browser import NARROW, keep_picture, signed_in
+from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import (
     Daemon,
     environment,
@@ -163,3 +164,30 @@ def test_the_terminal_downloads_the_model_after_a_yes(tmp_path, hub):
             process.kill()
             os.close(ours)
             os.close(theirs)
+
+
+def test_the_model_for_the_language_of_the_notes_is_offered(browser, tmp_path, hub):
+    """As soon as their folder is read. Accepting it changes the setting."""
+    vault, hub.is_busy = tmp_path / "vault", True
+    vault.mkdir()
+    for name in "abc":
+        (vault / f"{name}.md").write_text("Der Zug ist nicht da.")
+    with (
+        serving_without_model(tmp_path / "home", hub) as daemon,
+        signed_in(browser, daemon.api) as page,
+    ):
+        offer, line = (
+            page.get_by_role("region", name="Search by meaning"),
+            CommandLine(daemon.home),
+        )
+        expect(offer).to_contain_text("91 MB")
+        line.run("folder", "add", str(vault))
+        expect(offer).to_contain_text("not in English")
+        assert "model multilingual" in line.run("status").stderr
+        assert hub.asked == []
+
+        offer.get_by_role("button", name="Download the model").click()
+
+        expect(offer.get_by_role("alert")).to_contain_text("try again later")
+        assert "multilingual" in hub.asked[0]
+        assert "multilingual" in (daemon.home / "config.toml").read_text()

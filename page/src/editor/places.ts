@@ -1,4 +1,4 @@
-// Finds places in a text: `#Heading`, `#A#B`, `#^block`, `#[^footnote]` and `?words`.
+// Finds places in a text: `#Heading`, `#A#B`, `#^block`, `#[^footnote]`, `?words` and `:line:words`.
 
 import type { SyntaxNode } from "@lezer/common";
 import { headingAt, headingsIn, sectionEnd } from "./headings.ts";
@@ -20,10 +20,22 @@ export function placeIn(text: string, at: string): TextPlace | null {
   if (at.startsWith("?")) {
     return wordsIn(text, name);
   }
+  if (at.startsWith(":")) {
+    return inLine(text, Number.parseInt(name, 10), name.slice(name.indexOf(":") + 1));
+  }
   if (name.startsWith("[^")) {
     return firstOf(text, new RegExp(`^${literal(name)}:.*`, "m"));
   }
   return name.startsWith("^") ? blockIn(text, name) : headingIn(text, name.split("#"));
+}
+
+/** The words in a line, or elsewhere if the text has changed. Without words, the line. */
+function inLine(text: string, number: number, typed: string): TextPlace | null {
+  const lines = text.split("\n", number);
+  const line = lines.at(-1) ?? "";
+  const start = lines.join("\n").length - line.length;
+  const found = typed === "" ? { from: 0, to: line.length } : wordsIn(line, typed);
+  return found ? { from: start + found.from, to: start + found.to, end: start + found.to } : wordsIn(text, typed);
 }
 
 /** The words as they were typed, or else the first one that stands there. */

@@ -27,7 +27,7 @@ export function found(notes: readonly Note[], asked: string): SearchHit[] {
     const excerpt = others.length === 0 ? node.label : text.normalize("NFC").slice(Math.max(0, at - BEFORE), at + AFTER);
     const score = (others.length === 0 ? 1 : 0) + Number(label.startsWith(words[0] ?? ""));
     const [highlight, found_in] = [marked(excerpt, words), others.length === 0 ? "label" : "text"] as const;
-    return [{ node, found_by: "words", found_in, highlight, score, resonance: null, passage: null }];
+    return [{ node, found_by: "words", found_in, highlight, score, resonance: null, passage: null, location: null, has_all_words: true }];
   });
   return hits.sort((a, b) => b.score - a.score || b.node.updated_at.localeCompare(a.node.updated_at));
 }

@@ -1,17 +1,16 @@
-// The result that Enter opens if no note of this space has the words.
+// The result that Enter opens if no note of this space has all words.
 
 import { Problem } from "../api/client.ts";
 import type { SearchHit } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
 import { idOf, otherSpaces, type Space } from "../spaces/current.ts";
-import { isUnwritten } from "./hit_list.tsx";
-import { findMeant, findWorded } from "./hits.ts";
+import { hasAllWords, isUnwritten } from "./hit_list.tsx";
+import { findWorded } from "./hits.ts";
 
 interface Group {
   /** Null for the space of this tab. */
   space: Space | null;
   items: readonly SearchHit[];
-  isMeant?: boolean;
 }
 
 export interface FallbackHit {
@@ -19,31 +18,29 @@ export interface FallbackHit {
   hit: SearchHit;
 }
 
-/** Prefers the words in another space, then the meaning here, then the meaning elsewhere. */
+/** Prefers the words in another space, then meaning, then a partial match. */
 export function fallbackHit(
-  meant: readonly SearchHit[],
+  here: readonly SearchHit[],
   elsewhere: readonly Group[],
 ): FallbackHit | undefined {
-  const groups = [
-    ...elsewhere.filter(({ isMeant }) => !isMeant),
-    { space: null, items: meant },
-    ...elsewhere.filter(({ isMeant }) => isMeant),
-  ];
-  return groups
-    .flatMap(({ space, items }) => items.map((hit) => ({ space, hit })))
-    .find(({ hit }) => !isUnwritten(hit));
+  const groups = [{ space: null, items: here }, ...elsewhere].map(({ space, items }) => ({
+    space,
+    items: items.filter((hit) => !isUnwritten(hit)),
+  }));
+  const group =
+    groups.find(({ items }) => items.some(hasAllWords)) ??
+    groups.find(({ items }) => items.some(({ found_by }) => found_by === "meaning")) ??
+    groups.find(({ items }) => items.length > 0);
+  const hit = group?.items[0];
+  return group && hit && { space: group.space, hit };
 }
 
 /** Asks anew: what is shown can be behind the typing, and speed must not decide whether a note is made. */
 export async function findFallbackHit(words: string): Promise<FallbackHit | undefined> {
-  const { signal } = new AbortController();
   const findIn = async (space: Space): Promise<Group[]> => {
     try {
       const { items } = await findWorded(words, null, { space: idOf(space) });
-      return [
-        { space, items },
-        { space, items: await findMeant(words, idOf(space), signal), isMeant: true },
-      ];
+      return [{ space, items }];
     } catch (error) {
       if (error instanceof Problem) {
         return []; // the list of results reports it
@@ -51,9 +48,9 @@ export async function findFallbackHit(words: string): Promise<FallbackHit | unde
       throw error;
     }
   };
-  const [meant, ...elsewhere] = await Promise.all([
-    findMeant(words, spaceId, signal),
+  const [here, ...elsewhere] = await Promise.all([
+    findWorded(words, null, { space: spaceId }),
     ...otherSpaces.value.map(findIn),
   ]);
-  return fallbackHit(meant, elsewhere.flat());
+  return fallbackHit(here.items, elsewhere.flat());
 }

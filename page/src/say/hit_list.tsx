@@ -10,9 +10,17 @@ import { finding } from "./texts.ts";
 const OF_PASSAGE = 60; // characters by which its place is found
 
 /** Returns where a hit opens: at the words or at its passage, unless its title has them. */
-export function placeOfHit({ node, found_in, passage }: SearchHit, words: string): Place {
-  const sought = found_in === "text" ? words : passage?.text.trim().split("\n")[0]?.slice(0, OF_PASSAGE);
+export function placeOfHit({ node, found_in, location, passage }: SearchHit, words: string): Place {
+  if (location?.page ?? location?.line) {
+    return ["thought", node.key, location.page ? `#page=${location.page}` : `:${location.line}:${location.text}`];
+  }
+  const sought = found_in === "text" ? words : found_in === "label" ? "" : passage?.text.trim().split("\n")[0]?.slice(0, OF_PASSAGE);
   return sought ? ["thought", node.key, `?${sought}`] : ["thought", node.key];
+}
+
+/** Whether a hit has all words. A daemon of 0.6 does not say. */
+export function hasAllWords({ has_all_words, found_by }: SearchHit): boolean {
+  return has_all_words ?? found_by !== "meaning";
 }
 
 /** Whether a hit is only a name that links have. */
@@ -43,7 +51,7 @@ export function HitList({ hits, words, chosen, linkOf }: HitListProps) {
   return (
     <ul>
       {hits.map((hit) => {
-        const { node, highlight, found_in, passage } = hit;
+        const { node, highlight, found_in, location, passage } = hit;
         const isInTitle = found_in === "label" && !highlight?.startsWith("…") && !node.label.includes("[[");
         const { id, href } = linkOf?.(hit) ?? { id: idOfHit(hit), href: addressTo(...placeOfHit(hit, words)) };
         return (
@@ -63,6 +71,7 @@ export function HitList({ hits, words, chosen, linkOf }: HitListProps) {
               </small>
               {highlight && found_in !== "label" && (
                 <small class="say-excerpt" dir="auto">
+                  {location?.page && `${finding.page(location.page)} · `}
                   <Marked highlight={highlight} />
                 </small>
               )}

@@ -1,13 +1,16 @@
-// Asks for the hits of what somebody is typing: by words at once, all else after a pause.
+// Asks for the hits of what somebody is typing at once, and for all else after a pause.
 
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Problem, ask, isReachable } from "../api/client.ts";
-import type { NamedList, NearDocument, SearchHit, SearchList } from "../api/schema.ts";
+import type { NamedList, NearDocument, SearchList } from "../api/schema.ts";
 import { marked } from "../land/marked.ts";
 import { useFinding } from "../shell/finding.ts";
 
-const FIRST = 6;
-export const MOST_MEANT = 4;
+const FIRST = 8;
+const MOST_NEAR = 6;
+const TYPING_SECONDS = 0.03; // a model that is busy or slow must not delay the list
+const RETRY_MS = 150; // the next key may make it needless
+const MODEL_SECONDS = 30;
 const PAGE = 30;
 const MOST_LETTERS = 500; // of a search
 const LEAST_MEANT = 3; // characters: fewer mean nothing
@@ -21,8 +24,10 @@ export interface Filters {
   days: string;
 }
 
-/** The hits by words for one question. */
+/** The hits for one question. */
 export interface Worded extends Pick<SearchList, "items" | "next"> {
+  /** Why words alone were used. */
+  cause?: string | null;
   words: string;
 }
 
@@ -35,20 +40,26 @@ interface Hits {
   more: () => Promise<void>;
 }
 
-/** Finds what has all words. With `filters` these are all hits in pages, else the first few. */
+/** With `filters` it finds all hits in pages, else the first few. */
 export function useWorded(words: string, filters: Filters | null): Hits {
   const [shown, setShown] = useState<Worded>({ words: "", items: [], next: null });
   const [problem, setProblem] = useState<Problem | null>(null);
   const asked = useRef<Promise<Worded> | null>(null);
   useLayoutEffect(() => {
     const aborting = new AbortController();
-    const answer = findWorded(words, filters, { signal: aborting.signal });
+    const answer = findWorded(words, filters, { signal: aborting.signal, ...(!filters && { wait: TYPING_SECONDS }) });
     asked.current = answer;
     answer.then(
       (found) => {
         if (!aborting.signal.aborted) {
           setShown(found);
           setProblem(null);
+          void withModel(found, filters, { signal: aborting.signal }).then((better) => {
+            if (better !== found && asked.current === answer) {
+              asked.current = Promise.resolve(better);
+              setShown(better);
+            }
+          });
         }
       },
       (error: unknown) => {
@@ -81,10 +92,24 @@ export function useWorded(words: string, filters: Filters | null): Hits {
   return { shown, problem, latest, more };
 }
 
+interface Sending {
+  signal?: AbortSignal;
+  space?: string | null;
+}
+
+/** Searches again if the model did not answer in time. */
+export async function withModel(found: Worded, filters: Filters | null, sending: Sending): Promise<Worded> {
+  if (!found.cause) {
+    return found;
+  }
+  await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+  return sending.signal?.aborted ? found : findWorded(found.words, filters, { ...sending, wait: MODEL_SECONDS }).catch(() => found);
+}
+
 export async function findWorded(
   words: string,
   filters: Filters | null,
-  { cursor, ...sending }: { cursor?: string | null; signal?: AbortSignal; space?: string | null },
+  { cursor, wait, ...sending }: Sending & { cursor?: string | null; wait?: number },
 ): Promise<Worded> {
   if (words === "") {
     return { words, items: [], next: null };
@@ -92,52 +117,46 @@ export async function findWorded(
   const { tag = "", folder = "", days = "" } = filters ?? {};
   const query = {
     q: shortEnough(words),
-    mode: "text",
-    all_words: true,
     limit: filters ? PAGE : FIRST,
     ...(tag.trim() && { tag: tag.trim() }),
     ...(folder.trim() && { folder: folder.trim() }),
     ...(days && { since: new Date(Date.now() - Number(days) * DAY_MS).toISOString() }),
     ...(cursor && { cursor }),
+    ...(wait && { wait }),
   } as const;
-  return { words, ...(await ask("GET /v1/search", { query, ...sending })) };
+  try {
+    return { words, ...(await ask("GET /v1/search", { query: { ...query, syntax: "operators" }, ...sending })) };
+  } catch (error) {
+    if (error instanceof Problem && [400, 422].includes(error.status)) {
+      return { words, ...(await ask("GET /v1/search", { query, ...sending })) }; // a phone may reach a daemon of 0.6
+    }
+    throw error;
+  }
 }
 
 function shortEnough(words: string): string {
   return [...words].slice(0, MOST_LETTERS).join("");
 }
 
-/** Returns the hits in a space that only their meaning finds. */
-export async function findMeant(words: string, space: string | null, signal: AbortSignal): Promise<SearchHit[]> {
-  const query = { q: shortEnough(words), limit: 2 * FIRST };
-  const { items } = words.length < LEAST_MEANT ? { items: [] } : await ask("GET /v1/search", { query, space, signal });
-  return items.filter(({ found_by }) => found_by === "meaning");
-}
-
 interface Meant {
-  hits: readonly SearchHit[];
   near: NearDocument | null;
   /** What the text names; that is linked when it is kept. */
   named: NamedList | null;
 }
 
-const NOTHING: Meant = { hits: [], near: null, named: null };
+const NOTHING: Meant = { near: null, named: null };
 
-/** Returns what is close in meaning, and what others in a circle said. */
+/** Returns what the text names, and what others in a circle said. */
 export function useMeant(text: string, circle: string | null): Meant {
   const look = async (words: string, signal: AbortSignal): Promise<Meant> => {
     if (words.length < LEAST_MEANT) {
       return NOTHING;
     }
-    const search = () => ask("GET /v1/search", { query: { q: shortEnough(words), limit: 2 * FIRST }, signal });
-    const [first, near, named] = await Promise.all([
-      search(),
-      ask("POST /v1/near", { body: { text: words, circle, limit: FIRST }, signal }),
+    const [near, named] = await Promise.all([
+      ask("POST /v1/near", { body: { text: words, circle, limit: MOST_NEAR }, signal }),
       NAMES.test(words) ? ask("POST /v1/named", { body: words, signal }) : null,
     ]);
-    // The model was still loading for the search, but has answered since.
-    const { items } = first.cause && !near.cause ? await search() : first;
-    return { hits: items.filter(({ found_by }) => found_by === "meaning"), near, named };
+    return { near, named };
   };
   const found = useFinding(text, look, circle ?? "") ?? NOTHING;
   useEffect(() => {

@@ -24,8 +24,8 @@ import { placeOfNew } from "../tree/arranging.ts";
 import { keepDraft, keptDraft } from "./draft.ts";
 import { fallbackHit, findFallbackHit } from "./fallback_hit.ts";
 import { FilterFields } from "./filters.tsx";
-import { HitList, idOfHit, isUnwritten, placeOfHit } from "./hit_list.tsx";
-import { type Filters, MOST_MEANT, type Worded, useMeant, useWorded } from "./hits.ts";
+import { HitList, hasAllWords, idOfHit, isUnwritten, placeOfHit } from "./hit_list.tsx";
+import { type Filters, type Worded, useMeant, useWorded } from "./hits.ts";
 import { isSameTitle } from "./marks.ts";
 import { newThought } from "./new_thought.ts";
 import { finding } from "./texts.ts";
@@ -47,8 +47,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const isAll = part === ALL;
   const words = text.trim();
   const { shown, problem, latest, more } = useWorded(words, isAll ? filters : null);
-  const { hits, near, named } = useMeant(isAll ? "" : text, circle?.id ?? null);
-  const meant = hits.filter((hit) => !shown.items.some(({ node }) => node.key === hit.node.key)).slice(0, MOST_MEANT);
+  const { near, named } = useMeant(isAll ? "" : text, circle?.id ?? null);
   const elsewhere = useElsewhere(words, isAll ? filters : null);
   const mayKeep = !isAll && canEdit.value;
   const name = texts.say.name;
@@ -56,11 +55,11 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const isEmpty = words === "";
   const isAway = !isReachable.value && !abilities.canWorkOffline;
 
-  const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(mayKeep ? [NEW] : []), ...elsewhere.addresses.keys(), ...meant.map(idOfHit)];
+  const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(mayKeep ? [NEW] : []), ...elsewhere.addresses.keys()];
   const first = abilities.hasQuickCapture && mayKeep && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
   // Several lines are a note that somebody writes, and so is what is typed on a phone.
   const isSearch = !mayKeep || !(abilities.hasQuickCapture || words.includes("\n"));
-  const fallback = isSearch && (first ?? NEW) === NEW ? fallbackHit(meant, elsewhere.groups) : undefined;
+  const fallback = isSearch && (first ?? NEW) === NEW ? fallbackHit(shown.items, elsewhere.groups) : undefined;
   const best = fallback ? (fallback.space ? linkTo(fallback.space, fallback.hit).id : idOfHit(fallback.hit)) : first;
   const chosen = isEmpty ? undefined : (choices.find((id) => id === picked) ?? best);
   const pick = (id: string | undefined) => {
@@ -107,7 +106,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     const found = picked === chosen ? shown : await latest();
     const id = picked === chosen ? chosen : firstChoice(found, isAll);
     const other = isSearch && (id ?? NEW) === NEW ? (isAll ? fallback : await findFallbackHit(words)) : undefined;
-    const hit = other?.hit ?? [...found.items, ...meant].find((each) => idOfHit(each) === id);
+    const hit = other?.hit ?? found.items.find((each) => idOfHit(each) === id);
     const address = other?.space ? linkTo(other.space, other.hit).href : elsewhere.addresses.get(id ?? "");
     if (address) {
       location.assign(address);
@@ -178,6 +177,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       )}
       <ErrorLine problem={problem} />
       {isAll && <FilterFields filters={filters} hits={shown.items} onChange={setFilters} />}
+      {isAll && <p class="say-keys faint">{finding.operators}</p>}
       <div id="say-choices">
         {shown.items.length > 0 && (
           <section aria-label={here} data-words={shown.words}>
@@ -207,12 +207,6 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
         {mayKeep && <Named named={named} />}
         {/* What comes later stands below, so that nothing moves under the hand. */}
         <Elsewhere hits={elsewhere} chosen={chosen} onAll={isAll ? null : showAll} />
-        {meant.length > 0 && (
-          <section aria-label={finding.close}>
-            <h2 class="kind">{finding.close}</h2>
-            <HitList hits={meant} words={words} chosen={chosen} />
-          </section>
-        )}
       </div>
       {circle && near && near.others.length > 0 && (
         <section aria-label={texts.say.others(circle.name)}>
@@ -239,7 +233,8 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
 /** Returns what Enter does if nothing was picked: it opens the best hit that is written. On a phone it keeps what is new. */
 function firstChoice(found: Worded, isAll: boolean): string | undefined {
   const opens = !abilities.hasQuickCapture || !canEdit.value || hasTwin(found);
-  const first = found.items.find((hit) => isAll || (opens && !isUnwritten(hit)));
+  const written = found.items.filter((hit) => !isUnwritten(hit));
+  const first = isAll ? found.items[0] : opens && written.some(hasAllWords) && written[0];
   return first ? idOfHit(first) : isAll || !canEdit.value ? undefined : NEW;
 }
 

@@ -19,9 +19,13 @@ interface OfferProps {
 }
 
 export function ModelOffer({ name, isCard = false }: OfferProps) {
-  const { value, refresh } = useAnswer("GET /v1/models", {}, ({ type }) => type === "embedding.progress");
-  const [isPutOff, setPutOff] = useState(isCard && localStorage.getItem(PUT_OFF) !== null);
-  const model = value?.items.find((each) => (name === undefined ? each.is_wanted : each.name === name));
+  const { value, refresh } = useAnswer("GET /v1/models", {}, ({ type }) => ["embedding.progress", "node.changed"].includes(type));
+  const [isPutOff, setPutOff] = useState(localStorage.getItem(PUT_OFF) !== null);
+  const wanted = value?.items.find((each) => each.is_wanted);
+  // Who has a model and has declined the offer is not asked again.
+  const maySuggest = name === undefined && !(isPutOff && wanted?.state === "installed");
+  const suggested = maySuggest ? value?.items.find((each) => each.is_suggested) : undefined;
+  const model = suggested ?? value?.items.find((each) => (name === undefined ? each.is_wanted : each.name === name));
   const before = useRef(model?.state);
   useEffect(() => {
     if (before.current === "downloading" && model?.state === "installed") {
@@ -32,11 +36,11 @@ export function ModelOffer({ name, isCard = false }: OfferProps) {
     return () => clearInterval(timer);
   }, [model?.state]);
   useEffect(() => void (model?.cause && loadMessages()), [model?.cause]);
-  if (model === undefined || model.state === "installed" || isPutOff) {
+  if (model === undefined || (model.state === "installed" && !suggested) || (isCard && isPutOff)) {
     return null;
   }
   const download = async () => {
-    await ask("POST /v1/models/{name}/download", { path: { name: model.name } });
+    await ask("POST /v1/models/{name}/download", { path: { name: model.name }, query: suggested ? { use: true } : {} });
     refresh();
   };
   const putOff = () => {
@@ -53,14 +57,14 @@ export function ModelOffer({ name, isCard = false }: OfferProps) {
         </label>
       ) : (
         <>
-          <p>{name === undefined ? texts.model.forSearch(size) : texts.model.forCircle(size)}</p>
+          <p>{name === undefined ? texts.model[suggested?.name === "multilingual" ? "forLanguage" : "forSearch"](size) : texts.model.forCircle(size)}</p>
           {model.cause !== null && (
             <p class="error-line" role="alert">
               {messageOf(model, "cause")}
             </p>
           )}
           <Button onClick={download}>{texts.model.download}</Button>{" "}
-          {isCard && <Button onClick={putOff}>{texts.model.notNow}</Button>}
+          {(isCard || (suggested && wanted?.state === "installed")) && <Button onClick={putOff}>{texts.model.notNow}</Button>}
         </>
       )}
     </section>

@@ -4,20 +4,17 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import { Problem } from "../api/client.ts";
 import type { SearchHit } from "../api/schema.ts";
 import { pageOf } from "../api/space.ts";
-import { HitList, idOfHit } from "../say/hit_list.tsx";
-import { type Filters, findMeant, findWorded, MOST_MEANT, type Worded } from "../say/hits.ts";
+import { HitList, idOfHit, placeOfHit } from "../say/hit_list.tsx";
+import { type Filters, findWorded, type Worded, withModel } from "../say/hits.ts";
 import { finding } from "../say/texts.ts";
-import { useFinding } from "../shell/finding.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { idOf, otherSpaces, type Space } from "./current.ts";
-import { nameOfSpace, words as spaceWords } from "./texts.ts";
+import { nameOfSpace } from "./texts.ts";
 
 interface HitGroup extends Worded {
   space: Space;
   problem: Problem | null;
-  /** Whether its hits are close in meaning, and lack the words. */
-  isMeant?: boolean;
 }
 
 interface HitsElsewhere {
@@ -27,7 +24,7 @@ interface HitsElsewhere {
   more: (group: HitGroup) => Promise<void>;
 }
 
-/** Finds what has all words, and without `filters` what is close in meaning. The last answer stays until the next one is there. */
+/** Searches each of them. The last answer stays until the next one is there. */
 export function useElsewhere(words: string, filters: Filters | null): HitsElsewhere {
   const [groups, setGroups] = useState<readonly HitGroup[]>([]);
   const others = otherSpaces.value;
@@ -45,10 +42,18 @@ export function useElsewhere(words: string, filters: Filters | null): HitsElsewh
           return { words, items: [], next: null, space, problem };
         },
       );
-    void Promise.all(others.map(find)).then((found) => {
+    const show = (found: HitGroup[]) => {
       if (!signal.aborted) {
         setGroups(found.filter(({ items, problem }) => items.length > 0 || problem));
       }
+    };
+    const again = async (group: HitGroup) => ({
+      ...group,
+      ...(await withModel(group, filters, { signal, space: idOf(group.space) })),
+    });
+    void Promise.all(others.map(find)).then(async (found) => {
+      show(found);
+      show(await Promise.all(found.map(again)));
     });
     return () => aborting.abort();
   }, [words, JSON.stringify(filters), others.map(({ id }) => id).join()]);
@@ -60,36 +65,15 @@ export function useElsewhere(words: string, filters: Filters | null): HitsElsewh
     const longer = { ...group, items: [...group.items, ...added], next };
     setGroups((all) => all.map((each) => (each === group ? longer : each)));
   };
-  const all = [...groups, ...useMeantElsewhere(filters ? "" : words, groups)];
-  const links = all.flatMap(({ space, items }) => items.map((hit) => linkTo(space, hit)));
-  return { groups: all, addresses: new Map(links.map(({ id, href }) => [id, href])), more };
-}
-
-/** Returns what is close in meaning, and not among the hits by words. Those report any problem. */
-function useMeantElsewhere(words: string, worded: readonly HitGroup[]): HitGroup[] {
-  const others = otherSpaces.value;
-  const look = (paused: string, signal: AbortSignal) =>
-    Promise.all(
-      others.map(async (space) => {
-        const items = await findMeant(paused, idOf(space), signal).catch(() => []);
-        return { space, items };
-      }),
-    );
-  const found = useFinding(others.length > 0 ? words : "", look, others.map(({ id }) => id).join());
-  return (words === "" ? [] : (found ?? [])).flatMap(({ space, items: hits }) => {
-    const known = worded.find((each) => each.space.id === space.id)?.items ?? [];
-    const items = hits
-      .filter((hit) => !known.some(({ node }) => node.key === hit.node.key))
-      .slice(0, MOST_MEANT);
-    return items.length > 0
-      ? [{ space, items, words, next: null, problem: null, isMeant: true }]
-      : [];
-  });
+  const links = groups.flatMap(({ space, items }) => items.map((hit) => linkTo(space, hit)));
+  return { groups, addresses: new Map(links.map(({ id, href }) => [id, href])), more };
 }
 
 /** Two spaces can have the same key. The words stay out of the address, as always. */
 export function linkTo(space: Space, hit: SearchHit): { id: string; href: string } {
-  const href = pageOf(idOf(space)) + addressTo("thought", hit.node.key);
+  const location = hit.location ? { ...hit.location, text: "" } : null;
+  const place = placeOfHit({ ...hit, location, passage: null }, "");
+  const href = pageOf(idOf(space)) + addressTo(...place);
   return { id: `${space.id}-${idOfHit(hit)}`, href };
 }
 
@@ -104,10 +88,10 @@ export function Elsewhere({ hits: { groups, more }, chosen, onAll }: ElsewherePr
   return (
     <>
       {groups.map((group) => {
-        const { space, items, words, next, problem, isMeant } = group;
-        const name = isMeant ? spaceWords.closeIn(nameOfSpace(space)) : nameOfSpace(space);
+        const { space, items, words, next, problem } = group;
+        const name = nameOfSpace(space);
         return (
-          <section key={`${space.id} ${isMeant}`} aria-label={name}>
+          <section key={space.id} aria-label={name}>
             <h2 class={space.personal ? "kind" : "kind kind-others"}>{name}</h2>
             <ErrorLine problem={problem} />
             <HitList

@@ -523,6 +523,7 @@ export const de: Texts = {
     forSearch: (size) =>
       `Die Suche findet bisher nur Wörter. Die Suche nach Bedeutung braucht ein Modell: ${size} MB von huggingface.co. Deine Notizen bleiben auf diesem Gerät.`,
     forCircle: (size) => `Dieser Kreis braucht ein Modell: ${size} MB von huggingface.co.`,
+    forLanguage: (size) => `Viele deiner Notizen sind nicht auf Englisch. Das mehrsprachige Modell durchsucht sie besser: ${size} MB von huggingface.co.`,
     download: "Modell herunterladen",
     notNow: "Jetzt nicht",
     progress: (done, size) => `Das Modell wird geladen: ${done} von ${size} MB`,
@@ -1246,10 +1247,11 @@ export const later: LaterTexts = {
     away: "Deine Änderungen werden erst gespeichert, wenn Fractality wieder läuft.",
   },
   finding: {
-    close: "Verwandte Notizen",
+    page: (number) => `Seite ${number}`,
+    operators: 'Operatoren: "genauer Wortlaut" · -Wort · OR · tag: · path: · file: · [Eigenschaft:Wert]',
     all: "Alle Ergebnisse anzeigen",
     more: "Mehr Ergebnisse anzeigen",
-    none: "Keine Notiz enthält alle diese Wörter.",
+    none: "Keine Ergebnisse gefunden.",
     keep: "Notiz erstellen",
     keepTwin: "Weitere Notiz mit diesem Namen erstellen",
     keys: "↑ ↓ wählen · Enter öffnet · Strg+Enter erstellt eine Notiz",
@@ -1340,7 +1342,6 @@ export const later: LaterTexts = {
     personal: "Persönlich",
     personalMeans: "Dieser Bereich wird nie geteilt.",
     closedName: (id: string) => `Geschlossener Bereich ${id}`,
-    closeIn: (space: string) => `${space}: verwandte Notizen`,
     shareFiles: {
       title: (space: string) => `Diese Dateien mit „${space}“ teilen?`,
       inside: (path: string) => `${path} liegt in einem persönlichen Notizordner und ist nicht leer. Alle seine Dateien werden Notizen dieses Bereichs, für seine jetzigen und späteren Mitglieder.`,

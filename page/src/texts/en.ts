@@ -520,6 +520,7 @@ export const en = {
     forSearch: (size: number) =>
       `Search matches only words for now. Search by meaning needs a model: ${size} MB from huggingface.co. Your notes stay on this device.`,
     forCircle: (size: number) => `This circle needs a model: ${size} MB from huggingface.co.`,
+    forLanguage: (size: number) => `Many of your notes are not in English. The multilingual model searches them better: ${size} MB from huggingface.co.`,
     download: "Download the model",
     notNow: "Not now",
     progress: (done: number, size: number) => `Downloading the model: ${done} of ${size} MB`,
@@ -1235,10 +1236,11 @@ export const later = {
     away: "Your changes are not saved until Fractality is running again.",
   },
   finding: {
-    close: "Related notes",
+    page: (number: number) => `Page ${number}`,
+    operators: 'Operators: "exact phrase" · -word · OR · tag: · path: · file: · [property:value]',
     all: "Show all results",
     more: "Show more results",
-    none: "No note contains all these words.",
+    none: "No results found.",
     keep: "Create note",
     keepTwin: "Create another note with this name",
     keys: "↑ ↓ select · Enter opens · Ctrl+Enter creates a note",
@@ -1332,7 +1334,6 @@ export const later = {
     headlineMore: "Each has its own notes and its own members.",
     whoReads: "Who can read this",
     closedName: (id: string) => `Closed space ${id}`,
-    closeIn: (space: string) => `${space}: related notes`,
     shareFiles: {
       title: (space: string) => `Share these files with “${space}”?`,
       inside: (path: string) => `${path} is inside a personal notes folder, and is not empty. All its files become notes of this space, for its present and later members.`,
