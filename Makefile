@@ -285,10 +285,14 @@ real: install $(ENGLISH) ## Import and export real notes; DATA names the folder 
 	timeout 10m $(PYTHON_HERE) -m bench.real_input $(DATA)
 
 .PHONY: quality
-quality: install $(ENGLISH) $(MULTILINGUAL) ## Measure search, the land and consensus on the public data sets in DATA.
+quality: install $(ENGLISH) $(MULTILINGUAL) ## Measure search on the notes in VAULT, or search, the land and consensus on the public data sets in DATA.
+ifdef VAULT
+	$(PYTHON_HERE) -m bench.search "$(VAULT)" $(ARGS)
+else
 	timeout 30m $(PYTHON_HERE) -m bench.quality $(DATA)
 	timeout 30m $(PYTHON_HERE) -m bench.land $(DATA)
 	timeout 60m $(PYTHON_HERE) -m bench.resonance $(DATA)
 	timeout 60m $(PYTHON_HERE) -m bench.twelve $(DATA)
 	timeout 30m $(PYTHON_HERE) -m bench.opinions $(DATA)
 	timeout 30m $(PYTHON_HERE) -m bench.languages $(DATA)
+endif

@@ -107,6 +107,10 @@ def _requests(daemon: DaemonProcess, nodes: int, seed: int) -> Iterator[Figure]:
     def search_one() -> None:
         daemon.ask("GET", f"/v1/search?q={quote(word())}&mode=text")
 
+    def search_sentence() -> None:  # unlike `word`, it has the frequent words
+        text = vocabulary.sentence(rng, rng.randint(1, 8))
+        daemon.ask("GET", f"/v1/search?q={quote(text)}&mode=text")
+
     cases: tuple[tuple[str, int, Callable[[], object]], ...] = (
         ("durable write of a new node by HTTP", _WRITES, put_new),
         ("durable change of a node by HTTP", _WRITES, put_old),
@@ -124,6 +128,7 @@ def _requests(daemon: DaemonProcess, nodes: int, seed: int) -> Iterator[Figure]:
         ("latest changes by HTTP", _SEARCHES, list_latest),
         ("text search, one word", _SEARCHES, search_one),
         ("text search, two words", _SEARCHES, search),
+        ("text search, up to eight words", _SEARCHES, search_sentence),
     )
     for name, count, case in cases:
         yield spread(name, nodes, "ms", _timed(case, count, 1000))
