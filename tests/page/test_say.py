@@ -28,7 +28,7 @@ def test_a_thought_is_found_or_kept(browser: Browser, mill: Api) -> None:
         keep_picture(page, "say-dark")
 
         page.keyboard.type(" of the bakery?")
-        page.keyboard.press("Enter")
+        page.keyboard.press("Control+Enter")
 
         title = page.get_by_role("heading", name="Who pays for the roof of the bakery?")
         expect(title).to_be_visible()

@@ -155,7 +155,8 @@ def import_file(
             question = None
     if not session.as_json:
         report.print(notes, is_trial=dry_run)
-        hint_at_model(session)
+        if sys.stderr.isatty():
+            hint_at_model(session)
     if question:
         click.echo(f"{question} {_HOW_TO_DELETE}", err=True)
     if question or report.failed:

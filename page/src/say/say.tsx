@@ -57,8 +57,8 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
 
   const choices = [...shown.items.map(idOfHit), ...(shown.next ? [MORE] : []), ...(mayKeep ? [NEW] : []), ...elsewhere.addresses.keys()];
   const first = abilities.hasQuickCapture && mayKeep && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
-  // Several lines are a note that somebody writes, and so is what is typed on a phone.
-  const isSearch = !mayKeep || !(abilities.hasQuickCapture || words.includes("\n"));
+  // Several lines or a link are a note that somebody writes, and so is what is typed on a phone.
+  const isSearch = !mayKeep || !(abilities.hasQuickCapture || /\n|\[\[/.test(words));
   const fallback = isSearch && (first ?? NEW) === NEW ? fallbackHit(shown.items, elsewhere.groups) : undefined;
   const best = fallback ? (fallback.space ? linkTo(fallback.space, fallback.hit).id : idOfHit(fallback.hit)) : first;
   const chosen = isEmpty ? undefined : (choices.find((id) => id === picked) ?? best);
