@@ -64,6 +64,8 @@ def test_a_member_of_0_5_0_stays_in_sync(ending):
     hide(is_hidden=True)
     wait_until(lambda: not circle.get(2, "consensus")["items"])
     assert circle.get(1, "consensus")["items"]
+    # With 0.5.0, a member can anchor only after the relay has heard of them.
+    wait_until(lambda: circle.get(1)["reader"]["has_everything"])
     for each in (ben, ada, cleo, ben):
         assert not ask(each, "POST", f"{circle.route}/anchors", {})["differing"]
     # A pause is told at once, with the result. An alarm would come first in `cause`.

@@ -235,7 +235,7 @@ class Circle:
             await self.consensus.result()
         now_ms = self._deps.participation.clocks.wall_ms()
         return result_hash, await bring_anchor(
-            self.records, result_hash, now_ms, address
+            self.records, result_hash, now_ms, address, self.sharing
         )
 
     def overview(self) -> CircleView:

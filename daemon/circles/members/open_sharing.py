@@ -163,6 +163,13 @@ class OpenSharing(RunningPart):
         """Bring what the relay lacks. Raises `RelayError`."""
         self._refused = sum([await self._bring(relay, each) for each in SHARED])
 
+    async def bring_roster(self, relay: "OpenRelay") -> None:
+        """Tell a relay of new members, if it reads the circle. Raises `RelayError`."""
+        is_due = not (self.has_everything or self._deps.is_paused())
+        if is_due and relay.public_key == self.reader.key:
+            await self._open(relay)
+            await self._bring(relay, ItemKind.STATEMENT)
+
     def _cancel_check(self) -> None:
         if self._check is not None:
             self._check.cancel()
@@ -274,7 +281,11 @@ async def found_at(
 
 
 async def bring_anchor(
-    records: CircleRecords, result_hash: bytes, time_ms: int, address: str
+    records: CircleRecords,
+    result_hash: bytes,
+    time_ms: int,
+    address: str,
+    sharing: OpenSharing | None = None,
 ) -> Sequence[AuthorKey]:
     """Sign a result and bring it to a relay; return who computed otherwise.
 
@@ -298,6 +309,8 @@ async def bring_anchor(
     signed = sign_anchor(records.identity.author.signing_key(), anchor)
     try:
         async with visiting(invitation.address) as relay:
+            if sharing is not None and not invitation.code:
+                await sharing.bring_roster(relay)  # it asks strangers for the code
             known = [*map(read_anchor, await relay.anchor(signed, invitation.code))]
     except RelayError as error:
         message = Message(

@@ -254,6 +254,24 @@ async def test_strangers_leave_no_anchors(tmp_path: Path, dsn: str) -> None:
     assert await run_sql(dsn, "SELECT count(*) FROM open_circles.anchor") == 1
 
 
+async def test_a_new_member_anchors_before_the_first_visit(tmp_path, dsn, monkeypatch):
+    """The relay has not heard of Ben yet, and still asks him for no access code."""
+
+    async def stay_at_home(_sharing):
+        return 3600
+
+    monkeypatch.setattr(open_sharing.OpenSharing, "_visit", stay_at_home)
+    async with (
+        relay_at(tmp_path, dsn) as relay,
+        homes(tmp_path, "ada", "ben") as (ada, ben),
+    ):
+        circle = await opened(ada, relay, relay.code)
+        there = await ben.circles.join(await ticket(circle), "ben", accepts_reader=True)
+        await there.anchor(None)
+
+    assert await run_sql(dsn, "SELECT count(*) FROM open_circles.anchor") == 1
+
+
 async def test_nobody_keeps_out_all_members(tmp_path: Path, dsn: str) -> None:
     """Who opens connections and says nothing gets only a part of them."""
     async with relay_at(tmp_path, dsn) as relay, ClientSession() as session:
