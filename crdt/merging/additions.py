@@ -210,8 +210,15 @@ def _in_order(
         ):
             sides = [side for side in sides if not _is_empty_list(side)]
         sides.sort(key=_position)
-    for branch in heapq.merge(*sides, key=lambda each: -each.head.depth):
+    for branch in heapq.merge(*sides, key=lambda each: _rank(each.head)):
         yield from branch.pairs()
+
+
+def _rank(block: TextBlock) -> tuple[bool, int]:
+    """A line that continues an item is first: below a child, it would continue that."""
+    in_item = block.parent is not None and block.parent.kind is BlockKind.ITEM
+    continues = in_item and block.kind is BlockKind.TEXT and not block.before
+    return not continues, -block.depth
 
 
 def _position(branches: Sequence[_Branch]) -> tuple[int, ...]:

@@ -1,5 +1,6 @@
 """Finds which blocks of a text one side kept, edited, moved, removed and added."""
 
+import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from typing import Final, TypeAlias
@@ -15,6 +16,7 @@ _COMPARISONS: Final = 40_000
 _LOOKAHEAD: Final = 8
 _COMPARED: Final = 8192
 """Of a block, so many characters tell what it was made of."""
+_LIST_NUMBER: Final = re.compile(r"^\s*+\d++[.)]\s")
 _SIMILAR: Final = 0.4
 _CORRECTED: Final = 0.6
 _MULTILINE: Final = BlockKind.FENCE, BlockKind.TABLE
@@ -77,7 +79,8 @@ class Alignment:
     def _words_in(self, block: TextBlock) -> Counter[str]:
         if block not in self._words:
             start = block.text.find("\n") if block.kind is BlockKind.FENCE else 0
-            words = words_of(block.text[start:_COMPARED]) if block.has_words else ()
+            text = _LIST_NUMBER.sub("", block.text[start:_COMPARED])
+            words = words_of(text) if block.has_words else ()
             self._words[block] = Counter(each for each in words if each[0].isalnum())
         return self._words[block]
 

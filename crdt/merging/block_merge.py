@@ -152,6 +152,13 @@ class _BlockMerge:
             own = written[side]
             cut = next((at for at, e in enumerate(own) if e.depth <= depth), len(own))
             spans[side] = range(cut, cut)
+        for side, span in enumerate(spans):
+            # Nor must its paragraphs get below what the other side added.
+            added = written[1 - side][: spans[1 - side].start]
+            replaced = self._base[group.start : group.end][:1]
+            if not any(all(map(_is_prose, each)) for each in (added, replaced)):
+                lead = takewhile(_is_prose, written[side][span.start : span.stop])
+                spans[side] = span[len([*lead]) :]
         parts = [*zip(written, spans, strict=True)]
         yield from self._placed(united(*(own[: at.start] for own, at in parts)))
         yield from self._replaced(
@@ -277,6 +284,10 @@ class _BlockMerge:
 
 def _is_content(block: TextBlock) -> bool:
     return block.kind is not BlockKind.HEADING
+
+
+def _is_prose(block: TextBlock) -> bool:
+    return block.kind not in (BlockKind.HEADING, BlockKind.ITEM)
 
 
 def _unmerged(sources: BlockPair, conflict: TextBlock | None = None) -> MergedBlock:

@@ -1,5 +1,6 @@
 """Writes merged blocks as a text: the empty lines between them, and their conflicts."""
 
+import re
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, pairwise, product, starmap
@@ -9,6 +10,7 @@ from crdt.merging.additions import BlockPair
 from crdt.merging.blocks import BlockKind, TextBlock
 from crdt.merging.results import MergedText, TextConflict, concatenated
 
+_NUMBER: Final = re.compile(r"^(\s+)\d+")
 _ALWAYS_TIGHT: Final = BlockKind.ROW, BlockKind.CODE
 
 
@@ -48,6 +50,32 @@ def laid_out(blocks: Sequence[MergedBlock], empty_line: str) -> MergedText:
         one, two = (each and before + each + after for each in sides)
         conflicts.append(TextConflict(start, merged.text[start:end], (one, two)))
     return MergedText(merged.text, conflicts=tuple(sorted(conflicts)))
+
+
+def with_first_numbers(blocks: Sequence[MergedBlock]) -> Iterator[MergedBlock]:
+    """Give a 1 to each item that begins a list only now: else it would be text."""
+    yield from blocks[:1]
+    for above, block in pairwise(blocks):
+        upper, lower = above.source, block.source
+        is_first = lower.depth - upper.depth >= (upper.kind is BlockKind.ITEM) * 2
+        are_neighbours = any(
+            one
+            and two
+            and one.index + 1 == two.index
+            and two.text == block.content.text
+            for one, two in zip(above.sources, block.sources, strict=True)
+        )
+        is_tight = upper.kind in (BlockKind.ITEM, BlockKind.TEXT) and not lower.before
+        if (
+            lower.kind is BlockKind.ITEM
+            and is_first
+            and is_tight
+            and not are_neighbours
+        ):
+            text = _NUMBER.sub(r"\g<1>1", block.content.text)
+            yield block._replace(content=block.content._replace(text=text))
+        else:
+            yield block
 
 
 def _conflict_spans(blocks: Sequence[MergedBlock]) -> Iterator[tuple[int, int]]:

@@ -6,8 +6,12 @@ Rules of this file:
 2. Otherwise the texts are merged by blocks. A fenced block or a table that both changed
    is merged by its lines in the same way, and a line by its words.
 3. Data, such as a drawing, are not merged if they conflict. Both texts stay.
+4. If a side moved headings or list items, the merge is made again with these moves in
+   all versions. That result counts if it nests anything differently. It replaces one of
+   git only after a move to another depth.
 """
 
+import operator
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -22,6 +26,7 @@ from crdt.merging.blocks import (
     markdown_blocks,
     plain_blocks,
 )
+from crdt.merging.branch_moves import nesting_of, with_all_moves
 from crdt.merging.fences import (
     UnmergeableError,
     is_data,
@@ -32,9 +37,10 @@ from crdt.merging.fences import (
 )
 from crdt.merging.front_merge import has_repeated_name, merge_fronts, split_front
 from crdt.merging.inline_properties import merged_property, with_single_properties
-from crdt.merging.layout import laid_out
+from crdt.merging.layout import laid_out, with_first_numbers
+from crdt.merging.line_difference import hunks
 from crdt.merging.regions import merged_cleanly
-from crdt.merging.results import MergedText, concatenated, with_line_end
+from crdt.merging.results import MergedText, TextConflict, concatenated, with_line_end
 from crdt.merging.tables import (
     cells_of,
     merged_row,
@@ -48,6 +54,52 @@ from crdt.yjs.text_difference import lines_of
 
 def merge_texts(base: str, one: str, two: str) -> MergedText:
     """Return `base` with the changes of both. In one place, `one` is first."""
+    merged = _by_lines(base, one, two)
+    if len({base, one, two}) < 3 or merged.other is not None:
+        return merged
+    moved = _with_moves(base, one, two)
+    if moved is None or moved.other is not None:
+        return merged
+    nestings = [nesting_of(with_line_end(each.text)) for each in (merged, moved)]
+    is_alike = bool(merged.conflicts) == bool(moved.conflicts)
+    return merged if is_alike and nestings[0] == nestings[1] else moved
+
+
+def _with_moves(*texts: str) -> MergedText | None:
+    """Merge versions that have the moves of both sides; None if that is not needed."""
+    line_end = "\r\n" if all("\r\n" in each for each in texts[1:]) else "\n"
+    whole = [with_line_end(each, line_end) for each in texts]
+    fronts, (base, one, two) = zip(*map(split_front, whole), strict=True)
+    added = _changed(*(a[len(b) :] for a, b in zip(whole, texts, strict=True)))
+
+    def merge(*bodies: str) -> MergedText:
+        return _by_lines(*map(operator.add, fronts, bodies))
+
+    if (first := with_all_moves(base, one, two)) is None:
+        return None
+    if not first.changes_depth and merged_cleanly(*texts) is not None:
+        return None
+    merged = merge(first.base, first.one, first.two)
+    if first.is_disputed and (
+        second := with_all_moves(base, two, one, removals_win=True)
+    ):
+        merged = _with_choice(merged, merge(second.base, second.two, second.one).text)
+    return merged._replace(text=merged.text.removesuffix(added))
+
+
+def _with_choice(merged: MergedText, other: str) -> MergedText:
+    """Return a merge with one more conflict, whose second side is another text."""
+    lines, others = lines_of(merged.text), lines_of(other)
+    if not (changed := hunks(lines, others)):
+        return merged
+    top = changed[0].start
+    passage = "".join(lines[top : changed[-1].end])
+    sides = passage, "".join(others[top : changed[-1].new_end])
+    conflict = TextConflict(sum(map(len, lines[:top])), passage, sides)
+    return merged._replace(conflicts=tuple(sorted((*merged.conflicts, conflict))))
+
+
+def _by_lines(base: str, one: str, two: str) -> MergedText:
     if base == one or two in (base, one):
         return MergedText(_changed(base, one, two))
     if (clean := _well_formed_merge(base, one, two)) is not None:
@@ -155,7 +207,11 @@ def _by_blocks(texts: Sequence[str], kind: BlockKind | None = None) -> MergedTex
     top = ("".join(takewhile(str.isspace, each)) for each in lines)
     bottom = (each[len(each.rstrip()) :].partition("\n")[2] for each in texts)
     return concatenated(
-        (_changed(*top), laid_out(blocks, empty_line), _changed(*bottom))
+        (
+            _changed(*top),
+            laid_out([*with_first_numbers(blocks)], empty_line),
+            _changed(*bottom),
+        )
     )
 
 
