@@ -14,7 +14,7 @@ from tests.support.daemons.browser import (
     open_panel,
     signed_in,
 )
-from tests.support.daemons.daemons import Api
+from tests.support.daemons.daemons import Api, wait_until
 
 TOUCH: Final = {"is_mobile": True, "has_touch": True}
 FILLER: Final = "The beams must dry for a whole winter before we can saw them.\n\n"
@@ -62,8 +62,14 @@ def notes(api: Api) -> Api:
     return api
 
 
+def tops_of(elements: Locator) -> list[float]:
+    """Find and measure in one step: between two, the editor can replace an element."""
+    return elements.evaluate_all("all => all.map((e) => e.getBoundingClientRect().top)")
+
+
 def top_of(element: Locator) -> float:
-    return element.bounding_box()["y"]
+    element.wait_for()
+    return tops_of(element)[0]
 
 
 def expect_on_top(page: Page, text: Locator, words: str) -> None:
@@ -186,7 +192,8 @@ def test_a_phone_has_buttons_and_an_outline(browser: Browser, notes: Api) -> Non
         page.keyboard.type("Diar")
         expect(page.get_by_role("option").last).to_have_text("Create note: Diar")
         expect(page.get_by_role("option").first).to_have_text("Diary")
-        assert top_of(page.get_by_role("option").last) < box["y"]
+        options = page.get_by_role("option")
+        wait_until(lambda: 0 < max(tops_of(options), default=0) < box["y"])
         keep_picture(page, "touch-bar")
         page.get_by_role("option").first.tap()
 
