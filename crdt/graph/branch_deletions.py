@@ -16,6 +16,8 @@ from crdt.graph.records import Node, is_shallow
 from crdt.graph.schema import Entries
 from crdt.ids import EdgeId
 
+WHOLE_MAP: Final = "whole-map-"
+"""Begins the id of a deletion that is also restored as a whole."""
 _PREFIX: Final = "d."
 _TAG_CHARACTERS: Final = 6
 _MAX_TAGS: Final = 20_000
@@ -40,6 +42,12 @@ def branch_deletions(node: Node, entries: Entries) -> dict[str, str]:
                 if version == node.version:
                     found[suffix] = tags
     return found
+
+
+def map_deletions(node: Node, entries: Entries) -> set[str]:
+    """Return the suffixes of those deletions that took a whole map."""
+    found = branch_deletions(node, entries)
+    return {each for each in found if each.startswith(_PREFIX + WHOLE_MAP)}
 
 
 def has_branch_entry(suffixes: Iterable[str]) -> bool:

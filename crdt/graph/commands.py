@@ -67,6 +67,23 @@ class DeleteNode(Command, frozen=True, tag="delete_node"):
     key: str
 
 
+class DeleteMap(Command, frozen=True, tag="delete_map"):
+    """Move a node to the trash with the topics of its mind map, if it has any."""
+
+    key: str
+
+
+class KeepSubtopics(Command, frozen=True, tag="keep_subtopics"):
+    """Keep the branch of a topic whose file is deleted next. Other nodes are ignored.
+
+    This command never comes from JSON.
+    """
+
+    key: str
+    of_root: bool = True
+    """Whether this also holds for a central topic."""
+
+
 class RestoreNode(Command, frozen=True, tag="restore_node"):
     """Bring a node back from the trash with everything that it held."""
 
@@ -240,6 +257,8 @@ class Undo(Command, frozen=True, tag="undo", kw_only=True):
     """
 
     step: int
+    selective: bool = False
+    """Whether later steps may lie above it. Their changes stay."""
 
 
 class RestoreVersion(Command, frozen=True, tag="restore_version", kw_only=True):
@@ -288,6 +307,7 @@ class TrashMoved(Command, frozen=True, tag="trash_moved"):
     key: str
     space: str
     """The id of that space; empty in a shared one, whose members must not learn it."""
+    with_topics: bool = False
 
 
 class SetAside(Command, frozen=True, tag="set_aside"):
@@ -410,6 +430,7 @@ AnyCommand: TypeAlias = (
     | AddNode
     | PatchNode
     | DeleteNode
+    | DeleteMap
     | RestoreNode
     | RenameNode
     | MergeNode
@@ -434,6 +455,7 @@ PlainCommand: TypeAlias = (
     | SetOrigin
     | SetAside
     | TrashMoved
+    | KeepSubtopics
     | Revive
     | DeriveEdges
     | Once

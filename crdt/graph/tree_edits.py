@@ -5,6 +5,7 @@ from typing import Final, TypeAlias
 import msgspec
 
 MAX_EDITS: Final = 10_000
+CROSS_LINK: Final = "related"
 AfterSibling: TypeAlias = str | msgspec.UnsetType | None
 """The sibling to follow, or None for the first place. If it is absent or no sibling,
 this means the last place."""
@@ -24,6 +25,7 @@ class AddTopic(TopicEdit, frozen=True, tag="add"):
     label: str
     parent: str
     after: AfterSibling = msgspec.UNSET
+    body: str | msgspec.UnsetType = msgspec.UNSET
 
 
 class RenameTopic(TopicEdit, frozen=True, tag="rename"):
@@ -54,4 +56,24 @@ class DeleteTopic(TopicEdit, frozen=True, tag="delete"):
     source: str = msgspec.field(name="from")
 
 
-TreeEdit: TypeAlias = AddTopic | RenameTopic | MoveTopic | AttachTopic | DeleteTopic
+class LinkTopic(TopicEdit, frozen=True, tag="link"):
+    """Draw a cross link: an edge of the type `related`."""
+
+    to: str
+
+
+class UnlinkTopic(TopicEdit, frozen=True, tag="unlink"):
+    """Remove the edge of the type `related` to a node."""
+
+    to: str
+
+
+TreeEdit: TypeAlias = (
+    AddTopic
+    | RenameTopic
+    | MoveTopic
+    | AttachTopic
+    | DeleteTopic
+    | LinkTopic
+    | UnlinkTopic
+)

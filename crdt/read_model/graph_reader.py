@@ -25,6 +25,7 @@ from crdt.index.graph_index import TRASHED, VISIBLE, GraphIndex
 from crdt.index.nearness import NearbyNode, NearbyQuery, most_energetic
 from crdt.read_model import tree
 from crdt.read_model.conflicts import OpenConflict, read_conflicts
+from crdt.read_model.map_topics import is_subtopic, own_topics
 from crdt.read_model.mind_map import MAX_TOPICS, MindMap, read_mind_map
 from crdt.read_model.networks import (
     Network,
@@ -204,6 +205,19 @@ class GraphReader(StoreReader):
             found = read_mind_map(self._connection, self._index, self.node(key), limit)
         return found  # noqa: RET504  # mypy assumes that a transaction hides errors
 
+    def own_topics(self, key: str) -> list[Node]:
+        """Return the topics that go with a visible node, or raise `NotFoundError`."""
+        number = self._index.keys.number(self.node(key).key)
+        with store_errors():
+            graph = StoredGraph(self._connection, self._index)
+            return [*own_topics(graph, number).values()]
+
+    def is_subtopic(self, node: Node) -> bool:
+        """Whether a node is a topic of a mind map, but not its centre."""
+        with store_errors():
+            graph = StoredGraph(self._connection, self._index)
+            return is_subtopic(graph, self._index.keys.number(node.key), node)
+
     def pins(self) -> Pins:
         """Return which nodes the person has pinned, and the template of a day."""
         return decode_pins(self.land_fields())
@@ -300,7 +314,9 @@ class GraphReader(StoreReader):
                 for number, each in all_pending(self._connection).items()
             )
 
-    def undo_plan(self, redo: int = 0) -> tuple[UndoPlan, Mapping[int, Node]] | None:
+    def undo_plan(
+        self, redo: int = 0, chosen: int | None = None
+    ) -> tuple[UndoPlan, Mapping[int, Node]] | None:
         """Return what an undo would do, with the first of its nodes by number.
 
         If `redo` is an undo that can be taken back, it is the plan for that. Returns
@@ -308,7 +324,7 @@ class GraphReader(StoreReader):
         """
         with store_errors():
             graph = StoredGraph(self._connection, self._index)
-            plan = plan_redo(graph, redo) or plan_undo(graph)
+            plan = plan_redo(graph, redo) or plan_undo(graph, chosen)
             if plan is None:
                 return None
             found = {

@@ -132,6 +132,8 @@ class NodesQuery(Request, frozen=True):
     space: str | None = None
     written: bool = False
     """With an order by time or energy: no placeholders, files and tags."""
+    subtopics: bool = True
+    """With an order by time: whether to list the topics inside mind maps."""
 
 
 class EdgesQuery(Request, frozen=True):

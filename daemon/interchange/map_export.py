@@ -29,6 +29,23 @@ class ExportedTopic(msgspec.Struct, frozen=True):
     """Their targets are places in the pre-order."""
 
 
+class MapConversion(msgspec.Struct, frozen=True):
+    """A mind map as a note, and what the note cannot hold."""
+
+    key: str
+    """Of the note. It is new unless the centre of the map was a note already."""
+    topics: int
+    """These go to the trash, with their energy and history."""
+    notes: int
+    """These stay, and become links."""
+    lost_properties: list[str]
+    """The names in the metadata of the topics."""
+    lost_links: int
+    """Edges from elsewhere to single topics, and to nodes that no link can name."""
+    structured_texts: int
+    """Texts with lists or headings, which become subtopics."""
+
+
 class MapFormat(msgspec.Struct, frozen=True):
     """A file format for one mind map."""
 
@@ -94,11 +111,15 @@ def _indent(depth: int) -> str:
     return "  " * min(depth + 1, _MAX_INDENT)
 
 
+def escaped_label(label: str) -> str:
+    """Return one line of Markdown that shows a label as it is."""
+    return _INVISIBLE.sub(lambda c: f"&#{ord(c[0])};", _MARKUP.sub(r"\\\g<0>", label))
+
+
 def _markdown_lines(topics: Sequence[ExportedTopic]) -> Iterator[str]:
     for topic in topics:
         indent = "  " * topic.depth
-        label = _MARKUP.sub(r"\\\g<0>", topic.label)
-        yield f"{indent}- {_INVISIBLE.sub(lambda c: f'&#{ord(c[0])};', label)}"
+        yield f"{indent}- {escaped_label(topic.label)}"
         # In a quote, the lists and open code blocks of a text cannot change the tree.
         for line in _LINE_END.split(topic.text.rstrip()) if topic.text.strip() else ():
             yield f"{indent}  > {line}" if line else f"{indent}  >"

@@ -1,6 +1,6 @@
-"""A device of 0.5.0 takes part in a mind map."""
+"""A device of an earlier release takes part in a mind map."""
 
-from tests.compat.programs import TODAY, released
+from tests.compat.programs import RELEASE_0_6, TODAY, ask, released
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import wait_in_step
 from tests.support.daemons.mind_maps import edit, move, new_map, outline
@@ -38,3 +38,23 @@ def test_its_moves_merge_with_those_of_a_map(tmp_path, ending):
     wait_in_step(old, new)
     assert child_edges(old) == child_edges(new) == expected
     assert outline(new.api, key) == "rb bf ba rd de ec"
+
+
+def test_0_6_0_leaves_a_deleted_map_in_the_trash(tmp_path, ending):
+    """The attached note in it is still there, which is no reason to restore it."""
+    release = released(RELEASE_0_6)
+    release.init(tmp_path / "old")
+    old = release.serve(ending, tmp_path / "old")
+    TODAY.join(old, tmp_path / "new")
+    new = TODAY.serve(ending, tmp_path / "new")
+    key = new_map(old.api, "ra", "ab")
+    old.api.put_node(key("n"), "n")
+    edit(old.api, key, {"op": "attach", "key": key("n"), "parent": key("b")})
+    wait_in_step(old, new)
+
+    ask(new, "POST", "/v1/tree/delete", {"keys": [key("r")]})
+    wait_in_step(old, new)
+    assert [each["label"] for each in old.api.get("/v1/nodes")["items"]] == ["n"]
+    ask(new, "POST", f"/v1/nodes/{key('r')}/restore")
+    wait_in_step(old, new)
+    assert outline(old.api, key) == "ra ab bn"

@@ -246,13 +246,15 @@ def last_heard_ms(connection: apsw.Connection, node: int) -> int:
     return 0 if row is None or row[0] is None else int(row[0])
 
 
-def undoable_steps(connection: apsw.Connection) -> Iterator[list[Step]]:
+def undoable_steps(
+    connection: apsw.Connection, before: int = sys.maxsize
+) -> Iterator[list[Step]]:
     """Yield steps of this device that nobody has undone, the latest first.
 
     These are several at a time if they belong to one request, such as an import.
     """
     given: set[int] = set()
-    row: tuple[int, bytes | None] | None = sys.maxsize, None
+    row: tuple[int, bytes | None] | None = before, None
     while row is not None:
         row = connection.execute(
             "SELECT id, request FROM step WHERE device = ? AND NOT is_undone"

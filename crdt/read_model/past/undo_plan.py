@@ -142,8 +142,10 @@ class UndoPlan(msgspec.Struct, frozen=True):
     """All steps that count as undone then: later ones without effect, too."""
 
 
-def plan_undo(graph: PresentGraph) -> UndoPlan | None:
-    """Return what an undo does now, None if there is nothing to undo."""
+def plan_undo(graph: PresentGraph, chosen: int | None = None) -> UndoPlan | None:
+    """Return what an undo of the last or a chosen step does, None if nothing."""
+    if chosen is not None:
+        return _plan_chosen(graph, chosen)
     passed: list[int] = []
     later: dict[int, bool] = {}
     end = sys.maxsize
@@ -162,12 +164,25 @@ def plan_undo(graph: PresentGraph) -> UndoPlan | None:
 def plan_redo(graph: PresentGraph, step: int) -> UndoPlan | None:
     """Return what takes an undo back, None if `step` is no undo that can be redone."""
     undo = redoable_step(graph.connection, step)
-    if undo is None:
+    return None if undo is None else _plan(graph, [undo], _changed_after(graph, step))
+
+
+def _plan_chosen(graph: PresentGraph, step: int) -> UndoPlan | None:
+    before = min(max(step, 0) + 1, sys.maxsize)
+    steps = next(undoable_steps(graph.connection, before), None)
+    if steps is None or steps[0].id != step:
         return None
+    plan = _plan(graph, steps, _changed_after(graph, step))
+    if not (plan.effects or plan.shown_edges):
+        return None
+    return msgspec.structs.replace(plan, passed=[each.id for each in steps])
+
+
+def _changed_after(graph: PresentGraph, step: int) -> dict[int, bool]:
     later: dict[int, bool] = {}
     for node, is_by_other in changed_in(graph.connection, step + 1, sys.maxsize):
         later[node] = later.get(node, False) or is_by_other
-    return _plan(graph, [undo], later)
+    return later
 
 
 def former_node(

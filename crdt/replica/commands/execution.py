@@ -15,12 +15,14 @@ from crdt.graph.branch_deletions import has_branch_entry
 from crdt.graph.commands import (
     AddNode,
     DeleteEdge,
+    DeleteMap,
     DeleteNode,
     DeriveEdges,
     EditBody,
     EditTree,
     ImportEdge,
     ImportNode,
+    KeepSubtopics,
     MergeBody,
     MergeNode,
     MoveNodes,
@@ -71,6 +73,11 @@ from crdt.replica.commands.renames import merge_node, rename_node
 from crdt.replica.commands.tree_edits import edit_tree, move_nodes
 from crdt.replica.commands.tree_repair import repair_trees
 from crdt.replica.commands.undo import bring_back, undo
+from crdt.replica.commands.whole_maps import (
+    delete_map,
+    keep_subtopics,
+    restore_with_map,
+)
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.sources.given_items import undo_reading
 from fractality_client.messages import Message
@@ -91,6 +98,10 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return _set_origin(batch, command)
         case DeriveEdges():
             return derive_edges(batch, command)
+        case DeleteMap() | TrashMoved(with_topics=True):
+            return delete_map(batch, command)
+        case KeepSubtopics():
+            return keep_subtopics(batch, command)
         case DeleteNode() | SetAside() | TrashMoved():
             return delete_node(batch, command)
         case RestoreNode():
@@ -133,8 +144,8 @@ def _restore(batch: WriteBatch, command: RestoreNode) -> Outcome:
         return restore(batch, command)
     if is_visible(batch, key):  # it may have returned with a descendant just now
         return Outcome(key, is_changed=False)
-    outcome = restore(batch, command)
-    repair_trees(batch, [key])  # its ancestors return, as they would on other devices
+    outcome, keys = restore_with_map(batch, key)
+    repair_trees(batch, keys)  # its ancestors return, as they would on other devices
     return outcome
 
 
@@ -175,7 +186,7 @@ def _once(batch: WriteBatch, command: Once) -> Outcome:
 def _undo(batch: WriteBatch, command: Undo) -> Outcome:
     batch.past.write()
     redo = plan_redo(batch, command.step)
-    plan = redo or plan_undo(batch)
+    plan = redo or plan_undo(batch, command.step if command.selective else None)
     if plan is None or plan.step != command.step:
         message = Message(
             "undo.outdated",

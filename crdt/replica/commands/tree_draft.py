@@ -17,9 +17,11 @@ from crdt.graph.tree_edits import (
     AfterSibling,
     AttachTopic,
     DeleteTopic,
+    LinkTopic,
     MoveTopic,
     RenameTopic,
     TreeEdit,
+    UnlinkTopic,
 )
 from crdt.ids import NodeKey
 from crdt.read_model.rows import absence_of
@@ -88,6 +90,9 @@ class TreeDraft:
         self._stored_children: dict[NodeKey, dict[NodeKey, Edge]] = {}
         self.added: dict[NodeKey, PutNode] = {}
         self.labels: dict[NodeKey, str] = {}
+        self.bodies: dict[NodeKey, str] = {}
+        self.links: dict[tuple[NodeKey, NodeKey], bool] = {}
+        """Whether there is a cross link between these ends."""
         self.trashed: dict[NodeKey, None] = {}
         self.left: dict[tuple[NodeKey, NodeKey], None] = {}
         """The ends of edges that an edit removed; a later one may have put it back."""
@@ -109,6 +114,9 @@ class TreeDraft:
                 self._attach(edit)
             case DeleteTopic():
                 self._delete(edit)
+            case LinkTopic() | UnlinkTopic():
+                ends = self._node(edit.key).key, self._node(edit.to, "to").key
+                self.links[ends] = isinstance(edit, LinkTopic)
 
     def parents(self, key: NodeKey) -> dict[NodeKey, DraftEdge]:
         """Return the edges to a node, by parent."""
@@ -158,6 +166,9 @@ class TreeDraft:
                 key=key,
             )
             raise ConflictError(message)
+        if edit.body is not msgspec.UNSET:
+            limits.check_body(edit.body)
+            self.bodies[key] = edit.body
         self.added[key] = command
         self._nodes[key] = made_node(command, self._batch.now_ms)
         self._children[key] = SiblingList(())

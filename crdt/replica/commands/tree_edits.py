@@ -6,7 +6,14 @@ from typing import Final
 
 import msgspec
 
-from crdt.graph.commands import EditTree, MoveNodes, PatchNode
+from crdt.graph.commands import (
+    DeleteEdge,
+    EditTree,
+    MoveNodes,
+    PatchNode,
+    PutBody,
+    PutEdge,
+)
 from crdt.graph.derived import without_mark
 from crdt.graph.placements import (
     ATTACHED,
@@ -19,9 +26,10 @@ from crdt.graph.placements import (
 )
 from crdt.graph.records import Edge, Metadata
 from crdt.graph.sibling_order import ORDER, edge_rank, filled_orders, order_of
-from crdt.graph.tree_edits import MoveTopic
+from crdt.graph.tree_edits import CROSS_LINK, MoveTopic
 from crdt.ids import NodeKey
 from crdt.read_model.past.node_past import last_step
+from crdt.replica.commands.bodies import put_body
 from crdt.replica.commands.child_edges import (
     MAX_ANCESTORS,
     claims_by_edge,
@@ -34,6 +42,7 @@ from crdt.replica.commands.child_edges import (
     trash_branch,
     write_inferred_claims,
 )
+from crdt.replica.commands.edges import delete_edge, put_edge
 from crdt.replica.commands.nodes import patch_node, put_node
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.tree_draft import DraftEdge, TreeDraft
@@ -85,12 +94,28 @@ def stage_edits(batch: WriteBatch, command: EditTree) -> bool:
         put_node(batch, node)
     for key, label in draft.labels.items():
         patch_node(batch, PatchNode(key, label))
+    for key, text in draft.bodies.items():
+        put_body(batch, PutBody(key, text))
+    for ends, is_linked in draft.links.items():
+        _stage_link(batch, *ends, is_linked=is_linked)
     for each in planned:
         put_child(batch, each.ends, each.metadata, each.weight)
     for edge, placements in removed:
         remove_child(batch, edge, placements)
     trash_branch(batch, draft.trashed)
     return len(batch.events) > events
+
+
+def _stage_link(
+    batch: WriteBatch, source: str, target: str, *, is_linked: bool
+) -> None:
+    number = batch.index.keys.number
+    edge = batch.edge(batch.index.find_edge(number(source), CROSS_LINK, number(target)))
+    if edge is None or edge.is_deleted:
+        if is_linked:
+            put_edge(batch, PutEdge(source, target, CROSS_LINK), batch.now_ms)
+    elif not is_linked:
+        delete_edge(batch, DeleteEdge(edge.id))
 
 
 class _EdgePlanner:

@@ -142,6 +142,8 @@ class UndoContent(shapes.Request, frozen=True):
     """The step to undo. If it is not the last one any more, nothing happens."""
 
     step: int
+    selective: bool = False
+    """Undo it even if later steps follow. What they changed stays."""
 
 
 class HeldDocument(msgspec.Struct, frozen=True):
@@ -341,15 +343,17 @@ async def get_undo(call: Call) -> web.Response:
 async def post_undo(call: Call, body: UndoContent) -> web.Response:
     """Undo the last step of this device, and return what was done."""
     call.service.owner.check_writable()
-    plan = await _plan(call, body.step)
-    outcome = await call.service.owner.write(Undo(step=body.step))
+    plan = await _plan(call, body.step, body.step if body.selective else None)
+    outcome = await call.service.owner.write(
+        Undo(step=body.step, selective=body.selective)
+    )
     changed = [NodeKey(each.key) for each in plan.first if each.effect == "change"]
     await call.service.wikilinks.link_reverted(changed)
     return json_response(msgspec.structs.replace(plan, redo=outcome.step))
 
 
-async def _plan(call: Call, redo: int = 0) -> UndoDocument:
-    found = await call.service.read(lambda reader: reader.undo_plan(redo))
+async def _plan(call: Call, redo: int = 0, chosen: int | None = None) -> UndoDocument:
+    found = await call.service.read(lambda reader: reader.undo_plan(redo, chosen))
     if found is None:
         raise ProblemError(
             HTTPStatus.NOT_FOUND, Message("undo.nothing", "There is nothing to undo.")

@@ -1,7 +1,8 @@
 """Routes that read, edit and export the tree of `child` edges below a node."""
 
+import secrets
 from functools import partial
-from typing import Annotated, Final
+from typing import TYPE_CHECKING, Annotated, Final
 
 import msgspec
 from aiohttp import web
@@ -10,11 +11,15 @@ from crdt.graph.commands import EditTree
 from crdt.graph.tree_edits import MAX_EDITS, TreeEdit
 from crdt.read_model.graph_reader import GraphReader
 from daemon.api import shapes
+from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.nodes import write
 from daemon.api.routing import Call, json_response, route
 from daemon.api.streaming import send_chunks
-from daemon.interchange.map_export import MAP_FORMATS, MapFormatName
+from daemon.interchange.map_export import MAP_FORMATS, MapConversion, MapFormatName
 from daemon.sources.exported_map import exported_topics
+
+if TYPE_CHECKING:
+    from daemon.wikilinks.requests import LinkRequest
 
 _MAX_EDITS_BYTES: Final = 16 * 1024 * 1024
 
@@ -74,6 +79,21 @@ class MapEditsDocument(msgspec.Struct, frozen=True):
     """For `POST /v1/undo`; null if nothing changed."""
 
 
+class OwnTopicsDocument(msgspec.Struct, frozen=True):
+    """The topics that are deleted, restored and moved with a node."""
+
+    keys: list[str]
+    is_subtopic: bool
+    """Whether the node is such a topic itself."""
+
+
+class ConversionContent(shapes.Request, frozen=True):
+    """A request to turn a mind map into a note."""
+
+    dry_run: bool = False
+    """Only say what the note cannot hold."""
+
+
 class MapExportQuery(shapes.Request, frozen=True):
     """The format of an exported mind map."""
 
@@ -130,6 +150,49 @@ async def get_map_export(call: Call, query: MapExportQuery) -> web.StreamRespons
     await send_chunks(call.request, response, file_format.write(topics), lambda: False)
     await response.write_eof()
     return response
+
+
+@route(
+    "GET /v1/mind-maps/{key}/topics",
+    "List the topics that belong only to a mind map",
+    {200: OwnTopicsDocument},
+    phones=True,
+)
+async def get_own_topics(call: Call) -> web.Response:
+    """Return the keys of all, however many they are."""
+
+    def read(reader: GraphReader) -> OwnTopicsDocument:
+        node = reader.node(call.path["key"])
+        keys: list[str] = [each.key for each in reader.own_topics(node.key)]
+        return OwnTopicsDocument(keys, reader.is_subtopic(node))
+
+    return json_response(await call.service.read(read))
+
+
+@route(
+    "POST /v1/mind-maps/{key}/convert",
+    "Turn a mind map of nodes into one note",
+    {200: MapConversion},
+)
+async def post_conversion(call: Call, body: ConversionContent) -> web.Response:
+    """Write the map as a list and move its topics to the trash, as one step."""
+    call.service.owner.check_writable()
+    root = call.service.reader.node(call.path["key"])
+    step = secrets.token_bytes(REQUEST_BYTES)
+
+    def convert(request: "LinkRequest") -> MapConversion:
+        from daemon.sources.arranging.map_conversion import MapAsNote  # slow to load
+        from daemon.sources.arranging.moving import apply_whole
+
+        note = MapAsNote(request.names, root)
+        if not body.dry_run:
+            commands = [*note.commands()]
+            apply_whole(request.linker.replica, commands, request.now_ms, step)
+            request.derive([note.key], placeholders=False)
+            request.follow_name(note.key)
+        return note.summary()
+
+    return json_response(await call.service.wikilinks.run(convert, step))
 
 
 def _document(reader: GraphReader, key: str, now_ms: int) -> MindMapDocument:

@@ -4,8 +4,9 @@ import base64
 import binascii
 import hashlib
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from http import HTTPStatus
+from itertools import islice
 from typing import Final
 
 import msgspec
@@ -29,6 +30,7 @@ from crdt.graph.records import Node, pack_record
 from crdt.graph.schema import MAX_TIME_MS
 from crdt.ids import MAX_BODY_BYTES, NodeKey, check_key, format_id
 from crdt.index.nearness import NearbyQuery
+from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.node_lists import RecentQuery, TimeOrder, TimePlace
 from crdt.read_model.past.node_past import TRASH_MS
 from crdt.read_model.streams import Point
@@ -327,9 +329,18 @@ async def _recent(
         is_written=query.written,
     )
     after = _decode_moment(query.cursor)
-    found = await call.service.read(
-        lambda reader: reader.recent_nodes(wanted, limit=query.limit + 1, after=after)
-    )
+
+    def listed(reader: GraphReader) -> Iterator[tuple[TimePlace, Node]]:
+        place = after
+        while rows := reader.recent_nodes(wanted, limit=query.limit + 1, after=place):
+            yield from (
+                e for e in rows if query.subtopics or not reader.is_subtopic(e[1])
+            )
+            if len(rows) <= query.limit:
+                return
+            place = rows[-1][0]
+
+    found = await call.service.read(lambda e: [*islice(listed(e), query.limit + 1)])
     page = found[: query.limit]
     following = None
     if len(found) > len(page):

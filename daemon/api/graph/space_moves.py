@@ -3,7 +3,8 @@
 Rules of this file:
 
 1. Only the note's own fields, its text and its attachments cross. Its path, its edges,
-   its history, its energy and the metadata of the program do not.
+   its history, its energy and the metadata of the program do not. The topics of its
+   mind map cross in the same way, with the edges among them.
 2. The copy is durable before the original goes to the trash, and an original that was
    changed meanwhile stays.
 3. The copy gets keys that the target has never used, not even in its trash.
@@ -12,10 +13,9 @@ Rules of this file:
 import os
 import re
 from collections import Counter
-from collections.abc import AsyncIterator, Sequence
+from collections.abc import AsyncIterator, Mapping, Sequence
 from contextlib import asynccontextmanager
 from functools import partial
-from itertools import chain
 from typing import Final
 
 import msgspec
@@ -30,11 +30,17 @@ from crdt.graph.commands import (
     PutEdge,
     TrashMoved,
 )
+from crdt.graph.derived import is_derived
 from crdt.graph.origin import origin_of, shown_metadata
-from crdt.graph.records import Node
+from crdt.graph.placements import without_claims
+from crdt.graph.records import DEFAULT_EDGE_TYPE, TOPIC_TYPE, Edge, Node
+from crdt.graph.sibling_order import ORDER, edge_rank
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
 from crdt.read_model.graph_view import any_node, body_text, visible_node
+from crdt.read_model.map_topics import own_topics
+from crdt.read_model.past.undo_plan import StoredGraph
+from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from daemon.access.programs import NotGrantedError
 from daemon.api.graph.batch import REQUEST_BYTES
@@ -75,12 +81,20 @@ class MovedNote(msgspec.Struct, frozen=True):
     attachments: int
     files: list[str]
     """The names of these attachments."""
+    topics: list[str] = []
+    """The keys that the topics of its mind map have in the original space."""
 
 
 class _Note(msgspec.Struct, frozen=True):
     node: Node
     text: str
     files: Sequence[Node]
+
+
+class _Map(msgspec.Struct, frozen=True):
+    notes: Sequence[_Note]
+    """A note, then its topics."""
+    edges: Sequence[PutEdge]
 
 
 @route("POST /v1/nodes/{key}/move", "Move a note to another space", {200: MovedNote})
@@ -94,27 +108,27 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
     async with _space(source, body.to) as target:
         if any(e.owner.replica.is_read_only for e in (source, target)):
             raise NotGrantedError(_READ_ONLY)
-        note = await source.owner.run(partial(_read, key=key))
-        if note is None:  # it has just been deleted
+        found = await source.owner.run(partial(_read_map, key=key))
+        if found is None:  # it has just been deleted
             message = Message("node.not_found", "There is no note '{key}'.", key=key)
             raise NotFoundError(message)
-        names = [each.label for each in note.files]
+        files = {e.key: e for note in found.notes for e in note.files}.values()
+        topics: list[str] = [each.node.key for each in found.notes[1:]]
+        moved = MovedNote(body.to, key, len(files), [e.label for e in files], topics)
         if body.dry_run:
-            return json_response(MovedNote(body.to, key, len(names), names))
-        node = await _copied(note.node, source, target)
-        files = [await _copied(each, source, target) for each in note.files]
-        copy, request = (
-            _Note(node, _without_paths(note), files),
-            os.urandom(REQUEST_BYTES),
+            return json_response(moved)
+        nodes = (*(each.node for each in found.notes), *files)
+        copies = {each.key: await _copied(each, source, target) for each in nodes}
+        request = os.urandom(REQUEST_BYTES)
+        keys = await target.owner.run(
+            lambda replica: _write(replica, found, copies, target.wall_ms(), request)
         )
-        new_key = await target.owner.run(
-            lambda replica: _write(replica, copy, target.wall_ms(), request)
-        )
-        text = f"{node.label}\n{copy.text}"
-        await target.wikilinks.link_new(new_key, text, request, placeholders=False)
+        for note in found.notes:
+            new, text = keys[note.node.key], f"{note.node.label}\n{note.text}"
+            await target.wikilinks.link_new(new, text, request, placeholders=False)
     to = "" if source.is_shared else body.to
-    await source.owner.run(lambda replica: _trash(replica, note, to, source.wall_ms()))
-    return json_response(MovedNote(body.to, new_key, len(names), names))
+    await source.owner.run(lambda replica: _trash(replica, found, to, source.wall_ms()))
+    return json_response(msgspec.structs.replace(moved, key=keys[key]))
 
 
 @asynccontextmanager
@@ -127,11 +141,36 @@ async def _space(service: Service, space: str) -> AsyncIterator[Service]:
         yield shared
 
 
-def _read(replica: Replica, key: NodeKey) -> _Note | None:
-    node = visible_node(replica, key)
+def _read_map(replica: Replica, key: NodeKey) -> _Map | None:
+    node, index = visible_node(replica, key), replica.index
     if node is None:
         return None
-    index = replica.index
+    number = index.keys.number(key)
+    topics = replica.read_store(lambda e: own_topics(StoredGraph(e, index), number))
+    nodes = {number: node, **topics}
+    inner = [
+        at
+        for each in (nodes if topics else ())
+        for at in index.edges.outgoing(each)
+        if index.edges.states[at] == PRESENT and index.edges.targets[at] in nodes
+    ]
+    edges = replica.read_store(lambda store: [*read_edges(store, index, inner)])
+    ranked = enumerate(sorted(edges, key=edge_rank), 1)
+    return _Map(
+        [_read(replica, each) for each in nodes.values()],
+        [_crossing(edge, rank) for rank, edge in ranked if not is_derived(edge)],
+    )
+
+
+def _crossing(edge: Edge, rank: int) -> PutEdge:
+    metadata = without_claims(edge.metadata)
+    if edge.type == DEFAULT_EDGE_TYPE:
+        metadata[ORDER] = rank
+    return PutEdge(edge.source, edge.target, edge.type, edge.weight, metadata)
+
+
+def _read(replica: Replica, node: Node) -> _Note:
+    index, key = replica.index, node.key
     edges, wanted = index.edges, index.edge_type_number(ATTACHED)
     ends = (
         visible_node(replica, index.keys.key(edges.targets[at]))
@@ -197,41 +236,57 @@ def _new_key(node: Node) -> NodeKey:
     return NodeKey(new_thought_key(node.label, os.urandom(END_BYTES)))
 
 
-def _write(replica: Replica, note: _Note, now_ms: int, request: bytes) -> NodeKey:
-    """Write a copy in one transaction; return its key, or raise a `RefusedError`."""
+def _write(
+    replica: Replica,
+    original: _Map,
+    copies: Mapping[NodeKey, Node],
+    now_ms: int,
+    request: bytes,
+) -> dict[str, NodeKey]:
+    """Write copies in one transaction; return their keys, or raise a `RefusedError`."""
     commands: list[Executable] = []
-    keys: list[NodeKey] = []
-    for node in (note.node, *note.files):
+    keys, taken = dict[str, NodeKey](), set[NodeKey]()
+    # Without their origins, imported ones are topics only by their type.
+    topics = {each.node.key for each in original.notes[1:]}
+    for former, node in copies.items():
         key = node.key
-        while key in keys or any_node(replica, key) is not None:
+        while key in taken or any_node(replica, key) is not None:
             key = _new_key(node)
-        keys.append(key)
+        keys[former] = key
+        taken.add(key)
         commands.append(
             ImportNode(
                 key=key,
                 label=node.label,
-                type=node.type,
+                type=TOPIC_TYPE if former in topics else node.type,
                 metadata=node.metadata,
-                network=note.node.network,
+                network=original.notes[0].node.network,
                 created_ms=node.created_ms,
                 updated_ms=node.updated_ms,
             )
         )
-    body = [PutBody(keys[0], note.text)] if note.text else []
-    edges = (PutEdge(keys[0], each, ATTACHED) for each in keys[1:])
-    for outcome in replica.apply([*chain(commands, body, edges)], now_ms, request):
+    for note in original.notes:
+        key = keys[note.node.key]
+        commands += [PutBody(key, _without_paths(note))] if note.text else []
+        commands += (PutEdge(key, keys[each.key], ATTACHED) for each in note.files)
+    commands += (
+        msgspec.structs.replace(e, source=keys[e.source], target=keys[e.target])
+        for e in original.edges
+    )
+    for outcome in replica.apply(commands, now_ms, request):
         if isinstance(outcome, RefusedError):
-            replica.apply([DeleteNode(each) for each in keys], now_ms, request)
+            replica.apply([*map(DeleteNode, keys.values())], now_ms, request)
             raise outcome
-    return keys[0]
+    return keys
 
 
-def _trash(replica: Replica, copied: _Note, space: str, now_ms: int) -> None:
-    now = _read(replica, copied.node.key)
+def _trash(replica: Replica, copied: _Map, space: str, now_ms: int) -> None:
+    key = copied.notes[0].node.key
+    now = _read_map(replica, key)
     if now is None:
         return
     if now != copied:
         raise ConflictError(_CHANGED)
-    (outcome,) = replica.apply([TrashMoved(now.node.key, space)], now_ms)
+    (outcome,) = replica.apply([TrashMoved(key, space, with_topics=True)], now_ms)
     if isinstance(outcome, RefusedError):
         raise outcome

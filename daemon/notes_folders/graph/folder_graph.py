@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from crdt.graph.commands import (
     DeleteNode,
     Executable,
+    KeepSubtopics,
     RestoreNode,
     SaidItem,
     TrashMoved,
@@ -299,7 +300,7 @@ class FolderGraph:
                     said = SaidItem(source=self._source.name, item=each.item)
                     key, space = each.node, moved[each.node]
                     trash = DeleteNode(key) if space is None else TrashMoved(key, space)
-                    commands += said, trash
+                    commands += said, KeepSubtopics(key), trash
             gone = [each.node for each in notes if each.node not in changed]
             self._source.write(replica, gone=gone, commands=commands)
             return changed

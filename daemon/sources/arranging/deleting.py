@@ -5,7 +5,7 @@ from collections.abc import Iterable
 import msgspec
 
 from crdt.errors import ConflictError
-from crdt.graph.commands import DeleteNode, Executable
+from crdt.graph.commands import DeleteMap, Executable, KeepSubtopics
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
@@ -42,7 +42,11 @@ def plan_deletion(
     nowhere = dict.fromkeys((*named, *within), "")
     empty = [*filter(is_deleted, tree.empty)]
     kept = tree.emptied(nowhere, lambda path: "" if is_deleted(path) else path)
-    commands = [*map(DeleteNode, nowhere), *tree.changing(kept, empty)]
+    commands = [
+        *(KeepSubtopics(key, of_root=False) for _, key in tree.files if key in nowhere),
+        *map(DeleteMap, nowhere),
+        *tree.changing(kept, empty),
+    ]
     return DeletionPlan([*nowhere], empty, commands)
 
 

@@ -180,6 +180,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "derived": ("", "maybe", "2"),
     "old": ("", "-1", "1.5", "9" * 30),
     "new": ("", "-1", "1.5", "9" * 30),
+    "subtopics": ("", "maybe", "2"),
     "written": ("", "maybe", "2"),
     "partial": ("", "maybe", "2"),
     "as_attachments": ("", "maybe", "2"),
@@ -370,6 +371,10 @@ EXAMPLES: Final = {
     "PUT /v1/backup/schedule": Example(document={"folder": None}),
     "GET /v1/tree": Example(),
     "GET /v1/mind-maps/{key}": Example("a"),
+    "GET /v1/mind-maps/{key}/topics": Example("a"),
+    "POST /v1/mind-maps/{key}/convert": Example(
+        "a", document={"dry_run": True}, broken={"dry_run": (1, None, "yes")}
+    ),
     "GET /v1/mind-maps/{key}/export": Example("a"),
     "POST /v1/mind-maps/{key}/edits": Example(
         "a",

@@ -6,6 +6,7 @@ from crdt.graph.commands import EditTree, PutBody, PutEdge, PutNode
 from crdt.graph.tree_edits import AddTopic, DeleteTopic
 from daemon.sources.arranging.new_notes import placing
 from tests.support.replicas.mirrored import exchange, with_folders
+from tests.support.replicas.trees import mind_map
 
 
 @pytest.fixture
@@ -48,3 +49,23 @@ def test_a_property_follows_a_thought_to_its_first_file(two):
     thought = PutNode("t-1", "Roof"), PutEdge("Mill", "t-1", "needs")
     assert "[[t-1]]" in files_after(two, *thought)["Mill.md"]
     assert "[[Roof]]" in files_after(two, placing("t-1", "notes/Roof.md"))["Mill.md"]
+
+
+def test_subtopics_outlive_the_file_of_their_topic(two):
+    """Only its text goes to the trash, also if a child's file goes with it."""
+    adds = [
+        AddTopic("money", "Money", "Mill", body="Ask."),
+        AddTopic("loan", "Loan", "money", body="Soon."),
+        AddTopic("rate", "Rate", "loan"),
+        AddTopic("place", "Place", "Mill"),
+    ]
+    places = [placing(each, f"notes/{each}.md") for each in ("money", "loan")]
+    files_after(two, EditTree(root="Mill", edits=adds), *places)
+    for name in ("money.md", "loan.md"):
+        (two[1].folder / name).unlink()
+    exchange(*two)
+    for device in two:
+        found = mind_map(device.device, "Mill").topics
+        shown = [f"{each.depth} {each.node.label}" for each in found]
+        assert shown == ["0 Mill", "1 Money", "2 Loan", "3 Rate", "1 Place"]
+        assert [*device.read()] == ["Mill.md"]
