@@ -73,7 +73,9 @@ def measure_mind_map(browser: Browser, folder: Path) -> Iterator[Figure]:
     home = folder / "mind-map"
     initialise(home, "laptop", "key-file", None)
     with DaemonProcess(home) as daemon:
-        yield from _measured(browser, Api(daemon.port, (home / "token").read_text()))
+        api = Api(daemon.port, (home / "token").read_text())
+        yield from _measured(browser, api)
+        yield from _measured_note(browser, api)
 
 
 def _measured(browser: Browser, api: Api) -> Iterator[Figure]:
@@ -86,10 +88,25 @@ def _measured(browser: Browser, api: Api) -> Iterator[Figure]:
         )
         yield Figure("mind map unfolded", TOPICS, "ms", unfolding)
         yield Figure("mind map while it is panned", TOPICS, "frames/s", _pan(page))
-        yield spread("new child shown", TOPICS, "ms", list(_add_children(page)))
+        yield spread("new child shown", TOPICS, "ms", list(_add_children(page, [])))
         page.keyboard.press("Control+0")
         name = "mind map while it is panned, all in the window"
         yield Figure(name, TOPICS, "frames/s", _pan(page))
+
+
+def _measured_note(browser: Browser, api: Api) -> Iterator[Figure]:
+    """Yield the figures of the same tree as the list in a note."""
+    converted = api.request("POST", f"/v1/mind-maps/{_ROOT}/convert", {})
+    if converted.status != 200:
+        raise RuntimeError(converted)
+    with signed_in(browser, api) as page:
+        openings = [_open(page) for _ in range(_OPENINGS)]
+        yield spread("note opened as a mind map", TOPICS, "ms", openings)
+        page.keyboard.press("Alt+End")
+        saves: list[float] = []
+        shown = list(_add_children(page, saves))
+        yield spread("new child shown in a note's map", TOPICS, "ms", shown)
+        yield spread("new child written to its note", TOPICS, "ms", saves)
 
 
 def _store(api: Api) -> None:
@@ -126,10 +143,11 @@ def _after_key(page: Page, key: str, selector: str) -> float:
     return float(page.evaluate("window.took"))
 
 
-def _add_children(page: Page) -> Iterator[float]:
+def _add_children(page: Page, saves: list[float]) -> Iterator[float]:
     for number in range(_CHILDREN):
         yield _after_key(page, "Tab", ".mind-map-field")
-        page.keyboard.type(f"Child {number}\n")
+        page.keyboard.type(f"Child {number}")
+        saves.append(_after_key(page, "Enter", ".mind-map-tree:focus"))
         page.keyboard.press("ArrowDown")
         time.sleep(0.5)
 

@@ -140,6 +140,22 @@ const breakAfterWidgets = {
 };
 
 /**
+ * Lezer takes a whole tab after `>` as the optional space, so a list that is nested by tabs in a quote is flat.
+ * `mind_map/notes/rewriting.test.ts` tells whether this is still needed.
+ * @type {esbuild.Plugin}
+ */
+const tabsInQuotes = {
+  name: "tabs in quotes",
+  setup(build) {
+    const afterMark = "line.moveBase(line.pos + (space(line.text.charCodeAt(line.pos + 1))";
+    build.onLoad({ filter: /@lezer.markdown.dist.index\.js$/ }, async ({ path }) => {
+      const source = await readFile(path, "utf8");
+      return { contents: source.replace(afterMark, afterMark.replace("moveBase(line.pos", "moveBaseColumn(line.indent")) };
+    });
+  },
+};
+
+/**
  * Writes what belongs to the scripts: the document, the licences; removes old files.
  * @param {string} folder
  * @param {string} entry
@@ -267,12 +283,12 @@ const textsFirst = {
   },
 };
 
-async function buildTests() {
-  const outdir = join(HERE, ".tests");
-  await rm(outdir, { recursive: true, force: true });
+/** `--tests ENTRY FOLDER` bundles one script for Node.js. */
+async function buildTests(entry = "src/**/*.test.ts", outdir = join(HERE, ".tests")) {
+  await rm(join(HERE, ".tests"), { recursive: true, force: true });
   await esbuild.build({
     ...COMMON,
-    entryPoints: ["src/**/*.test.ts"],
+    entryPoints: [entry],
     platform: "node",
     external: ["*/pdf_library.ts"], // it needs a browser
     supported: {},
@@ -280,7 +296,7 @@ async function buildTests() {
     outExtension: { ".js": ".mjs" },
     entryNames: "[dir]/[name]",
     loader: { ".css": "empty", ".woff2": "empty" },
-    plugins: [languages, textsFirst],
+    plugins: [languages, textsFirst, tabsInQuotes],
   });
 }
 
@@ -303,7 +319,7 @@ async function buildPage(folder, entry) {
     minify: !isWatching,
     sourcemap: isWatching ? "inline" : false,
     metafile: true,
-    plugins: [workers, pdfData, languages, breakAfterWidgets, document(folder, entry), ...(folder === APP ? [oneStart(mainOf(entry))] : [])],
+    plugins: [workers, pdfData, languages, breakAfterWidgets, tabsInQuotes, document(folder, entry), ...(folder === APP ? [oneStart(mainOf(entry))] : [])],
   });
   if (isWatching) {
     await context.watch();
@@ -318,7 +334,7 @@ async function buildPage(folder, entry) {
 }
 
 if (process.argv.includes("--tests")) {
-  await buildTests();
+  await buildTests(process.argv[3], process.argv[4]);
 } else {
   await buildPage(APP, "src/phone/entry.ts");
   await buildPage(GUEST, "src/guest/entry.ts");

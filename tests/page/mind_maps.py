@@ -1,9 +1,14 @@
 """What the tests of mind maps, outlines and neighbourhoods share."""
 
+import re
+
 from playwright.sync_api import Locator, Page, expect
 
-from tests.support.daemons.daemons import Api, wait_until
+from tests.page.writing import body_of
+from tests.reference.real_maps import topics_of
+from tests.support.daemons.daemons import Api, node_path, wait_until
 
+_MARKS = re.compile(r"^\s*\S+ |\[\[(.*\|)?|]]$| → .*| \^\S+$")
 _SHOWN = """items => items.map((item) => {
   const lines = item.querySelectorAll(".mind-map-label, .mind-map-row-label");
   const label = [...lines].map((line) => line.textContent).join(" ");
@@ -29,8 +34,13 @@ def outline_of(page: Page) -> str:
 
 def stored(api: Api, key: str) -> str:
     """Return the labels in the daemon as an indented list."""
+    root, *topics = api.get(f"/v1/mind-maps/{key}")["topics"]
+    if not topics and root["type"] != "topic":
+        found = topics_of(body_of(api, key))
+        labels = (f"{'  ' * depth}{_MARKS.sub('', line)}\n" for depth, line in found)
+        return f"{root['label']}\n{''.join(labels)}"
     depths, lines = {None: -1}, []
-    for each in api.get(f"/v1/mind-maps/{key}")["topics"]:
+    for each in (root, *topics):
         depths[each["key"]] = depths[each["parent"]] + 1
         lines.append(f"{'  ' * depths[each['key']]}{each['label']}\n")
     return "".join(lines)
@@ -41,7 +51,8 @@ def expect_tree(page: Page, api: Api, key: str, wanted: str) -> None:
     try:
         wait_until(lambda: stored(api, key) == wanted == outline_of(page))
     finally:
-        assert (stored(api, key), outline_of(page)) == (wanted, wanted)
+        found = stored(api, key), outline_of(page)
+        assert found == (wanted, wanted), found
 
 
 def press(page: Page, *keys: str) -> None:
@@ -66,3 +77,33 @@ def choose(page: Page, menu: str, entry: str) -> None:
     """Choose an entry of one of the two menus."""
     page.get_by_role("button", name=f"Actions for the {menu}").click()
     page.get_by_role("menuitem", name=entry, exact=True).click()
+
+
+def lines_of(tree):
+    return [
+        ((len(line) - len(line.lstrip())) // 2, line.strip())
+        for line in tree.splitlines()
+    ]
+
+
+def store(api, key, tree, kind="nodes"):
+    """Store an indented list as a map; the keys of nodes are `KEY-LABEL`."""
+    (_, title), *lines = lines_of(tree)
+    if kind == "note":
+        api.put_node(key, title)
+        text = "".join(f"{'  ' * (depth - 1)}- {label}\n" for depth, label in lines)
+        api.request("PUT", node_path(key, "/body"), content=text.encode())
+        return
+    assert api.put_node(key, title, type="topic").status == 201
+    path, edits = [key], []
+    for depth, label in lines:
+        after = path[depth] if depth < len(path) else None
+        path[depth:] = [f"{key}-{label}"]
+        place = {"parent": path[depth - 1], "after": after}
+        edits.append({"op": "add", "key": path[depth], "label": label, **place})
+    edit(api, key, *edits)
+
+
+def edit(api, key, *edits):
+    answer = api.request("POST", f"/v1/mind-maps/{key}/edits", {"edits": edits})
+    assert answer.status == 200, answer

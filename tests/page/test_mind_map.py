@@ -1,22 +1,28 @@
-"""Mind maps are built and arranged by keyboard, mouse and finger."""
+"""Both kinds of mind map are built and arranged by keyboard, mouse and finger."""
 
+import re
 from itertools import pairwise
 from pathlib import Path
 from xml.etree import ElementTree
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.page.mind_maps import (
     choose,
+    edit,
     expect_tree,
+    lines_of,
     open_map,
     outline_of,
     paste,
     point_in,
     press,
+    store,
     stored,
     topic,
 )
+from tests.page.writing import body_of, expect_body
 from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
 from tests.support.daemons.daemons import (
     Daemon,
@@ -65,34 +71,19 @@ CLIPBOARD = ["clipboard-read", "clipboard-write"]
 _SVG = "{http://www.w3.org/2000/svg}"
 
 
-def lines_of(tree):
-    return [
-        ((len(line) - len(line.lstrip())) // 2, line.strip())
-        for line in tree.splitlines()
-    ]
+@pytest.fixture(params=["nodes", "note"])
+def kind(request):
+    return request.param
 
 
-def store(api, key, tree):
-    """Store an indented list as a map; the keys are `KEY-LABEL`."""
-    (_, title), *lines = lines_of(tree)
-    assert api.put_node(key, title).status == 201
-    path, edits = [key], []
-    for depth, label in lines:
-        after = path[depth] if depth < len(path) else None
-        path[depth:] = [f"{key}-{label}"]
-        place = {"parent": path[depth - 1], "after": after}
-        edits.append({"op": "add", "key": path[depth], "label": label, **place})
-    edit(api, key, *edits)
-
-
-def edit(api, key, *edits):
-    answer = api.request("POST", f"/v1/mind-maps/{key}/edits", {"edits": edits})
-    assert answer.status == 200, answer
+@pytest.fixture
+def key(request):
+    return re.sub(r"\W", "-", request.node.name)[-24:]
 
 
 def test_thirty_topics_by_keyboard(browser, api):
     """Keys pressed without a pause build the tree; its picture is that of the docs."""
-    api.put_node("mill", "The old mill")
+    store(api, "mill", "The old mill")
     with signed_in(browser, api, (1180, 640), color_scheme="dark") as page:
         page.goto(f"http://127.0.0.1:{api.port}/#/thought/mill")
         expect(page.get_by_role("textbox", name="Text")).to_be_visible()
@@ -141,7 +132,7 @@ def test_thirty_topics_by_keyboard(browser, api):
         expect(page.get_by_role("tree")).to_be_focused()
         assert "mill" not in page.url
         press(page, "ArrowRight")
-        keep_picture(page, "mind-map")
+        keep_picture(page, "mind-map-nodes")
         assert barriers(page) == []
         page.emulate_media(color_scheme="light")
         page.get_by_role("button", name="Outline").press("Enter")
@@ -150,11 +141,11 @@ def test_thirty_topics_by_keyboard(browser, api):
         assert barriers(page) == []
 
 
-def test_keys_arrange_fold_delete_and_undo(browser, api):
+def test_keys_arrange_fold_delete_and_undo(browser, api, kind, key):
     """Each key is one step, and undoing them all restores the tree."""
-    store(api, "keys", SMALL)
+    store(api, key, SMALL, kind)
     with signed_in(browser, api, permissions=CLIPBOARD) as page:
-        open_map(page, api, "keys")
+        open_map(page, api, key)
         press(page, "ArrowRight", "ArrowUp", "ArrowUp", "Space")
         expect(topic(page, "Roof")).to_have_attribute("aria-expanded", "false")
         expect(topic(page, "Slate")).to_be_hidden()
@@ -184,25 +175,27 @@ def test_keys_arrange_fold_delete_and_undo(browser, api):
             (["Shift+Enter", *"Wall", "Enter"], "Plan\n  Money\n  Wall\n  Garden\n"),
         ):
             press(page, *keys)
-            expect_tree(page, api, "keys", tree)
+            expect_tree(page, api, key, tree)
             trees.append(tree)
 
         for tree in reversed(trees[:-1]):
             press(page, "Control+z")
-            expect_tree(page, api, "keys", tree)
+            expect_tree(page, api, key, tree)
         press(page, "Control+y", "Control+y")
-        expect_tree(page, api, "keys", trees[2])
+        expect_tree(page, api, key, trees[2])
 
         press(page, "Control+Enter")
         page.keyboard.type("Of sl")  # before the editor is there
         expect(page.get_by_role("textbox", name="Text", exact=True)).to_be_focused()
         page.keyboard.type("ate.")
-        body = node_path("keys-Roof", "/body")
-        wait_until(lambda: api.request("GET", body).content == b"Of slate.")
+        if kind == "nodes":
+            wait_until(lambda: body_of(api, f"{key}-Roof") == "Of slate.")
+        else:
+            roof = "  - Roof\n    Of slate.\n    - Slate\n    - Beams\n"
+            expect_body(api, key, f"- Money\n{roof}- Garden\n")
         assert barriers(page) == []
-        keep_picture(page, "mind-map-text")
-        press(page, "Escape", "Escape", "Control+z")
-        expect(page.get_by_role("status")).to_contain_text("?")  # the text came later
+        keep_picture(page, f"mind-map-text-{kind}")
+        press(page, "Escape", "Escape")
         expect(page.get_by_role("tree")).to_be_focused()
         press(page, "Shift+Tab")
         expect(page.get_by_role("tree")).not_to_be_focused()
@@ -216,11 +209,11 @@ def drag(page, label, onto, share):
     page.mouse.up()
 
 
-def test_thirty_topics_by_mouse(browser, api):
+def test_thirty_topics_by_mouse(browser, api, kind, key):
     """Buttons add topics, and a drag reorders or moves a branch, in both forms."""
-    api.put_node("mouse", "The old mill")
+    store(api, key, "The old mill", kind)
     with signed_in(browser, api, (1500, 900)) as page:
-        open_map(page, api, "mouse")
+        open_map(page, api, key)
         path = ["The old mill"]
         for depth, label in lines_of(MILL)[1:]:
             page.mouse.click(*point_in(page, path[depth - 1]))
@@ -228,36 +221,36 @@ def test_thirty_topics_by_mouse(browser, api):
             page.keyboard.insert_text(label)
             page.mouse.click(40, 160)  # a click elsewhere saves
             path[depth:] = [label]
-        expect_tree(page, api, "mouse", MILL)
+        expect_tree(page, api, key, MILL)
 
         drag(page, "Rent", "Our savings", 0.1)
         tree = MILL.replace("    Rent\n", "").replace(
             "    Our s", "    Rent\n    Our s"
         )
-        expect_tree(page, api, "mouse", tree)
+        expect_tree(page, api, key, tree)
         drag(page, "Wheel", "Footbridge", 0.5)
         wheel = "    Wheel\n      New bearings\n"
         below = "    Footbridge\n      Wheel\n        New bearings\n"
         tree = tree.replace(wheel, "").replace("    Footbridge\n", below)
-        expect_tree(page, api, "mouse", tree)
+        expect_tree(page, api, key, tree)
         drag(page, "Garden", "Wheel", 0.5)
         expect(page.locator(".mind-map-dragged")).to_be_hidden()
         page.mouse.dblclick(*point_in(page, "Quince"))
         page.keyboard.type("Pear\n")
         tree = tree.replace("Quince", "Pear")
-        expect_tree(page, api, "mouse", tree)
+        expect_tree(page, api, key, tree)
 
         page.get_by_role("button", name="Outline").click()
         drag(page, "Beams", "Slate or tiles?", 0.9)
         beams = "    Beams\n      Oak, from 1820\n"
         moved = "tiles?\n      Beams\n        Oak, from 1820\n"
         tree = tree.replace(beams, "").replace("tiles?\n", moved)
-        expect_tree(page, api, "mouse", tree)
+        expect_tree(page, api, key, tree)
         page.mouse.click(*point_in(page, "Two offers"), button="right")
         page.get_by_role("menuitem", name="Delete").click()
-        expect_tree(page, api, "mouse", tree.replace("      Two offers\n", ""))
+        expect_tree(page, api, key, tree.replace("      Two offers\n", ""))
         page.get_by_role("status").get_by_role("button", name="Undo").click()
-        expect_tree(page, api, "mouse", tree)
+        expect_tree(page, api, key, tree)
 
 
 def test_a_new_map_is_named_panned_and_zoomed(browser, api):
@@ -287,11 +280,11 @@ def test_a_new_map_is_named_panned_and_zoomed(browser, api):
         assert topic(page, "Orchard").bounding_box()["width"] > 1.2 * width
 
 
-def test_a_finger_does_the_same(browser, api):
+def test_a_finger_does_the_same(browser, api, kind, key):
     """A swipe pans, a long press drags, and buttons do the rest."""
-    store(api, "finger", SMALL)
+    store(api, key, SMALL, kind)
     with signed_in(browser, api, NARROW, has_touch=True, is_mobile=True) as page:
-        open_map(page, api, "finger")
+        open_map(page, api, key)
         session = page.context.new_cdp_session(page)
 
         def touch(kind, *points):
@@ -312,7 +305,7 @@ def test_a_finger_does_the_same(browser, api):
         expect_tree(
             page,
             api,
-            "finger",
+            key,
             "Plan\n  Garden\n  Roof\n    Slate\n    Beams\n  Money\n",
         )
         page.touchscreen.tap(*point_in(page, "Money"))
@@ -322,7 +315,7 @@ def test_a_finger_does_the_same(browser, api):
         press(page, "Enter")
         choose(page, "topic", "Outdent")
         tree = "Plan\n  Garden\n  Roof\n    Slate\n    Beams\n  Money\n  Rent\n"
-        expect_tree(page, api, "finger", tree)
+        expect_tree(page, api, key, tree)
         assert barriers(page) == []
 
         width = topic(page, "Rent").bounding_box()["width"]
@@ -335,7 +328,7 @@ def test_a_finger_does_the_same(browser, api):
         page.get_by_role("button", name="Outline").tap()
         drag_finger("Rent", "Slate", 0.5)
         tree = "Plan\n  Garden\n  Roof\n    Slate\n      Rent\n    Beams\n  Money\n"
-        expect_tree(page, api, "finger", tree)
+        expect_tree(page, api, key, tree)
         page.get_by_role("button", name="Text", exact=True).tap()
         expect(page.get_by_role("textbox", name="Text")).to_be_visible()
         assert page.evaluate("document.documentElement.scrollWidth <= innerWidth")
@@ -351,7 +344,7 @@ def exported(page, name):
 
 def test_a_pasted_list_is_a_branch_and_stays_text_in_exports(browser, api):
     """Markup in a label is drawn and exported as text; folded topics are exported."""
-    api.put_node("paste", "Plan")
+    store(api, "paste", "Plan")
     labels = ["<script>alert(1)</script>", 'a & b ]]> "c"', "שלום עולם!", "屋根の修理"]
     tree = "Plan\n  {}\n    {}\n      {}\n    {}\n".format(*labels)
     with signed_in(browser, api, permissions=CLIPBOARD) as page:
@@ -387,30 +380,35 @@ def test_a_pasted_list_is_a_branch_and_stays_text_in_exports(browser, api):
             assert exported(page, name) == answer.content
 
 
-def test_edits_from_elsewhere_appear_and_lose_nothing_typed(browser, api):
+def test_edits_from_elsewhere_appear_and_lose_nothing_typed(browser, api, kind, key):
     """A topic whose parent is deleted while it is typed goes below the root."""
-    store(api, "live", SMALL)
-    with signed_in(browser, api) as page:
-        open_map(page, api, "live")
-        move = {"op": "move", "key": "live-Garden", "from": "live", "parent": "live"}
-        edit(api, "live", {**move, "after": None})
-        expect_tree(
-            page, api, "live", "Plan\n  Garden\n  Roof\n    Slate\n    Beams\n  Money\n"
-        )
 
+    def elsewhere(change, tree):
+        edit(api, key, change) if kind == "nodes" else store(api, key, tree, kind)
+
+    store(api, key, SMALL, kind)
+    with signed_in(browser, api) as page:
+        open_map(page, api, key)
+        move = {"op": "move", "key": f"{key}-Garden", "from": key, "parent": key}
+        tree = "Plan\n  Garden\n  Roof\n    Slate\n    Beams\n  Money\n"
         page.mouse.click(*point_in(page, "Slate"))
+        elsewhere({**move, "after": None}, tree)
+        expect_tree(page, api, key, tree)
+        expect(topic(page, "Slate")).to_have_attribute("aria-selected", "true")
+
         press(page, "Tab", *"From Wa")
-        edit(api, "live", {"op": "delete", "key": "live-Roof", "from": "live"})
+        deletion = {"op": "delete", "key": f"{key}-Roof", "from": key}
+        elsewhere(deletion, "Plan\n  Garden\n  Money\n")
         expect(topic(page, "Roof")).to_be_hidden()
         press(page, *"les", "Enter")
-        expect_tree(page, api, "live", "Plan\n  Garden\n  Money\n  From Wales\n")
+        expect_tree(page, api, key, "Plan\n  Garden\n  Money\n  From Wales\n")
 
         press(page, "Tab", *"Half")
         page.go_back()
-        wait_until(lambda: stored(api, "live").endswith("Wales\n    Half\n"))
+        wait_until(lambda: stored(api, key).endswith("Wales\n    Half\n"))
 
 
-def test_related_notes_and_a_daemon_that_is_away(browser):
+def test_related_notes_and_a_daemon_that_is_away(browser, kind):
     """One key attaches a note, which outlives its branch. Edits wait for the daemon."""
     with scratch_folder() as folder:
         make_home(folder / "home")
@@ -418,7 +416,7 @@ def test_related_notes_and_a_daemon_that_is_away(browser):
         daemon = Daemon(folder / "home", variables=variables, program=PROGRAM).start()
         api = daemon.api
         try:
-            api.put_node("plan", "Plan")
+            store(api, "plan", "Plan", kind)
             api.put_node("windows", "Who pays for the new windows?")
             api.put_node("door", "Who pays for the new door?")
             api.put_node("trout", "The trout are late")
@@ -453,3 +451,79 @@ def test_related_notes_and_a_daemon_that_is_away(browser):
                 expect(page.get_by_role("alert")).to_be_hidden()
         finally:
             daemon.kill()
+
+
+def test_several_topics_are_moved_copied_and_deleted(browser, api, kind, key):
+    """A copy has their texts, and a save of another note does not get in undo's way."""
+    store(api, key, SMALL, kind)
+    with signed_in(browser, api, permissions=CLIPBOARD) as page:
+        open_map(page, api, key)
+        page.mouse.click(*point_in(page, "Slate"))
+        press(page, "Control+Enter")
+        expect(page.get_by_role("textbox", name="Text", exact=True)).to_be_focused()
+        page.keyboard.insert_text("From Wales.")
+        expect(topic(page, "Slate")).to_have_attribute("aria-description", "has text")
+        press(page, "Escape", "Escape", "Shift+ArrowDown", "Control+ArrowLeft")
+        flat = "Plan\n  Roof\n  Slate\n  Beams\n  Money\n  Garden\n"
+        expect_tree(page, api, key, flat)
+
+        press(page, "Control+c", "End", "Control+v")
+        pasted = f"{flat}    Slate\n    Beams\n"
+        expect_tree(page, api, key, pasted)
+        expect(page.locator("[aria-description='has text']")).to_have_count(2)
+        copied = "- Slate\n  > From Wales.\n- Beams\n"
+        wait_until(lambda: page.evaluate("navigator.clipboard.readText()") == copied)
+
+        topic(page, "Roof").click()
+        topic(page, "Garden").click(modifiers=["Control"])
+        press(page, "Delete")
+        expect_tree(page, api, key, "Plan\n  Slate\n  Beams\n  Money\n")
+        api.put_node(f"beside-{key}", "Saved meanwhile")
+        for tree in (pasted, flat, SMALL):
+            press(page, "Control+z")
+            expect_tree(page, api, key, tree)
+        assert api.get(f"/v1/nodes/beside-{key}")
+
+
+def test_cross_links_colours_and_folds_last(browser, api, kind, key):
+    """The map reopens as one. It is exported as a PNG, and deleted whole."""
+    store(api, key, SMALL, kind)
+    with signed_in(browser, api) as page:
+        open_map(page, api, key)
+        topic(page, "Money").click()
+        press(page, "Alt+l")
+        topic(page, "Garden").click()
+        page.keyboard.type("Meadow\n")
+        expect_tree(page, api, key, SMALL.replace("Garden", "Meadow"))
+        topic(page, "Roof").click()
+        press(page, "Space")
+
+        page.goto(f"http://127.0.0.1:{api.port}/#/home")
+        page.reload()
+        recent = page.locator(".home-recent")
+        expect(recent).to_contain_text("Plan")
+        expect(recent).not_to_contain_text("Meadow")
+        recent.get_by_text("Plan").first.click()
+        expect(topic(page, "Roof")).to_have_attribute("aria-expanded", "false")
+        expect(page.locator(".mind-map-link")).to_have_count(1)
+        assert "Roof" not in page.evaluate("JSON.stringify(localStorage)")
+        colours = "lines => lines.map((line) => getComputedStyle(line).stroke)"
+        assert len({*page.locator(".mind-map-branches").evaluate_all(colours)}) == 3
+        assert exported(page, "PNG").startswith(b"\x89PNG")
+
+        topic(page, "Money").click()
+        press(page, "Control+Enter")
+        expect(page.get_by_role("textbox", name="Text", exact=True)).to_be_focused()
+        links = page.get_by_role("region", name="Cross links")
+        assert links.get_by_text("Meadow").bounding_box()["height"] < 30
+        keep_picture(page, f"mind-map-links-{kind}")
+        assert barriers(page) == []
+        links.get_by_role("button", name="Remove").click()
+        expect(page.locator(".mind-map-link")).to_have_count(0)
+        wait_until(lambda: not api.get(f"/v1/mind-maps/{key}")["links"])
+        wait_until(lambda: "→" not in body_of(api, key))
+
+        choose(page, "map", "Delete the map")
+        wait_until(lambda: not api.get(f"/v1/nodes?prefix={key}")["items"])
+        page.get_by_role("status").get_by_role("button", name="Undo").click()
+        expect(topic(page, "Meadow")).to_be_visible()

@@ -96,9 +96,14 @@ export async function openEditor(host: HTMLElement, opening: Opening): Promise<O
     return null;
   }
   live.awareness.setLocalStateField("user", { name: space.value?.me ?? devices?.items.find((device) => device.is_this)?.name ?? "" });
+  return editorOf(host, live, opening);
+}
+
+/** Shows a text that is there already. */
+export function editorOf(host: HTMLElement, live: LiveText, opening: Omit<Opening, "onEnd">): OpenEditor {
   const root = rootOf(host);
   const view = new EditorView({ state: stateOf(live, opening), parent: root, root });
-  signal.addEventListener("abort", () => view.destroy());
+  opening.signal.addEventListener("abort", () => view.destroy());
   return {
     show: (at) => showPlace(view, at),
     type: (letters) => view.dispatch(view.state.replaceSelection(letters), { userEvent: "input.type" }),
@@ -111,7 +116,7 @@ export async function openEditor(host: HTMLElement, opening: Opening): Promise<O
   };
 }
 
-function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Opening): EditorState {
+function stateOf({ text, awareness }: LiveText, { key, title, isDendron }: Omit<Opening, "onEnd">): EditorState {
   return EditorState.create({
     doc: text.toString(),
     extensions: [

@@ -80,6 +80,10 @@ const notes: MarkdownConfig = {
   ],
   parseBlock: [
     {
+      name: "LaterNumber", // after `- a`, Lezer takes `3. b` for more of its words; `depth` counts the blocks that go on
+      endLeaf: (context, line) => (line as Line & { depth: number }).depth < context.depth && /^\d{1,9}[.)]\s/.test(line.text.slice(line.pos)),
+    },
+    {
       name: "AsideBlock", // a `%%` comment that may have several paragraphs
       before: "LinkReference",
       endLeaf: (_, line, leaf) => beginsAside(line) && leaf.content.split("%%").length % 2 === 1,
@@ -144,6 +148,9 @@ const markdown = (commonmarkLanguage.parser as MarkdownParser).configure([GFM, n
 
 /** Finds the parts of a text, without looking into its code. */
 export const parser = new Lenient(markdown);
+
+/** Finds only blocks, which is faster. */
+export const blockParser = new Lenient(markdown.configure({ parseInline: [{ name: "Nothing", before: "Escape", parse: ({ end }) => end }] }));
 
 /** It shares its `data` with CodeMirror's Markdown, so the commands for that work in it. */
 export const language = new Language(commonmarkLanguage.data, new Lenient(markdown.configure({ wrap: code })), [], "markdown");

@@ -10,7 +10,7 @@ import { ago, texts } from "../texts/texts.ts";
 import { askForNote } from "../tree/arranging.ts";
 import { Cards } from "./cards.tsx";
 
-const RECENT = { order: "updated", written: true, limit: 12 } as const;
+const RECENT = { order: "updated", written: true, subtopics: false, limit: 12 } as const;
 const words = texts.home;
 
 export function Home() {

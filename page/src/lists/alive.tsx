@@ -62,7 +62,7 @@ function queryOf(kind: Kind, filter: Filter): Query {
     return { order: "energy", written: true };
   }
   // Placeholders, files and tags are shown to whoever chooses their type.
-  const query: Query = { order: "updated", written: kind !== "trash" && filter.type === undefined, ...filter };
+  const query: Query = { order: "updated", written: kind !== "trash" && filter.type === undefined, subtopics: filter.type !== undefined || kind === "trash", ...filter };
   if (kind === "today") {
     return { ...query, since: midnight(Date.now()) };
   }

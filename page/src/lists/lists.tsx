@@ -24,7 +24,7 @@ export function Lists() {
 function Now() {
   const alive = useAnswer("GET /v1/nodes", { query: { order: "energy", written: true, limit: ALIVE } }, changesNodes());
   const until = fadesBefore(Date.now());
-  const fading = useAnswer("GET /v1/nodes", { query: { order: "updated", written: true, until, limit: FADING } }, changesNodes());
+  const fading = useAnswer("GET /v1/nodes", { query: { order: "updated", written: true, subtopics: false, until, limit: FADING } }, changesNodes());
   return (
     <>
       <ErrorLine problem={alive.problem ?? fading.problem} />

@@ -54,7 +54,7 @@ export function Marked({ nodes, isTrash, onDone }: MarkedProps) {
           <Button onClick={() => setQuestion("move")}>{several.move}</Button>
           <Button onClick={() => askToMove(nodes, onDone)}>{arrange.move}</Button>
           {keys.length > 1 && <Button onClick={() => setQuestion("merge")}>{several.merge}</Button>}
-          <Button onClick={each("delete_node", several.deleted(keys.length))}>{several.delete}</Button>
+          <Button onClick={each("delete_map", several.deleted(keys.length))}>{several.delete}</Button>
         </>
       )}
       {isTrash && abilities.canAdminister && (

@@ -8,7 +8,7 @@ import { DragMarks, useDragging } from "./dragging.tsx";
 import { Drawing, labelStart } from "./drawing.tsx";
 import { Field } from "./field.tsx";
 import { followGestures } from "./gestures.ts";
-import { itemAttributes, keyAt, markOf, type TreeProps } from "./items.ts";
+import { itemAttributes, keyAt, markOf, selectionOf, type TreeProps } from "./items.ts";
 import { type Layout, middleOf, type Placed } from "./layout.ts";
 import { PADDING } from "./sizes.ts";
 import { isNarrow } from "./view.ts";
@@ -140,17 +140,17 @@ export function Canvas(props: CanvasProps) {
     <div ref={frame} class="mind-map-canvas" onClick={zoomIn}>
       <div ref={layer} class="mind-map-layer">
         {/* biome-ignore lint/a11y/noSvgWithoutTitle: `treeAttributes` has its name */}
-        <svg {...treeAttributes}>
+        <svg {...treeAttributes} {...(drawn && areaOf(drawn.within, drawn.scale))}>
           {drawn && (
             <g transform={`scale(${drawn.scale})`}>
               <Drawing
                 layout={layout}
-                links={tree.links}
+                tree={tree}
                 within={drawn.within}
                 mode={isFar ? "far" : "near"}
                 selected={selected.key}
                 attributesOf={(row) =>
-                  itemAttributes(row, row.topic.key === selected.key, markOf(props, row))
+                  itemAttributes(row, selectionOf(view, row), markOf(props, row))
                 }
               />
             </g>
@@ -163,6 +163,13 @@ export function Canvas(props: CanvasProps) {
       <DragMarks drag={dragging.drag} />
     </div>
   );
+}
+
+/** WebKit does not paint what overflows an SVG element in a composited layer. */
+function areaOf({ left, top, right, bottom }: Box, scale: number) {
+  const area = [left, top, right - left, bottom - top].map((each) => Math.round(scale * each));
+  const [x, y, width, height] = area.map((each) => `${each}px`);
+  return { viewBox: area.join(" "), style: { left: x, top: y, width, height } };
 }
 
 /** Returns the size of an element, without what an on-screen keyboard covers. */

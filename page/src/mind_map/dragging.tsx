@@ -4,11 +4,11 @@ import { type Signal, useSignal } from "@preact/signals";
 import type { RefObject } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { Point } from "../land/view.ts";
-import { nameOf } from "../shell/reading.ts";
 import { type Drop, dropAt, positionOf, type Target } from "./drop.ts";
 import type { Position } from "./edits.ts";
 import { CLICK_DISTANCE, distance, pointOf } from "./gestures.ts";
 import { keyAt } from "./items.ts";
+import { topicName } from "./names.ts";
 import type { Side } from "./tree.ts";
 import type { View } from "./view.ts";
 
@@ -59,7 +59,7 @@ export function useDragging(
       const { tree } = latest.current.view;
       const topic = tree.topics.get(key);
       const drop = dropAt(tree, key, targetsIn(element), at);
-      drag.value = topic === undefined ? null : { key, label: nameOf(topic), at, drop };
+      drag.value = topic === undefined ? null : { key, label: topicName(topic), at, drop };
     };
     const scrollAtEdges = () => {
       if (drag.value !== null) {

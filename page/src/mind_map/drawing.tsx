@@ -5,15 +5,18 @@ import { useMemo } from "preact/hooks";
 import type { Box } from "../land/view.ts";
 import { branchPath, crossLink, FOLD_OFFSET, LONGEST_LINK_LABEL, round } from "./curves.ts";
 import { type Layout, overlaps, type Placed } from "./layout.ts";
+import { SegmentShape } from "./rich_label.tsx";
 import { DETAIL, PADDING, SIGN_WIDTH } from "./sizes.ts";
-import type { CrossLink, Row } from "./tree.ts";
+import type { CrossLink, Row, Tree } from "./tree.ts";
 import type { Line } from "./wrapping.ts";
 
 const MOST_COUNTED = 99;
+/** So many are in `labels.css`. */
+const COLOURS = 7;
 
 interface DrawingProps {
   layout: Layout;
-  links: readonly CrossLink[];
+  tree: Tree;
   /** What lies outside is left out. */
   within: Box;
   /** `far` draws bars in place of labels that are too small to read. */
@@ -22,28 +25,35 @@ interface DrawingProps {
   attributesOf?: (row: Row) => object;
 }
 
-export function Drawing({ layout, links, within, mode, selected, attributesOf }: DrawingProps) {
+export function Drawing({ layout, tree, within, mode, selected, attributesOf }: DrawingProps) {
   const shown: Placed[] = [];
-  let branches = "";
+  const { links, isColoured } = tree;
+  const colourOf = ({ parent, branch }: Placed) =>
+    isColoured && parent ? `mind-map-coloured mind-map-colour-${branch % COLOURS}` : "";
+  const branches: Record<string, string> = {};
   for (const each of layout.topics.values()) {
     if (overlaps(each, within) || each.row.topic.key === selected) {
       shown.push(each);
     }
     if (each.parent !== null && crosses(each, each.parent, within)) {
-      branches += branchPath(each.parent, each);
+      branches[colourOf(each)] = (branches[colourOf(each)] ?? "") + branchPath(each.parent, each);
     }
   }
   const isDetailed = ({ row }: Placed) =>
     mode !== "far" || row.depth === 0 || row.topic.key === selected;
   return (
     <>
-      <path class="mind-map-branches" d={branches} />
+      {Object.entries(branches).map(([colour, path]) => (
+        <g key={colour} class={colour}>
+          <path class="mind-map-branches" d={path} />
+        </g>
+      ))}
       <CrossLinks layout={layout} links={links} within={within} selected={selected} />
       {mode === "far" && <path class="mind-map-bars" d={shown.map(barPath).join("")} />}
       {shown.filter(isDetailed).map((each) => (
         <g
           key={each.row.topic.key}
-          class="mind-map-topic"
+          class={`mind-map-topic ${colourOf(each)}`}
           transform={`translate(${round(each.left)} ${round(each.top)})`}
           {...attributesOf?.(each.row)}
         >
@@ -88,7 +98,17 @@ function shapeOf(placed: Placed, isExport: boolean) {
   );
   const [lightX, middle] = [fromInner(padding + PADDING.inner / 2), height / 2];
   const signX = fromInner(width - padding - PADDING.outer - 4) - 4.5;
-  const detailsTop = top + lines.length * lineHeight;
+  let detailsTop = top;
+  const label = lines.map((line) => {
+    const { height = lineHeight, segments } = line;
+    const left = fromInner(padding + PADDING.inner + line.width / 2) - line.width / 2;
+    const place = { left, middle: detailsTop + height / 2, fontSize: size.fontSize, isExport };
+    detailsTop += height;
+    return (
+      segments?.map((each) => <SegmentShape key={each.x} segment={each} {...place} />) ??
+      text(line, place.middle, "mind-map-label", size.fontSize)
+    );
+  });
   return (
     <>
       <rect
@@ -106,11 +126,7 @@ function shapeOf(placed: Placed, isExport: boolean) {
         r={round(1.8 + 3.2 * light)}
         fill-opacity={round(Math.min(0.45 + 1.5 * light, 1))}
       />
-      <g fill-opacity={round(Math.min(0.78 + light, 1))}>
-        {lines.map((line, at) =>
-          text(line, top + (at + 0.5) * lineHeight, "mind-map-label", size.fontSize),
-        )}
-      </g>
+      <g fill-opacity={round(Math.min(0.78 + light, 1))}>{label}</g>
       <Unspoken>
         {size.details.map((line, at) =>
           text(line, detailsTop + (at + 0.4) * DETAIL.line, "mind-map-detail", DETAIL.size),
@@ -144,7 +160,8 @@ function barPath({ left, top, size }: Placed): string {
   return `M${round(left)} ${round(top + 6)}h${size.width}v${size.height - 12}h${-size.width}z`;
 }
 
-type CrossLinksProps = Pick<DrawingProps, "layout" | "links" | "within"> & {
+type CrossLinksProps = Pick<DrawingProps, "layout" | "within"> & {
+  links: readonly CrossLink[];
   selected: string | undefined;
 };
 

@@ -1,8 +1,9 @@
 // The actions that change a mind map, with the keys of XMind and Freeplane.
 
-import { useEffect, useRef } from "preact/hooks";
-import { tell } from "../shell/notice.tsx";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { attempt, tell } from "../shell/notice.tsx";
 import { canEdit } from "../spaces/current.ts";
+import { texts } from "../texts/texts.ts";
 import type { Action } from "./actions.ts";
 import type { Editing } from "./editing.ts";
 import { moveBy, type Step } from "./edits.ts";
@@ -10,16 +11,21 @@ import { words } from "./texts.ts";
 import type { View } from "./view.ts";
 import { hasTreeFocus } from "./viewer.tsx";
 
-export function editActions(editing: Editing, { tree, selected, layout }: View) {
+export function editActions(editing: Editing, { tree, selected, branches, layout }: View) {
   const { key } = selected;
-  const isRoot = key === tree.root;
+  const isRoot = branches[0] === tree.root;
   // On the left of the root, the way out leads to the right.
   const isLeft = layout?.topics.get(key)?.side === "left";
   const [inward, outward] = isLeft ? ["ArrowLeft", "ArrowRight"] : ["ArrowRight", "ArrowLeft"];
   const move = (step: Step, arrow: string): Action => {
-    const edit = moveBy(tree, key, step);
+    const edit = moveBy(tree, branches.at(step === "down" ? -1 : 0) as string, step);
     const keys = [`Ctrl+${arrow}`, `Alt+${arrow}`];
-    return { name: words.moves[step], keys, isDisabled: !edit, run: () => editing.move(edit) };
+    return {
+      name: words.moves[step],
+      keys,
+      isDisabled: !edit,
+      run: () => edit?.op === "move" && editing.moveTo(branches, edit),
+    };
   };
   const add = (where: "child" | "before" | "after", ...keys: string[]): Action => ({
     name: words.add[where],
@@ -29,7 +35,7 @@ export function editActions(editing: Editing, { tree, selected, layout }: View) 
   const copy = (isCut: boolean) => () =>
     // A cut works without the clipboard, too.
     navigator.clipboard
-      .writeText(editing.copy(key, isCut))
+      .writeText(editing.copy(branches, isCut))
       .catch(() => isCut || tell(words.noClipboard));
   const paste = () => {
     const cut = editing.cut.peek();
@@ -56,10 +62,17 @@ export function editActions(editing: Editing, { tree, selected, layout }: View) 
       { name: words.paste, keys: ["Ctrl+V"], isNative: true, run: paste },
     ],
     delete: {
-      name: selected.isNote ? words.detach : words.delete,
+      name: selected.isNote && !isRoot ? words.detach : words.delete,
       keys: ["Delete", "Backspace"],
       isDisabled: isRoot,
-      run: () => editing.delete(selected),
+      run: () => editing.delete(branches),
+    },
+    link: {
+      name: words.drawLink,
+      keys: ["Alt+L"],
+      run: () => {
+        editing.linkStart.value = key;
+      },
     },
     undo: { name: words.undo, keys: ["Ctrl+Z"], run: () => editing.undo() },
     redo: {
@@ -69,6 +82,14 @@ export function editActions(editing: Editing, { tree, selected, layout }: View) 
       run: () => editing.redo(),
     },
   } satisfies Record<string, Action | Action[]>;
+}
+
+/** The actions while a cross link is being drawn. */
+export function linkActions(editing: Editing, { selected }: View): Action[] {
+  return [
+    { name: words.endLink, keys: ["Enter"], run: () => editing.endLink(selected.key) },
+    { name: texts.common.cancel, keys: ["Escape"], run: () => editing.endLink(null) },
+  ];
 }
 
 /** A letter replaces the label. Not that of a note: a stray key must not rename a file. */
@@ -89,19 +110,21 @@ export function typeOver(editing: Editing, { selected }: View, event: KeyboardEv
 }
 
 /** Lets the browser's own cut, copy and paste act on the selected branch. */
-export function useClipboard(editing: Editing, selected: string): void {
-  const key = useRef(selected);
-  key.current = selected;
-  useEffect(() => {
+export function useClipboard(editing: Editing, view: View): void {
+  const latest = useRef(view);
+  latest.current = view;
+  useLayoutEffect(() => {
     const onEvent = (event: ClipboardEvent) => {
       if (!hasTreeFocus() || (!canEdit.value && event.type !== "copy")) {
         return;
       }
       event.preventDefault();
+      const { selected, branches } = latest.current;
       if (event.type === "paste") {
-        editing.paste(event.clipboardData?.getData("text/plain") ?? "", key.current);
+        const text = event.clipboardData?.getData("text/plain") ?? "";
+        void attempt(() => editing.paste(text, selected.key));
       } else {
-        event.clipboardData?.setData("text/plain", editing.copy(key.current, event.type === "cut"));
+        event.clipboardData?.setData("text/plain", editing.copy(branches, event.type === "cut"));
       }
     };
     // Without a selected text, Safari offers these commands only if it is asked to.

@@ -3,15 +3,17 @@
 import { computed, signal } from "@preact/signals";
 import { tell } from "../shell/notice.tsx";
 import { nameOf } from "../shell/reading.ts";
-import { undoByKey } from "../shell/undo.ts";
+import { keepRefused } from "../shell/saving.tsx";
 import { texts } from "../texts/texts.ts";
-import { applied, beside, type Edit, lastChildOf, moveTo, type Position } from "./edits.ts";
+import { copyBranches, withTexts } from "./clipboard.ts";
+import type { Change, EditableMap, Named } from "./editable_map.ts";
+import { applied, beside, type Edit, lastChildOf, moveAllTo, type Position } from "./edits.ts";
 import type { Ending } from "./field.tsx";
-import { additions, readList, writeList } from "./indented_list.ts";
+import { additions, readList } from "./indented_list.ts";
+import { topicName } from "./names.ts";
 import { newKey } from "./new_map.ts";
-import type { Change, StoredMap } from "./stored_map.ts";
 import { words } from "./texts.ts";
-import { branchOf, isWithin, type Topic, type Tree, topicOf } from "./tree.ts";
+import { branchOf, type CrossLink, isWithin, type Topic, type Tree, topicOf } from "./tree.ts";
 import type { View } from "./view.ts";
 
 /** The daemon's limits. */
@@ -33,25 +35,36 @@ interface Draft {
 
 export class Editing {
   readonly draft = signal<Draft | null>(null);
-  /** A branch that was cut, and what the clipboard got for it. It moves when that is pasted. */
-  readonly cut = signal<{ key: string; text: string } | null>(null);
+  /** Branches that were cut, and what the clipboard got for them. They move when that is pasted. */
+  readonly cut = signal<{ keys: readonly string[]; text: string } | null>(null);
+  /** The topic from which a cross link is being drawn. */
+  readonly linkStart = signal<string | null>(null);
   /** The stored tree, with the draft. */
   readonly tree = computed(() => {
     const [tree, draft] = [this.map.tree.value, this.draft.value];
     return tree && draft ? applied(tree, [editOf(tree, draft, draft.text)]) : tree;
   });
   /** Set at each render. */
-  select: View["select"] = () => undefined;
+  view: View | null = null;
   #drafts = 0;
 
-  constructor(readonly map: StoredMap) {}
+  constructor(readonly map: EditableMap) {}
+
+  /** Follows the map. Returns how to end this, which saves what is being typed. */
+  follow(): () => void {
+    const end = this.map.follow();
+    return () => {
+      this.end(this.#drafts, "left");
+      end();
+    };
+  }
 
   get #stored(): Tree {
     return this.map.tree.peek() as Tree;
   }
 
-  #change(edits: readonly Edit[], typed = ""): Change {
-    return this.map.change(edits, topicOf(this.#stored, this.#stored.root).label, typed);
+  #change(edits: readonly Edit[], typed = ""): Change | null {
+    return this.map.change(edits, typed);
   }
 
   add(where: "child" | "before" | "after", from: string): void {
@@ -59,7 +72,7 @@ export class Editing {
     const position = where === "child" ? lastChildOf(tree, from) : beside(tree, from, where);
     const key = newKey();
     this.draft.value = { id: ++this.#drafts, key, text: "", position, original: "", from };
-    this.select(key, position.parent);
+    this.view?.select(key, position.parent);
   }
 
   rename({ key, label }: Topic, text = label): void {
@@ -86,11 +99,18 @@ export class Editing {
     }
     this.draft.value = null;
     const isSaved = how !== "cancelled" && draft.text.trim() !== "";
-    if (isSaved && draft.text !== draft.original) {
+    const isChanged = isSaved && draft.text !== draft.original;
+    if (this.map.tree.peek() === null || this.map.problem.peek()?.status === 404) {
+      if (isChanged) {
+        keepRefused(draft, { title: words.topic, text: draft.text }, words.closed);
+      }
+      return;
+    }
+    if (isChanged) {
       this.#save(draft);
     }
     if (!this.#stored.topics.has(draft.key)) {
-      this.select(draft.from);
+      this.view?.select(draft.from);
     } else if (how === "child") {
       this.add("child", draft.key);
     }
@@ -98,9 +118,12 @@ export class Editing {
 
   #save(draft: Draft): void {
     const label = draft.text.trim();
-    const edit = editOf(this.#stored, draft, label);
+    const tree = this.#stored;
+    const isGone = draft.position === null && !tree.topics.has(draft.key);
+    const anew = { key: newKey(), position: lastChildOf(tree, tree.root) };
+    const edit = editOf(tree, isGone ? { ...draft, ...anew } : draft, label);
     if (edit.op === "add" && /[\n\r]/.test(label)) {
-      const keys = [draft.key];
+      const keys = [edit.key];
       this.#addList(draft.text, edit, () => keys.pop() ?? newKey());
     } else {
       this.#change([edit], label);
@@ -120,78 +143,105 @@ export class Editing {
     } else if (items.length > 0) {
       const edits = additions(items, { parent: at.parent, after: at.after }, keyOf);
       this.#offerUndo(words.added(edits.length), this.#change(edits, text));
-      this.select((edits[0] as Edit).key, at.parent);
+      this.view?.select((edits[0] as Edit).key, at.parent);
     }
   }
 
-  move(edit: Edit | null): void {
-    if (edit?.op === "move") {
-      this.#change([edit]);
-      this.select(edit.key, edit.parent);
+  moveTo(keys: readonly string[], to: Position): void {
+    const edits = moveAllTo(this.#stored, keys, to);
+    if (keys.some((key) => isWithin(this.#stored, to.parent, key))) {
+      tell(words.notIntoItself);
+    } else if (edits[0] && this.#change(edits)) {
+      this.view?.select(edits[0].key, to.parent);
+      this.view?.selectAll(keys);
     }
   }
 
-  moveTo(key: string, to: Position): void {
-    this.move(moveTo(this.#stored, key, to));
+  async attach(note: Named, parent: string): Promise<void> {
+    const edit = await this.map.attaching(note, lastChildOf(this.#stored, parent));
+    this.#offerUndo(words.attached(nameOf(note)), this.#change([edit]));
+    this.view?.select(parent, parent); // it stays selected, for the next one
   }
 
-  attach({ key, label }: { key: string; label: string }, parent: string): void {
-    const edit: Edit = { op: "attach", key, label, ...lastChildOf(this.#stored, parent) };
-    this.#offerUndo(words.attached(nameOf({ label })), this.#change([edit]));
-    this.select(parent, parent); // it stays selected, for the next one
-  }
-
-  delete(topic: Topic): void {
-    const { key, parent, isNote } = topic;
-    if (parent === null) {
-      return;
-    }
+  delete(keys: readonly string[]): void {
     const tree = this.#stored;
-    const siblings = topicOf(tree, parent).children;
-    const index = siblings.indexOf(key);
-    const hasNotes = branchOf(tree, key).some((row) => row.topic.isNote);
-    const [name, hasChildren] = [nameOf(topic), topic.children.length > 0];
-    const said = isNote ? words.detached(name) : words.deleted(name, hasChildren, hasNotes);
-    this.#offerUndo(said, this.#change([{ op: "delete", key, from: parent }]));
-    this.select(siblings[index + 1] ?? siblings[index - 1] ?? parent);
+    const topics = keys.map((key) => topicOf(tree, key));
+    const edits = topics.map(
+      ({ key, parent }): Edit => ({ op: "delete", key, from: parent as string }),
+    );
+    const change = this.#change(edits);
+    const [first] = topics as [Topic];
+    this.#offerUndo(
+      keys.length > 1 ? words.deletedSeveral(keys.length) : deletionOf(tree, first),
+      change,
+    );
+    const { key: parent, children } = topicOf(tree, first.parent as string);
+    const [index, left] = [
+      children.indexOf(first.key),
+      children.filter((each) => !keys.includes(each)),
+    ];
+    if (change !== null) {
+      this.view?.select(left[index] ?? left[index - 1] ?? parent);
+    }
   }
 
-  /** Returns a branch as text for the clipboard. */
-  copy(key: string, isCut: boolean): string {
-    const text = writeList(this.#stored, key);
-    this.cut.value = isCut && key !== this.#stored.root ? { key, text } : null;
+  /** Ends the cross link that is being drawn at a topic, or cancels it. */
+  endLink(to: string | null): void {
+    const key = this.linkStart.peek();
+    this.linkStart.value = null;
+    const isDrawn = this.#stored.links.some((link) => link.from === key && link.to === to);
+    if (key !== null && to !== null && key !== to && !isDrawn) {
+      this.#change([{ op: "link", key, to }]);
+    }
+  }
+
+  unlink({ from, to }: CrossLink): void {
+    this.#change([{ op: "unlink", key: from, to }]);
+  }
+
+  /** Returns branches as text for the clipboard. */
+  copy(keys: readonly string[], isCut: boolean): string {
+    const text = copyBranches(this.map, this.#stored, keys);
+    this.cut.value = isCut && !keys.includes(this.#stored.root) ? { keys, text } : null;
     return text;
   }
 
-  /** Moves the branch that was cut below a topic, or adds the lines of another text there. */
-  paste(text: string, parent: string): void {
-    const [tree, cut] = [this.#stored, this.cut.peek()];
-    // Windows changes the line ends.
-    if (cut?.text !== text.replaceAll("\r\n", "\n") || !tree.topics.has(cut.key)) {
-      this.#addList(text, lastChildOf(tree, parent));
-    } else if (isWithin(tree, parent, cut.key)) {
-      tell(words.notIntoItself);
-      return;
+  /** Moves the branches that were cut below a topic, or adds the lines of another text there. */
+  async paste(pasted: string, parent: string): Promise<void> {
+    const cut = this.cut.peek();
+    const [text, cutText] = await Promise.all([withTexts(pasted), cut && withTexts(cut.text)]);
+    const tree = this.#stored;
+    const at = lastChildOf(tree, tree.topics.has(parent) ? parent : tree.root);
+    const moved = text === cutText ? cut?.keys.filter((key) => tree.topics.has(key)) : [];
+    if (moved?.length) {
+      this.moveTo(moved, at);
     } else {
-      this.moveTo(cut.key, lastChildOf(tree, parent));
+      this.#addList(text, at);
     }
-    this.cut.value = null;
+    if (!moved?.some((key) => isWithin(tree, at.parent, key))) {
+      this.cut.value = null;
+    }
   }
 
   async undo(change = this.map.done.peek().at(-1)): Promise<void> {
-    if (change === undefined || !(await this.map.undo(change))) {
-      return undoByKey(); // it asks first, as the last step was made elsewhere
+    if (change === undefined || !this.map.done.peek().includes(change)) {
+      tell(words.nothingToUndo);
+    } else if (await this.#revert(change)) {
+      tell(texts.undo.done);
     }
-    this.#show(change);
-    tell(texts.undo.done);
   }
 
   async redo(): Promise<void> {
     const change = this.map.undone.peek().at(-1);
     if (change !== undefined) {
-      await this.map.redo(change);
-      this.#show(change);
+      await this.#revert(change);
     }
+  }
+
+  async #revert(change: Change): Promise<boolean> {
+    const isDone = await this.map.revert(change);
+    isDone ? this.#show(change) : tell(words.changedMeanwhile);
+    return isDone;
   }
 
   /** Selects the topic that a change concerned, or the parent of one that has gone. */
@@ -200,20 +250,28 @@ export class Editing {
     const above = edit && ("parent" in edit ? edit.parent : "from" in edit ? edit.from : undefined);
     const key = [edit?.key, above].find((each) => topics.has(each ?? ""));
     if (key !== undefined && this.draft.peek() === null) {
-      this.select(key, topics.get(key)?.parent ?? undefined);
+      this.view?.select(key, topics.get(key)?.parent ?? undefined);
     }
   }
 
-  #offerUndo(text: string, change: Change): void {
-    tell(text, { name: texts.common.undo, run: () => this.undo(change) });
+  #offerUndo(text: string, change: Change | null): void {
+    if (change !== null) {
+      tell(text, { name: texts.common.undo, run: () => this.undo(change) });
+    }
   }
 }
 
-/** If another device has removed the topic or its parent, the text goes below the root. */
+/** If another device has removed its parent, the text goes below the root. */
 function editOf(tree: Tree, { key, position }: Draft, label: string): Edit {
   if (position === null) {
     return { op: "rename", key, label };
   }
   const at = tree.topics.has(position.parent) ? position : lastChildOf(tree, tree.root);
   return { op: "add", key, label, ...at };
+}
+
+function deletionOf(tree: Tree, topic: Topic): string {
+  const hasNotes = branchOf(tree, topic.key).some((row) => row.topic.isNote);
+  const [name, hasChildren] = [topicName(topic), topic.children.length > 0];
+  return topic.isNote ? words.detached(name) : words.deleted(name, hasChildren, hasNotes);
 }

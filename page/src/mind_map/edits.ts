@@ -1,6 +1,6 @@
 // Edits of a mind map, and their effect on a tree before the daemon has confirmed them.
 
-import { branchOf, type Topic, type Tree, topicOf } from "./tree.ts";
+import { branchOf, isWithin, type Topic, type Tree, topicOf } from "./tree.ts";
 
 /** Below `parent`, after a sibling or first. */
 export interface Position {
@@ -9,11 +9,13 @@ export interface Position {
 }
 
 export type Edit =
-  | ({ op: "add"; key: string; label: string } & Position)
+  | ({ op: "add"; key: string; label: string; body?: string } & Position)
   /** The daemon needs no label. */
   | ({ op: "attach"; key: string; label: string } & Position)
   | ({ op: "move"; key: string; from: string } & Position)
   | { op: "rename"; key: string; label: string }
+  | { op: "link"; key: string; to: string }
+  | { op: "unlink"; key: string; to: string }
   | { op: "delete"; key: string; from: string };
 
 export type Step = "up" | "down" | "in" | "out";
@@ -39,12 +41,14 @@ export function applied(tree: Tree, edits: readonly Edit[]): Tree {
 
 class TreeCopy implements Tree {
   readonly root: string;
-  readonly links: Tree["links"];
+  readonly isColoured: boolean;
+  links: Tree["links"];
   readonly topics: Map<string, Topic>;
   /** The lists that were copied already, by parent. */
   readonly #children = new Map<string, string[]>();
 
-  constructor({ root, links, topics }: Tree) {
+  constructor({ root, links, topics, isColoured = false }: Tree) {
+    this.isColoured = isColoured;
     this.root = root;
     this.links = links;
     this.topics = new Map(topics);
@@ -61,7 +65,13 @@ class TreeCopy implements Tree {
     } else if (topic === undefined) {
       return;
     } else if (edit.op === "rename") {
-      this.topics.set(edit.key, { ...topic, label: edit.label });
+      this.topics.set(edit.key, { ...topic, label: edit.label, markup: undefined });
+    } else if (edit.op === "link" || edit.op === "unlink") {
+      const link = { from: edit.key, to: edit.to, label: null, isRemovable: true };
+      const others = this.links.filter(
+        ({ from, to, isRemovable }) => !(isRemovable && from === link.from && to === link.to),
+      );
+      this.links = edit.op === "link" ? [...others, link] : others;
     } else if (edit.op === "delete") {
       this.#delete(topic);
     } else if (this.#canMove(topic, edit.parent)) {
@@ -153,4 +163,22 @@ export function moveBy(tree: Tree, key: string, step: Step): Edit | null {
     key,
     step === "in" ? lastChildOf(tree, sibling) : beside(tree, sibling, where),
   );
+}
+
+/** Returns the edits that move branches to one place, in their order; none if it is inside them. */
+export function moveAllTo(tree: Tree, keys: readonly string[], to: Position): Edit[] {
+  if (keys.some((key) => isWithin(tree, to.parent, key))) {
+    return [];
+  }
+  const { children } = topicOf(tree, to.parent);
+  const above = children.slice(0, children.indexOf(to.after ?? "") + 1);
+  const first = above.findLast((each) => !keys.includes(each)) ?? null;
+  const edits = keys.map((key, index) => ({
+    op: "move" as const,
+    key,
+    from: topicOf(tree, key).parent as string,
+    parent: to.parent,
+    after: keys[index - 1] ?? first,
+  }));
+  return edits.some((each) => moveTo(tree, each.key, each) !== null) ? edits : [];
 }

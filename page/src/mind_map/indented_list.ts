@@ -7,6 +7,8 @@ export interface ListItem {
   label: string;
   /** 0 at the top; at most one more than that of the item before. */
   depth: number;
+  /** It is a quote below the item, as in an exported map. */
+  body?: string;
 }
 
 const TAB_WIDTH = 4;
@@ -25,6 +27,12 @@ export function readList(text: string): ListItem[] {
   for (const line of text.split(LINE_END)) {
     const content = line.trim();
     const indent = widthOf(line.slice(0, line.length - line.trimStart().length));
+    const last = items.at(-1);
+    if (last && content.startsWith(">")) {
+      const quoted = line.replace(/^\s*> ?/, "");
+      last.body = last.body === undefined ? quoted : `${last.body}\n${quoted}`;
+      continue;
+    }
     const heading = indent === 0 ? HEADING.exec(content) : null;
     const label = content.replace(heading === null ? BULLET : HEADING, "");
     if (label === "" || RULE.test(content)) {
@@ -51,19 +59,22 @@ function widthOf(spaces: string): number {
 /** Returns the edits that add some items, the first one at a position. */
 export function additions(items: readonly ListItem[], at: Position, newKey: () => string): Edit[] {
   const next = [at];
-  return items.map(({ label, depth }) => {
+  return items.map(({ depth, ...content }) => {
     const key = newKey();
     const position = next[depth] as Position;
     next[depth] = { parent: position.parent, after: key };
     next[depth + 1] = { parent: key, after: null };
-    return { op: "add", key, label, ...position };
+    return { op: "add", key, ...content, ...position };
   });
 }
 
 /** Returns a branch as a Markdown list, which `readList` reads back. */
-export function writeList(tree: Tree, key: string): string {
-  const lines = branchOf(tree, key).map(
-    ({ topic, depth }) => `${"\t".repeat(depth)}- ${topic.label.split(LINE_END).join(" ")}\n`,
-  );
+export function writeList(tree: Tree, key: string, texts?: ReadonlyMap<string, string>): string {
+  const lines = branchOf(tree, key).flatMap(({ topic, depth }) => {
+    const text = texts?.get(topic.key)?.trimEnd();
+    const label = topic.label.split(LINE_END).join(" ") || "…"; // an empty item would be skipped
+    const quote = text ? text.split(LINE_END).map((line) => `  > ${line}`) : [];
+    return [`- ${label}`, ...quote].map((line) => `${"\t".repeat(depth)}${line}\n`);
+  });
   return lines.join("");
 }

@@ -2,6 +2,7 @@
 
 import type { Position } from "./edits.ts";
 import type { FieldProps } from "./field.tsx";
+import { topicName } from "./names.ts";
 import { words } from "./texts.ts";
 import type { Row } from "./tree.ts";
 import type { View } from "./view.ts";
@@ -15,8 +16,8 @@ export interface TreeProps {
   treeAttributes: Record<string, unknown>;
   /** Set while the selected topic is being typed. */
   field: FieldProps | null;
-  /** The branch that the next paste moves. */
-  cut: string | null;
+  /** The branches that the next paste moves. */
+  cut: readonly string[] | null;
   onDrop: ((key: string, to: Position) => void) | undefined;
 }
 
@@ -26,25 +27,39 @@ export function idOf(key: string): string {
   return id;
 }
 
+/** The keys move from the current topic. */
+export type Selection = "current" | "also" | undefined;
+
+export function selectionOf({ selected, state }: View, { topic: { key } }: Row): Selection {
+  return key === selected.key ? "current" : state.alsoSelected.value.has(key) ? "also" : undefined;
+}
+
 export type Mark = "typed" | "cut" | undefined;
 
 export function markOf({ view, field, cut }: TreeProps, { topic: { key } }: Row): Mark {
-  return field !== null && key === view.selected.key ? "typed" : key === cut ? "cut" : undefined;
+  return field !== null && key === view.selected.key
+    ? "typed"
+    : cut?.includes(key)
+      ? "cut"
+      : undefined;
 }
 
 /** The items are a flat list, so each states its place in the tree. */
-export function itemAttributes(row: Row, isSelected: boolean, mark: Mark) {
+export function itemAttributes(row: Row, selection: Selection, mark: Mark) {
   const { topic, depth, index, siblings, isFolded } = row;
+  const first = topic.markup?.parts[0];
   const facts = [topic.arrow && words.arrows[topic.arrow], topic.detail];
   const description = [...facts, topic.hasText && words.hasText].filter(Boolean).join(", ");
   return {
     role: "treeitem",
-    id: isSelected ? idOf(topic.key) : undefined,
+    id: selection === "current" ? idOf(topic.key) : undefined,
     "aria-description": description || undefined,
+    "aria-label": topic.markup || topic.label === "" ? topicName(topic) : undefined,
     "aria-level": depth + 1,
     "aria-posinset": index + 1,
     "aria-setsize": siblings,
-    "aria-selected": isSelected,
+    "aria-selected": selection !== undefined,
+    "aria-checked": first && "isDone" in first ? first.isDone : undefined,
     "aria-expanded": topic.children.length > 0 ? !isFolded : undefined,
     "data-key": topic.key,
     "data-mark": mark,

@@ -2,6 +2,7 @@
 
 import { flextree } from "d3-flextree";
 import type { Box } from "../land/view.ts";
+import type { RichLine } from "./rich_lines.ts";
 import type { Row, Side, Topic } from "./tree.ts";
 import type { Line } from "./wrapping.ts";
 
@@ -12,7 +13,7 @@ export interface Size {
   padding: number;
   fontSize: number;
   lineHeight: number;
-  lines: readonly Line[];
+  lines: readonly RichLine[];
   details: readonly Line[];
 }
 
@@ -23,6 +24,8 @@ export interface Placed extends Box {
   row: Row;
   size: Size;
   side: Side;
+  /** Below which child of the root it is, from 0. */
+  branch: number;
   parent: Placed | null;
   children: Placed[];
 }
@@ -47,7 +50,19 @@ export function layOut(rows: readonly Row[], sizeOf: SizeOf, isBalanced: boolean
     const parent = row.depth === 0 ? null : (topics.get(row.topic.parent as string) as Placed);
     const side = row.depth === 1 ? sideOf(row, isBalanced) : (parent?.side ?? "right");
     const size = sizeOf(row.topic, row.depth);
-    const placed = { row, size, side, parent, children: [], left: 0, top: 0, right: 0, bottom: 0 };
+    const branch = row.depth === 1 ? row.index : (parent?.branch ?? 0);
+    const placed = {
+      row,
+      size,
+      side,
+      branch,
+      parent,
+      children: [],
+      left: 0,
+      top: 0,
+      right: 0,
+      bottom: 0,
+    };
     parent?.children.push(placed);
     topics.set(row.topic.key, placed);
   }

@@ -1,143 +1,79 @@
-// The screen that shows a thought as a mind map of its `child` edges, and edits it.
+// The screen that shows a note as a mind map: of its headings and lists, or of the nodes below it.
 
-import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
-import { send } from "../api/client.ts";
+import { ask, Problem } from "../api/client.ts";
+import type { MindMapDocument } from "../api/schema.ts";
+import { changesNodes, useAnswer, useReading } from "../api/use_answer.ts";
 import type { ScreenProps } from "../screens.ts";
-import { Dialog } from "../shell/dialogs.tsx";
-import { download } from "../shell/download.ts";
-import { Finder } from "../shell/finder.tsx";
-import { nameOf } from "../shell/reading.ts";
-import { addressTo } from "../shell/route.ts";
-import { canEdit } from "../spaces/current.ts";
-import type { ActionEntry } from "./actions.ts";
-import { editActions, typeOver, useClipboard } from "./edit_actions.ts";
-import { Editing } from "./editing.ts";
-import type { FieldProps } from "./field.tsx";
-import { StoredMap } from "./stored_map.ts";
-import { Suggestions, useSuggestions } from "./suggestions.tsx";
+import { loadPart } from "../shell/loading.ts";
+import { goInstead } from "../shell/route.ts";
+import { NodeMap } from "./node_map.tsx";
+import { rememberView } from "./remembered_views.ts";
 import { words } from "./texts.ts";
-import { nodeActions, TopicPanel } from "./topic_panel.tsx";
-import type { Tree } from "./tree.ts";
-import { useView } from "./view.ts";
-import { fileName } from "./view_actions.ts";
-import { focusTree, NotLoaded, useFonts, Viewer } from "./viewer.tsx";
+import { NotLoaded, useFonts } from "./viewer.tsx";
 
-const EXPORTS = [
-  { format: "opml", name: "OPML", extension: "opml" },
-  { format: "markdown", name: "Markdown", extension: "md" },
-] as const;
+type Kind = "note" | "nodes";
 
 export function MindMap({ names: [key = ""] }: ScreenProps) {
-  const editing = useMemo(() => new Editing(new StoredMap(key)), [key]);
-  useLayoutEffect(() => editing.map.follow(), [editing]);
+  const [opening, setOpening] = useState<{ count: number; key?: string; kind?: Kind | undefined }>({
+    count: 0,
+  });
+  const reopen = (to: string, kind?: Kind) => {
+    goInstead("mind-map", to);
+    setOpening(({ count }) => ({ count: count + 1, key: to, kind }));
+  };
+  useLayoutEffect(() => rememberView(key, { isMap: true }), [key]);
+  const kind = opening.key === key ? opening.kind : undefined;
+  return <Opened key={`${opening.count} ${key}`} of={key} kind={kind} reopen={reopen} />;
+}
+
+interface OpenedProps {
+  of: string;
+  kind: Kind | undefined;
+  reopen: (key: string, kind?: Kind) => void;
+}
+
+function Opened({ of: key, kind, reopen }: OpenedProps) {
+  const { value: node, problem } = useAnswer(
+    "GET /v1/nodes/{key}",
+    { path: { key } },
+    changesNodes(key),
+  );
+  const loading = useReading(key, (signal) => load(key, kind, signal));
   const hasFonts = useFonts();
-  const [tree, problem] = [editing.tree.value, editing.map.problem.value];
-  return tree === null || !hasFonts || problem?.status === 404 ? (
-    <NotLoaded problem={problem} />
+  if (node === null || loading.value === null || !hasFonts || problem?.status === 404) {
+    return <NotLoaded problem={problem ?? loading.problem} />;
+  }
+  const { nodes, notes } = loading.value;
+  const other = notes ? "nodes" : "note";
+  const hasOther = notes ? (nodes?.topics.length ?? 0) > 1 : node.body;
+  const otherKind = hasOther && { name: words.showKind[other], run: () => reopen(key, other) };
+  return notes ? (
+    <notes.NoteMapScreen node={node} otherKind={otherKind} />
   ) : (
-    <Editor key={key} editing={editing} tree={tree} />
+    nodes && <NodeMap node={node} otherKind={otherKind} first={nodes} onConverted={reopen} />
   );
 }
 
-function Editor({ editing, tree }: { editing: Editing; tree: Tree }) {
-  const view = useView(`mind-map ${tree.root}`, tree);
-  const { selected } = view;
-  const mayEdit = canEdit.value;
-  const [isFinding, setFinding] = useState(false);
-  const draft = editing.draft.value;
-  const { parent, is_truncated } = editing.map.document.value ?? {};
-  editing.select = view.select;
-  useClipboard(editing, selected.key);
-  const attach = (node: { key: string; label: string }) => editing.attach(node, selected.key);
-  const suggestions = useSuggestions(tree, draft === null && mayEdit ? selected.key : null, attach);
-
-  // What was typed is saved if its field goes: with the screen, or by another device's edit.
-  const hasField = draft?.key === selected.key;
-  useEffect(() => () => editing.end(editing.draft.peek()?.id ?? 0, "left"), []);
-  useLayoutEffect(() => {
-    if (draft !== null && !hasField) {
-      editing.end(draft.id, "left");
+async function load(key: string, kind: Kind | undefined, signal: AbortSignal) {
+  const nodes = await ask("GET /v1/mind-maps/{key}", { path: { key }, signal }).catch((error) => {
+    if (abilities.outbox && error instanceof Problem) {
+      return null; // a phone has texts that its daemon cannot give now
     }
-  }, [draft, hasField]);
-  const field: FieldProps | null =
-    draft && hasField
-      ? {
-          id: draft.id,
-          text: draft.text,
-          isSelected: draft.text === draft.original,
-          onInput: (text) => editing.type(text),
-          onEnd: (how) => {
-            editing.end(draft.id, how);
-            if (how !== "left" && editing.draft.peek() === null) {
-              focusTree();
-            }
-          },
-        }
-      : null;
+    throw error;
+  });
+  const isNote = nodes === null || (kind ?? kindOf(nodes)) === "note";
+  return {
+    nodes,
+    notes: isNote ? await loadPart(() => import("./notes/note_map_screen.tsx")) : null,
+  };
+}
 
-  const edit = editActions(editing, view);
-  const node = nodeActions(view);
-  const exports = EXPORTS.map(({ format, name, extension }) => ({
-    name: words.exportAs(name),
-    run: async () => {
-      await editing.map.stored();
-      const given = { path: { key: tree.root }, query: { format } };
-      const response = await send("GET /v1/mind-maps/{key}/export", given);
-      download(await response.blob(), fileName(tree, extension));
-    },
-  }));
-  const changes: ActionEntry[] = [
-    ...[edit.child, edit.sibling, edit.before, edit.rename, edit.delete],
-    { name: words.attachOther, keys: ["Alt+A"], run: () => setFinding(true) },
-    "separator",
-    ...edit.moves,
-    ...edit.clipboard,
-  ];
-  return (
-    <Viewer
-      view={view}
-      kind={words.mindMap}
-      bar={
-        parent && (
-          <a href={addressTo("mind-map", parent.key)} dir="auto">
-            {words.partOf(nameOf(parent))}
-          </a>
-        )
-      }
-      actions={[
-        ...(mayEdit ? changes : []),
-        "separator",
-        ...[node.text, node.note, selected.key !== tree.root && node.map],
-      ]}
-      mapActions={[
-        ...(abilities.canAdminister ? exports : []),
-        "separator",
-        ...(mayEdit ? [edit.undo, edit.redo] : []),
-      ]}
-      keyActions={suggestions}
-      buttons={mayEdit ? [edit.child, edit.sibling, node.text, edit.undo] : [node.text]}
-      field={field}
-      cut={editing.cut.value?.key ?? null}
-      onDrop={mayEdit ? (key, to) => editing.moveTo(key, to) : undefined}
-      onKey={(event) => mayEdit && typeOver(editing, view, event)}
-      onDoubleClick={mayEdit ? edit.rename.run : node.text.run}
-      panel={<TopicPanel view={view} isDraft={Boolean(draft?.position)} />}
-    >
-      {is_truncated && <p class="mind-map-remark">{words.truncated(tree.topics.size)}</p>}
-      <Suggestions items={suggestions} />
-      {isFinding && (
-        <Dialog title={words.attachTo(nameOf(selected))} onClose={() => setFinding(false)}>
-          <Finder
-            name={words.findNote}
-            canChoose={({ key }) => !tree.topics.has(key)}
-            onChoose={(found) => {
-              setFinding(false);
-              attach(found);
-            }}
-          />
-        </Dialog>
-      )}
-    </Viewer>
+/** The notes below a note with a text, such as by its property `child`, come second. */
+function kindOf({ topics: [root, ...below] }: MindMapDocument): Kind {
+  const hasTopics = below.some(
+    ({ is_note, type }) => !is_note || type === "topic" || !root?.has_body,
   );
+  return hasTopics || root?.type === "topic" ? "nodes" : "note";
 }

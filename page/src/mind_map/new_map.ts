@@ -2,6 +2,7 @@
 
 import { ask } from "../api/client.ts";
 import { go } from "../shell/route.ts";
+import { placeOfNew } from "../tree/arranging.ts";
 import { words } from "./texts.ts";
 
 const KEY_BYTES = 8;
@@ -13,10 +14,8 @@ export function newKey(): string {
 
 /** Its central topic is selected, so typing names it. */
 export async function newMap(): Promise<void> {
-  const key = newKey();
-  await ask("PUT /v1/nodes/{key}", {
-    path: { key },
-    body: { label: words.central, type: "topic" },
+  const { node } = await ask("POST /v1/thoughts", {
+    body: { text: words.central, place: placeOfNew() },
   });
-  go("mind-map", key);
+  go("mind-map", node.key);
 }

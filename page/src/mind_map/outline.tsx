@@ -5,7 +5,16 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { readable } from "../shell/reading.ts";
 import { DragMarks, useDragging } from "./dragging.tsx";
 import { Field } from "./field.tsx";
-import { idOf, itemAttributes, type Mark, markOf, type TreeProps } from "./items.ts";
+import {
+  idOf,
+  itemAttributes,
+  type Mark,
+  markOf,
+  type Selection,
+  selectionOf,
+  type TreeProps,
+} from "./items.ts";
+import { RichLabel } from "./rich_label.tsx";
 import type { Row } from "./tree.ts";
 
 const ARROWS = { in: "←", out: "→", both: "↔" };
@@ -38,7 +47,7 @@ export function Outline(props: TreeProps) {
           <Item
             key={row.topic.key}
             row={row}
-            isSelected={row.topic === selected}
+            selection={selectionOf(view, row)}
             mark={markOf(props, row)}
           />
         ))}
@@ -51,28 +60,28 @@ export function Outline(props: TreeProps) {
 
 interface ItemProps {
   row: Row;
-  isSelected: boolean;
+  selection: Selection;
   mark: Mark;
 }
 
 /** A class, so that a key renders two of some thousand rows. */
 class Item extends Component<ItemProps> {
-  override shouldComponentUpdate({ row, isSelected, mark }: ItemProps): boolean {
+  override shouldComponentUpdate({ row, selection, mark }: ItemProps): boolean {
     const before = this.props;
     const hasChanged = (name: string) => row[name as keyof Row] !== before.row[name as keyof Row];
     return (
-      isSelected !== before.isSelected || mark !== before.mark || Object.keys(row).some(hasChanged)
+      selection !== before.selection || mark !== before.mark || Object.keys(row).some(hasChanged)
     );
   }
 
-  override render({ row, isSelected, mark }: ItemProps) {
-    const { label, detail, light, hasText, arrow, children } = row.topic;
+  override render({ row, selection, mark }: ItemProps) {
+    const { label, markup, detail, light, hasText, arrow, children } = row.topic;
     const canFold = row.depth > 0 && children.length > 0;
     return (
       <div
         class="mind-map-row"
         style={{ "--depth": row.depth }}
-        {...itemAttributes(row, isSelected, mark)}
+        {...itemAttributes(row, selection, mark)}
       >
         <span class="mind-map-row-fold" data-fold={canFold || undefined} />
         <span class="mind-map-row-box" data-side="right">
@@ -84,7 +93,7 @@ class Item extends Component<ItemProps> {
           )}
           <span>
             <span class="mind-map-row-label" dir="auto">
-              {readable(label) || "\u00a0"}
+              {markup ? <RichLabel markup={markup} /> : readable(label) || "\u00a0"}
             </span>
             {detail && <small aria-hidden="true">{detail}</small>}
           </span>

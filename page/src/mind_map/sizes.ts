@@ -2,6 +2,7 @@
 
 import { readable } from "../shell/reading.ts";
 import type { Size, SizeOf } from "./layout.ts";
+import { type Markup, type RichLine, type Run, richLines } from "./rich_lines.ts";
 import { type Measure, wrapped } from "./wrapping.ts";
 
 export const LABEL_FONT = "Newsreader, Georgia, serif";
@@ -26,26 +27,33 @@ export async function loadFonts(): Promise<void> {
 
 /** Returns a function that measures topics, each label once. Longer labels end in an ellipsis. */
 export function topicSizes(mostLines: number, isNarrow = false): SizeOf {
-  const known = new Map<string, Size>();
+  const known = new Map<string, Size & { markup: Markup | undefined }>();
   const measures = FONT_SIZES.map((size) => measuring(`${size}px ${LABEL_FONT}`));
   const measureDetail = measuring(`${DETAIL.size}px ${DETAIL_FONT}`);
-  return ({ label, detail = "", hasText = false }, depth) => {
+  return ({ label, detail = "", hasText = false, markup }, depth) => {
     const level = Math.min(depth, FONT_SIZES.length - 1);
     const id = `${level}${hasText}${detail}\n${label}`;
     let size = known.get(id);
-    if (size === undefined) {
+    if (size === undefined || size.markup !== markup) {
       const fontSize = FONT_SIZES[level] as number;
       const lineHeight = Math.round(1.25 * fontSize);
       const room = !isNarrow ? ROOM.wide : depth === 0 ? ROOM.narrowRoot : ROOM.narrow;
-      const lines = wrapped(readable(label), measures[level] as Measure, room, mostLines);
+      const lines: RichLine[] = markup
+        ? richLines(markup, (run) => measuring(fontOf(run, fontSize)), {
+            room,
+            mostLines,
+            lineHeight,
+          })
+        : wrapped(readable(label), measures[level] as Measure, room, mostLines);
       const details = detail === "" ? [] : wrapped(detail, measureDetail, room, mostLines);
       const padding = depth === 0 ? ROOT_PADDING : 0;
       const widest = Math.max(LEAST_WIDTH, ...[...lines, ...details].map(({ width }) => width));
       const beside = PADDING.inner + PADDING.outer + 2 * padding + (hasText ? SIGN_WIDTH : 0);
-      const textHeight = lines.length * lineHeight + details.length * DETAIL.line;
+      const labelHeight = lines.reduce((sum, { height = lineHeight }) => sum + height, 0);
+      const textHeight = labelHeight + details.length * DETAIL.line;
       const height = textHeight + 2 * (PADDING.vertical + padding);
       const width = Math.ceil(widest + beside);
-      size = { width, height, padding, fontSize, lineHeight, lines, details };
+      size = { width, height, padding, fontSize, lineHeight, lines, details, markup };
       if (known.size >= MOST_CACHED) {
         known.clear();
       }
@@ -55,7 +63,23 @@ export function topicSizes(mostLines: number, isNarrow = false): SizeOf {
   };
 }
 
+/** As in `labels.css`. */
+function fontOf({ styles }: Run, size: number): string {
+  const has = (...names: string[]) => names.some((name) => styles.includes(name));
+  const family = has("code") ? "ui-monospace, monospace" : LABEL_FONT;
+  const pixels = has("code", "sub", "sup") ? 0.78 * size : size;
+  return `${has("em") ? "italic" : ""} ${has("strong") ? 650 : 400} ${pixels}px ${family}`;
+}
+
+const contexts = new Map<string, Measure>();
+
 function measuring(font: string): Measure {
+  const measure = contexts.get(font) ?? newMeasure(font);
+  contexts.set(font, measure);
+  return measure;
+}
+
+function newMeasure(font: string): Measure {
   const context = document.createElement("canvas").getContext("2d") as CanvasRenderingContext2D;
   context.font = font;
   context.textRendering = "geometricPrecision"; // as in the drawing: no hinting, at any zoom

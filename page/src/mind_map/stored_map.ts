@@ -1,6 +1,6 @@
-// A mind map in the daemon. Edits show at once, and are stored in the background.
+// A mind map of nodes. Edits show at once, and are stored in the background.
 
-import { batch, computed, signal } from "@preact/signals";
+import { batch, computed, type Signal, signal } from "@preact/signals";
 import { type Answer, ask, Problem } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import { atEvents } from "../api/events.ts";
@@ -8,45 +8,48 @@ import { paced } from "../api/pace.ts";
 import { brightness } from "../shell/ember.tsx";
 import { tell } from "../shell/notice.tsx";
 import { save } from "../shell/saving.tsx";
-import { applied, type Edit } from "./edits.ts";
-import { type Tree, treeOf } from "./tree.ts";
+import type { Change, EditableMap, Named } from "./editable_map.ts";
+import { applied, type Edit, type Position } from "./edits.ts";
+import { type Tree, topicOf, treeOf } from "./tree.ts";
 
-const CONFLICT = 409;
+/** The answers to an undo that would change nothing any more. */
+const OUTDATED = [404, 409];
 
 type MapDocument = Answer<"GET /v1/mind-maps/{key}">;
 
-/** Edits that are stored and undone together. */
-export interface Change {
-  edits: readonly Edit[];
+interface Step extends Change {
   /** Resolves to its undo step; to null if it changed nothing, or was refused. */
   step: Promise<number | null>;
   isStored: boolean;
 }
 
-export class StoredMap {
-  readonly document = signal<MapDocument | null>(null);
+export class StoredMap implements EditableMap {
+  readonly document: Signal<MapDocument>;
   readonly problem = signal<Problem | null>(null);
   /** What `document` may not have yet. */
-  readonly #pending = signal<readonly Change[]>([]);
-  readonly #loaded = computed(() => this.document.value && treeFrom(this.document.value));
+  readonly #pending = signal<readonly Step[]>([]);
+  readonly #loaded = computed(() => treeFrom(this.document.value));
   readonly tree = computed(() => {
     const edits = this.#pending.value.flatMap((change) => change.edits);
-    return this.#loaded.value && applied(this.#loaded.value, edits);
+    return applied(this.#loaded.value, edits);
   });
-  /** The changes that can be undone, and the steps that redo others; the newest last. */
-  readonly done = signal<readonly Change[]>([]);
-  readonly undone = signal<readonly Change[]>([]);
+  readonly done = signal<readonly Step[]>([]);
+  readonly undone = signal<readonly Step[]>([]);
   readonly #pace = paced(() => this.reload());
   #loading = new AbortController();
   /** An edit must not overtake an undo. */
   #undoing: Promise<unknown> = Promise.resolve();
 
-  constructor(readonly key: string) {}
+  constructor(
+    readonly key: string,
+    first: MapDocument,
+  ) {
+    this.document = signal(first);
+  }
 
-  /** Loads the map, and again after changes to it. Returns how to end this. */
   follow(): () => void {
     const end = atEvents((event) => this.#concerns(event) && this.#pace.want());
-    void this.reload();
+    this.#pace.want(); // it may have changed since it was first read
     return () => {
       end();
       this.#pace.end();
@@ -85,8 +88,8 @@ export class StoredMap {
     }
   }
 
-  /** Shows and stores edits. `typed` is what the person would lose if they were refused. */
-  change(edits: readonly Edit[], title: string, typed = ""): Change {
+  change(edits: readonly Edit[], typed: string): Change {
+    const title = topicOf(this.tree.peek(), this.key).label;
     const request = this.#requestFor(edits);
     const undoing = this.#undoing;
     let step: number | null = null;
@@ -109,7 +112,7 @@ export class StoredMap {
       this.#pace.want();
       return step;
     });
-    const change: Change = { edits, step: stored, isStored: false };
+    const change: Step = { edits, step: stored, isStored: false };
     batch(() => {
       this.#pending.value = [...this.#pending.peek(), change];
       this.done.value = [...this.done.peek(), change];
@@ -141,38 +144,40 @@ export class StoredMap {
     await Promise.all([this.#undoing, ...this.#pending.peek().map(({ step }) => step)]);
   }
 
-  /** Returns false if something else, such as a topic's text, was changed after it. */
-  async undo(change: Change): Promise<boolean> {
+  /** An undo is a step itself, whose undo is a redo. */
+  async revert(change: Step): Promise<boolean> {
+    const [from, to] = this.done.peek().includes(change)
+      ? [this.done, this.undone]
+      : [this.undone, this.done];
+    const reverting = Promise.all([change.step, this.#undoing]).then(async ([step]) =>
+      step === null
+        ? null
+        : ((await ask("POST /v1/undo", { body: { step, selective: true } })).redo ?? null),
+    );
+    const opposite = { ...change, step: reverting.catch(() => null) };
+    this.#undoing = opposite.step;
+    from.value = from.peek().filter((each) => each !== change);
+    to.value = [...to.peek(), opposite];
     try {
-      await this.#revert(change, this.done, this.undone);
-      return true;
+      await reverting;
     } catch (error) {
-      if (error instanceof Problem && error.status === CONFLICT) {
-        this.done.value = this.undone.value = [];
+      to.value = to.peek().filter((each) => each !== opposite);
+      if (error instanceof Problem && OUTDATED.includes(error.status)) {
         return false;
       }
+      from.value = [...from.peek(), change];
       throw error;
     }
-  }
-
-  redo(change: Change): Promise<void> {
-    return this.#revert(change, this.undone, this.done);
-  }
-
-  /** Undoes a step. That is a step itself, whose undo is a redo. */
-  async #revert(change: Change, from: typeof this.done, to: typeof this.done): Promise<void> {
-    if (!from.peek().includes(change)) {
-      return;
-    }
-    const reverting = Promise.all([change.step, this.#undoing]).then(async ([step]) =>
-      step === null ? null : ((await ask("POST /v1/undo", { body: { step } })).redo ?? null),
-    );
-    const step = reverting.catch(() => null);
-    this.#undoing = step;
-    from.value = from.peek().filter((each) => each !== change);
-    to.value = [...to.peek(), { ...change, step }];
-    await reverting;
     await this.reload();
+    return true;
+  }
+
+  async attaching({ key, label }: Named, at: Position): Promise<Edit> {
+    return { op: "attach", key, label, ...at };
+  }
+
+  textOf(key: string): Promise<string> {
+    return ask("GET /v1/nodes/{key}/body", { path: { key } });
   }
 }
 
@@ -191,5 +196,6 @@ function treeFrom({ topics, links }: MapDocument): Tree {
     hasText: has_body,
     isNote: is_note,
   }));
-  return treeOf(listed, links);
+  const crossLinks = links.map((link) => ({ ...link, isRemovable: link.type === "related" }));
+  return { ...treeOf(listed, crossLinks), isColoured: true };
 }

@@ -8,6 +8,7 @@ import { Ember } from "../shell/ember.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
 import { type Action, shownKeys } from "./actions.ts";
+import { topicName } from "./names.ts";
 import { words } from "./texts.ts";
 import type { Tree } from "./tree.ts";
 import { focusTree } from "./viewer.tsx";
@@ -15,6 +16,7 @@ import { focusTree } from "./viewer.tsx";
 const MOST_SHOWN = 3;
 /** In a large map, the closest nodes are its own topics. */
 const MOST_ASKED = 100;
+const MOST_SOUGHT = 20;
 const MOST_LINKED = 1000;
 /** A label of two words is less close to a note than another note is. */
 const THRESHOLD = 0.25;
@@ -40,13 +42,16 @@ export function useSettled(value: string | null): string | null {
 export function useSuggestions(
   tree: Tree,
   key: string | null,
-  attach: (node: NodeDocument) => void,
+  isOfNote: boolean,
+  attach: (node: NodeDocument) => unknown,
 ): Suggestion[] {
   const settled = useSettled(key);
+  const topic = tree.topics.get(settled ?? "");
+  const [owner, label] = isOfNote ? [tree.root, topic && topicName(topic)] : [topic?.key];
   const { value } = useReading(
-    `${settled}`,
-    async (signal) => (settled === null ? [] : unlinkedNotes(settled, signal)),
-    (event) => event.type === "embedding.progress" || event.key === settled,
+    `${settled} ${label}`,
+    async (signal) => (topic && owner ? unlinkedNotes(owner, label, signal) : []),
+    (event) => event.type === "embedding.progress" || (event.from ?? event.key) === owner,
   );
   const free = (value ?? []).filter((node) => !tree.topics.has(node.key));
   return free.slice(0, MOST_SHOWN).map((node, index) => ({
@@ -57,11 +62,21 @@ export function useSuggestions(
   }));
 }
 
-async function unlinkedNotes(key: string, signal: AbortSignal): Promise<NodeDocument[]> {
+/** A topic of a note is no node, so notes are compared with its `label`. */
+async function unlinkedNotes(
+  key: string,
+  label: string | undefined,
+  signal: AbortSignal,
+): Promise<NodeDocument[]> {
   const path = { key };
   const query = { limit: MOST_ASKED, threshold: THRESHOLD };
   const [close, around] = await Promise.all([
-    ask("GET /v1/nodes/{key}/resonant", { path, query, signal }),
+    label
+      ? ask("GET /v1/search", {
+          query: { ...query, limit: MOST_SOUGHT, q: label, mode: "vector" },
+          signal,
+        })
+      : ask("GET /v1/nodes/{key}/resonant", { path, query, signal }),
     ask("GET /v1/nodes/{key}/neighbours", { path, query: { limit: MOST_LINKED }, signal }),
   ]);
   const linked = new Set(around.items.map(({ node }) => node.key));
@@ -79,7 +94,7 @@ export function Suggestions({ items }: { items: readonly Suggestion[] }) {
             key={node.key}
             onClick={() => {
               focusTree();
-              run();
+              return run();
             }}
           >
             <Ember atp={node.energy.atp} />

@@ -3,9 +3,10 @@
 import { render } from "preact";
 import { extentOf } from "./curves.ts";
 import { Drawing } from "./drawing.tsx";
+import labelStyles from "./labels.css" with { type: "text" };
 import { layOut } from "./layout.ts";
 import { DETAIL_FONT, LABEL_FONT, topicSizes } from "./sizes.ts";
-import { rowsOf, type Tree, topicOf } from "./tree.ts";
+import { type Folded, rowsOf, type Tree, topicOf } from "./tree.ts";
 
 const MARGIN = 48;
 const PAPER = "#fbf8f0";
@@ -19,23 +20,30 @@ path { fill: none; stroke: #8d8676; stroke-width: 1.3; stroke-linecap: round }
 .mind-map-light { fill: #a8470a }
 .mind-map-label { fill: #25211b; font-family: ${LABEL_FONT} }
 .mind-map-detail { fill: #574f42; font-family: ${DETAIL_FONT} }
+.mind-map-formula { color: #25211b }
+${labelStyles}
 `;
 const NOT_IN_XML = /(?![\t\n\r])[\p{Cc}\p{Cs}\ufffe\uffff]/gu;
 
-/** Returns the file's text. No topic is folded, and no label shortened. */
-export function svgOf(tree: Tree): string {
-  const layout = layOut(rowsOf(tree), topicSizes(Number.POSITIVE_INFINITY), true);
+/** Returns the file's text. No label is shortened. */
+export function svgOf(tree: Tree, folded?: Folded): string {
+  const layout = layOut(rowsOf(tree, folded), topicSizes(Number.POSITIVE_INFINITY), true);
   const { left, top, right, bottom } = extentOf(layout, tree.links);
   const [x, y] = [Math.floor(left - MARGIN), Math.floor(top - MARGIN)];
   const [width, height] = [Math.ceil(right + MARGIN - x), Math.ceil(bottom + MARGIN - y)];
   // It is never attached, so the content policy does not apply to its style element.
   const host = document.createElement("div");
   render(
-    <svg viewBox={`${x} ${y} ${width} ${height}`} width={width} height={height}>
+    <svg
+      class="mind-map-tree"
+      viewBox={`${x} ${y} ${width} ${height}`}
+      width={width}
+      height={height}
+    >
       <title>{topicOf(tree, tree.root).label}</title>
       <style>{STYLE}</style>
       <rect x={x} y={y} width={width} height={height} fill={PAPER} />
-      <Drawing layout={layout} links={tree.links} within={layout.bounds} mode="export" />
+      <Drawing layout={layout} tree={tree} within={layout.bounds} mode="export" />
     </svg>,
     host,
   );

@@ -1,43 +1,63 @@
 // The text of the selected topic, beside the map.
 
 import { signal } from "@preact/signals";
-import type { ComponentType } from "preact";
+import type { ComponentChildren, ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import type { OpenEditor } from "../editor/editor.ts";
 import { loadPart } from "../shell/loading.ts";
 import { tellNotLoaded } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { nameOf } from "../shell/reading.ts";
 import { addressTo, go } from "../shell/route.ts";
 import { beginWritingAhead, takeWrittenAhead } from "../shell/written_ahead.ts";
 import type { Action } from "./actions.ts";
+import { topicName } from "./names.ts";
 import { useSettled } from "./suggestions.tsx";
 import { words } from "./texts.ts";
 import type { TopicEditorProps } from "./topic_editor.tsx";
-import { topicOf } from "./tree.ts";
+import { type CrossLink, topicOf } from "./tree.ts";
 import type { View } from "./view.ts";
+import { focusTree } from "./viewer.tsx";
 
 /** The topic whose editor gets the focus, and what was written meanwhile, as soon as it is there. */
 const awaited = signal<string | null>(null);
 
-/** The actions of any topic that is a node. */
-export function nodeActions({ selected: { key }, state }: View) {
-  const openText = () => {
+/** Returns the editor of a topic's text, which tells when it is there. */
+export type TopicTextOf = (
+  key: string,
+  onEditor: TopicEditorProps["onEditor"],
+) => ComponentChildren;
+
+export function textAction({ selected, state }: View): Action {
+  const run = () => {
     state.hasPanel.value = true;
-    awaited.value = key;
+    awaited.value = selected.key;
     beginWritingAhead(); // else the next letter would rename the topic
   };
+  return { name: words.text, keys: ["Ctrl+Enter", "F4"], run };
+}
+
+/** The actions of any topic that is a node. */
+export function nodeActions(view: View) {
+  const { key } = view.selected;
   return {
-    text: { name: words.text, keys: ["Ctrl+Enter", "F4"], run: openText },
+    text: textAction(view),
     note: { name: words.openNote, run: () => go("thought", key) },
     map: { name: words.openMap, run: () => go("mind-map", key) },
     neighbourhood: { name: words.openNeighbourhood, run: () => go("neighbourhood", key) },
   } satisfies Record<string, Action>;
 }
 
-/** A topic that is still being typed has no text. */
-export function TopicPanel({ view, isDraft = false }: { view: View; isDraft?: boolean }) {
+interface TopicPanelProps {
+  view: View;
+  /** A topic that is still being typed has no text. */
+  isDraft?: boolean;
+  /** Without it, each topic is a node. */
+  textOf?: TopicTextOf | undefined;
+  onUnlink?: ((link: CrossLink) => void) | undefined;
+}
+
+export function TopicPanel({ view, isDraft = false, textOf, onUnlink }: TopicPanelProps) {
   const { selected } = view;
   const key = useSettled(isDraft ? null : selected.key);
   useLayoutEffect(
@@ -50,25 +70,29 @@ export function TopicPanel({ view, isDraft = false }: { view: View; isDraft?: bo
   return (
     <>
       <h2 dir="auto">
-        {isDraft ? (
-          nameOf(selected)
+        {isDraft || textOf ? (
+          topicName(selected)
         ) : (
-          <a href={addressTo("thought", selected.key)}>{nameOf(selected)}</a>
+          <a href={addressTo("thought", selected.key)}>{topicName(selected)}</a>
         )}
       </h2>
-      {key !== null && <TopicText key={key} of={key} />}
-      <CrossLinks view={view} />
+      {key !== null && <TopicText key={key} of={key} textOf={textOf} />}
+      <CrossLinks view={view} onUnlink={onUnlink} />
     </>
   );
 }
 
-function TopicText({ of: key }: { of: string }) {
+function NodeText({ of: key, onEditor }: { of: string } & Pick<TopicEditorProps, "onEditor">) {
   const { value: node } = useAnswer("GET /v1/nodes/{key}", { path: { key } }, changesNodes(key));
   const [Editor, setEditor] = useState<ComponentType<TopicEditorProps> | null>(null);
   useEffect(() => {
     const loading = loadPart(() => import("./topic_editor.tsx"));
     loading.then(({ TopicEditor }) => setEditor(() => TopicEditor), tellNotLoaded);
   }, []);
+  return node && Editor && <Editor node={node} onEditor={onEditor} />;
+}
+
+function TopicText({ of: key, textOf }: { of: string; textOf: TopicTextOf | undefined }) {
   const [editor, setOpenEditor] = useState<OpenEditor | null>(null);
   const isAwaited = awaited.value === key;
   useLayoutEffect(() => {
@@ -81,27 +105,38 @@ function TopicText({ of: key }: { of: string }) {
       }
     }
   }, [editor, isAwaited]);
-  return node && Editor && <Editor node={node} onEditor={setOpenEditor} />;
+  return textOf?.(key, setOpenEditor) ?? <NodeText of={key} onEditor={setOpenEditor} />;
 }
 
 /** Also those whose other end is folded away, and so not drawn. */
-function CrossLinks({ view: { tree, selected, select } }: { view: View }) {
-  const links = tree.links.flatMap(({ from, to, label }) => {
+function CrossLinks({ view: { tree, selected, select }, onUnlink }: TopicPanelProps) {
+  const links = tree.links.flatMap((link) => {
+    const { from, to } = link;
     const other = from === selected.key ? to : to === selected.key ? from : null;
     const arrow = other === to ? ("out" as const) : ("in" as const);
-    return other !== null && tree.topics.has(other) ? [{ other, arrow, label }] : [];
+    return other !== null && tree.topics.has(other) ? [{ other, arrow, link }] : [];
   });
   return (
     links.length > 0 && (
       <section aria-label={words.crossLinks}>
         <h3 class="kind">{words.crossLinks}</h3>
-        <ul class="thought-choice">
-          {links.map(({ other, arrow, label }, index) => (
+        <ul class="mind-map-links">
+          {links.map(({ other, arrow, link }, index) => (
             <li key={index}>
               <Button onClick={() => select(other)}>
-                <span dir="auto">{nameOf(topicOf(tree, other))}</span>
-                <small class="faint">{label || words.arrows[arrow]}</small>
+                <span dir="auto">{topicName(topicOf(tree, other))}</span>
+                <small class="faint">{link.label || words.arrows[arrow]}</small>
               </Button>
+              {onUnlink && link.isRemovable && (
+                <Button
+                  onClick={() => {
+                    focusTree();
+                    onUnlink(link);
+                  }}
+                >
+                  {words.removeLink}
+                </Button>
+              )}
             </li>
           ))}
         </ul>

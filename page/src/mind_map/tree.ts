@@ -1,10 +1,14 @@
 // A tree of topics, as the map and the outline show it.
 
+import type { Markup } from "./rich_lines.ts";
+
 export type Side = "left" | "right";
 
 export interface Topic {
   key: string;
   label: string;
+  /** How the label looks, if it is Markdown. */
+  markup?: Markup | undefined;
   parent: string | null;
   children: readonly string[];
   /** Brightness, 0 to 1. */
@@ -24,12 +28,16 @@ export interface CrossLink {
   from: string;
   to: string;
   label: string | null;
+  /** Whether it was drawn in a map, and does not follow from a text. */
+  isRemovable?: boolean;
 }
 
 export interface Tree {
   root: string;
   topics: ReadonlyMap<string, Topic>;
   links: readonly CrossLink[];
+  /** Whether each branch of the root has a colour. */
+  isColoured?: boolean;
 }
 
 /** A topic in reading order. */

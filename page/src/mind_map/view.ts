@@ -27,9 +27,10 @@ narrow.addEventListener("change", () => {
   isNarrow.value = narrow.matches;
 });
 
-/** It stays in memory until the page is reloaded: a browser's storage is not encrypted. */
+/** It stays in memory until the page is reloaded. */
 export class MapState {
   readonly selected = signal<string | null>(null);
+  readonly alsoSelected = signal<ReadonlySet<string>>(new Set());
   readonly folded = signal<Folded>(new Set());
   readonly hasPanel = signal(false);
   /** Grows whenever the selection must come into view, also if it has not changed. */
@@ -53,6 +54,12 @@ export interface View {
   selected: Topic;
   /** Unfolds what hides the topic. A topic that is about to be added is revealed by its `parent`. */
   select: (key: string, parent?: string) => void;
+  /** The selected topics that are below no other selected one, in reading order. */
+  branches: readonly string[];
+  /** Selects several topics; the first is the current one. */
+  selectAll: (keys: readonly string[]) => void;
+  /** Returns the tree with all its formulas and pictures. */
+  wholeTree: () => Promise<Tree>;
   setFolded: (key: string, isFolded: boolean) => void;
 }
 
@@ -80,7 +87,13 @@ export function useView(id: string, tree: Tree, foldsAtFirst = initialFolds): Vi
       state.anchor = selected ?? null;
       state.folded.value = new Set([...now].filter((each) => !hiding.has(each)));
     }
-    state.selected.value = key;
+    selectAll([key]);
+  };
+  const selectAll = ([first = tree.root, ...others]: readonly string[]) => {
+    state.selected.value = first;
+    if (others.length + state.alsoSelected.peek().size > 0) {
+      state.alsoSelected.value = new Set(others);
+    }
   };
   const setFolded = (key: string, isFolded: boolean) => {
     const next = new Set(state.folded.peek());
@@ -93,10 +106,37 @@ export function useView(id: string, tree: Tree, foldsAtFirst = initialFolds): Vi
     state.folded.value = next;
   };
   const topic = topicOf(tree, selected ?? tree.root);
-  return { state, tree, rows, layout, selected: topic, select, setFolded };
+  const branches = topmost(rows, topic.key, state.alsoSelected.value);
+  const wholeTree = async () => tree;
+  return {
+    state,
+    tree,
+    rows,
+    layout,
+    selected: topic,
+    branches,
+    select,
+    selectAll,
+    setFolded,
+    wholeTree,
+  };
 }
 
-function stateOf(id: string, folds: () => Folded): MapState {
+/** The root counts only if it is selected alone. */
+function topmost(rows: readonly Row[], current: string, others: ReadonlySet<string>): string[] {
+  const keys = [];
+  let above = Number.POSITIVE_INFINITY;
+  for (const { topic, depth } of others.size > 0 ? rows.slice(1) : []) {
+    if (depth <= above) {
+      const isSelected = topic.key === current || others.has(topic.key);
+      above = isSelected ? depth : Number.POSITIVE_INFINITY;
+      keys.push(...(isSelected ? [topic.key] : []));
+    }
+  }
+  return keys.length > 0 ? keys : [current];
+}
+
+export function stateOf(id: string, folds: () => Folded): MapState {
   let state = states.get(id);
   if (state === undefined) {
     state = new MapState();

@@ -2,9 +2,11 @@
 
 import type { RefObject } from "preact";
 import { download } from "../shell/download.ts";
+import { tell } from "../shell/notice.tsx";
 import { nameOf } from "../shell/reading.ts";
 import type { Action, ActionEntry } from "./actions.ts";
 import type { Zooming } from "./canvas.tsx";
+import { pngOf } from "./png_export.ts";
 import { svgOf } from "./svg_export.tsx";
 import { words } from "./texts.ts";
 import { foldedBelow, type Tree, topicOf } from "./tree.ts";
@@ -34,8 +36,12 @@ export function viewActions(view: View, zooming: RefObject<Zooming | null>): Act
   };
   const zoom = (factor: number) => () => zooming.current?.by(factor);
   const isMap = layout !== null;
-  const saveSvg = () => {
-    const content = new Blob([svgOf(tree)], { type: "image/svg+xml" });
+  const savePng = async () => {
+    const picture = await pngOf(svgOf(await view.wholeTree(), state.folded.peek()));
+    picture ? download(picture, fileName(tree, "png")) : tell(words.tooLargeForPng);
+  };
+  const saveSvg = async () => {
+    const content = new Blob([svgOf(await view.wholeTree())], { type: "image/svg+xml" });
     download(content, fileName(tree, "svg"));
   };
   return [
@@ -46,6 +52,7 @@ export function viewActions(view: View, zooming: RefObject<Zooming | null>): Act
     isMap && { name: words.zoomOut, keys: ["Ctrl+-"], run: zoom(1 / ZOOM_STEP) },
     isMap && { name: words.fit, keys: ["Ctrl+0"], run: () => zooming.current?.fit() },
     "separator",
+    { name: words.exportAs("PNG"), run: savePng },
     { name: words.exportAs("SVG"), run: saveSvg },
   ];
 }

@@ -19,6 +19,7 @@ import { pointOf } from "./gestures.ts";
 import { idOf, isOnFoldButton, keyAt, type TreeProps } from "./items.ts";
 import { type Arrow, inMap, inOutline } from "./navigation.ts";
 import { Outline } from "./outline.tsx";
+import { isSelected, selectRange, selectSibling, toggleSelected } from "./selecting.ts";
 import { loadFonts } from "./sizes.ts";
 import { words } from "./texts.ts";
 import { topicOf } from "./tree.ts";
@@ -31,6 +32,8 @@ interface ViewerProps extends Partial<Pick<TreeProps, "field" | "cut" | "onDrop"
   kind: string;
   /** Links and switches beside the title. */
   bar?: ComponentChildren;
+  /** Shown below the bar. */
+  banner?: ComponentChildren;
   /** What concerns the selected topic; these are in its menu. */
   actions: readonly ActionEntry[];
   /** What concerns the whole map; these are in the bar's menu. */
@@ -41,6 +44,7 @@ interface ViewerProps extends Partial<Pick<TreeProps, "field" | "cut" | "onDrop"
   buttons: readonly Action[];
   /** Gets the keys that no action has. */
   onKey?: (event: KeyboardEvent) => void;
+  onTopicClick?: ((key: string, event: MouseEvent) => void) | undefined;
   onDoubleClick: () => unknown;
   /** Shown beside the map while it is open. */
   panel?: ComponentChildren;
@@ -73,6 +77,10 @@ export function Viewer(props: ViewerProps) {
       void attempt(() => action.isDisabled || action.run());
     } else if (/^Arrow\w+$/.test(chord)) {
       goBy(view, chord as Arrow);
+    } else if (chord === "Shift+ArrowDown" || chord === "Shift+ArrowUp") {
+      selectSibling(view, chord === "Shift+ArrowDown" ? 1 : -1);
+    } else if (chord === "Ctrl+A") {
+      view.selectAll(view.rows.slice(1).map(({ topic }) => topic.key));
     } else if (chord === "Home" || chord === "End") {
       view.select(view.rows.at(chord === "Home" ? 0 : -1)?.topic.key ?? tree.root);
     } else if (chord === "ContextMenu" || chord === "Shift+F10") {
@@ -97,8 +105,11 @@ export function Viewer(props: ViewerProps) {
     const key = keyAt(event);
     if (key !== undefined && isOnFoldButton(event)) {
       view.setFolded(key, !state.folded.value.has(key));
+    } else if (key !== undefined && (event.ctrlKey || event.metaKey || event.shiftKey)) {
+      (event.shiftKey ? selectRange : toggleSelected)(view, key);
     } else if (key !== undefined) {
       view.select(key);
+      props.onTopicClick?.(key, event);
     }
   };
   const onDblClick = (event: MouseEvent) => {
@@ -110,7 +121,9 @@ export function Viewer(props: ViewerProps) {
     const key = keyAt(event);
     if (key !== undefined) {
       event.preventDefault();
-      view.select(key);
+      if (!isSelected(view, key)) {
+        view.select(key);
+      }
       setMenuAt(pointOf(event));
     }
   };
@@ -118,6 +131,7 @@ export function Viewer(props: ViewerProps) {
     class: "mind-map-tree",
     role: "tree",
     tabindex: 0,
+    "aria-multiselectable": true,
     "aria-label": `${layout === null ? words.outline : kind}: ${title}`,
     "aria-activedescendant": idOf(selected.key),
     onKeyDown,
@@ -148,6 +162,7 @@ export function Viewer(props: ViewerProps) {
         </Button>
         <MenuButton name={words.mapMenu} entries={refocusing(ofMap)} />
       </div>
+      {props.banner}
       <div class="mind-map-foot">
         {props.children}
         <div class="mind-map-buttons">

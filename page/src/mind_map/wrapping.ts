@@ -35,8 +35,8 @@ export function wrapped(label: string, measure: Measure, room: number, mostLines
 }
 
 /** Yields words with the space after them, and the characters of words that fit into no line. */
-function* piecesOf(text: string, measure: Measure, room: number): Generator<string> {
-  for (const [word] of text.matchAll(/[^ ]+ ?/g)) {
+export function* piecesOf(text: string, measure: Measure, room: number): Generator<string> {
+  for (const [word] of text.matchAll(/[^ ]+ ?| /g)) {
     if (measure(word.trimEnd()) <= room) {
       yield word;
     } else {

@@ -38,7 +38,7 @@ function remember(now: Place): void {
   if (["home", "graph", "alive"].includes(screen)) {
     beforeNote = now;
   }
-  if (screen === "thought" && key !== undefined) {
+  if ((screen === "thought" || screen === "mind-map") && key !== undefined) {
     localStorage.setItem(LAST_NOTE, hashOf(key)); // the browser's history has this hash, too
   }
 }

@@ -23,7 +23,8 @@ import { nameOfSpace, readersOf, words } from "./texts.ts";
 const CONFLICT = 409;
 
 interface MovedNote {
-  original: string;
+  /** The keys of the note and of its topics. */
+  originals: string[];
   to: Space;
   /** The key of the copy. */
   key: string;
@@ -66,9 +67,9 @@ function Target({ node }: { node: NodeDocument }) {
       throw new Problem(words.move.notStored, CONFLICT);
     }
     const given = { path: { key: node.key }, body: { to: target.id } };
-    const { key } = await ask("POST /v1/nodes/{key}/move", given);
+    const { key, topics = [] } = await ask("POST /v1/nodes/{key}/move", given);
     go("home");
-    moved.value = { original: node.key, to: target, key };
+    moved.value = { originals: [node.key, ...topics], to: target, key };
   };
   return (
     <Form
@@ -94,14 +95,14 @@ function Target({ node }: { node: NodeDocument }) {
   );
 }
 
-function Original({ original, to, key }: MovedNote) {
+function Original({ originals, to, key }: MovedNote) {
   const done = words.move.done(nameOfSpace(to));
   const open = () => location.assign(pageOf(idOf(to)) + addressTo("thought", key));
   const close = () => (moved.value = null);
   const erase = () => {
     close();
     const afterwards = () => tell(done, { name: words.move.open, run: open });
-    erasing.value = { what: "thoughts", keys: [original], afterwards };
+    erasing.value = { what: "thoughts", keys: originals, afterwards };
   };
   return (
     <Dialog title={done} onClose={close}>

@@ -2,7 +2,6 @@
 
 import type { VNode } from "preact";
 import { abilities } from "../api/abilities.ts";
-import { ask } from "../api/client.ts";
 import type { CircleDocument, NodeDocument } from "../api/schema.ts";
 import { spaceId } from "../api/space.ts";
 import { AskingMap } from "../circles/asking_map.tsx";
@@ -13,13 +12,13 @@ import { words as erasingWords } from "../erasing/texts.ts";
 import { words as mindMapWords } from "../mind_map/texts.ts";
 import type { MenuEntry } from "../shell/menu.tsx";
 import { go } from "../shell/route.ts";
-import { tellUndoable } from "../shell/undo.ts";
 import { canEdit } from "../spaces/current.ts";
 import { moveCommands } from "../spaces/move.tsx";
 import { laterTexts, texts } from "../texts/texts.ts";
 import { askToMove } from "../tree/arranging.ts";
 import { setPinned } from "../tree/pins.ts";
 import { arrange } from "../tree/texts.ts";
+import { askToErase, deleteNote } from "./deleting.ts";
 import { pulse } from "./life.tsx";
 import { outputCommands } from "./open_note.ts";
 import { showTab } from "./panel_state.ts";
@@ -69,12 +68,10 @@ export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): Me
           show((close, now) => <AskingMap of={key} circles={now.circles} onClose={close} />),
       },
     "separator",
-    mayEdit && { name: texts.several.delete, run: () => remove(key) },
+    mayEdit && { name: texts.several.delete, run: () => deleteNote(key) },
     mayErase && {
       name: erasingWords.buttons.thoughts,
-      run: () => {
-        erasing.value = { what: "thoughts", keys: [key], afterwards: () => go("home") };
-      },
+      run: () => askToErase(key),
     },
     mayErase && {
       name: erasingWords.buttons.versions,
@@ -83,10 +80,4 @@ export function noteMenu({ node, isPinned, circles, show }: NoteMenuContext): Me
       },
     },
   ];
-}
-
-async function remove(key: string): Promise<void> {
-  await ask("DELETE /v1/nodes/{key}", { path: { key } });
-  go("home");
-  await tellUndoable(texts.several.deleted(1), () => go("thought", key));
 }

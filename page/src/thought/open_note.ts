@@ -46,7 +46,7 @@ export function outputCommands(node: NodeDocument) {
   ];
 }
 
-async function saveMarkdown({ key }: NodeDocument): Promise<void> {
+export async function saveMarkdown({ key }: NodeDocument): Promise<void> {
   if (await allStored()) {
     const { name, text } = await ask("GET /v1/nodes/{key}/markdown", { path: { key } });
     download(new Blob([text], { type: "text/markdown" }), name);

@@ -11,6 +11,7 @@ import { ConflictBanner } from "../conflicts/banner.tsx";
 import type { OpenEditor } from "../editor/editor.ts";
 import { useRenaming } from "../links/renaming.tsx";
 import { networkOf } from "../lists/network.ts";
+import { ViewSwitch, useMapInstead } from "../mind_map/view_switch.tsx";
 import type { ScreenProps } from "../screens.ts";
 import { addressTo } from "../shell/route.ts";
 import { Sheet } from "../shell/sheet.tsx";
@@ -26,7 +27,7 @@ import { Text } from "../editor/text.tsx";
 import { canEdit } from "../spaces/current.ts";
 import { words as spaceWords } from "../spaces/texts.ts";
 
-export function Thought({ names: [key = ""] }: ScreenProps) {
+export function Thought({ names: [key = "", at = ""] }: ScreenProps) {
   const path = { key };
   const changes = changesNodes(key);
   const concerns = (event: DaemonEvent) => changes(event) || event.type.startsWith("sync.");
@@ -36,6 +37,9 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
   const [rename, question] = useRenaming();
   const [editor, setEditor] = useState<OpenEditor | null>(null);
   usePrinter(editor, node);
+  if (useMapInstead(key, at, node)) {
+    return null;
+  }
   if (node === null || problem?.status === 404) {
     const isAway = problem === null || problem.status === 0; // `NoticeLine` says so
     return isAway ? null : <Gone problem={problem} />;
@@ -50,6 +54,7 @@ export function Thought({ names: [key = ""] }: ScreenProps) {
       panel={panel.isOpen.value && <Panel node={node} editor={editor} devices={devices} circles={circles} />}
       tools={
         <>
+          {node.type !== "file" && <ViewSwitch of={key} isMap={false} />}
           <PanelSwitch />
           <Actions key={key} node={node} circles={circles} />
         </>

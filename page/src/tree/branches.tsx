@@ -125,7 +125,7 @@ function Below({ tree, way, below }: { tree: Kind; way: string; below: string })
 }
 
 export function Leaf({ of: key, name, state }: { of: string; name: string; state?: string | undefined }) {
-  const isOpen = useComputed(() => behind.value?.[0] === "thought" && behind.value[1] === key).value;
+  const isOpen = useComputed(() => behind.value?.[1] === key && ["thought", "mind-map"].includes(behind.value[0])).value;
   const link = useRef<HTMLAnchorElement>(null);
   useEffect(() => void (isOpen && link.current?.scrollIntoView({ block: "nearest" })), [isOpen]);
   return (

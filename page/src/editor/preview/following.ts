@@ -39,12 +39,27 @@ export function showSpan(view: EditorView, { from, to }: Span): void {
   view.dispatch({ selection: { anchor: from }, effects: [setFound.of({ from, to }), scroll] });
 }
 
-async function follow(view: EditorView, { target, isWeb }: Pick<TextLink, "target" | "isWeb">): Promise<void> {
+/** Where a link was clicked. */
+interface LinkHost {
+  /** Shows a place in the same note. Without it, the note is opened. */
+  showPlace: ((at: string) => void) | null;
+  rewrite(changesIn: (text: string) => ReturnType<typeof withKey>): void;
+}
+
+function follow(view: EditorView, link: Pick<TextLink, "target" | "isWeb">): Promise<void> {
+  const { key, within } = view.state.facet(note);
+  return followLink(link, key, {
+    showPlace: within.length === 0 ? (at) => showPlace(view, at) : null,
+    rewrite: (changesIn) => view.dispatch({ changes: changesIn(view.state.sliceDoc()) }),
+  });
+}
+
+/** Follows a link in the note `from`. */
+export async function followLink({ target, isWeb }: Pick<TextLink, "target" | "isWeb">, from: string, host: LinkHost): Promise<void> {
   if (isWeb) {
     open(target, "_blank", "noopener,noreferrer");
     return;
   }
-  const { key: from, within } = view.state.facet(note);
   const [name, at] = partsOf(target);
   const tag = /^tag:([^|]+)/.exec(name)?.[1];
   if (tag !== undefined) {
@@ -53,8 +68,8 @@ async function follow(view: EditorView, { target, isWeb }: Pick<TextLink, "targe
   }
   const key = name === "" ? from : await meantBy(name, from);
   const arrive = (to: string) => (at === "" ? go("thought", to) : go("thought", to, at));
-  if (key === from && at !== "" && within.length === 0) {
-    showPlace(view, at);
+  if (key === from && at !== "" && host.showPlace !== null) {
+    host.showPlace(at);
   } else if (key !== null) {
     arrive(key);
   } else if (!canEdit.value) {
@@ -68,7 +83,7 @@ async function follow(view: EditorView, { target, isWeb }: Pick<TextLink, "targe
         void attempt(async () => {
           if ((await meantBy(name, from)) !== node.key) {
             const meant = await linkName(node, from);
-            view.dispatch({ changes: withKey(view.state.sliceDoc(), name, meant) });
+            host.rewrite((text) => withKey(text, name, meant));
           }
           arrive(node.key);
         });

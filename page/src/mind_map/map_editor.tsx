@@ -1,0 +1,164 @@
+// The editor of both kinds of mind map.
+
+import type { ComponentChildren } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+import type { NodeDocument } from "../api/schema.ts";
+import { ConflictBanner } from "../conflicts/banner.tsx";
+import { Dialog } from "../shell/dialogs.tsx";
+import { Finder } from "../shell/finder.tsx";
+import { canEdit } from "../spaces/current.ts";
+import { moveCommands } from "../spaces/move.tsx";
+import { deleteNote } from "../thought/deleting.ts";
+import type { Action, ActionEntry } from "./actions.ts";
+import { editActions, linkActions, typeOver, useClipboard } from "./edit_actions.ts";
+import type { Named } from "./editable_map.ts";
+import type { Editing } from "./editing.ts";
+import type { FieldProps } from "./field.tsx";
+import { topicName } from "./names.ts";
+import { Suggestions, useSuggestions } from "./suggestions.tsx";
+import { words } from "./texts.ts";
+import { TopicPanel, type TopicTextOf, textAction } from "./topic_panel.tsx";
+import type { View } from "./view.ts";
+import { ViewSwitch } from "./view_switch.tsx";
+import { focusTree, Viewer } from "./viewer.tsx";
+
+/** What the screen gives to a map of either kind. */
+export interface MapProps {
+  node: NodeDocument;
+  /** Shows the other kind, for a note that has a text and children. */
+  otherKind: Action | false;
+}
+
+interface MapEditorProps {
+  node: NodeDocument;
+  editing: Editing;
+  view: View;
+  /** The editor of a topic's text. Without it, each topic is a node. */
+  textOf?: TopicTextOf;
+  bar?: ComponentChildren;
+  actions: readonly ActionEntry[];
+  mapActions: readonly ActionEntry[];
+  /** Gets a click on a topic, while `view` still has the former selection. */
+  onTopicClick?: (key: string, event: MouseEvent) => void;
+  children?: ComponentChildren;
+}
+
+export function MapEditor(props: MapEditorProps) {
+  const { node, editing, view, textOf } = props;
+  const { tree, selected } = view;
+  const mayEdit = canEdit.value;
+  const [isFinding, setFinding] = useState(false);
+  const [draft, isLinking] = [editing.draft.value, editing.linkStart.value !== null];
+  editing.view = view;
+  useClipboard(editing, view);
+  const attach = (note: Named) => editing.attach(note, selected.key);
+  const isResting = draft === null && mayEdit;
+  const suggestions = useSuggestions(
+    tree,
+    isResting ? selected.key : null,
+    Boolean(textOf),
+    attach,
+  );
+  const field = useField(editing, view);
+
+  const edit = editActions(editing, view);
+  const text = textAction(view);
+  const changes: ActionEntry[] = [
+    ...[edit.child, edit.sibling, edit.before, edit.rename, edit.delete],
+    { name: words.attachOther, keys: ["Alt+A"], run: () => setFinding(true) },
+    edit.link,
+    "separator",
+    ...edit.moves,
+    ...edit.clipboard,
+  ];
+  const linking = isLinking && linkActions(editing, view);
+  return (
+    <Viewer
+      view={view}
+      kind={words.mindMap}
+      bar={
+        <>
+          {props.bar}
+          <ViewSwitch of={node.key} isMap />
+        </>
+      }
+      banner={<ConflictBanner of={node.key} />}
+      actions={linking || [...(mayEdit ? changes : []), "separator", text, ...props.actions]}
+      mapActions={[
+        ...props.mapActions,
+        "separator",
+        ...(mayEdit ? [edit.undo, edit.redo] : []),
+        "separator",
+        ...moveCommands(node),
+        mayEdit && { name: words.deleteMap, run: () => deleteNote(node.key) },
+      ]}
+      keyActions={suggestions}
+      buttons={linking || (mayEdit ? [edit.child, edit.sibling, text, edit.undo] : [text])}
+      field={field}
+      cut={editing.cut.value?.keys ?? null}
+      onDrop={
+        mayEdit
+          ? (key, to) => editing.moveTo(view.branches.includes(key) ? view.branches : [key], to)
+          : undefined
+      }
+      onKey={(event) => mayEdit && !isLinking && typeOver(editing, view, event)}
+      onTopicClick={isLinking ? (key) => editing.endLink(key) : props.onTopicClick}
+      onDoubleClick={mayEdit ? edit.rename.run : text.run}
+      panel={
+        <TopicPanel
+          view={view}
+          isDraft={Boolean(draft?.position)}
+          textOf={textOf}
+          onUnlink={mayEdit ? (link) => editing.unlink(link) : undefined}
+        />
+      }
+    >
+      {props.children}
+      {isLinking ? (
+        <p class="mind-map-remark" role="status">
+          {words.chooseLinkEnd}
+        </p>
+      ) : (
+        <Suggestions items={suggestions} />
+      )}
+      {isFinding && (
+        <Dialog title={words.attachTo(topicName(selected))} onClose={() => setFinding(false)}>
+          <Finder
+            name={words.findNote}
+            canChoose={({ key }) => !tree.topics.has(key)}
+            onChoose={(found) => {
+              setFinding(false);
+              return attach(found);
+            }}
+          />
+        </Dialog>
+      )}
+    </Viewer>
+  );
+}
+
+/** What was typed is saved if its field goes by another device's edit. */
+function useField(editing: Editing, { selected }: View): FieldProps | null {
+  const draft = editing.draft.value;
+  const hasField = draft?.key === selected.key;
+  useLayoutEffect(() => {
+    if (draft !== null && !hasField) {
+      editing.end(draft.id, "left");
+    }
+  }, [draft, hasField]);
+  if (draft === null || !hasField) {
+    return null;
+  }
+  return {
+    id: draft.id,
+    text: draft.text,
+    isSelected: draft.text === draft.original,
+    onInput: (text) => editing.type(text),
+    onEnd: (how) => {
+      editing.end(draft.id, how);
+      if (how !== "left" && editing.draft.peek() === null) {
+        focusTree();
+      }
+    },
+  };
+}
