@@ -1,5 +1,6 @@
 """Gives the same id to what is the same topic in the versions of an outline."""
 
+import re
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Hashable, Iterable
 from typing import Final
@@ -8,6 +9,8 @@ from crdt.merging.outlines import OutlineNode
 
 _MAX_COMPARISONS: Final = 40_000
 _SIMILAR: Final = 0.6
+_EDITED: Final = 0.3
+_WORD: Final = re.compile(r"\w+")
 
 
 def match_outlines(base: OutlineNode, *sides: OutlineNode) -> None:
@@ -44,9 +47,11 @@ class _Matching:
         self._unique(_content)
         self._below_same_parents()
         self._unique(lambda node: node.label)
-        self._similar()
+        self._unique(_words)
+        self._similar(_SIMILAR)
         self._unique(lambda node: node.subtopics and node.subtopics[0].id)
         self._unique(_place_finder(self._base.values(), self._side.walk()))
+        self._similar(_EDITED, among_siblings=True)
         self._below_same_parents()
 
     def _match(self, old: OutlineNode, new: OutlineNode) -> None:
@@ -62,24 +67,25 @@ class _Matching:
 
     def _below_same_parents(self) -> None:
         def sign(node: OutlineNode) -> object:
-            return node.parent and node.parent.id, node.label
+            return _parent_id(node), node.label
 
         old = _grouped(self._old, sign)
         for new in [*self._new]:
             if found := old[sign(new)]:
                 self._match(found.popleft(), new)
 
-    def _similar(self) -> None:
-        """Match labels that have most words in common, and with no other label."""
+    def _similar(self, least: float, *, among_siblings: bool = False) -> None:
+        """Match labels that share enough words with each other alone."""
         if len(self._old) * len(self._new) > _MAX_COMPARISONS:
             return
-        words = {each: {*each.label.split()} for each in (*self._old, *self._new)}
+        words = {each: _words(each) for each in (*self._old, *self._new)}
         pairs = [
             (old, new)
             for old in self._old
             for new in self._new
+            if not among_siblings or _parent_id(old) == _parent_id(new)
             if 2 * len(words[old] & words[new])
-            > _SIMILAR * (len(words[old]) + len(words[new]))
+            > least * (len(words[old]) + len(words[new]))
         ]
         counts = Counter(each for pair in pairs for each in pair)
         for old, new in pairs:
@@ -95,6 +101,15 @@ def _grouped(
         if found := sign(node):
             groups[found].append(node)
     return groups
+
+
+def _parent_id(node: OutlineNode) -> int:
+    return 0 if node.parent is None else node.parent.id
+
+
+def _words(node: OutlineNode) -> frozenset[str]:
+    """Return the words of a label, without its checkbox."""
+    return frozenset(_WORD.findall(node.label.casefold().removeprefix("[x]")))
 
 
 def _content(node: OutlineNode) -> object:

@@ -191,3 +191,12 @@ def test_shuffled_lines_can_be_merged():
         old, one, two = ({word for _, word in each} for each in (base, *sides))
         wanted = (one & two | (one | two) - old) - {"aaaaa"}
         assert wanted <= {*merge_texts(*texts).text.split()}, seed
+
+
+@pytest.mark.parametrize("label", ["[x] loan", "Loan from the bank"])
+def test_an_edited_topic_is_recognised_between_new_ones(label):
+    """The other side has moved it."""
+    one = PLAN.replace("\t- Loan\n", "") + "- Loan\n"
+    merged = merge_texts(PLAN, one, PLAN.replace("Loan", f"Gift\n\t- {label}"))
+    wanted = f"{PLAN.replace('Loan', 'Gift')}- {label}\n"
+    assert merged[:3] == (wanted, None, ())
