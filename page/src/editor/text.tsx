@@ -5,7 +5,7 @@ import { Problem } from "../api/client.ts";
 import { atEvents } from "../api/events.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { useAnswer, useSecondTry } from "../api/use_answer.ts";
-import { PartNotLoaded, loadPart } from "../shell/loading.ts";
+import { PartNotLoaded } from "../shell/loading.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { readable } from "../shell/reading.ts";
 import { place } from "../shell/route.ts";
@@ -15,13 +15,14 @@ import { texts } from "../texts/texts.ts";
 import { type FileOfNode, fileOf, viewerFor } from "../thought/file.ts";
 import { isDendron } from "./dendron.ts";
 import type { OpenEditor } from "./editor.ts";
+import { loadEditor } from "./loading.ts";
 import { Properties } from "./properties.tsx";
 import { TouchBar } from "./touch_bar.tsx";
 
 const WAITING_MS = 600;
 
 // It is fetched while the daemon is still asked for the thought. `useEditor` tells if this fails.
-const loadingEditor = loadPart(() => import("./editor.ts"));
+const loadingEditor = loadEditor();
 loadingEditor.catch(() => undefined);
 
 interface TextProps {

@@ -325,7 +325,9 @@ EXAMPLES: Final = {
     "GET /v1/models": Example(),
     "POST /v1/models/{name}/download": Example("absent", refusal=404),
     "GET /v1/undo": Example(),
-    "POST /v1/undo": Example(document={"step": 0}, refusal=409),
+    "POST /v1/undo": Example(
+        document={"step": 0}, broken={"selective": (1, None, "yes")}, refusal=409
+    ),
     "GET /v1/path": Example(query={"from": "a", "to": "b"}),
     "GET /v1/patterns": Example(),
     "GET /v1/networks": Example(),

@@ -8,7 +8,7 @@ import { Doc, type Text } from "yjs";
 import type { NodeDocument } from "../../api/schema.ts";
 import { isDendron } from "../../editor/dendron.ts";
 import type { OpenEditor } from "../../editor/editor.ts";
-import { loadPart } from "../../shell/loading.ts";
+import { loadEditor } from "../../editor/loading.ts";
 import { tellNotLoaded } from "../../shell/notice.tsx";
 import type { Change } from "../editable_map.ts";
 import type { NoteMap } from "./note_map.ts";
@@ -53,7 +53,7 @@ function PassageEditor({
     const live = { text: doc.getText(), awareness: new Awareness(doc) };
     const unbind = bind(live.text, map, key, index);
     const { signal } = leaving;
-    loadPart(() => import("../../editor/editor.ts")).then(({ editorOf }) => {
+    loadEditor().then(({ editorOf }) => {
       const shown = { key: node.key, title: () => node.label, isDendron: isDendron(node), signal };
       const editor = host.current && !signal.aborted ? editorOf(host.current, live, shown) : null;
       if (index === 0) {

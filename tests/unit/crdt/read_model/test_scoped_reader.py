@@ -38,6 +38,7 @@ NOT_SCOPED: Final = {
     "erasure_plan",
     "is_english",
     "land_fields",
+    "own_topics",
     "pending_erasures",
     "minor_nodes",
     "pins",
@@ -145,7 +146,7 @@ def test_every_reading_is_tried() -> None:
         for name, each in vars(GraphReader).items()
         if callable(each) and not name.startswith("_")
     }
-    by_key = {"figures", "atp"}  # figures of a node already read
+    by_key = {"figures", "atp", "is_subtopic"}  # facts of a node already read
     beyond = {"attached"}  # what belongs to a node that may be read, wherever it is
     scoped = {name.split()[0] for name in READS}
     scoped |= {"tagged", "matching", "has_title"}  # they have their own tests

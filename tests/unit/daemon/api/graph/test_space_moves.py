@@ -5,7 +5,7 @@ import pytest
 from crdt.errors import ConflictError
 from crdt.graph.commands import PatchNode, PutBody, PutEdge, PutNode
 from crdt.read_model.graph_view import visible_node
-from daemon.api.graph.space_moves import _read, _trash
+from daemon.api.graph.space_moves import _read_map, _trash
 from tests.support.replicas.replicas import Device
 
 FILE = PutNode("scan", "scan", "file", {"file": {"hash": "0" * 64, "size": 1}})
@@ -25,7 +25,7 @@ def test_an_edit_during_a_move_keeps_the_original(tmp_path, edit):
     with device.running() as replica:
         first = [PutNode("note", "Note"), PutBody("note", "Text."), FILE]
         replica.apply(first, device.now_ms)
-        copied = _read(replica, "note")
+        copied = _read_map(replica, "note")
         replica.apply([edit], device.now_ms)
 
         with pytest.raises(ConflictError):
