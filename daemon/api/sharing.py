@@ -1,6 +1,7 @@
 """Routes that share a folder of a vault, and move files into or out of a shared one."""
 
 import asyncio
+from functools import partial
 from typing import TYPE_CHECKING, Annotated, Final
 
 import msgspec
@@ -15,7 +16,7 @@ from daemon.spaces.spaces import UNKNOWN_SPACE
 if TYPE_CHECKING:
     from daemon.spaces.sharing import Crossing
 
-_SETTLE_SECONDS: Final = 5.0
+_SETTLE_SECONDS: Final = 10.0
 
 
 class ShareContent(Request, frozen=True):
@@ -68,7 +69,8 @@ async def post_share(call: Call, body: ShareContent) -> web.Response:
         await sharing.share_folder(person, folder, space)
         await asyncio.to_thread(plan.finish, with_embedded=body.with_embedded)
         await sharing.await_scans([space])
-        await coordinator.wait_settled(_SETTLE_SECONDS)
+        is_pending = partial(sharing.is_unrecorded, person, folder, space)
+        await coordinator.wait_settled(_SETTLE_SECONDS, is_pending)
     return _answer(plan, space)
 
 

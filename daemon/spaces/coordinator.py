@@ -105,16 +105,19 @@ class SpaceCoordinator(MeshListener):
                 await self._step(state)
                 self._seen = state
 
-    async def wait_settled(self, seconds: float) -> bool:
+    async def wait_settled(
+        self, seconds: float, is_pending: Callable[[], bool] = bool
+    ) -> bool:
         """Wait for the running task to catch up; return whether it has.
 
-        A request must not run a step itself: it may be cancelled halfway.
+        A request must not run a step itself: it may be cancelled halfway. A step skips
+        busy folders, so `is_pending` tells of work that a later one must do.
         """
 
         def is_behind() -> bool:
             if is_changed := self._state() != self._seen:
                 self._has_news.set()
-            return is_changed
+            return is_changed or is_pending()
 
         await wait_while(is_behind, seconds)
         return not is_behind()

@@ -107,6 +107,13 @@ async def share_folder(person: PersonSpaces, folder: Path, space: RunningSpace) 
     )
 
 
+def is_unrecorded(person: PersonSpaces, folder: Path, space: RunningSpace) -> bool:
+    """Whether a shared folder's personal notes are still to go to the trash."""
+    sources = {e.source for e in space.notes_folders.reports() if e.path == str(folder)}
+    recorded = {each.source for each in person.folders if each.space == space.space}
+    return not sources <= recorded and not person.outdated_devices()
+
+
 async def plan_move(person: PersonSpaces, paths: Sequence[Path], to: Path) -> Crossing:
     """Return what a move into a folder changes. Raises a `RefusedError`."""
     root = _vault(person, paths[0], "paths")

@@ -185,6 +185,7 @@ def test_erasing_names_the_other_space(house):
     )
     space = share(ada)
 
+    assert personal_items(ada) == set()
     assert "your personal space" in run(ada, "erase", "Wifi", "--space", space, "--yes")
     assert "moved to family" in run(ada, "erase", "family/Wifi", "--yes")
 
