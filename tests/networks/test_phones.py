@@ -404,8 +404,8 @@ def test_a_mind_map_is_edited_on_both_sides(home: PhoneHome) -> None:
     page.get_by_role("button", name="Add child").click()
     page.keyboard.type("Rye\n")
     expect_tree(page, api, "bread", "Bread\n  Rye\n")
-    api.put_node("spelt", "Spelt")
-    api.put_edge("bread", "spelt")
+    text = api.request("GET", "/v1/nodes/bread/body").content
+    api.request("PUT", "/v1/nodes/bread/body", content=text.rstrip() + b"\n- Spelt\n")
     expect_tree(page, api, "bread", "Bread\n  Rye\n  Spelt\n")
 
 
