@@ -103,7 +103,10 @@ class GraphSnapshot:
 
     def nodes_of_files(self) -> Iterator[Node]:
         """Yield the visible nodes of the type `file`."""
-        select = f"SELECT {NODE_COLUMNS} FROM node WHERE state = 1 AND type = 'file'"
+        select = (
+            f"SELECT {NODE_COLUMNS} FROM node WHERE state = 1 AND type = 'file'"
+            " AND type != 'thought'"
+        )
         with store_errors():
             yield from map(to_node, self._connection.execute(select))
 

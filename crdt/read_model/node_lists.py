@@ -114,7 +114,9 @@ def read_by_key(
     after, prefix = keys
     conditions, names = scope_conditions([scope])
     state = VISIBLE if deleted_since_ms is None else TRASHED
-    conditions += ("key > ?", "key >= ?", "key < ?", f"state = {state}")
+    # Few nodes are in the trash, or recent: `+` avoids a walk through all keys.
+    key = "key" if state == VISIBLE and updated_since_ms is None else "+key"
+    conditions += (f"{key} > ?", f"{key} >= ?", f"{key} < ?", f"state = {state}")
     values: list[Any] = [*names, after, prefix, prefix + KEY_END]
     if updated_since_ms is not None:
         conditions.append("updated_ms >= ?")
@@ -124,7 +126,7 @@ def read_by_key(
         values += (deleted_since_ms, deleted_since_ms)
     rows = connection.execute(
         f"SELECT {NODE_COLUMNS} FROM node WHERE {' AND '.join(conditions)}"
-        " ORDER BY key LIMIT ?",
+        f" ORDER BY {key} LIMIT ?",
         (*values, limit),
     )
     return [to_node(row) for row in rows]

@@ -19,6 +19,8 @@ from crdt.store.sources.notes_folders import read_notes_folders
 _HAS_ORIGIN: Final = """instr(metadata, '".fractality/origin"') > 0"""
 _SOURCE: Final = """json_extract(metadata, '$.".fractality/origin".source')"""
 _ITEM: Final = """json_extract(metadata, '$.".fractality/origin".item')"""
+_HAS_SOURCE: Final = f"{_HAS_ORIGIN} AND {_SOURCE} >= ''"
+"""SQLite uses the index node_by_source only with a condition on its first column."""
 IN_FOLDER: Final = (
     f"(instr({_ITEM}, ?) = 1 OR instr({_SOURCE} || '/' || {_ITEM}, ?) = 1)"
 )
@@ -28,8 +30,8 @@ IN_FOLDER: Final = (
 def read_paths(connection: apsw.Connection) -> list[tuple[int, str]]:
     """Return (number, path) of visible notes with a file, and of attachments."""
     rows = connection.execute(
-        f"SELECT id, {_ITEM} FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} >= ''"
-        f" AND +state = 1 AND {_ITEM} LIKE '%.md' UNION ALL"
+        f"SELECT id, {_ITEM} FROM node WHERE {_HAS_SOURCE}"
+        f" AND state = 1 AND {_ITEM} LIKE '%.md' UNION ALL"
         f" SELECT id, coalesce({_ITEM}, label) FROM node"
         " WHERE type = 'file' AND type != 'thought' AND state = 1"
     )
@@ -41,7 +43,7 @@ def read_origins(
 ) -> list[tuple[NodeKey, Origin]]:
     """Return (key, origin) of visible nodes from one source, or from all."""
     rows = connection.execute(
-        f"SELECT {NODE_COLUMNS} FROM node WHERE {_HAS_ORIGIN} AND state = 1"
+        f"SELECT {NODE_COLUMNS} FROM node WHERE {_HAS_SOURCE} AND state = 1"
         + ("" if source is None else f" AND {_SOURCE} = ?"),
         () if source is None else (source,),
     )
@@ -88,7 +90,7 @@ def is_changed_here(connection: apsw.Connection, number: int) -> bool:
 def note_keys(connection: apsw.Connection, limit: int = -1) -> list[NodeKey]:
     """Return the visible notes of all sources, or some of them."""
     rows = connection.execute(
-        f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND state = 1"
+        f"SELECT key FROM node WHERE {_HAS_SOURCE} AND state = 1"
         f" AND {_ITEM} LIKE '%.md' LIMIT ?",
         (limit,),
     )
@@ -135,7 +137,7 @@ def read_items(
 def source_names(connection: apsw.Connection) -> set[str]:
     """Return the names of all folders and files that visible nodes come from."""
     rows = connection.execute(
-        f"SELECT DISTINCT {_SOURCE} FROM node WHERE {_HAS_ORIGIN} AND state = 1"
+        f"SELECT DISTINCT {_SOURCE} FROM node WHERE {_HAS_SOURCE} AND state = 1"
     )
     return {str(name) for (name,) in rows}
 
@@ -143,7 +145,7 @@ def source_names(connection: apsw.Connection) -> set[str]:
 def note_sources(connection: apsw.Connection) -> set[str]:
     """Return the names of the folders from which visible notes come."""
     rows = connection.execute(
-        f"SELECT DISTINCT {_SOURCE} FROM node WHERE {_HAS_ORIGIN} AND state = 1"
+        f"SELECT DISTINCT {_SOURCE} FROM node WHERE {_HAS_SOURCE} AND state = 1"
         f" AND {_ITEM} LIKE '%.md'"
     )
     return {str(name) for (name,) in rows}
@@ -157,7 +159,7 @@ def read_files(connection: apsw.Connection, prefix: str) -> list[tuple[str, Node
     source = prefix.partition("/")[0]
     rows = connection.execute(
         f"SELECT {_SOURCE} || '/' || {_ITEM}, key FROM node WHERE {_HAS_ORIGIN}"
-        f" AND +state = 1 AND {_SOURCE} {'=' if source else '>'} ?"
+        f" AND state = 1 AND {_SOURCE} {'=' if source else '>'} ?"
         f" AND (type = 'file' OR {_ITEM} LIKE '%.md')",
         (source,),
     )
@@ -193,7 +195,7 @@ def keys_below(connection: apsw.Connection, source: str, folder: str) -> list[No
     """Return the visible nodes whose items are in a folder."""
     rows = connection.execute(
         f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ?"
-        f" AND {_ITEM} > ? AND {_ITEM} < ? AND +state = 1",
+        f" AND {_ITEM} > ? AND {_ITEM} < ? AND state = 1",
         (source, f"{folder}/", f"{folder}0"),  # "0" follows "/"
     )
     return [NodeKey(key) for (key,) in rows]

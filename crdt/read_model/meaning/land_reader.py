@@ -127,7 +127,7 @@ class LandReader(StoreReader):
         with store_errors():
             self._read_plan()
             # While many texts wait, a new plan would soon be too small again.
-            is_busy = embeddings.queue_length(self._connection) > 0
+            is_busy = not embeddings.is_queue_empty(self._connection)
             least = LEAST_WHILE_BUSY if is_busy else LEAST_THOUGHTS
             growth = _GROWTH_WHILE_BUSY if is_busy else _GROWTH
             wanted = max(least, growth * self._plan.thoughts)
@@ -184,7 +184,7 @@ class LandReader(StoreReader):
             return None
         model = self._placed_by[1]
         with store_errors():
-            if embeddings.queue_length(self._connection):
+            if not embeddings.is_queue_empty(self._connection):
                 return None
             numbers, checks = embeddings.vector_checks(self._connection, model)
         self._refresh()
@@ -273,7 +273,7 @@ class LandReader(StoreReader):
         # them does, but all together when no text waits, or when they are the most.
         if self._late and (
             len(self._late) > len(self._held)
-            or not embeddings.queue_length(self._connection)
+            or embeddings.is_queue_empty(self._connection)
         ):
             self._begin(model)
             return

@@ -16,6 +16,10 @@ _LABELLED: Final = (
     " WHERE node_text MATCH ? AND node.type NOT IN ('placeholder', 'tag') AND {}"
     f" ORDER BY length(node.label) LIMIT {_MOST}"
 )
+_ANY_WITH_LINK: Final = (
+    "SELECT 1 FROM node INDEXED BY node_with_link"
+    " WHERE state = 1 AND instr(label, '[[') LIMIT 1"
+)
 _HAS_NO_FILE: Final = """instr(coalesce(metadata, ''), '".fractality/origin"') = 0"""
 
 
@@ -31,6 +35,8 @@ def labelled_like(
 
 def labels_with_links(connection: apsw.Connection, name: str) -> list[Node]:
     """Return the thoughts whose labels have a link, and all words of a name."""
+    if not connection.execute(_ANY_WITH_LINK).get:
+        return []
     return _labelled(connection, name, f"instr(node.label, '[[') AND {_HAS_NO_FILE}")
 
 

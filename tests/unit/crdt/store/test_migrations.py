@@ -52,6 +52,7 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
             database.writer.execute(f"DROP TABLE {table}")
         database.writer.execute(
             "DROP INDEX vector_by_text; DROP INDEX node_with_conflict;"
+            " DROP INDEX node_with_link;"
             " DROP INDEX node_by_change; DROP INDEX node_by_creation;"
             " ALTER TABLE node DROP COLUMN changed_by; DROP TABLE node_text;"
             " CREATE VIRTUAL TABLE node_text USING fts5 (label, body, content = '',"
