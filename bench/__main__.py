@@ -64,7 +64,7 @@ def _measured(arguments: argparse.Namespace) -> Iterator[Figure]:
         yield from measure_circle_sets(size, arguments.seed)
     if arguments.devices:
         yield from measure_devices(arguments.seed)
-        yield from measure_saves(arguments.seed)
+        yield from measure_saves(arguments.seed, saves=180)
         with TemporaryDirectory(prefix="fractality-bench-") as folder:
             write_notes(Path(folder), arguments.seed)
             yield from measure_folder(Path(folder), Fractality, Pace())

@@ -73,6 +73,13 @@ def _import(daemon: DaemonProcess, nodes: int, seed: int) -> Iterator[Figure]:
     yield Figure("import by batch", nodes, "commands/s", done["applied"] / seconds)
     stall = daemon.metric("event_loop_longest_stall_seconds")
     yield Figure("longest stall of the event loop", nodes, "ms", stall * 1000)
+    rng, vocabulary = random.Random(seed), Vocabulary(seed)
+
+    def change() -> None:
+        label = vocabulary.sentence(rng)
+        daemon.ask("PUT", f"/v1/nodes/{key(rng.randrange(nodes))}", {"label": label})
+
+    yield spread("change after the import", nodes, "ms", _timed(change, _WRITES, 1000))
     time.sleep(_TIDYING_SECONDS)
     yield Figure("RSS after import", nodes, "MB", _resident(daemon))
 

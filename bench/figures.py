@@ -33,6 +33,7 @@ from bench.page import measure_page
 from bench.relay_links import measure_relay
 from bench.relay_mailbox import measure_mailbox
 from bench.report import Figure, rounded
+from bench.saves import SAVES, saves_table
 from bench.vectors import measure_vectors
 
 REPOSITORY: Final = Path(__file__).parents[1]
@@ -59,7 +60,7 @@ _VAULT_HEADLINE: Final = re.compile(
 _MEASURED: Final = re.compile(r"^Measured on \S+ with Fractality (\S+)", re.MULTILINE)
 PARTS: Final = ("vault", "graph", "Yjs", "devices", "notes", "circle", "relay", "page")
 """What is measured by default, in this order."""
-LONG_PARTS: Final = ("million", "model")
+LONG_PARTS: Final = ("million", "model", "saves")
 
 # Each row of a group: what the page calls it, and the case of a benchmark. If a case
 # has several figures, the first one is taken.
@@ -135,7 +136,7 @@ def main() -> int:
     parts = [*(arguments.parts or PARTS), *(["million"] if arguments.million else [])]
     failed = []
     for part in parts:
-        if lacking := _lacking(part, arguments.vault):
+        if lacking := _lacking(part, arguments.vault, arguments.syncthing):
             sys.stderr.write(f"{part}: its table is kept, as it needs {lacking}\n")
             continue
         method, begun = _method(), time.monotonic()
@@ -162,10 +163,20 @@ def _arguments() -> argparse.Namespace:
         "--parts",
         nargs="+",
         choices=(*PARTS, *LONG_PARTS),
-        help=f"measure only these [default: all but {' and '.join(LONG_PARTS)}]",
+        help=f"measure only these [default: all but {', '.join(LONG_PARTS)}]",
     )
     parser.add_argument("--vault", type=Path, help="a folder of notes; it is only read")
     parser.add_argument("--word", help="the word to replace in the vault's notes")
+    parser.add_argument(
+        "--syncthing",
+        nargs="+",
+        default=["syncthing"],
+        metavar="PROGRAM",
+        help="the builds of Syncthing to compare with",
+    )
+    parser.add_argument(
+        "--release", metavar="PROGRAM", help="another Fractality to compare with"
+    )
     extent = parser.add_mutually_exclusive_group()
     extent.add_argument(
         "--million", action="store_true", help="also measure a million nodes"
@@ -179,10 +190,10 @@ def _arguments() -> argparse.Namespace:
     return arguments
 
 
-def _lacking(part: str, vault: Path | None) -> str | None:
+def _lacking(part: str, vault: Path | None, syncthings: Sequence[str]) -> str | None:
     if part in ("vault", "model") and vault is None:
         return "--vault FOLDER"
-    if part == "vault" and shutil.which("syncthing") is None:
+    if part == "vault" and not all(map(shutil.which, syncthings)):
         return "syncthing on the PATH"
     return None
 
@@ -191,7 +202,17 @@ def _table(part: str, arguments: argparse.Namespace) -> str:
     match part:
         case "vault":
             vault, word = arguments.vault, arguments.word
-            return beside_syncthing(vault, word, is_quick=arguments.quick)
+            return beside_syncthing(
+                vault,
+                word,
+                is_quick=arguments.quick,
+                syncthings=arguments.syncthing,
+                release=arguments.release,
+            )
+        case "saves":
+            return saves_table(
+                arguments.release, SAVES // (50 if arguments.quick else 1)
+            )
         case "model":
             return model_table(arguments.vault)
         case "Yjs":

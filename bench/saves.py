@@ -1,71 +1,100 @@
-"""Measures one note that is saved again and again: `python -m bench.saves`."""
+"""Measures an hour of autosaves on two devices: `python -m bench.saves [PROGRAM]`.
+
+An editor saves every two seconds. Here each save of the file follows as soon as the one
+before has arrived in the other folder. PROGRAM is another version to compare with.
+"""
 
 import random
 import sys
+import time
 from collections.abc import Iterator, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Final
 
-from bench.devices import SELDOM_SECONDS, in_step, pair, wait_until
+from bench.devices import wait_until
+from bench.folder_sync import usage
+from bench.folder_sync.files import has_content
+from bench.folder_sync.programs import Fractality, fractality_version
 from bench.generator import Vocabulary
-from bench.process import DaemonProcess
-from bench.report import Figure, machine, print_table
-from daemon.home.setup import initialise
+from bench.process import PROGRAM
+from bench.report import Figure, machine, rounded
 
-_NOTE_BYTES: Final = 4_000
+SAVES: Final = 1_800
+_PARTS: Final = 18
 _WORDS_IN_A_LINE: Final = 12
-_AVERAGED: Final = 100
-_REPORTED: Final = (100, 500, 1_000)
+_CORRECTED: Final = 0.1
+"""The share of saves that also replace an earlier word."""
+_TIDYING_SECONDS: Final = 12
 
 
-def measure_saves(seed: int) -> Iterator[Figure]:
-    """Yield the processor time of a save, on one device and on each of two."""
+def saves_table(release: str | None, saves: int = SAVES) -> str:
+    """Return the figures in Markdown, beside those of another version."""
+    programs = [PROGRAM] if release is None else [PROGRAM, [release]]
+    with ThreadPoolExecutor() as threads:  # they mostly wait for the file watcher
+        ours, *others = threads.map(lambda e: [*measure_saves(1, e, saves)], programs)
+    rows = [[e.case, f"{rounded(e.value)} {e.unit}"] for e in ours]
+    head = [f"{saves:,} saves of a note", "Fractality"]
+    if release is not None:
+        head += f"Fractality {fractality_version(release)}", "ratio"
+        for row, one, other in zip(rows, ours, others[0], strict=True):
+            row.append(f"{rounded(other.value)} {other.unit}")
+            row.append(f"{one.value / other.value:.2f}")
+    first, *lines = (f"| {' | '.join(row)} |" for row in (head, *rows))
+    return "\n".join((first, "|" + "---|" * len(head), *lines))
+
+
+def measure_saves(
+    seed: int, program: Sequence[str] = PROGRAM, saves: int = SAVES
+) -> Iterator[Figure]:
+    """Yield the CPU time and the bytes written, summed over both devices."""
     with TemporaryDirectory(prefix="fractality-bench-") as place, ExitStack() as stack:
-        laptop, desk = Path(place) / "laptop", Path(place) / "desk"
-        initialise(laptop, "laptop", "key-file", None)
-        here = stack.enter_context(DaemonProcess(laptop, embeddings=False))
-        yield from _saving({"one device": here}, "alone", seed)
-        pair(here, desk)
-        there = stack.enter_context(DaemonProcess(desk, embeddings=False))
-        wait_until(lambda: in_step((here, there)))
-        yield from _saving({"sender": here, "receiver": there}, "shared", seed)
+        here, there = (Path(place, name, "Note.md") for name in ("here", "there"))
+        here.parent.mkdir()
+        there.parent.mkdir()
+        here.write_text("Today\n")
+        devices = Fractality(Path(place), stack, program=program)
+        devices.start()
+        devices.add(here.parent)
+        devices.join(there.parent)
+        wait_until(devices.is_done)
 
+        def used() -> tuple[float, float]:
+            cpu = sum(map(usage.cpu_seconds, devices.processes))
+            return cpu, sum(map(usage.written_megabytes, devices.processes))
 
-def _saving(daemons: dict[str, DaemonProcess], key: str, seed: int) -> Iterator[Figure]:
-    """Save a note on the first daemon; yield the mean of some hundreds of saves."""
-    here, *others = daemons.values()
-    here.ask("PUT", f"/v1/nodes/{key}", {"label": "A note"})
-    texts = _texts(seed)
-    for saves in range(_AVERAGED, _REPORTED[-1] + 1, _AVERAGED):
-        before = {name: each.processor_seconds() for name, each in daemons.items()}
-        for _ in range(_AVERAGED):
-            here.put_text(f"/v1/nodes/{key}/body", next(texts))
-        if others:
-            wait_until(lambda: in_step((here, *others)), every=SELDOM_SECONDS)
-        for name, each in daemons.items() if saves in _REPORTED else ():
-            used_ms = (each.processor_seconds() - before[name]) * 1000 / _AVERAGED
-            case = f"saves {saves - _AVERAGED + 1} to {saves} of a note, {name}, CPU"
-            yield Figure(case, 1, "ms", used_ms, count=_AVERAGED)
+        texts, count, marks = _texts(seed), saves // _PARTS, [used()]
+        for _ in range(_PARTS):
+            for _ in range(count):
+                here.write_bytes(text := next(texts).encode())
+                wait_until(partial(has_content, there, text), every=0.005)
+            marks.append(used())
+        time.sleep(_TIDYING_SECONDS)
+        end = used()
+    yield Figure("All: CPU", 1, "s", end[0] - marks[0][0])
+    yield Figure("All: written", 1, "MB", end[1] - marks[0][1])
+    for name, (before, after) in (("first", marks[:2]), ("last", marks[-2:])):
+        case = f"One of the {name} {count}"
+        yield Figure(f"{case}: CPU", 1, "ms", (after[0] - before[0]) * 1000 / count)
+        yield Figure(f"{case}: written", 1, "kB", (after[1] - before[1]) * 1000 / count)
 
 
 def _texts(seed: int) -> Iterator[str]:
-    """Yield texts of which each has one word of the one before replaced."""
+    """Yield texts of which each has one more word."""
     rng, vocabulary = random.Random(seed), Vocabulary(seed)
-    words: list[str] = []
-    while len(_joined(words)) < _NOTE_BYTES:
-        words += vocabulary.sentence(rng).split()
+    words = ["Today"]
     while True:
-        yield _joined(words)
-        words[rng.randrange(len(words))] = rng.choice(vocabulary.sentence(rng).split())
-
-
-def _joined(words: Sequence[str]) -> str:
-    starts = range(0, len(words), _WORDS_IN_A_LINE)
-    return "".join(" ".join(words[at : at + _WORDS_IN_A_LINE]) + "\n" for at in starts)
+        if rng.random() < _CORRECTED:
+            words[rng.randrange(len(words))] = rng.choice(vocabulary.words)
+        words.append(rng.choice(vocabulary.sentence(rng).split()))
+        starts = range(0, len(words), _WORDS_IN_A_LINE)
+        yield "".join(
+            " ".join(words[at : at + _WORDS_IN_A_LINE]) + "\n" for at in starts
+        )
 
 
 if __name__ == "__main__":
-    sys.stdout.write(f"{machine()}\n")
-    print_table([*measure_saves(1)])
+    sys.stdout.write(f"{machine()}\n\n{saves_table(next(iter(sys.argv[1:]), None))}\n")

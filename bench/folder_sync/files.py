@@ -77,3 +77,11 @@ def rename_largest_folder(root: Path) -> int:
         return 0
     ((folder, _),) = counts.most_common(1)
     return len(sizes(folder.rename(folder.with_name(f"{folder.name} renamed"))))
+
+
+def has_content(path: Path, content: bytes) -> bool:
+    """Whether a file has exactly these bytes."""
+    try:
+        return path.read_bytes() == content
+    except FileNotFoundError:  # it is being replaced
+        return False

@@ -5,14 +5,14 @@ import json
 import os
 import socket
 import subprocess
+from collections.abc import Sequence
 from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import Any, Final, Protocol
 from xml.etree import ElementTree as ET
 
 from bench.devices import in_step, pair, wait_until
-from bench.process import DaemonProcess
-from daemon.home.setup import initialise
+from bench.process import PROGRAM, DaemonProcess
 
 _OFFLINE: Final = {
     "globalAnnounceEnabled": "false",
@@ -50,18 +50,25 @@ class Fractality:
     """Devices of Fractality; see `SyncProgram`."""
 
     def __init__(
-        self, root: Path, stack: ExitStack, *, embeddings: bool = False
+        self,
+        root: Path,
+        stack: ExitStack,
+        *,
+        embeddings: bool = False,
+        program: Sequence[str] = PROGRAM,
     ) -> None:
         """Keep the homes in `root`."""
         self._root = root
         self._stack = stack
         self._embeddings = embeddings
+        self._program = program
         self.daemons: list[DaemonProcess] = []
         self.processes: list[int] = []
 
     def start(self) -> None:
         """Start the first device."""
-        initialise(self._root / "laptop", "laptop", "key-file", None)
+        init = "--home", str(self._root / "laptop"), "--json", "init", "--key-file"
+        subprocess.run((*self._program, *init), capture_output=True, check=True)
         self._run(self._root / "laptop")
 
     def add(self, folder: Path) -> None:
@@ -87,16 +94,19 @@ class Fractality:
         return is_read and (len(self.daemons) == 1 or in_step(self.daemons))
 
     def _run(self, home: Path) -> None:
-        daemon = DaemonProcess(home, embeddings=self._embeddings)
+        daemon = DaemonProcess(home, embeddings=self._embeddings, program=self._program)
         self.daemons.append(self._stack.enter_context(daemon))
         self.processes.append(daemon.pid)
 
 
 class Syncthing:
-    """Devices of Syncthing 1, with its default delay of 10 s; see `SyncProgram`."""
+    """Devices of Syncthing, with its default delay of 10 s; see `SyncProgram`."""
 
-    def __init__(self, root: Path, stack: ExitStack) -> None:
+    def __init__(
+        self, root: Path, stack: ExitStack, program: str = "syncthing"
+    ) -> None:
         """Keep the homes in `root`."""
+        self._program = program
         self._root = root
         self._stack = stack
         self._devices: list[_SyncthingDevice] = []
@@ -104,7 +114,9 @@ class Syncthing:
 
     def start(self) -> None:
         """Start one more device."""
-        device = _SyncthingDevice(self._root / f"device-{len(self._devices)}")
+        device = _SyncthingDevice(
+            self._root / f"device-{len(self._devices)}", self._program
+        )
         self.processes.append(device.run(self._stack))
         self._devices.append(device)
 
@@ -137,18 +149,27 @@ class Syncthing:
         return [{"deviceID": each.id} for each in self._devices]
 
 
-def syncthing_version() -> str:
+def fractality_version(program: str) -> str:
+    """Return the version of another installation, such as 0.6.0."""
+    return subprocess.check_output((program, "--version"), text=True).split()[-1]
+
+
+def syncthing_version(program: str = "syncthing") -> str:
     """Return the version of Syncthing, such as 1.19.2."""
-    said = subprocess.check_output(("syncthing", "--version"), text=True)
+    said = subprocess.check_output((program, "--version"), text=True)
     return said.split()[1].removeprefix("v").partition("-")[0]
 
 
 class _SyncthingDevice:
-    def __init__(self, home: Path) -> None:
+    def __init__(self, home: Path, program: str) -> None:
         """Make a home whose settings allow no connection beyond loopback."""
         self._home = f"--home={home}"
-        generate = "generate", self._home, "--no-default-folder", "--skip-port-probing"
-        subprocess.run(("syncthing", *generate), capture_output=True, check=True)
+        self._program = program
+        flags = ["--no-port-probing"]
+        if syncthing_version(program).startswith("1."):
+            flags = ["--no-default-folder", "--skip-port-probing"]
+        generate = "generate", self._home, *flags
+        subprocess.run((program, *generate), capture_output=True, check=True)
         self._port, peer_port = _free_ports()
         self.address = f"tcp://127.0.0.1:{peer_port}"
         config = ET.parse(home / "config.xml")  # Syncthing just wrote it
@@ -168,7 +189,7 @@ class _SyncthingDevice:
         """Start the device, and return its process id when it answers."""
         flags = "--no-browser", "--no-restart", "--no-upgrade"
         process = subprocess.Popen(
-            ("syncthing", "serve", self._home, *flags),
+            (self._program, "serve", self._home, *flags),
             env={k: v for k, v in os.environ.items() if not k.startswith("ST")},
             stdout=subprocess.DEVNULL,
         )

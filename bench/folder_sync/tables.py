@@ -1,12 +1,18 @@
 """Measures a folder, and returns the figures as tables in Markdown."""
 
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
+from functools import partial
 from pathlib import Path
 from typing import Final
 
 from bench.folder_sync.model import measure_model
-from bench.folder_sync.programs import Fractality, Syncthing, syncthing_version
+from bench.folder_sync.programs import (
+    Fractality,
+    Syncthing,
+    fractality_version,
+    syncthing_version,
+)
 from bench.folder_sync.workload import Pace, measure_folder
 from bench.report import Figure, rounded
 
@@ -28,23 +34,44 @@ _ROWS: Final = {
 }
 
 
-def beside_syncthing(folder: Path, word: str | None, *, is_quick: bool = False) -> str:
-    """Return the figures of both programs, and their ratios."""
-    pace = Pace(saves=1, rest_seconds=1) if is_quick else Pace()
+def beside_syncthing(
+    folder: Path,
+    word: str | None,
+    *,
+    is_quick: bool = False,
+    syncthings: Sequence[str] = ("syncthing",),
+    release: str | None = None,
+) -> str:
+    """Return the figures of all programs, and our ratio to the best Syncthing.
+
+    `syncthings` are commands, and so is `release`, another version of Fractality.
+    """
+    pace = Pace(saves=1, rest_seconds=1, idle_seconds=1) if is_quick else Pace()
     ours = _logged(measure_folder(folder, Fractality, pace, word))
-    pace = pace._replace(saves=min(pace.saves, 3))  # each waits for ten seconds
-    theirs = _logged(measure_folder(folder, Syncthing, pace, word))
-    lines = [
-        f"| | Fractality | Syncthing {syncthing_version()} | ratio |",
-        "|---|---|---|---|",
-    ]
+    others: list[dict[str, dict[str, Figure]]] = [{}]
+    few = pace._replace(saves=min(pace.saves, 3))  # each waits for ten seconds
+    for program in syncthings:
+        figures = measure_folder(folder, partial(Syncthing, program=program), few, word)
+        others[0][f"Syncthing {syncthing_version(program)}"] = _logged(figures)
+    if release is not None:
+        older = partial(Fractality, program=[release])
+        figures = measure_folder(folder, older, pace, word)
+        others.append({f"Fractality {fractality_version(release)}": _logged(figures)})
+    head = ["Fractality", *(name for each in others for name in (*each, "ratio"))]
+    lines = [f"| | {' | '.join(head)} |", "|---|" + "---|" * len(head)]
     for step, names in _ROWS.items():
         for name in names:
-            one, other = ours[f"{step}, {name}"], theirs[f"{step}, {name}"]
+            one = ours[f"{step}, {name}"]
+            cells = [f"{_STEPS[step].format(one.nodes)}: {name}", _cell(one)]
+            for programs in others:
+                theirs = [each[one.case] for each in programs.values()]
+                best = min(each.value for each in theirs)
+                cells += [
+                    *map(_cell, theirs),
+                    f"{one.value / best:.2f}" if best else "-",
+                ]
             if one.nodes or step == "rest":  # a folder may have nothing to rename
-                ratio = f"{one.value / other.value:.2f}" if other.value else "-"
-                text = f"{_STEPS[step].format(one.nodes)}: {name}"
-                lines.append(f"| {text} | {_cell(one)} | {_cell(other)} | {ratio} |")
+                lines.append(f"| {' | '.join(cells)} |")
     return "\n".join(lines)
 
 

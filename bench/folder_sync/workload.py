@@ -18,7 +18,7 @@ from bench.folder_sync.programs import SyncProgram
 from bench.report import Figure
 
 _IDLE_SHARE: Final = 0.05
-"""Devices that use less of a core for a second have finished their work."""
+"""Devices that use less of a core are idle."""
 
 
 class Pace(NamedTuple):
@@ -26,6 +26,8 @@ class Pace(NamedTuple):
 
     saves: int = 15
     rest_seconds: float = 20
+    idle_seconds: int = 6
+    """After so long, idle devices have also done the work that they deferred."""
 
 
 class _Used(NamedTuple):
@@ -57,7 +59,7 @@ def measure_folder(
     """
     with working_copy(source) as (root, here, there), ExitStack() as stack:
         word = word or files.commonest_word(here)
-        run = _Run(program(root, stack), here, there)
+        run = _Run(program(root, stack), here, there, pace.idle_seconds)
         yield from run.first_reading()
         yield from run.change("first sync", run.join)
         yield from run.change("replace", partial(files.replace_word, here, word))
@@ -67,7 +69,10 @@ def measure_folder(
 
 
 class _Run:
-    def __init__(self, program: SyncProgram, here: Path, there: Path) -> None:
+    def __init__(
+        self, program: SyncProgram, here: Path, there: Path, idle_seconds: int
+    ) -> None:
+        self._idle_seconds = idle_seconds
         self._program = program
         self._here = here
         self._there = there
@@ -112,7 +117,9 @@ class _Run:
             text = note.read_bytes() + b"\nOne more line.\n"
             note.write_bytes(text)
             copy = self._there / note.relative_to(self._here)
-            waits.append(wait_until(partial(_has, copy, text), every=0.005))
+            waits.append(
+                wait_until(partial(files.has_content, copy, text), every=0.005)
+            )
             time.sleep(0.5)
         used = self._since(before)
         yield Figure("save, time", 1, "s", median(waits), count=len(waits))
@@ -138,7 +145,12 @@ class _Run:
             time.sleep(1)
             return self._since(before).cpu < _IDLE_SHARE
 
-        wait_until(lambda: is_idle() and self._program.is_done())
+        wait_until(
+            lambda: (
+                all(is_idle() for _ in range(self._idle_seconds))
+                and self._program.is_done()
+            )
+        )
 
     def _used(self) -> _Used:
         processes = self._program.processes
@@ -159,10 +171,3 @@ class _Run:
         yield Figure(f"{step}, CPU", count, "s", used.cpu)
         yield Figure(f"{step}, written", count, "MB", used.written)
         yield Figure(f"{step}, peak memory", count, "MB", self._memory("VmHWM"))
-
-
-def _has(path: Path, content: bytes) -> bool:
-    try:
-        return path.read_bytes() == content
-    except FileNotFoundError:  # it is being replaced
-        return False

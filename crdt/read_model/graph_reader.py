@@ -77,6 +77,7 @@ from crdt.read_model.words.hits import Hit, Search, Similarity
 from crdt.read_model.words.languages import are_english, sampled_bodies
 from crdt.read_model.words.names import labelled_like
 from crdt.read_model.words.operators import ParsedQuery, SearchCondition
+from crdt.read_model.words.text_index import has_queued_bodies
 from crdt.read_model.words.text_search import TextSearch
 from crdt.store.bodies import body_updates_since, load_body
 from crdt.store.database import Database, StoreReader, store_errors
@@ -543,6 +544,11 @@ class GraphReader(StoreReader):
             return Filter(self._texts, self._index.vocabulary, self.tagged).scope(
                 condition
             )
+
+    def has_queued_bodies(self) -> bool:
+        """Whether a search could miss the last edits."""
+        with store_errors():
+            return has_queued_bodies(self._connection)
 
     def has_title(self, title: str) -> bool:
         """Whether a note or a file has exactly this title, whatever its case."""

@@ -25,6 +25,9 @@ class GraphView(Protocol):
     def read_store(self, read: Callable[[Connection], Found]) -> Found:
         """Return what `read` returns for a connection to the store."""
 
+    def read_body(self, number: int) -> str:
+        """Return the text of a node row."""
+
 
 class CommittedView(StoreReader):
     """Reads committed data through a connection of its own."""
@@ -38,6 +41,11 @@ class CommittedView(StoreReader):
         """Return what `read` returns for a connection to the store."""
         with store_errors():
             return read(self._connection)
+
+    def read_body(self, number: int) -> str:
+        """Return the text of a node row."""
+        with store_errors():
+            return load_body(self._connection, number, 1).text()
 
     @contextmanager
     def snapshot(self) -> Iterator[None]:
@@ -64,5 +72,4 @@ def if_visible(node: Node | None) -> Node | None:
 
 def body_text(graph: GraphView, key: NodeKey) -> str:
     """Return the text of a node, empty if it has none."""
-    number = graph.index.keys.number(key)
-    return graph.read_store(lambda store: load_body(store, number, 1).text())
+    return graph.read_body(graph.index.keys.number(key))

@@ -7,7 +7,8 @@ greater numbers than its columns; rows that changed since are listed in the tabl
 
 import zlib
 from array import array
-from collections.abc import Iterable, Mapping
+from collections import deque
+from collections.abc import Iterable
 from itertools import accumulate, starmap
 from typing import Any, Final
 
@@ -48,7 +49,9 @@ def load_index(connection: apsw.Connection) -> GraphIndex:
     index = GraphIndex()
     columns: dict[str, bytearray] = {}
     for name, data in connection.execute(
-        "SELECT name, data FROM index_column ORDER BY name, part"
+        "SELECT name, data FROM index_column"
+        " WHERE EXISTS (SELECT 1 FROM index_column WHERE name = ?) ORDER BY name, part",
+        (_SAVED_ROWS,),
     ):
         if name.startswith(_LAYOUT):
             column = name.removeprefix(_LAYOUT)
@@ -70,30 +73,55 @@ def load_index(connection: apsw.Connection) -> GraphIndex:
     return index
 
 
-def save_index(connection: apsw.Connection, index: GraphIndex) -> None:
-    """Write the index as columns, in the caller's transaction."""
-    connection.execute("DELETE FROM index_column")
-    plain = index.columns()
-    columns: Mapping[str, memoryview | bytes] = plain
-    if sum(map(len, plain.values())) <= _SMALL_BYTES:
-        columns = dict(
-            _compressed(name, column)
-            for name, column in plain.items()
-            if name not in _LEFT_OUT
+class IndexSaver:
+    """Writes the index as columns, in several transactions of the caller.
+
+    The graph may change in between: what it appends to a column is left out, and what
+    it overwrites is listed in `index_change`. Until the end, no saved index is valid.
+    """
+
+    def __init__(self, connection: apsw.Connection, index: GraphIndex) -> None:
+        """Invalidate the saved index."""
+        self._connection = connection
+        self._rows = _row_count(index)
+        self._last_change = connection.execute("SELECT max(id) FROM index_change").get
+        columns = index.columns()
+        if sum(map(len, columns.values())) <= _SMALL_BYTES:
+            small = (_compressed(*e) for e in columns.items() if e[0] not in _LEFT_OUT)
+            columns = {name: memoryview(data) for name, data in small}
+        # No view is kept, as it would keep its array from growing.
+        self._parts = deque(
+            (_LAYOUT + name, part, view.obj, min(start + _PART_BYTES, len(view)))
+            for name, view in columns.items()
+            for part, start in enumerate(range(0, len(view) or 1, _PART_BYTES))
         )
-    for name, data in columns.items():
+        saved = set(connection.execute("SELECT name, part FROM index_column"))
         connection.executemany(
-            "INSERT INTO index_column (name, part, data) VALUES (?, ?, ?)",
-            (
-                (_LAYOUT + name, part, bytes(data[start : start + _PART_BYTES]))
-                for part, start in enumerate(range(0, len(data) or 1, _PART_BYTES))
-            ),
+            "DELETE FROM index_column WHERE name = ? AND part = ?",
+            saved - {each[:2] for each in self._parts},
         )
-    connection.execute(
-        "INSERT INTO index_column (name, part, data) VALUES (?, 0, ?)",
-        (_SAVED_ROWS, b"%d" % _row_count(index)),
-    )
-    connection.execute("DELETE FROM index_change")
+
+    def write_some(self) -> bool:
+        """Write about a megabyte; return whether more is left."""
+        size = 0
+        while self._parts and size < _PART_BYTES:
+            name, part, column, end = self._parts.popleft()
+            data = bytes(memoryview(column).cast("B")[part * _PART_BYTES : end])
+            self._write(name, part, data)
+            size += len(data)
+        if not self._parts:
+            self._write(_SAVED_ROWS, 0, b"%d" % self._rows)
+            self._connection.execute(
+                "DELETE FROM index_change WHERE id <= ?", (self._last_change,)
+            )
+        return bool(self._parts)
+
+    def _write(self, name: str, part: int, data: bytes) -> None:
+        self._connection.execute(
+            "INSERT INTO index_column (name, part, data) VALUES (?1, ?2, ?3)"
+            " ON CONFLICT DO UPDATE SET data = ?3 WHERE data != ?3",
+            (name, part, data),
+        )
 
 
 def unsaved_rows(connection: apsw.Connection, index: GraphIndex) -> int:

@@ -47,11 +47,12 @@ from crdt.ids import SHARD_COUNT, DeviceId, NodeKey, ShardNumber, shard_of
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.roster.roster import Roster
+from crdt.store.bodies import stored_updates
 from crdt.store.database import Connection, store_errors
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.editors import editors_by_device
 from crdt.store.journal import Totals, read_totals
-from crdt.store.shards import Shards, unpack, without_deleted
+from crdt.store.shards import Shards, without_deleted
 from crdt.vectors import ChainHead
 from crdt.yjs.document import merge
 from crdt.yjs.profile import BODY, SHARD, Profile
@@ -168,12 +169,9 @@ def _changes(
                 layers = [without_deleted((), merge(layers))]
             for update in _small(layers, SHARD):
                 yield ShardChange(number, update)
-        for key, snapshot in connection.executemany(
-            "SELECT node.key, body.snapshot FROM body JOIN node ON node.id = body.node"
-            " WHERE body.node = ?",
-            [(node,) for node in bodies.get(number, ())],
-        ):
-            for update in _small(unpack(snapshot), BODY):
+        for node in bodies.get(number, ()):
+            key = connection.execute("SELECT key FROM node WHERE id = ?", (node,)).get
+            for update in _small(stored_updates(connection, node), BODY):
                 yield BodyChange(NodeKey(key), update)
     names = {**device_ids(connection), OWN_DEVICE: identity.device}
     rows = connection.execute(

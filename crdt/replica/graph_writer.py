@@ -75,7 +75,7 @@ class GraphWriter:
         self._randomness = randomness
         self._monotonic_ms = monotonic_ms
         self._schedule = BatchSchedule()
-        self._bodies = Bodies(self.connection, identity.client_id)
+        self.bodies = Bodies(self.connection, identity.client_id)
         self.use_keys(keys)
         with store_errors():
             self.totals = read_totals(self.connection)
@@ -94,6 +94,8 @@ class GraphWriter:
         self.observers: list[Callable[[Sequence[Event]], None]] = []
         """Each gets the events of a batch at once, in the thread that writes."""
         self._freezing: _Freezing | None = None
+        self.defers_indexing = False
+        """Whether edited bodies are queued for the full-text index."""
         self.refusal: str | None = None
         """Why this device is read-only, None if it is not."""
         if self._unsealed:
@@ -264,17 +266,22 @@ class GraphWriter:
                 yield batch
                 if batch.skips_envelope:
                     self._outbox.skip_envelope(totals, batch.skipped)
-                changes = self._write(batch, device, totals)
-                if changes and device == OWN_DEVICE:
-                    self.check_writable()
-                    is_alone = self.node_changes.floor is None
-                    schedule.add(len(changes), self._monotonic_ms(), is_alone=is_alone)
+                changes = self._write(batch, totals)
+                is_own = bool(changes) and device == OWN_DEVICE
+                is_due = is_own and self._schedule_own(schedule, len(changes))
+                journal.append(
+                    self.connection,
+                    totals,
+                    device,
+                    changes,
+                    is_sealed=is_due or not is_own,
+                )
+                if is_own:
                     unsealed = [*unsealed, *changes]
-                    is_unheard = self._is_unheard
-                    if is_unheard or self._is_due(schedule):
-                        sealed = self._seal(unsealed, totals, is_unheard=is_unheard)
-                        schedule.sealed(self._monotonic_ms())
-                        unsealed = []
+                if is_due:
+                    sealed = self._seal(unsealed, totals, is_unheard=self._is_unheard)
+                    schedule.sealed(self._monotonic_ms())
+                    unsealed = []
                 self._note_origins(batch, 0 if unsealed else totals.chain_sequence)
         except BaseException:
             batch.rows.undo(self.index)
@@ -302,7 +309,7 @@ class GraphWriter:
             self.keys,
             self._identity.device,
             self._identity.client_id,
-            self._bodies,
+            self.bodies,
             now_ms,
             device,
             early=self._early,
@@ -314,8 +321,8 @@ class GraphWriter:
             origin=(OWN_DEVICE, 0) if is_noted else None,
         )
 
-    def _write(self, batch: WriteBatch, device: int, totals: Totals) -> list[Change]:
-        """Write what a batch staged; return the changes that the journal got."""
+    def _write(self, batch: WriteBatch, totals: Totals) -> list[Change]:
+        """Write what a batch staged; return its changes."""
         changes: list[Change] = [*batch.created]
         for shard, entries in batch.entries.items():
             write = (
@@ -328,7 +335,7 @@ class GraphWriter:
             ]
         # Energy comes after its node: others leave out energy for unknown nodes.
         changes += batch.changes
-        batch.write_rows()
+        batch.write_rows(defers_indexing=self.defers_indexing)
         change = batch.totals_change
         totals.nodes += change.nodes
         totals.edges += change.edges
@@ -338,8 +345,6 @@ class GraphWriter:
         totals.events += len(batch.events)
         if changes or batch.events:
             totals.time_ms = batch.now_ms
-        if changes:
-            journal.append(self.connection, totals, device, changes)
         return changes
 
     def _note_origins(self, batch: WriteBatch, own_sequence: int) -> None:
@@ -356,9 +361,14 @@ class GraphWriter:
         """Whether nobody can want envelopes: no device, no relay, no shared folder."""
         return self.node_changes.floor is None and not read_folders(self.connection)
 
-    def _is_due(self, schedule: BatchSchedule) -> bool:
+    def _schedule_own(self, schedule: BatchSchedule, count: int) -> bool:
+        """Add changes of this device to a schedule; return whether to seal them now."""
+        self.check_writable()
+        is_alone = self.node_changes.floor is None
+        schedule.add(count, self._monotonic_ms(), is_alone=is_alone)
         due_ms = schedule.due_ms
-        return due_ms is not None and due_ms <= self._monotonic_ms()
+        is_due = due_ms is not None and due_ms <= self._monotonic_ms()
+        return is_due or self._is_unheard
 
     def _seal(
         self, unsealed: list[Change], totals: Totals, *, is_unheard: bool

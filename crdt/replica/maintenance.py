@@ -8,10 +8,12 @@ from crdt.read_model import stream_archive
 from crdt.read_model.past.node_past import TYPING_MS
 from crdt.read_model.past.past_blocks import is_packing_due, pack_changes
 from crdt.read_model.past.thinning import thin
-from crdt.read_model.saved_index import save_index, unsaved_rows
+from crdt.read_model.saved_index import IndexSaver, unsaved_rows
 from crdt.read_model.words.text_index import (
     has_older_texts,
+    has_queued_bodies,
     index_older_texts,
+    index_queued_bodies,
     merge_texts,
 )
 from crdt.replica.graph_writer import GraphWriter
@@ -28,8 +30,8 @@ _WEIGH_AT_ONCE: Final = 2000
 """Rows of energy: together they take less than 50 ms."""
 _PAGE_COUNTS: Final = ("freelist_count", "page_count")
 _FREE_BYTES: Final = 256 * 1024
-_FREE_SHARE: Final = 20
-"""Up to a 20th of the file may be free pages; the next writes use them."""
+_FREE_SHARE: Final = 3
+"""Up to a third of the file may be free pages; the next writes use them."""
 _FREED_BYTES: Final = 2 * 1024 * 1024
 
 
@@ -50,6 +52,7 @@ class Maintenance:
         self._connection = database.writer
         self._writer = writer
         self._randomness = randomness
+        self._saver: IndexSaver | None = None
 
     def freeze(self) -> bool:
         """Move some updates from a long journal to shards; return if more are left."""
@@ -109,6 +112,21 @@ class Maintenance:
             self._writer.index.vocabulary.clear()
         return has_more
 
+    def defer_indexing(self) -> None:
+        """Queue edited bodies from now on. Call `index_queued` before each search."""
+        self._writer.defers_indexing = True
+
+    def index_queued(self) -> bool:
+        """Index some edited bodies; return whether more are left."""
+        with store_errors():
+            if not has_queued_bodies(self._connection):
+                return False
+        with self._database.unflushed(), self._writer.transaction():
+            texts = index_queued_bodies(self._connection)
+            has_more = has_queued_bodies(self._connection)
+        self._writer.index.vocabulary.note(texts)
+        return has_more
+
     def weigh_energy(self, now_ms: int) -> bool:
         """Compute some energy anew that a removed device gave.
 
@@ -143,12 +161,22 @@ class Maintenance:
 
     def save_index(self, *, at_least: int = SAVE_INDEX_ROWS) -> None:
         """Save the index if a start would have to read `at_least` rows without it."""
+        while self.save_index_part(at_least=at_least):
+            pass
+
+    def save_index_part(self, *, at_least: int = SAVE_INDEX_ROWS) -> bool:
+        """Do a step of `save_index`; return whether more are left."""
         index = self._writer.index
-        with store_errors():
-            unsaved = unsaved_rows(self._connection, index)
-        if unsaved >= at_least:
-            with self._writer.transaction():
-                save_index(self._connection, index)
+        saver, self._saver = self._saver, None  # after a failure it begins anew
+        if saver is None:
+            with store_errors():
+                if unsaved_rows(self._connection, index) < at_least:
+                    return False
+        with self._writer.transaction():
+            saver = saver or IndexSaver(self._connection, index)
+            has_more = saver.write_some()
+        self._saver = saver if has_more else None
+        return has_more
 
     def forget_receipts(self, before_ms: int) -> None:
         """Delete receipts of idempotent requests from before a time."""

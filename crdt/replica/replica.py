@@ -227,6 +227,11 @@ class Replica:
         with store_errors():
             return read(self._connection)
 
+    def read_body(self, number: int) -> str:
+        """Return the text of a node row; those that were saved last are cached."""
+        with store_errors():
+            return self._writer.bodies.text(number)
+
     def write_store(
         self, write: Callable[[Connection], Found], events: Sequence[Event] = ()
     ) -> Found:
@@ -517,6 +522,8 @@ class Replica:
         self.seal()
         self.freeze()
         self.save_acknowledgements()
+        while self.maintenance.index_queued():
+            pass
         self.maintenance.save_index(at_least=10_000)
         for _ in range(_SHRINKING_STEPS):
             if not self.maintenance.shrink():

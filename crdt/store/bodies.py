@@ -9,11 +9,13 @@ import hashlib
 from typing import Final
 
 import apsw
+import msgspec
 
-from crdt.store.shards import pack, unpack
+from crdt.store.base_texts import base_for, compress, decompress, deflate, inflate
 from crdt.yjs.document import BodyDocument, BodySummary
 from crdt.yjs.update import decode_state_vector
 
+_decode_updates: Final = msgspec.msgpack.Decoder(list[bytes]).decode
 _READINGS: Final = 8
 _READING_BYTES: Final = 8_000_000
 """A reading that takes more memory than this is not cached."""
@@ -40,14 +42,14 @@ class Bodies:
         stored_as, reading, _ = self._readings.pop(number, (b"", None, ""))
         return BodyDocument(
             self._client_id,
-            unpack(packed) if packed else (),
+            unpack_updates(self._connection, packed) if packed else (),
             reading if stored_as == packed else None,
         )
 
     def text(self, number: int) -> str:
         """Return the text of a node row. Unlike `load`, it leaves it in the cache."""
         stored_as, _, text = self._readings.get(number, (b"", None, ""))
-        if stored_as == _packed(self._connection, number):
+        if stored_as and stored_as == _packed(self._connection, number):
             return text
         return load_body(self._connection, number, self._client_id).text()
 
@@ -61,7 +63,7 @@ class Bodies:
         Returns the same as `save_body`. No document is needed, so an import is fast.
         """
         text_hash = hashlib.sha256(text.encode()).digest()
-        _write(self._connection, number, update, text_hash)
+        _write(self._connection, number, update, text, text_hash)
         return b"", text_hash
 
     def save(self, number: int, document: BodyDocument) -> tuple[bytes, bytes]:
@@ -94,17 +96,18 @@ def save_body(
     before = body_hash(connection, number)
     text = document.text()
     after = hashlib.sha256(text.encode()).digest() if text else b""
-    _write(connection, number, document.snapshot(), after)
+    _write(connection, number, document.snapshot(), text, after)
     return before, after
 
 
 def _write(
-    connection: apsw.Connection, number: int, update: bytes, text_hash: bytes
+    connection: apsw.Connection, number: int, update: bytes, text: str, text_hash: bytes
 ) -> None:
+    base = base_for(connection, number, text.encode())
     connection.execute(
         "INSERT INTO body (node, snapshot, text_hash) VALUES (?1, ?2, ?3)"
         " ON CONFLICT (node) DO UPDATE SET snapshot = ?2, text_hash = ?3",
-        (number, pack([update]), text_hash),
+        (number, deflate(msgspec.msgpack.encode([update]), base), text_hash),
     )
 
 
@@ -139,8 +142,22 @@ def holds_body(connection: apsw.Connection, number: int, update: bytes) -> bool:
 
 def stored_updates(connection: apsw.Connection, number: int) -> list[bytes]:
     """Return the updates of which the body of a node row consists."""
-    packed = _packed(connection, number)
-    return unpack(packed) if packed else []
+    row = connection.execute(
+        "SELECT snapshot, (SELECT text FROM base_text WHERE node = ?1"
+        " ORDER BY id DESC LIMIT 1) FROM body WHERE node = ?1",
+        (number,),
+    ).fetchone()
+    return [] if row is None else _decode_updates(inflate(*row))
+
+
+def pack_update(connection: apsw.Connection, number: int, update: bytes) -> bytes:
+    """Return an update of the body of a node row as a compressed value."""
+    return compress(connection, number, msgspec.msgpack.encode([update]))
+
+
+def unpack_updates(connection: apsw.Connection, packed: bytes) -> list[bytes]:
+    """Return the updates in a stored body or version."""
+    return _decode_updates(decompress(connection, packed))
 
 
 def _packed(connection: apsw.Connection, number: int) -> bytes:

@@ -48,7 +48,7 @@ _CHECK_LABEL: Final = b"fractality store key check 1"
 _WRITER_CACHE_KIB: Final = 32 * 1024
 _READER_CACHE_KIB: Final = 8 * 1024
 _MUCH_CACHE_KIB: Final = 128 * 1024
-_LOG_BYTES: Final = 16_000 * 1024
+_LOG_BYTES: Final = 64_000 * 1024
 _MUCH_LOG_BYTES: Final = 128_000 * 1024
 """SQLite folds the log into the file when its pages take so much."""
 _BUSY_MS: Final = 10_000

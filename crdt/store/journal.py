@@ -3,6 +3,7 @@
 Also stores the totals of the graph: counts over all commits so far.
 """
 
+import zlib
 from collections.abc import Sequence
 from typing import Final
 
@@ -19,6 +20,9 @@ MAX_BYTES: Final = 12 * 1024 * 1024
 """Changes are frozen when the journal is this long: a start after a crash reads it."""
 IDLE_BYTES: Final = 1024 * 1024
 """While nobody uses the store, a journal is frozen as soon as it is longer."""
+_PLAIN_BYTES: Final = 2048
+_ZLIB: Final = b"x"
+"""Begins a compressed row, and no array of MessagePack."""
 
 
 class Totals(msgspec.Struct, array_like=True):
@@ -70,13 +74,25 @@ def write_totals(connection: apsw.Connection, totals: Totals, commit: int) -> No
 
 
 def append(
-    connection: apsw.Connection, totals: Totals, device: int, changes: Sequence[Change]
+    connection: apsw.Connection,
+    totals: Totals,
+    device: int,
+    changes: Sequence[Change],
+    *,
+    is_sealed: bool = False,
 ) -> None:
-    """Add the changes of one batch, in its transaction."""
-    # Not compressed: rows are deleted so soon that compression does not pay.
-    encoded = msgspec.msgpack.encode(changes)
-    totals.journal += 1
+    """Add the changes of one batch, in its transaction.
+
+    If no envelope has to be made of them later, only those of shards are needed.
+    """
+    totals.journal += bool(changes)
+    needed = [e for e in changes if not is_sealed or isinstance(e, ShardChange)]
+    if not needed:
+        return
+    encoded = msgspec.msgpack.encode(needed)
     totals.journal_bytes += len(encoded)
+    if len(encoded) > _PLAIN_BYTES:
+        encoded = zlib.compress(encoded, 1)
     connection.execute(
         "INSERT INTO journal (id, device, changes) VALUES (?, ?, ?)",
         (totals.journal, device, encoded),
@@ -100,7 +116,8 @@ def replay(connection: apsw.Connection, totals: Totals, shards: Shards) -> list[
     for number, device, encoded in connection.execute(
         "SELECT id, device, changes FROM journal ORDER BY id"
     ):
-        changes = msgspec.msgpack.decode(encoded, type=list[Change])
+        plain = zlib.decompress(encoded) if encoded.startswith(_ZLIB) else encoded
+        changes = msgspec.msgpack.decode(plain, type=list[Change])
         if number > totals.frozen_through:
             for change in changes:
                 if isinstance(change, ShardChange):

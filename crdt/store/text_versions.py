@@ -18,10 +18,9 @@ import apsw
 from crdt.graph.origin import origin_of
 from crdt.graph.records import Node
 from crdt.ids import SHARD_COUNT
-from crdt.store.bodies import stored_updates
+from crdt.store.bodies import pack_update, stored_updates, unpack_updates
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.property_changes import note_properties
-from crdt.store.shards import pack, unpack
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.document import merge
 from crdt.yjs.merges import is_outdated_merge
@@ -111,7 +110,11 @@ class TextVersions:
         )
         return [
             Version(
-                device, sequence, VersionKind(kind), _vector(knew), unpack(content)[0]
+                device,
+                sequence,
+                VersionKind(kind),
+                _vector(knew),
+                unpack_updates(self._connection, content)[0],
             )
             for device, sequence, kind, knew, content in rows
         ]
@@ -156,16 +159,17 @@ class TextVersions:
             run = device, kind, knew, minute, bisect_left(ends, (device, sequence))
             if run != last or kind != VersionKind.TYPED:
                 last, first = run, number
-            runs[first].append((number, unpack(content)[0]))
+            runs[first].append((number, unpack_updates(self._connection, content)[0]))
         for *earlier, (number, update) in runs.values():
             if earlier:
+                joined = merge([*(e for _, e in earlier), update])
                 self._connection.execute(
                     "DELETE FROM text_version WHERE node = ? AND id >= ? AND id < ?",
                     (node, earlier[0][0], number),
                 )
                 self._connection.execute(
                     "UPDATE text_version SET content = ? WHERE id = ?",
-                    (pack([merge([*(e for _, e in earlier), update])]), number),
+                    (pack_update(self._connection, node, joined), number),
                 )
         return len(runs)
 
@@ -175,7 +179,12 @@ class TextVersions:
         self._connection.execute(
             "INSERT INTO text_version (node, device, sequence, kind, time_ms, knew,"
             " content) VALUES (?, ?, ?, ?, ?, ?, ?)",
-            (*place, self._now_ms, knew, pack([version.update])),
+            (
+                *place,
+                self._now_ms,
+                knew,
+                pack_update(self._connection, node, version.update),
+            ),
         )
 
 

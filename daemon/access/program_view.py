@@ -117,6 +117,10 @@ class ProgramWriter:
                 message = Message("program.forbidden", "Programs may not do this.")
                 raise NotGrantedError(message)
 
+    async def index_queued(self) -> None:
+        """Index all edited bodies; that shows and changes no node."""
+        await self._owner.index_queued()
+
 
 def check_scope(scope: NodeScope, node_type: str, network: str) -> None:
     """Raise `NotGrantedError` unless a node may be of this type in this network."""

@@ -3,11 +3,13 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from pathlib import Path
 from typing import Final, TypeVar
 
 import msgspec
 
+from crdt.errors import StoreError
 from crdt.graph.records import Node
 from crdt.ids import CircleId
 from crdt.keys.identity import Identity
@@ -148,6 +150,13 @@ class Service(ServedHome, kw_only=True):
         """Run a read that would block the event loop in the reader's thread."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self.threads, question, self.slow_reader)
+
+    async def search(self, question: Callable[[GraphReader], Result]) -> Result:
+        """Do the same once the full-text index has the last edits."""
+        if self.reader.has_queued_bodies():
+            with suppress(StoreError):  # on a full disk, search what is indexed
+                await self.owner.index_queued()
+        return await self.read(question)
 
     def unconfirmed_phrase(self) -> str | None:
         """Return the person's recovery phrase, None once it is confirmed."""

@@ -370,12 +370,17 @@ class EmbeddingQueue(RunningPart):
         if not vectors and not page.finished(vectors):
             return
         is_due = time.monotonic() >= self._progress_at + _PROGRESS_SECONDS
+        # Counting takes long in a large graph, so writers must not wait for it.
+        waiting = await self._read(VectorSearch.queue_length) if is_due else 0
         events: list[Event] = []
 
         def write(connection: Connection) -> StoredPage:
             stored = store_page(connection, model.number, page, vectors)
-            if is_due or embeddings.is_queue_empty(connection):
-                queued = embeddings.queue_length(connection)
+            is_empty = embeddings.is_queue_empty(connection)
+            if is_due or is_empty:
+                queued = (
+                    0 if is_empty else max(1, waiting - len(page.finished(vectors)))
+                )
                 events.append(Event(PROGRESS, "", queued=queued))
             return stored
 

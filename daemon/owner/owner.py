@@ -179,6 +179,11 @@ class Owner:
         done: asyncio.Future[Result] = self._loop.create_future()
         return await self._hand_over(_Task(task, done), done)
 
+    async def index_queued(self) -> None:
+        """Index all edited bodies, in turns with other work."""
+        while await self.run(lambda replica: replica.maintenance.index_queued()):
+            pass
+
     def is_busy(self) -> bool:
         """Whether work took long just now, so that more of it may come at once.
 
@@ -244,6 +249,7 @@ class Owner:
         self._loop.call_soon_threadsafe(self._ended.set)
 
     def _serve(self, replica: Replica) -> None:
+        replica.maintenance.defer_indexing()
         upkeep = Upkeep(replica, self._wall_ms, self._monotonic_ms, self.is_busy)
         while True:
             try:

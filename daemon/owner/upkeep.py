@@ -21,6 +21,10 @@ _SAME_FAULT_MS: Final = 60_000
 """A fault that recurs within this time is not logged again."""
 _PAUSE_MS: Final = 10_000
 """How long to wait before tidying up again after few changes: it costs commits."""
+_REST_MS: Final = 3_000
+"""Time without changes before tidying up: editors save every two seconds."""
+_OVERDUE_MS: Final = 60_000
+"""Changes that go on put it off for no longer."""
 _RELEASE_MS: Final = 2_000
 """Time between two releases of memory during many steps: each stops all threads."""
 _FEW_EVENTS: Final = 200
@@ -59,6 +63,10 @@ class Upkeep:
         """When the store was last found to need nothing, None before."""
         self._tidied_events = 0
         """Number of the last event at that time."""
+        self._seen_events = replica.totals.events
+        self._rested_ms = monotonic_ms()
+        """When the graph will have been unchanged for long enough."""
+        self._overdue_ms: int | None = None
         self._faults_ms: dict[type[Exception], int] = {}
         """When each kind of fault occurred last."""
 
@@ -71,6 +79,12 @@ class Upkeep:
 
     def note_work(self) -> None:
         """Note that the store was written to, and that who asked for it was told."""
+        events, now_ms = self._replica.totals.events, self._monotonic_ms()
+        if events != self._seen_events:
+            self._seen_events = events
+            if self._overdue_ms is None:
+                self._overdue_ms = now_ms + _OVERDUE_MS
+            self._rested_ms = min(now_ms + _REST_MS, self._overdue_ms)
         self._wait = _QUIET_SECONDS
 
     def note_fault(self, kind: type[Exception]) -> bool:
@@ -99,24 +113,25 @@ class Upkeep:
         if self._monotonic_ms() >= self._release_due_ms:
             self._memory.release(store.drop_cache)
             self._release_due_ms = self._monotonic_ms() + _RELEASE_MS
-        pause_ms = self._pause_ms()
+        pause_ms = max(self._pause_ms(), self._rested_ms - self._monotonic_ms())
         if pause_ms > 0:
             self._wait = pause_ms / 1000
             return
         now_ms = self._wall_ms()
         if (
-            store.index_texts()
+            store.index_queued()
+            or store.index_texts()
             or store.weigh_energy(now_ms)
             or store.freeze()
             or store.compact()
             or replica.prune(now_ms)
             or store.pack_past(now_ms)
             or store.merge_texts()
+            or store.save_index_part()
             or store.shrink()
         ):
             self._wait = _NEXT_STEP_SECONDS
             return
-        store.save_index()
         replica.save_acknowledgements()
         if self._monotonic_ms() >= self._receipts_due_ms:
             store.forget_receipts(self._wall_ms() - _RECEIPT_MS)
@@ -126,6 +141,7 @@ class Upkeep:
             return
         self._memory.release(store.drop_cache)
         self._tidied_ms = self._monotonic_ms()
+        self._overdue_ms = None
         self._tidied_events = replica.totals.events
         self._wait = None
 

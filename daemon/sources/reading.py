@@ -78,7 +78,7 @@ _GROUP: Final = 1_000
 """So many items are written together; the first ones tell which source it is."""
 _FIRST_GROUP: Final = 100
 """The same in an empty graph, which has no source. So the owner begins early."""
-_FOLDER_GROUP: Final = 250
+_FOLDER_GROUP: Final = 500
 """The same for a notes folder, whose source is known. Other writes wait less."""
 _GROUP_CHARACTERS: Final = 16_000_000
 """A group ends earlier if its texts are so long."""

@@ -174,9 +174,10 @@ def last_text(connection: apsw.Connection, node: int) -> str | None:
 
 def replace_before(connection: apsw.Connection, change: int, before: Before) -> None:
     """Rewrite a change that is not in a block, in the caller's transaction."""
+    node = connection.execute("SELECT node FROM node_past WHERE id = ?", (change,)).get
     connection.execute(
         "UPDATE node_past SET before = ? WHERE id = ?",
-        (packed(_encode(before)), change),
+        (packed(connection, node, _encode(before)), change),
     )
 
 
@@ -384,7 +385,7 @@ def write_change(
             change.device,
             change.is_lost,
             _TYPED if has_text and is_typed else has_text,
-            packed(_encode(change.before)),
+            packed(connection, change.node, _encode(change.before)),
         ),
     )
 

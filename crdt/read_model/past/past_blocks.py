@@ -18,6 +18,8 @@ from typing import Any, Final, TypeAlias
 import apsw
 import msgspec
 
+from crdt.store.base_texts import compress, decompress
+
 ChangeRow: TypeAlias = tuple[int, int, int, int, int, int, bytes]
 """(id, node, step, time in ms, device, whether it replaced an edit of this device,
 what it replaced in JSON)."""
@@ -34,6 +36,7 @@ _BLOCKS_AT_ONCE: Final = 4
 _PACKED_THROUGH: Final = "past packed through"
 _PLAIN: Final = b"\0"
 _COMPRESSED: Final = b"\1"
+"""Precedes a zlib stream in rows of 0.6.0 and earlier."""
 _SMALL: Final = 200
 _COLUMNS: Final = "id, node, step, time_ms, device, is_lost, before"
 _BLOCK_COLUMNS: Final = "id, NULL, first_step, first_ms, NULL, NULL, changes"
@@ -70,16 +73,19 @@ class _Block(msgspec.Struct, frozen=True, array_like=True):
     before: tuple[bytes, ...]
 
 
-def packed(encoded: bytes) -> bytes:
+def packed(connection: apsw.Connection, node: int, encoded: bytes) -> bytes:
     """Return what a change replaced as its row holds it."""
     if len(encoded) <= _SMALL:
         return _PLAIN + encoded
-    return _COMPRESSED + zlib.compress(encoded, 1)
+    return compress(connection, node, encoded)
 
 
 def rows_of_node(connection: apsw.Connection, node: int) -> list[ChangeRow]:
     """Return the changes of a node, the latest first."""
-    return sorted(_read(connection.execute(_OF_NODE, (node,)), node=node), reverse=True)
+    return sorted(
+        _read(connection, connection.execute(_OF_NODE, (node,)), node=node),
+        reverse=True,
+    )
 
 
 def ids_of_node(connection: apsw.Connection, node: int) -> list[int]:
@@ -90,21 +96,23 @@ def ids_of_node(connection: apsw.Connection, node: int) -> list[int]:
         " WHERE ? BETWEEN first_node AND last_node",
         (node,),
     )
-    return sorted(row[0] for row in (*rows, *_read(blocks, node=node)))
+    return sorted(row[0] for row in (*rows, *_read(connection, blocks, node=node)))
 
 
 def rows_of_steps(
     connection: apsw.Connection, first: int, last: int
 ) -> Iterator[ChangeRow]:
     """Yield the changes of the steps from `first` to `last`, in no order."""
-    rows = _read(connection.execute(_OF_STEPS, (first, last)))
+    rows = _read(connection, connection.execute(_OF_STEPS, (first, last)))
     return (row for row in rows if first <= row[2] <= last)
 
 
 def rows_by_id(connection: apsw.Connection, ids: Iterable[int]) -> list[ChangeRow]:
     """Return changes that are not in blocks."""
     select = f"SELECT {_COLUMNS} FROM node_past WHERE id = ?"
-    return list(_read(connection.executemany(select, [(each,) for each in ids])))
+    return list(
+        _read(connection, connection.executemany(select, [(each,) for each in ids]))
+    )
 
 
 def is_packing_due(connection: apsw.Connection) -> bool:
@@ -126,7 +134,7 @@ def pack_changes(connection: apsw.Connection, typed_since_ms: int) -> None:
         " AND time_ms >= ?3) ORDER BY node, id LIMIT ?4",
         (after, after + PACKED_ROWS, typed_since_ms, BLOCK_ROWS * _BLOCKS_AT_ONCE),
     )
-    found = list(_read(rows))
+    found = list(_read(connection, rows))
     for first in range(0, len(found), BLOCK_ROWS):
         _insert_block(connection, found[first : first + BLOCK_ROWS])
     connection.executemany(
@@ -182,7 +190,7 @@ def rewrite_changes(
     """
     newest = newest_change(connection)
     for stored in connection.execute(_OF_NODE, (node,)).fetchall():
-        rows = list(_read([stored]))
+        rows = list(_read(connection, [stored]))
         new = [(row, rewritten(row) if row[1] == node else row[6]) for row in rows]
         if all(row[6] == content for row, content in new):
             continue
@@ -193,7 +201,9 @@ def rewrite_changes(
                 _insert_block(connection, kept)
         elif kept:
             update = "UPDATE node_past SET before = ? WHERE id = ?"
-            connection.execute(update, (packed(kept[0][6]), stored[0]))
+            connection.execute(
+                update, (packed(connection, node, kept[0][6]), stored[0])
+            )
         else:
             connection.execute("DELETE FROM node_past WHERE id = ?", stored[:1])
             if stored[0] == newest:  # new ids follow from it
@@ -216,7 +226,7 @@ def _packed_through(connection: apsw.Connection) -> int:
 def _insert_rows(connection: apsw.Connection, rows: Iterable[ChangeRow]) -> None:
     connection.executemany(
         f"INSERT INTO node_past ({_COLUMNS}, has_text) VALUES (?, ?, ?, ?, ?, ?, ?, 0)",
-        [(*row[:6], packed(row[6])) for row in rows],
+        [(*row[:6], packed(connection, row[1], row[6])) for row in rows],
     )
 
 
@@ -245,7 +255,7 @@ def _unpack(connection: apsw.Connection, condition: str, value: int) -> bool:
         f"SELECT {_BLOCK_COLUMNS} FROM past_block {condition} LIMIT 1",  # constants
         (value,),
     ).fetchall()
-    _insert_rows(connection, _read(blocks))
+    _insert_rows(connection, _read(connection, blocks))
     connection.executemany(
         "DELETE FROM past_block WHERE id = ?", [(block[0],) for block in blocks]
     )
@@ -253,13 +263,18 @@ def _unpack(connection: apsw.Connection, condition: str, value: int) -> bool:
 
 
 def _read(
-    rows: Iterable[tuple[Any, ...]], *, node: int | None = None
+    connection: apsw.Connection,
+    rows: Iterable[tuple[Any, ...]],
+    *,
+    node: int | None = None,
 ) -> Iterator[ChangeRow]:
     """Yield the changes in rows, and in blocks all or those of a node."""
     for number, of_node, first_step, time_ms, device, is_lost, content in rows:
         if of_node is not None:
-            is_plain = content[:1] == _PLAIN
-            encoded = content[1:] if is_plain else zlib.decompress(content[1:])
+            if content[:1] == _PLAIN:
+                encoded = content[1:]
+            else:
+                encoded = decompress(connection, content.removeprefix(_COMPRESSED))
             yield number, of_node, first_step, time_ms, device, is_lost, encoded
             continue
         block = msgspec.msgpack.decode(zlib.decompress(content), type=_Block)

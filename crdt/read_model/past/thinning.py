@@ -32,14 +32,15 @@ from crdt.read_model.past.node_past import (
     replace_before,
 )
 from crdt.read_model.past.past_blocks import ids_of_node, unpack_before, unpack_older
+from crdt.store.base_texts import drop_unused_bases
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.erasures import IS_KEPT
 
 MAX_BYTES: Final = 64 * 1024 * 1024
 _FEW_VERSIONS: Final = 8
 """A node with more versions of its text on one day is busy."""
-_BYTES_AT_ONCE: Final = 1024 * 1024
-"""Of compressed versions that one call compares, as writers wait meanwhile."""
+_BYTES_AT_ONCE: Final = 2 * 1024 * 1024
+"""Of the versions that one call compares, as writers wait meanwhile."""
 _BYTES_SEARCHED: Final = 4 * _BYTES_AT_ONCE
 """The same while all of them were followed by large deletions."""
 _THINNED_AT_ONCE: Final = 500
@@ -54,7 +55,6 @@ class _TextRow(NamedTuple):
     id: int
     time_ms: int
     device: int
-    size: int
 
 
 def thin(
@@ -81,12 +81,16 @@ def thin(
         (UNDO_REQUEST, REDOABLE_REQUEST, now_ms - WEEK_MS),
     )
     due = _due(connection, now_ms, keeps_authors=keeps_authors)
+    nodes: set[int] = set()
     for earlier, later in due:
         first, second = changes_by_id(connection, (earlier, later))
         if first.before.text is not None:
             _keep_given_text(connection, second)
         replace_before(connection, later, first.before.joined(second.before))
         connection.execute("DELETE FROM node_past WHERE id = ?", (earlier,))
+        nodes.add(first.node)
+    for node in nodes:
+        drop_unused_bases(connection, node)
     if due:
         return True
     # The last one stays, so that the numbers of steps go on.
@@ -127,7 +131,10 @@ def _due(
 def _size(connection: apsw.Connection) -> int:
     sizes: list[tuple[int]] = connection.execute(  # type: ignore[assignment]  # typed by the schema
         "SELECT coalesce(sum(length(before)), 0) FROM node_past UNION ALL"
-        " SELECT coalesce(sum(length(changes)), 0) FROM past_block"
+        " SELECT coalesce(sum(length(changes)), 0) FROM past_block UNION ALL"
+        # The newest base text of a node belongs to its body.
+        " SELECT coalesce(sum(length(text)), 0) FROM base_text WHERE id IN (SELECT id"
+        " FROM base_text EXCEPT SELECT max(id) FROM base_text GROUP BY node)"
     ).fetchall()
     return sum(size for (size,) in sizes)
 
@@ -147,7 +154,7 @@ def _thin_busiest(connection: apsw.Connection, *, keeps_authors: bool) -> bool:
         return False
     node, day = busiest
     found = connection.execute(
-        "SELECT id, time_ms, device, length(before) FROM node_past"
+        "SELECT id, time_ms, device FROM node_past"
         " WHERE node = ? AND has_text AND time_ms / ? = ? ORDER BY id",
         (node, DAY_MS, day),
     )
@@ -169,6 +176,7 @@ def _thin_busiest(connection: apsw.Connection, *, keeps_authors: bool) -> bool:
         _drop_text(connection, earlier, later, is_next=is_next)
         own_steps += (e.step for e in (earlier, later) if e.device == OWN_DEVICE)
     _forget_steps(connection, max(own_steps))  # they would undo too much or too little
+    drop_unused_bases(connection, node)
     return True
 
 
@@ -189,8 +197,8 @@ def _least_needed(
         if size >= _BYTES_SEARCHED:
             break
         if chosen.isdisjoint((at - 1, at + 1)):
-            size += rows[at].size
             changes = changes_by_id(connection, (rows[at].id, rows[at + 1].id))
+            size += len(changes[0].before.text or "")
             if is_large_deletion(*(each.before.text or "" for each in changes)):
                 spared.append(at)
             else:
@@ -255,6 +263,8 @@ def _drop(connection: apsw.Connection, oldest: Sequence[int]) -> bool:
     connection.executemany(
         "DELETE FROM node_past WHERE id = ?", [(each,) for each in oldest]
     )
+    for node in {each.node for each in changes}:
+        drop_unused_bases(connection, node)
     return True
 
 

@@ -8,6 +8,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.rows import read_node
 from crdt.read_model.words.query_words import phrase, typed_words
+from crdt.read_model.words.terms import index_text
 
 _MOST: Final = 200
 _MOST_DELETED: Final = 2_000
@@ -16,11 +17,16 @@ _LABELLED: Final = (
     " WHERE node_text MATCH ? AND node.type NOT IN ('placeholder', 'tag') AND {}"
     f" ORDER BY length(node.label) LIMIT {_MOST}"
 )
-_ANY_WITH_LINK: Final = (
-    "SELECT 1 FROM node INDEXED BY node_with_link"
-    " WHERE state = 1 AND instr(label, '[[') LIMIT 1"
-)
 _HAS_NO_FILE: Final = """instr(coalesce(metadata, ''), '".fractality/origin"') = 0"""
+_WITHOUT_FILE: Final = (
+    "node INDEXED BY node_without_file WHERE state = 1"
+    f" AND type NOT IN ('placeholder', 'tag') AND {_HAS_NO_FILE}"
+)
+_WITH_LINK: Final = (
+    "node INDEXED BY node_with_link WHERE state = 1 AND instr(label, '[[')"
+)
+_FEW: Final = 32
+"""Reading so many labels costs less than a full-text query."""
 
 
 def labelled_like(
@@ -30,12 +36,14 @@ def labelled_like(
 
     Without `with_files` these are only nodes that come from no folder or file.
     """
+    if not with_files and not _may_have(connection, _WITHOUT_FILE, name):
+        return []
     return _labelled(connection, name, "true" if with_files else _HAS_NO_FILE)
 
 
 def labels_with_links(connection: apsw.Connection, name: str) -> list[Node]:
     """Return the thoughts whose labels have a link, and all words of a name."""
-    if not connection.execute(_ANY_WITH_LINK).get:
+    if not _may_have(connection, _WITH_LINK, name):
         return []
     return _labelled(connection, name, f"instr(node.label, '[[') AND {_HAS_NO_FILE}")
 
@@ -43,7 +51,10 @@ def labels_with_links(connection: apsw.Connection, name: str) -> list[Node]:
 def mentioning(
     connection: apsw.Connection, name: str, limit: int = -1
 ) -> list[NodeKey]:
-    """Return the nodes with the words of a name in their text or their properties."""
+    """Return the nodes with the words of a name in their text or their properties.
+
+    Nodes whose bodies wait to be indexed are among them, as they may have the words.
+    """
     terms = " ".join(term for word in typed_words(name) for term in word)
     if not terms:
         return []
@@ -51,10 +62,24 @@ def mentioning(
         "SELECT node.key FROM node_text JOIN node ON node.id = node_text.rowid"
         " WHERE node_text MATCH ?"
         # The text of a file has no links.
-        " AND (node.has_body OR node.id NOT IN (SELECT node FROM file_text)) LIMIT ?",
+        " AND (node.has_body OR node.id NOT IN (SELECT node FROM file_text))"
+        " AND node.id NOT IN text_queue UNION ALL SELECT key FROM text_queue"
+        " CROSS JOIN node ON node.id = text_queue.node WHERE state = 1 LIMIT ?",
         (f'{{body properties}} : "{terms}"', limit),
     )
     return [NodeKey(str(key)) for (key,) in rows]
+
+
+def _may_have(connection: apsw.Connection, nodes: str, name: str) -> bool:
+    """Whether the labels of some nodes are many, or have all words of a name."""
+    count, labels = connection.execute(
+        "SELECT count(*), group_concat(label, ' ')"
+        f" FROM (SELECT label FROM {nodes} LIMIT {_FEW})"
+    ).get
+    if count in (0, _FEW):
+        return bool(count)
+    text = index_text(labels).lower()
+    return all(term in text for word in typed_words(name) for term in word)
 
 
 def _labelled(connection: apsw.Connection, name: str, condition: str) -> list[Node]:

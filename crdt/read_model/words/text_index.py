@@ -25,6 +25,8 @@ _MERGED_PAGES: Final = 32
 """Written at once, in about 2 ms."""
 _CHANGES_IF_NONE: Final = 1
 """SQLite counts the command itself as one (documentation of FTS5, "merge")."""
+_QUEUED_AT_ONCE: Final = 500
+_QUEUED_CHARACTERS: Final = 500_000
 _UPDATING: Final = threading.Lock()
 _UNINDEXED: Final = "SELECT value FROM setting WHERE name = 'unindexed texts'"
 
@@ -41,9 +43,9 @@ def replace_texts(
         return []
     extracted: dict[int, str] = {}
     if not are_new:
-        connection.executemany(
-            "DELETE FROM node_text WHERE rowid = ?", [(number,) for number, *_ in texts]
-        )
+        numbers = [(number,) for number, *_ in texts]
+        connection.executemany("DELETE FROM text_queue WHERE node = ?", numbers)
+        connection.executemany("DELETE FROM node_text WHERE rowid = ?", numbers)
         extracted = current_file_texts(connection, {n: node for n, node, _ in texts})
     indexed = [
         (
@@ -71,6 +73,42 @@ def index_again(connection: apsw.Connection, numbers: Iterable[int]) -> list[str
         if node is not None
     ]
     return replace_texts(connection, texts, are_new=False)
+
+
+def queue_bodies(connection: apsw.Connection, numbers: Iterable[int]) -> None:
+    """Note that bodies are to be indexed later, once for many edits."""
+    connection.executemany(
+        "INSERT OR IGNORE INTO text_queue VALUES (?)", [(each,) for each in numbers]
+    )
+
+
+def has_queued_bodies(connection: apsw.Connection) -> bool:
+    """Whether a search could miss the last edits."""
+    return bool(connection.execute("SELECT 1 FROM text_queue LIMIT 1").get)
+
+
+def index_queued_bodies(connection: apsw.Connection) -> list[str]:
+    """Index some queued bodies, in the caller's transaction; see `replace_texts`."""
+    texts: list[tuple[int, Node, str]] = []
+    size = 0
+    query = "SELECT node FROM text_queue ORDER BY node LIMIT ?"
+    for (number,) in list(connection.execute(query, (_QUEUED_AT_ONCE,))):
+        if (node := read_node(connection, number)) is None:
+            connection.execute("DELETE FROM text_queue WHERE node = ?", (number,))
+            continue
+        body = body_of(connection, number, node)
+        texts.append((number, node, body))
+        size += len(body)
+        if size >= _QUEUED_CHARACTERS:
+            break
+    return replace_texts(connection, texts, are_new=False)
+
+
+def has_same_properties(one: Node, other: Node) -> bool:
+    """Whether the index holds the same for two nodes, besides label and body."""
+    return _indexed_properties(one) == _indexed_properties(other) and (
+        one.metadata.get("file") == other.metadata.get("file")
+    )
 
 
 def body_of(connection: apsw.Connection, number: int, node: Node) -> str:

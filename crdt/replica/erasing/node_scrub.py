@@ -18,7 +18,9 @@ from crdt.read_model.past.node_past import (
     changes_of,
     forget_changes_of,
 )
+from crdt.read_model.words.text_index import index_again
 from crdt.replica.commands.text_merging import common_lines
+from crdt.store.base_texts import erase_bases
 from crdt.store.bodies import load_body
 from crdt.store.erasures import ErasureKind, PendingErasure, write_erased_files
 from crdt.store.sources.given_items import pack_fields
@@ -54,6 +56,8 @@ def scrub_node(
         forget_replaced(connection, folder, [node.key])
     for table in ("property_change", "replaced_property"):
         connection.execute(f"DELETE FROM {table} WHERE node = ?", (number,))
+    erase_bases(connection, number)
+    index_again(connection, [number])  # it may be queued, with its former words
     drop_vectors(connection, number)
     edges = list(index.edges.outgoing(number))
     if pending.kind is not ErasureKind.VERSIONS:
@@ -95,8 +99,8 @@ def _forget_sources(connection: apsw.Connection, number: int, node: Node) -> Non
     connection.execute("DELETE FROM given_text WHERE node = ?", (number,))
     connection.execute("DELETE FROM given_item WHERE node = ?", (number,))
     connection.execute(
-        "DELETE FROM agreed_content"
-        " WHERE folder IN (SELECT id FROM notes_folder) AND node = ?",
+        "DELETE FROM agreed_content WHERE note IN (SELECT id FROM agreed_note"
+        " WHERE folder IN (SELECT id FROM notes_folder) AND node = ?)",
         (node.key,),
     )
 

@@ -35,7 +35,7 @@ from crdt.read_model.rows import (
     update_edges,
     update_nodes,
 )
-from crdt.read_model.words.text_index import replace_texts
+from crdt.read_model.words.text_index import queue_bodies, replace_texts
 from crdt.store.bodies import load_body
 from crdt.store.devices import OWN_DEVICE, device_number
 
@@ -59,7 +59,7 @@ class StagedRows(msgspec.Struct, eq=False):
     texts: set[int] = set()
     """Nodes whose label or body changed: they are embedded and indexed anew."""
     properties: set[int] = set()
-    """Nodes of which the index needs other properties."""
+    """Nodes of which the index needs another label or other properties."""
     bodies: dict[int, str] = {}
     """New texts of bodies."""
     _states: dict[int, int] = {}
@@ -77,6 +77,8 @@ class StagedRows(msgspec.Struct, eq=False):
         connection: apsw.Connection,
         index: GraphIndex,
         client_id: int,
+        *,
+        defers_indexing: bool = False,
     ) -> None:
         """Write all rows, in the caller's transaction.
 
@@ -97,8 +99,14 @@ class StagedRows(msgspec.Struct, eq=False):
             empty_nodes(connection, (n for n in changed if self.nodes[n] is None))
         if self.changed_edges:
             self._write_edges(connection, index)
-        if self.texts or self.properties:
-            self._write_texts(connection, index, client_id)
+        indexed = self.texts | self.properties
+        if defers_indexing and self.bodies:
+            edited = self.bodies.keys() - self.properties
+            queued = {n for n in edited if index.states[n] == VISIBLE}
+            queue_bodies(connection, sorted(queued))
+            indexed -= queued
+        if indexed:
+            self._write_texts(connection, index, client_id, indexed)
         if self.texts:
             queue_nodes(connection, sorted(self.texts))
         self._states = {n: node_state(self.nodes[n]) for n in self.changed_nodes}
@@ -146,7 +154,11 @@ class StagedRows(msgspec.Struct, eq=False):
             update_edges(connection, ((n, self.edges[n]) for n in sorted(known)))
 
     def _write_texts(
-        self, connection: apsw.Connection, index: GraphIndex, client_id: int
+        self,
+        connection: apsw.Connection,
+        index: GraphIndex,
+        client_id: int,
+        numbers: set[int],
     ) -> None:
         rows = [
             (
@@ -156,7 +168,7 @@ class StagedRows(msgspec.Struct, eq=False):
                 if node.has_body and number not in self.bodies
                 else self.bodies.get(number, ""),
             )
-            for number in sorted(self.texts | self.properties)
+            for number in sorted(numbers)
             if (node := self.nodes.get(number)) is not None
         ]
         # The text index has nothing of what was a ghost until now.

@@ -22,7 +22,7 @@ from crdt.graph.branch_deletions import has_branch_entry
 from crdt.graph.events import Event, with_origin
 from crdt.graph.handovers import Handovers, generation_entry
 from crdt.graph.origin import as_unused, became, is_erased, is_marked, is_unused
-from crdt.graph.records import UNLISTED, Edge, Node, is_same
+from crdt.graph.records import UNLISTED, Edge, Node
 from crdt.graph.schema import (
     SEPARATOR,
     Entries,
@@ -44,6 +44,7 @@ from crdt.keys.space_keys import SpaceKeys
 from crdt.read_model.origins import is_changed_here
 from crdt.read_model.rows import read_edge, read_node
 from crdt.read_model.streams import record_point
+from crdt.read_model.words.text_index import has_same_properties
 from crdt.replica.staging.awaited_nodes import AwaitedNodes
 from crdt.replica.staging.joined_texts import JoinedText
 from crdt.replica.staging.mass_deletions import Deletion
@@ -335,9 +336,8 @@ class WriteBatch:
         is_visible = after.deleted_ms is None
         if before is None or before.label != after.label or was_visible != is_visible:
             self.rows.texts.add(number)
-        elif (before.type, before.network) != (after.type, after.network) or (
-            not is_same(before.metadata, after.metadata)
-        ):
+            self.rows.properties.add(number)
+        elif not has_same_properties(before, after):
             self.rows.properties.add(number)
         self.past.note_node(number, before, after)
         self.rows.nodes[number] = after
@@ -553,13 +553,15 @@ class WriteBatch:
             return True
         return False
 
-    def write_rows(self) -> None:
+    def write_rows(self, *, defers_indexing: bool = False) -> None:
         """Write the staged rows of the read model, in the caller's transaction."""
         self.energy.refresh_networks()
         self.past.write()
         if self.unchecked:
             note_unchecked(self.connection, self.unchecked)
-        self.rows.write(self.connection, self.index, self.client_id)
+        self.rows.write(
+            self.connection, self.index, self.client_id, defers_indexing=defers_indexing
+        )
 
     def _note_change(self, number: int) -> None:
         self.rows.changed_nodes.add(number)

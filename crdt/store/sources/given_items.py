@@ -122,7 +122,7 @@ def read_given(connection: apsw.Connection, source: str, item: str) -> GivenItem
 def given_names(connection: apsw.Connection, source: str) -> dict[str, int]:
     """Return the items of a source that this device read last, and their nodes."""
     rows = connection.execute(
-        "SELECT item, node FROM given_item WHERE source = ?", (source,)
+        "SELECT item, node FROM given_item WHERE source = ? ORDER BY item", (source,)
     )
     return {str(item): int(str(node)) for item, node in rows}
 

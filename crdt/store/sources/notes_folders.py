@@ -5,7 +5,6 @@ that differs from it is the one that was changed.
 """
 
 import hashlib
-import zlib
 from collections.abc import Iterable, Sequence
 from typing import Final
 
@@ -13,9 +12,13 @@ import apsw
 import msgspec
 
 from crdt.ids import NodeKey
+from crdt.store.base_texts import compress, decompress
 
 DIGEST_BYTES: Final = 16
-_OF_FILES: Final = ("agreed_note", "agreed_content", "merge_base")
+NOTE_ID: Final = "(SELECT id FROM agreed_note WHERE folder = ? AND node = ?)"
+"""In SQL, the value of the column `note` of `agreed_content`."""
+_OF_FILES: Final = ("agreed_note", "merge_base")
+"""A trigger deletes the contents with their agreement."""
 
 
 class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
@@ -158,9 +161,9 @@ def delete_notes_folder(connection: apsw.Connection, number: int) -> None:
 def read_agreed(connection: apsw.Connection, folder: int) -> list[BaselineEntry]:
     """Return what was last agreed on each file of a folder."""
     rows = connection.execute(
-        "SELECT state FROM agreed_note WHERE folder = ?", (folder,)
+        "SELECT node, state FROM agreed_note WHERE folder = ? ORDER BY node", (folder,)
     )
-    return [msgspec.msgpack.decode(state, type=BaselineEntry) for (state,) in rows]
+    return [_decode(node, state) for node, state in rows]
 
 
 def is_in_baseline(connection: apsw.Connection, node: NodeKey, file: object) -> bool:
@@ -170,8 +173,7 @@ def is_in_baseline(connection: apsw.Connection, node: NodeKey, file: object) -> 
         " WHERE folder IN (SELECT id FROM notes_folder) AND node = ?",
         (node,),
     )
-    entries = [msgspec.msgpack.decode(state, type=BaselineEntry) for (state,) in rows]
-    hashes = [each.digest.hex() for each in entries]
+    hashes = [_decode(node, state).digest.hex() for (state,) in rows]
     return isinstance(file, dict) and file.get("hash") in hashes
 
 
@@ -180,11 +182,10 @@ def read_content(
 ) -> bytes | None:
     """Return the bytes that the file of a note had when it was agreed on."""
     row = connection.execute(
-        "SELECT content FROM agreed_content"
-        " WHERE folder = ? AND node = ? AND digest = ?",
+        f"SELECT content FROM agreed_content WHERE note = {NOTE_ID} AND digest = ?",
         (folder, note.node, note.digest),
     ).fetchone()
-    return None if row is None else zlib.decompress(row[0])
+    return None if row is None else decompress(connection, row[0])
 
 
 def write_agreed(
@@ -194,26 +195,36 @@ def write_agreed(
     contents: Sequence[tuple[NodeKey, bytes]] = (),
 ) -> None:
     """Store agreements, and new `contents` of files that they name by their digests."""
+    notes = list(notes)
     connection.executemany(
-        "INSERT OR IGNORE INTO agreed_content (folder, node, digest, content)"
-        " VALUES (?, ?, ?, ?)",
-        [
-            (folder, node, content_digest(content), zlib.compress(content, 1))
-            for node, content in contents
-        ],
+        "INSERT INTO agreed_note (folder, node, state) VALUES (?1, ?2, ?3)"
+        " ON CONFLICT (folder, node) DO UPDATE SET state = ?3",
+        [(folder, note.node, _encode(note)) for note in notes],
     )
-    for note in notes:
+    for node, content in contents:
+        number = connection.execute("SELECT id FROM node WHERE key = ?", (node,)).get
+        packed = compress(connection, number or 0, content)
         connection.execute(
-            "INSERT OR REPLACE INTO agreed_note (folder, node, state) VALUES (?, ?, ?)",
-            (folder, note.node, msgspec.msgpack.encode(note)),
+            "INSERT INTO agreed_content (note, digest, content)"
+            f" VALUES ({NOTE_ID}, ?, ?) ON CONFLICT DO NOTHING",
+            (folder, node, content_digest(content), packed),
         )
-        planned = note.digest if note.planned is None else note.planned.digest
-        connection.execute(
-            "DELETE FROM agreed_content"
-            " WHERE folder = ? AND node = ? AND digest NOT IN (?, ?)"
-            f" AND length(digest) = {DIGEST_BYTES}",  # see `replaced_contents`
-            (folder, note.node, note.digest, planned),
-        )
+    connection.executemany(
+        f"DELETE FROM agreed_content WHERE note = {NOTE_ID} AND digest NOT IN (?, ?)"
+        f" AND length(digest) = {DIGEST_BYTES}",  # see `replaced_contents`
+        [(folder, e.node, e.digest, (e.planned or e).digest) for e in notes],
+    )
+
+
+def _encode(note: BaselineEntry) -> bytes:
+    """Leave out the key, which the row has, and a path that equals the item."""
+    path = "" if note.path == note.item else note.path
+    return msgspec.msgpack.encode(msgspec.structs.replace(note, node="", path=path))
+
+
+def _decode(node: str, state: bytes) -> BaselineEntry:
+    note = msgspec.msgpack.decode(state, type=BaselineEntry)
+    return msgspec.structs.replace(note, node=node, path=note.path or note.item)
 
 
 def forget_agreed(

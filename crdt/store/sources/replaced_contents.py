@@ -4,25 +4,23 @@ An editor may still have such a text, so it can be the base of a save. The histo
 a node cannot stand in: it has neither the bytes of files nor each text that was typed.
 
 They are rows of `agreed_content` whose `digest` is followed by the time of replacement.
-So they are deleted with their agreement or folder, also by earlier releases.
+So they are deleted with their agreement or folder.
 """
 
-import zlib
 from collections.abc import Iterable
 from typing import Final
 
 import apsw
 
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import DIGEST_BYTES, BaselineEntry
+from crdt.store.base_texts import decompress
+from crdt.store.sources.notes_folders import DIGEST_BYTES, NOTE_ID, BaselineEntry
 
 _MOST_BYTES: Final = 8 * 1024 * 1024
 """If the compressed contents of one note take more, every second one is dropped."""
 _IS_REPLACED: Final = f"length(digest) > {DIGEST_BYTES}"
 _TIME: Final = f"substr(digest, {DIGEST_BYTES + 1})"
-_OF_NOTE: Final = (
-    f"FROM agreed_content WHERE folder = ? AND node = ? AND {_IS_REPLACED}"
-)
+_OF_NOTE: Final = f"FROM agreed_content WHERE note = {NOTE_ID} AND {_IS_REPLACED}"
 
 
 def keep_replaced(
@@ -30,9 +28,9 @@ def keep_replaced(
 ) -> None:
     """Keep the agreed content of a note, in the caller's transaction."""
     connection.execute(
-        "INSERT OR IGNORE INTO agreed_content (folder, node, digest, content)"
-        " SELECT folder, node, ?, content FROM agreed_content"
-        " WHERE folder = ? AND node = ? AND digest = ?",
+        "INSERT OR IGNORE INTO agreed_content (note, digest, content)"
+        " SELECT note, ?, content FROM agreed_content"
+        f" WHERE note = {NOTE_ID} AND digest = ?",
         (note.digest + _time(now_ms), folder, note.node, note.digest),
     )
     query = f"SELECT rowid, length(content) {_OF_NOTE} ORDER BY rowid"
@@ -49,7 +47,7 @@ def read_replaced(
         f"SELECT content {_OF_NOTE} AND {_TIME} > ? ORDER BY rowid",
         (folder, node, _time(after_ms)),
     )
-    return [zlib.decompress(content) for (content,) in rows]
+    return [decompress(connection, content) for (content,) in rows]
 
 
 def last_replaced_ms(
@@ -73,8 +71,9 @@ def expired_replaced(
     """Return the rows of the contents that were replaced until a time."""
     rows = connection.execute(
         "SELECT rowid FROM agreed_content"
-        f" WHERE folder = ? AND {_IS_REPLACED} AND {_TIME} <= ?",
-        (folder, _time(until_ms)),
+        f" WHERE {_IS_REPLACED} AND {_TIME} <= ?"
+        " AND (SELECT folder FROM agreed_note WHERE id = note) = ?",
+        (_time(until_ms), folder),
     )
     return [row for (row,) in rows]
 

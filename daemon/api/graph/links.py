@@ -153,7 +153,7 @@ async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
     """Return nodes with their names for links; without words, the most alive."""
     service, limit = call.service, query.limit + 1
     writer, now_ms = service.reader.node(call.path["key"]), service.wall_ms()
-    nodes = await service.read(
+    nodes = await service.search(
         lambda reader: (
             [
                 hit.node

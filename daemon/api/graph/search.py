@@ -206,7 +206,7 @@ async def _scopes(
     scopes = [NodeScope.of(query.type, query.network)]
     if (condition := parsed.condition) is not None:
         scopes.append(
-            await call.service.read(lambda reader: reader.matching(condition))
+            await call.service.search(lambda reader: reader.matching(condition))
         )
     if query.tag is not None:
         from daemon.interchange.markdown.links import normal_tags  # slow to load
@@ -287,7 +287,7 @@ async def _ranked(
         least,
         meaning_weight(each.node for each in nearest),
     )
-    found = await call.service.read(
+    found = await call.service.search(
         lambda reader: reader.search(
             parsed,
             limit=len(page),

@@ -155,7 +155,7 @@ class DiskChanges:
         """Write nodes into their files."""
         for kind, handler in self._handlers.items():
             asked = {each.node: each for each in actions if kind_at(each.path) is kind}
-            for group in in_groups([nodes.visible[key] for key in asked]):
+            for group in in_groups([nodes.visible[key] for key in sorted(asked)]):
                 placing = [
                     each
                     for some in in_groups(handler.render(group), MOST_FILES)

@@ -109,4 +109,6 @@ class StaleSaves:
 
 def _is_usual(replica: Replica, word: str) -> bool:
     """Whether several nodes have a word."""
+    while replica.maintenance.index_queued():
+        pass
     return len(replica.read_store(partial(mentioning, name=word, limit=2))) > 1

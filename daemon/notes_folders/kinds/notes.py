@@ -48,6 +48,8 @@ class NoteHandler:
 
     def take(self, files: Sequence[IncomingFile]) -> Iterator[tuple[str, TakeResult]]:
         """Merge notes into their nodes."""
+        # Neighbours share pages of the store, which a commit then writes once.
+        files = sorted(files, key=lambda each: each.item)
         self._look_ahead(files)
         failed: dict[str, TakeResult] = {}
         new = {e.path: e for e in files if not e.entry and e.item == item_at(e.path)}

@@ -8,6 +8,7 @@ import msgspec
 from crdt.envelopes.checkpoint_part import decode_part, open_part
 from crdt.envelopes.envelope import decode, open_payload
 from crdt.errors import PeerError
+from crdt.store.base_texts import DELTA, decompress
 from crdt.store.database import DATABASE_NAME, connect
 from daemon.home.setup import load_secrets, open_key
 from fractality_client.spaces import folder_of_space
@@ -42,6 +43,15 @@ def unpacked(value, keys):
             )
 
 
+def with_bases(connection, row):
+    """Yield the values of a row that are compressed against a base text."""
+    if connection.table_exists("main", "base_text"):
+        for value in row:
+            if isinstance(value, bytes) and value.startswith(DELTA):
+                with suppress(zlib.error):
+                    yield decompress(connection, value)
+
+
 def places(connection, keys, marker):
     """Return the tables that hold a marker, and "pages" if the raw pages do.
 
@@ -51,7 +61,8 @@ def places(connection, keys, marker):
     query = "SELECT name FROM sqlite_schema WHERE type = 'table'"
     for (table,) in connection.execute(query).fetchall():
         for row in connection.execute(f'SELECT * FROM "{table}"'):
-            if any(tail in each for each in unpacked(row, keys)):
+            values = [*row, *with_bases(connection, row)]
+            if any(tail in each for each in unpacked(values, keys)):
                 found.add(table)
     if tail in connection.serialize("main"):
         found.add("pages")

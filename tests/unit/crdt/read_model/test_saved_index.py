@@ -172,3 +172,24 @@ def test_columns_of_another_layout_are_as_if_absent() -> None:
             expected = content(device), living(replica)
         with device.running() as replica:
             assert expected == (content(device), living(replica))
+
+
+@given(histories, histories, st.booleans())
+@settings(max_examples=settings().max_examples // 4)
+def test_the_graph_may_change_while_its_index_is_saved(before, meanwhile, is_finished):
+    """A start shows the same graph, whether or not the saving came to its end."""
+    with scratch_folder() as home, pytest.MonkeyPatch.context() as patch:
+        patch.setattr("crdt.read_model.saved_index._SMALL_BYTES", 0)
+        patch.setattr("crdt.read_model.saved_index._PART_BYTES", 24)
+        device = Device(home)
+        with device.running(clean=False) as replica:
+            for step in before:
+                perform(device, step)
+            for step in meanwhile:
+                replica.maintenance.save_index_part(at_least=0)
+                perform(device, step)
+            if is_finished:
+                save(device)
+            ended = view(device)
+        with device.running():
+            assert view(device) == ended

@@ -36,6 +36,7 @@ NOT_SCOPED: Final = {
     "networks",
     "conflicts",
     "erasure_plan",
+    "has_queued_bodies",
     "is_english",
     "land_fields",
     "own_topics",

@@ -95,7 +95,7 @@ def test_a_store_keeps_its_page_size(folder, monkeypatch, page_bytes):
         replica.back_up(folder / "backup", device.now_ms)
         before, store = content(device), device.database.writer
         assert store.pragma("page_size") == page_bytes
-        assert store.pragma("wal_autocheckpoint") * page_bytes == 16_000 * 1024
+        assert store.pragma("wal_autocheckpoint") * page_bytes == 64_000 * 1024
 
     heir = restored(folder / "backup", folder / "heir")
 

@@ -133,8 +133,10 @@ def test_erasing_reaches_the_last_small_deletion(kind):
 
 
 @pytest.mark.parametrize("seed", range(12))
-def test_autosaves_cost_only_versions_of_their_own_note(seed):
+def test_autosaves_cost_only_versions_of_their_own_note(seed, monkeypatch):
     """Whoever saves. What is left of it is true, and undo and merges still work."""
+    # As for a note that is too long for a base text: each version is a whole copy.
+    monkeypatch.setattr("crdt.store.base_texts._SIZES", range(0))
     roll = random.Random(seed)
     with running(2) as devices:
         here = devices[0]

@@ -264,6 +264,6 @@ def test_the_journal_of_bodies_and_pulses_is_trimmed() -> None:
             replica.seal()
             replica.freeze()
 
-            assert bounded == [(1,)]
+            assert bounded == [(0,)]  # sealed bodies need no row
             left = device.database.writer.execute("SELECT id FROM journal").fetchall()
             assert left == []

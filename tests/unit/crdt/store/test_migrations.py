@@ -47,12 +47,12 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
             *("notes_folder", "agreed_note", "agreed_content", "agreed_file"),
             *("past_block", "shard_block", "text_version", "unmerged_node"),
             *("property_change", "replaced_property", "merge_base", "agreed_folder"),
-            *("file_text", "file_chunk"),
+            *("file_text", "file_chunk", "base_text", "text_queue"),
         ):
             database.writer.execute(f"DROP TABLE {table}")
         database.writer.execute(
             "DROP INDEX vector_by_text; DROP INDEX node_with_conflict;"
-            " DROP INDEX node_with_link;"
+            " DROP INDEX node_with_link; DROP INDEX node_without_file;"
             " DROP INDEX node_by_change; DROP INDEX node_by_creation;"
             " ALTER TABLE node DROP COLUMN changed_by; DROP TABLE node_text;"
             " CREATE VIRTUAL TABLE node_text USING fts5 (label, body, content = '',"

@@ -25,10 +25,15 @@ def test_few_changes_are_tidied_up_seldom() -> None:
 
             def tidy_after(count: int) -> float | None:
                 """Write so many nodes; return how long the store then is left alone."""
+                nonlocal now_ms
                 nodes = [PutNode(f"{now_ms}-{n}", "x") for n in range(count)]
                 replica.apply(nodes, device.now_ms)
                 replica.seal()
                 upkeep.note_work()
+                upkeep.step()
+                assert upkeep.wait_seconds() >= 3  # the next autosave may follow
+                now_ms += 3_000
+                upkeep.step()
                 while (wait := upkeep.wait_seconds()) is not None and wait < 1:
                     upkeep.step()
                 return wait
@@ -37,7 +42,7 @@ def test_few_changes_are_tidied_up_seldom() -> None:
             now_ms = 4_000
             assert tidy_after(1) == 6
             assert tidy_after(1_000) is None
-            now_ms = 14_000
+            now_ms = 17_000
             assert tidy_after(1) is None
 
 
