@@ -136,6 +136,7 @@ def test_a_folder_is_picked_by_its_name(browser, api, vault):
         row = rows_of(page)
         for name in ("Yard", "Barn", "Hay"):
             row(name).click()
+        expect(title(page)).to_have_text("Hay")  # it takes the focus when it opens
         row("Cake").focus()
         page.keyboard.press("Shift+ArrowDown")
         expect(page.get_by_text("2 selected")).to_be_visible()

@@ -16,7 +16,8 @@ from tests.support.daemons.watching import watching
 
 DESCRIPTORS: Final = 160
 NODES: Final = 3000
-LOG_LIMIT: Final = 32 * 1024 * 1024
+LOG_LIMIT: Final = 64 * 1024 * 1024
+"""A larger log is due for a checkpoint."""
 
 
 @pytest.fixture
@@ -85,8 +86,8 @@ def test_an_export_that_nobody_reads_ends(daemon: Daemon) -> None:
             fill(api)
 
         wait_until(lambda: ended in daemon.log)
-        fill(api)
-        fill(api)
+        api.put_node("checkpoints the log")
+        api.put_node("restarts the log")
 
         assert log.stat().st_size < LOG_LIMIT
     assert api.export().count(b'"key":"n') == NODES
