@@ -28,8 +28,8 @@ from bench.report import machine
 from bench.resonance import CIRCLE, FOUNDERS, embed, records_of
 from consensus.embedding.model_folder import find_model
 from consensus.opinions.facets import facets_of
+from consensus.opinions.groups import groups_of
 from consensus.opinions.report import Opinions, ToldText, agreement
-from consensus.opinions.sides import VoteTable, sides_of
 from consensus.opinions.stances import Stance, StanceCount, written
 from consensus.records.vote import Vote, cast_vote
 from consensus.rule.parameters import Preset
@@ -197,26 +197,18 @@ def _sample(
     cast: Cast, groups: Mapping[bytes, str], rng: random.Random
 ) -> dict[str, float]:
     opinions = _opinions(cast)
-    table, report = VoteTable(opinions.stances, FOUNDERS), opinions.report([], {})
-    split = table.split() or (frozenset(), frozenset())
-    ari = adjusted_rand_index(
-        [(each in split[0], groups[each]) for each in table.voters]
-    )
+    found = opinions.analysis
     theirs = set(top_of_polis(cast, groups)[:_TOP])
     ours = set(opinions.ranked()[:_TOP])
     shuffled = {
         id_: dict(zip(on_it, rng.sample([*on_it.values()], len(on_it)), strict=True))
         for id_, on_it in opinions.stances.items()
     }
-    figures = {
-        "shown": float(bool(report.turnout.sides)),
-        "shown_if_shuffled": float(bool(sides_of(VoteTable(shuffled, FOUNDERS)))),
-        "ari": ari,
+    return {
+        "shown": float(bool(found.groups)),
+        "shown_if_shuffled": float(bool(groups_of(shuffled, found.voters))),
         "top_ten": len(ours & theirs) / _TOP,
     }
-    if report.turnout.sides:
-        figures |= {"ari_if_shown": ari, "top_ten_if_shown": figures["top_ten"]}
-    return figures
 
 
 def _opinions(cast: Cast) -> Opinions:

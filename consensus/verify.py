@@ -14,6 +14,7 @@ import msgspec
 from consensus.circle_sets.forms import place_of_decision, place_of_vote
 from consensus.errors import InvalidRecordError
 from consensus.guests.verify import GuestVerification
+from consensus.opinions.analysis import METHOD
 from consensus.opinions.facets import facets_of
 from consensus.opinions.report import (
     CircleReport,
@@ -59,6 +60,7 @@ class _Line(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     member: str | None = None
     inviter: str | None = None
     vouched: bool = False
+    method: int | None = None
 
 
 class _FileRecords(msgspec.Struct):
@@ -71,6 +73,8 @@ class _FileRecords(msgspec.Struct):
     decisions: list[ModerationRecord] = []
     invitations: dict[Author, InvitedMember] = {}
     guests: GuestVerification | None = None
+    method: int = 1
+    """Of the report. Files of 0.6.0 and earlier do not name it."""
 
     def check_circle(self, circle: bytes) -> None:
         """Raise `ValueError` unless all records are of this circle."""
@@ -80,7 +84,11 @@ class _FileRecords(msgspec.Struct):
 
 
 def verify(
-    lines: Iterable[bytes], preset: Preset, *, with_report: bool = False
+    lines: Iterable[bytes],
+    preset: Preset,
+    *,
+    with_report: bool = False,
+    method: int | None = None,
 ) -> dict[str, Any]:
     """Return the consensus of the records and members in `lines`, ready to be printed.
 
@@ -107,7 +115,11 @@ def verify(
     }
     if with_report:
         opinions = Opinions(
-            map(told_text, standing), _kept(found.votes), tree, moderation
+            map(told_text, standing),
+            _kept(found.votes),
+            tree,
+            moderation,
+            method=method or found.method,
         )
         shown["report"] = msgspec.to_builtins(_report(result, standing, opinions))
         if found.guests is not None:
@@ -149,8 +161,9 @@ def _read(line: bytes, found: _FileRecords) -> None:
         raise ValueError(_WRONG) from None
     kinds = (parsed.record, parsed.vote, parsed.moderation, parsed.member)
     of_guests = (parsed.founding, parsed.guest_vote)
-    if sum(each is not None for each in (*kinds, *of_guests)) != 1:
+    if sum(each is not None for each in (*kinds, *of_guests, parsed.method)) != 1:
         raise ValueError(_WRONG)
+    found.method = _checked_method(parsed.method) or found.method
     _read_of_guests(parsed, found)
     dimension = found.preset.value.dimension
     if parsed.vote is not None:
@@ -173,6 +186,13 @@ def _read(line: bytes, found: _FileRecords) -> None:
         if found.invitations.setdefault(member, invitation) != invitation:
             detail = "it contradicts an earlier line about the same member"
             raise ValueError(detail)
+
+
+def _checked_method(method: int | None) -> int | None:
+    if method is not None and not 1 <= method <= METHOD:
+        detail = "this version does not know the report's method; update Fractality"
+        raise ValueError(detail)
+    return method
 
 
 def _read_of_guests(parsed: _Line, found: _FileRecords) -> None:

@@ -10,3 +10,5 @@ def record_lines(records: Mapping[str, Any]) -> Iterator[Mapping[str, Any]]:
     yield from ({"record": each} for each in records["contributions"])
     yield from ({"vote": each} for each in records["votes"])
     yield from ({"moderation": each} for each in records.get("moderation", ()))
+    if "method" in records:
+        yield {"method": records["method"]}

@@ -80,13 +80,13 @@ class PolisTables:
     def _comments(self) -> Iterator[Row]:
         yield (
             *("timestamp", "datetime", "comment-id", "author-id"),
-            *("agrees", "disagrees", "moderated", "comment-body"),
+            *("agrees", "disagrees", "moderated", "comment-body", "is-meta"),
         )
         for number, id_ in enumerate(self._texts):
             count = StanceCount.of(self._opinions.stances.get(id_, {}).values())
             text = _cell(self._opinions.texts[id_].text)
             votes = count.affirm, count.dissent
-            yield *self._time, number, _NO_AUTHOR, *votes, _ACCEPTED, text
+            yield *self._time, number, _NO_AUTHOR, *votes, _ACCEPTED, text, "false"
 
     def _single_votes(self) -> Iterator[Row]:
         yield "timestamp", "datetime", "comment-id", "voter-id", "vote"

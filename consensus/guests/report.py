@@ -8,27 +8,31 @@ Rules of this file:
 3. A report has counts, and no key of a person.
 """
 
-import hashlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from collections.abc import Set as AbstractSet
-from functools import cached_property
+from functools import partial
 from typing import Final
 
 import msgspec
 
 from consensus.guests.sparse_sides import SparseVoteTable
+from consensus.opinions.analysis import METHOD, OpinionGroup, VoteAnalysis
+from consensus.opinions.first_method import FirstAnalysis
+from consensus.opinions.groups import Groups
 from consensus.opinions.report import (
     Opinions,
     ReportBasis,
+    TextResult,
     basis_of_report,
-    is_divided,
-    list_weights,
-    listed_texts,
+    report_hash,
+    text_table,
 )
-from consensus.opinions.sides import Sides, active_voters, sides_of, votes_by_author
+from consensus.opinions.sides import votes_by_author
 from consensus.opinions.stances import Stance, StanceCount, Stances
+from consensus.opinions.verdicts import TextVerdict
 from consensus.records.contribution import Author
 from consensus.records.moderation import GuestAccess, SetGuestRound
+from consensus.rule.invitations import InviteTree
 
 NOT_OPENED: Final = SetGuestRound(
     GuestAccess.LINK, is_open=False, is_report_public=False
@@ -53,9 +57,9 @@ class GuestVotedText(msgspec.Struct, frozen=True):
     members: StanceCount
     guests: StanceCount
     sides: tuple[StanceCount, ...]
-    """Of the larger and of the smaller side; empty without sides."""
+    """Of the two largest groups; empty without groups."""
     divided: bool
-    """Whether one side carries it and the other one rejects it."""
+    """Whether one group carries it and another one rejects it."""
     members_differ: bool
     """Whether the members carry it and the guests reject it, or the reverse."""
 
@@ -96,6 +100,13 @@ class GuestReport(msgspec.Struct, frozen=True):
     common: tuple[GuestVotedText, ...]
     divided: tuple[GuestVotedText, ...]
     hash: str = ""
+    method: int = 1
+    """The version of the rules. With 1, the fields below are empty."""
+    rejected: tuple[GuestVotedText, ...] = ()
+    groups: tuple[OpinionGroup, ...] = ()
+    """The largest first. `sides` has only the first two."""
+    texts: tuple[TextResult, ...] = ()
+    """All texts by verdict, the clearest first; at most 5,000 with too few votes."""
 
 
 class JointOpinions:
@@ -123,66 +134,57 @@ class JointOpinions:
                     self.stances.setdefault(id_, {})[voter] = stance
         self.cast: Final = votes_by_author(self.stances)
         """How many votes each voter has cast."""
+        counted = partial(_counted, members.tree)
+        self._analysis = (
+            VoteAnalysis(self.stances, counted)
+            if members.analysis.method == METHOD
+            else FirstAnalysis(
+                self.stances, counted, partial(SparseVoteTable, self.stances)
+            )
+        )
 
-    @cached_property
-    def sides(self) -> Sides | None:
-        """The two sides, if the votes show any."""
-        return sides_of(SparseVoteTable(self.stances, self._voters))
+    @property
+    def sides(self) -> Groups | None:
+        """The opinion groups, if the votes show any."""
+        return self._analysis.groups or None
 
     def report(self, name: str) -> GuestReport:
         """Return the report of the circle with this name."""
-        common, divided = list_weights(has_sides=self.sides is not None)
+        found = self._analysis
         report = GuestReport(
             name=name,
             question=self.moderation.question,
             description=self.moderation.description,
             access=self._round.access,
             is_open=self._round.is_open,
-            basis=basis_of_report(len(self._voters), self.sides),
+            basis=basis_of_report(found),
             turnout=self._turnout(),
-            common=tuple(map(self._voted, listed_texts(self._groups, common))),
-            divided=tuple(map(self._voted, listed_texts(self._groups, divided))),
+            common=tuple(map(self._voted, found.listed(TextVerdict.COMMON))),
+            divided=tuple(map(self._voted, found.listed(TextVerdict.DIVIDED))),
+            method=found.method,
+            rejected=tuple(map(self._voted, found.listed(TextVerdict.REJECTED))),
+            groups=found.described(),
+            texts=text_table(found, self.texts, self._counts),
         )
-        digest = hashlib.sha256(msgspec.msgpack.encode(report)).hexdigest()
+        digest = report_hash(msgspec.structs.asdict(report))
         return msgspec.structs.replace(report, hash=digest)
 
-    @cached_property
-    def _voters(self) -> list[Author]:
-        return self._counted(active_voters(self.cast))
-
-    @cached_property
-    def _groups(self) -> Mapping[bytes, tuple[StanceCount, ...]]:
-        """By text, the counts of both sides, or the one of all counted voters."""
-        found = {}
-        for id_, on_it in self.stances.items():
-            groups = self.sides or (frozenset(self._counted(sorted(on_it))),)
-            found[id_] = tuple(
-                StanceCount.of(stance for who, stance in on_it.items() if who in group)
-                for group in groups
-            )
-        return found
-
-    def _counted(self, voters: Sequence[Author]) -> list[Author]:
-        """Return all guests, and of the members the first of each branch."""
-        members = (each[1:] for each in voters if each.startswith(MEMBER))
-        counted = [MEMBER + each for each in self._members.tree.first_counted(members)]
-        return counted + [each for each in voters if each.startswith(GUEST)]
+    def _counts(self, id_: bytes) -> tuple[StanceCount, StanceCount]:
+        """Return the votes of the members and of the guests on a text."""
+        on_it = self.stances.get(id_, {}).items()
+        guests = StanceCount.of(stance for who, stance in on_it if who[:1] == GUEST)
+        return self._members.count(id_), guests
 
     def _voted(self, id_: bytes) -> GuestVotedText:
-        on_it = self.stances[id_].items()
-        members, guests = (
-            StanceCount.of(stance for who, stance in on_it if who.startswith(kind))
-            for kind in (MEMBER, GUEST)
-        )
-        sides = () if self.sides is None else self._groups[id_]
+        members, guests = self._counts(id_)
         leads = (members.affirm - members.dissent) * (guests.affirm - guests.dissent)
         return GuestVotedText(
             id=id_.hex(),
             text=self.texts[id_].text,
             members=members,
             guests=guests,
-            sides=sides,
-            divided=is_divided(sides),
+            sides=self._analysis.by_group(id_)[:2],
+            divided=self._analysis.divides_groups(id_),
             members_differ=leads < 0,
         )
 
@@ -200,8 +202,15 @@ class JointOpinions:
             guest_votes=sum(guests),
             codes=len(self.moderation.code_hashes),
             uncounted_guests=len(self._uncounted),
-            sides=tuple(map(_size_of, self.sides or ())),
+            sides=tuple(map(_size_of, self._analysis.groups[:2])),
         )
+
+
+def _counted(tree: InviteTree, voters: Sequence[Author]) -> list[Author]:
+    """Return all guests, and of the members the first of each branch."""
+    members = (each[1:] for each in voters if each.startswith(MEMBER))
+    counted = [MEMBER + each for each in tree.first_counted(members)]
+    return counted + [each for each in voters if each.startswith(GUEST)]
 
 
 def _size_of(side: AbstractSet[Author]) -> SideSize:

@@ -10,16 +10,16 @@ Rules of this file:
 import hashlib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from enum import StrEnum
-from fractions import Fraction
-from functools import cached_property
-from math import prod
-from typing import Final, TypeAlias
+from typing import Any, Final
 
 import msgspec
 
+from consensus.opinions.analysis import METHOD, OpinionGroup, VoteAnalysis
 from consensus.opinions.facets import Facet
-from consensus.opinions.sides import MIN_VOTERS, Sides, VoteTable, sides_of
+from consensus.opinions.first_method import FirstAnalysis
+from consensus.opinions.sides import MIN_VOTERS, VoteTable
 from consensus.opinions.stances import StanceCount, Stances, stances_of
+from consensus.opinions.verdicts import TextVerdict, agreement
 from consensus.records.contribution import Author, Contribution
 from consensus.records.moderation import Moderation
 from consensus.records.vote import Vote
@@ -27,16 +27,14 @@ from consensus.rule.invitations import InviteTree
 from consensus.rule.result import ConsensusNode
 
 MOST_LISTED: Final = 20
-"""How many texts each list of a report has at most, and how many topics."""
-_LEAST: Final = 2
-"""One vote says nothing of a group."""
-_NOT_LISTED: Final = Fraction(0)
+"""How many topics a report has at most."""
+MOST_THIN: Final = 5_000
+"""And how many texts with too few votes."""
 _GUEST: Final = b""
 _UNMODERATED: Final = Moderation()
 _HASHED_IF_SET: Final = frozenset({"question", "description", "hidden", "by_guest"})
 
-ListWeight: TypeAlias = Callable[[Sequence[StanceCount]], Fraction]
-"""Takes the counts of a text by group; returns 0 if it is not to be listed."""
+_OF_METHOD_2: Final = ("method", "rejected", "groups", "texts")
 
 
 class ReportBasis(StrEnum):
@@ -81,11 +79,24 @@ class VotedText(msgspec.Struct, frozen=True):
     votes: StanceCount
     """Of all members."""
     sides: tuple[StanceCount, ...]
-    """Of the larger and of the smaller side; empty without sides."""
+    """Of the two largest groups; empty without groups."""
     divided: bool
-    """Whether one side carries it and the other one rejects it."""
+    """Whether one group carries it and another one rejects it."""
     by_guest: bool = False
     """Whether a guest proposed it. Such a text is in no topic."""
+
+
+class TextResult(msgspec.Struct, frozen=True):
+    """A row of the table of all texts."""
+
+    id: str
+    text: str
+    verdict: TextVerdict
+    members: StanceCount
+    guests: StanceCount | None
+    """Null in a report that counts only members."""
+    groups: tuple[StanceCount, ...]
+    by_guest: bool
 
 
 class ReportedFacet(msgspec.Struct, frozen=True):
@@ -117,7 +128,7 @@ class Turnout(msgspec.Struct, frozen=True):
     """Those with at least 7 votes; at most two of one branch of invitations."""
     topics: int
     sides: tuple[int, ...]
-    """How many counted voters each side has; empty without sides."""
+    """How many counted voters the two largest groups have; empty without groups."""
     hidden: int = 0
     """Texts that a founder has hidden. They and their votes are in no other count."""
 
@@ -128,7 +139,7 @@ class CircleReport(msgspec.Struct, frozen=True):
     basis: ReportBasis
     turnout: Turnout
     common: tuple[VotedText, ...]
-    """Affirmed by most of each side; without sides, by two thirds of its voters."""
+    """Affirmed by most of each group, and by two thirds of all who decided."""
     divided: tuple[VotedText, ...]
     """Carried by one side and rejected by the other; without sides, a third or more of
     those who decided say the opposite of the rest."""
@@ -136,6 +147,13 @@ class CircleReport(msgspec.Struct, frozen=True):
     hash: str = ""
     question: str = ""
     description: str = ""
+    method: int = 1
+    """The version of the rules. With 1, the fields below are empty."""
+    rejected: tuple[VotedText, ...] = ()
+    groups: tuple[OpinionGroup, ...] = ()
+    """The largest first. `sides` has only the first two."""
+    texts: tuple[TextResult, ...] = ()
+    """All texts by verdict, the clearest first; at most 5,000 with too few votes."""
 
 
 def told_text(contribution: Contribution) -> ToldText | None:
@@ -165,6 +183,8 @@ class Opinions:
         votes: Iterable[Vote],
         tree: InviteTree,
         moderation: Moderation = _UNMODERATED,
+        *,
+        method: int = METHOD,
     ) -> None:
         """Count the standing votes of members; `texts` includes hidden ones."""
         told = {each.id: each for each in texts if each is not None}
@@ -179,29 +199,38 @@ class Opinions:
         """What can be voted on: live contributions and guests' texts, unless hidden."""
         self.stances: Final[Stances] = stances_of(votes, self.texts)
         self.tree: Final = tree
-
-    @cached_property
-    def _voters_and_sides(self) -> tuple[int, Sides | None]:
-        """Found only when needed: of a full circle it takes most of a second."""
-        table = VoteTable(self.stances, self.tree)
-        return len(table.voters), sides_of(table)
-
-    @property
-    def _sides(self) -> Sides | None:
-        return self._voters_and_sides[1]
+        stances, counted = self.stances, tree.first_counted
+        self.analysis: Final = (
+            VoteAnalysis(stances, counted)
+            if method == METHOD
+            else FirstAnalysis(stances, counted, lambda _: VoteTable(stances, tree))
+        )
 
     def ranked(self) -> list[bytes]:
         """Return the contributions that have votes, those of most agreement first."""
-        weights = {id_: agreement(self._groups(id_)) for id_ in self.stances}
+        found = self.analysis
+        weights = {
+            id_: agreement(found.by_group(id_) or [found.total(id_)])
+            for id_ in self.stances
+        }
         return sorted(weights, key=lambda id_: (-weights[id_], id_))
+
+    def count(self, id_: bytes) -> StanceCount:
+        """Return the votes of all members on a text."""
+        return StanceCount.of(self.stances.get(id_, {}).values())
 
     def voted(self, id_: bytes) -> VotedText:
         """Return a live contribution with the votes on it."""
-        sides = () if self._sides is None else self._by_side(id_, self._sides)
-        total = StanceCount.of(self.stances.get(id_, {}).values())
+        sides = self.analysis.by_group(id_)[:2]
+        total = self.count(id_)
         told = self.texts[id_]
         return VotedText(
-            id_.hex(), told.text, total, sides, is_divided(sides), told.by_guest
+            id_.hex(),
+            told.text,
+            total,
+            sides,
+            self.analysis.divides_groups(id_),
+            told.by_guest,
         )
 
     def reported(self, facets: Iterable[Facet]) -> tuple[ReportedFacet, ...]:
@@ -219,17 +248,12 @@ class Opinions:
 
         Topics and facets whose label was withdrawn in the meantime are left out.
         """
-        counts = {
-            id_: self._groups(id_)
-            for id_, on_it in self.stances.items()
-            if len(on_it) >= _LEAST
-        }
-        common, divided = list_weights(has_sides=self._sides is not None)
+        found = self.analysis
         report = CircleReport(
-            basis=basis_of_report(*self._voters_and_sides),
+            basis=basis_of_report(found),
             turnout=self._turnout(len(topics)),
-            common=tuple(map(self.voted, listed_texts(counts, common))),
-            divided=tuple(map(self.voted, listed_texts(counts, divided))),
+            common=tuple(map(self.voted, found.listed(TextVerdict.COMMON))),
+            divided=tuple(map(self.voted, found.listed(TextVerdict.DIVIDED))),
             topics=tuple(
                 self._topic(each, facets.get(each.key, ()))
                 for each in listed_topics(topics)
@@ -237,25 +261,13 @@ class Opinions:
             ),
             question=self.moderation.question,
             description=self.moderation.description,
+            method=found.method,
+            rejected=tuple(map(self.voted, found.listed(TextVerdict.REJECTED))),
+            groups=found.described(),
+            texts=text_table(found, self.texts, lambda id_: (self.count(id_), None)),
         )
-        hashed = _without_unset(msgspec.to_builtins(report))
-        digest = hashlib.sha256(msgspec.msgpack.encode(hashed)).hexdigest()
+        digest = report_hash(_without_unset(msgspec.to_builtins(report)))
         return msgspec.structs.replace(report, hash=digest)
-
-    def _groups(self, id_: bytes) -> tuple[StanceCount, ...]:
-        """Return the counts of both sides, or the one count of all counted voters."""
-        if self._sides is not None:
-            return self._by_side(id_, self._sides)
-        on_it = self.stances[id_]
-        counted = self.tree.first_counted(sorted(on_it))
-        return (StanceCount.of(on_it[each] for each in counted),)
-
-    def _by_side(self, id_: bytes, sides: Sides) -> tuple[StanceCount, ...]:
-        on_it = self.stances.get(id_, {}).items()
-        return tuple(
-            StanceCount.of(stance for author, stance in on_it if author in side)
-            for side in sides
-        )
 
     def _topic(self, topic: Topic, facets: Sequence[Facet]) -> ReportedTopic:
         label, inside = self.voted(topic.label_id), self.reported(facets)
@@ -267,14 +279,14 @@ class Opinions:
             texts=len(self.texts),
             voters=len({each for on_it in self.stances.values() for each in on_it}),
             votes=sum(map(len, self.stances.values())),
-            counted_voters=self._voters_and_sides[0],
+            counted_voters=len(self.analysis.voters),
             topics=topics,
-            sides=tuple(map(len, self._sides or ())),
+            sides=tuple(map(len, self.analysis.groups[:2])),
             hidden=len(self.hidden),
         )
 
 
-def _without_unset(value: object) -> object:
+def _without_unset(value: object) -> Any:
     if isinstance(value, dict):
         return {
             name: _without_unset(each)
@@ -286,62 +298,42 @@ def _without_unset(value: object) -> object:
     return value
 
 
-def agreement(groups: Sequence[StanceCount]) -> Fraction:
-    """Return how likely it is that one more voter of each group affirms."""
-    affirm = prod(each.affirm + 1 for each in groups)
-    return Fraction(affirm, prod(each.seen + 2 for each in groups))
-
-
-def basis_of_report(voters: int, sides: Sides | None) -> ReportBasis:
-    """Return what the lists rest on, given the number of counted voters."""
-    if sides is not None:
+def basis_of_report(found: VoteAnalysis) -> ReportBasis:
+    """Return what the lists rest on."""
+    if found.groups:
         return ReportBasis.SIDES
-    return ReportBasis.NO_SIDES if voters >= MIN_VOTERS else ReportBasis.TOO_FEW
-
-
-def list_weights(*, has_sides: bool) -> tuple[ListWeight, ListWeight]:
-    """Return what orders the common ground, and what orders the dividing texts."""
-    return (_common, _gap) if has_sides else (_affirmed, _contested)
-
-
-def listed_texts(
-    counts: Mapping[bytes, Sequence[StanceCount]], weight: ListWeight
-) -> list[bytes]:
-    """Return the ids of the texts of one list, given their counts by group."""
-    weights = ((weight(groups), id_) for id_, groups in counts.items())
-    ranked = sorted((-each, id_) for each, id_ in weights if each)
-    return [id_ for _, id_ in ranked[:MOST_LISTED]]
-
-
-def is_divided(sides: Sequence[StanceCount]) -> bool:
-    """Whether one side carries a text and the other one rejects it."""
-    return bool(sides) and _gap(sides) > 0
-
-
-def _common(sides: Sequence[StanceCount]) -> Fraction:
-    is_common = all(_LEAST <= each.affirm > each.seen - each.affirm for each in sides)
-    return agreement(sides) if is_common else _NOT_LISTED
-
-
-def _gap(sides: Sequence[StanceCount]) -> Fraction:
-    is_carried = any(_LEAST <= each.affirm > each.dissent for each in sides)
-    is_rejected = any(_LEAST <= each.dissent > each.affirm for each in sides)
-    if not (is_carried and is_rejected):
-        return _NOT_LISTED
-    one, other = (Fraction(each.affirm - each.dissent, each.seen + 2) for each in sides)
-    return abs(one - other)
-
-
-def _affirmed(groups: Sequence[StanceCount]) -> Fraction:
-    (count,) = groups
-    is_affirmed = count.affirm > _LEAST and count.affirm > 2 * (
-        count.seen - count.affirm
+    return (
+        ReportBasis.NO_SIDES if len(found.voters) >= MIN_VOTERS else ReportBasis.TOO_FEW
     )
-    return agreement(groups) if is_affirmed else _NOT_LISTED
 
 
-def _contested(groups: Sequence[StanceCount]) -> Fraction:
-    (count,) = groups
-    fewer, more = sorted((count.affirm, count.dissent))
-    is_contested = fewer > 0 and 2 * fewer >= more and fewer + more > _LEAST
-    return Fraction(fewer, count.seen + 2) if is_contested else _NOT_LISTED
+def text_table(
+    found: VoteAnalysis,
+    texts: Mapping[bytes, ToldText],
+    counts: Callable[[bytes], tuple[StanceCount, StanceCount | None]],
+) -> tuple[TextResult, ...]:
+    """Return the table of all texts; `counts` gives the votes of members and guests."""
+    if found.method == 1:
+        return ()
+    lists = {verdict: found.listed(verdict) for verdict in TextVerdict}
+    lists[TextVerdict.TOO_FEW] += sorted(set(texts).difference(*lists.values()))
+    del lists[TextVerdict.TOO_FEW][MOST_THIN:]
+    return tuple(
+        TextResult(
+            id_.hex(),
+            texts[id_].text,
+            verdict,
+            *counts(id_),
+            found.by_group(id_),
+            texts[id_].by_guest,
+        )
+        for verdict, ids in lists.items()
+        for id_ in ids
+    )
+
+
+def report_hash(fields: Mapping[str, object]) -> str:
+    """Return the hash of a report's fields, without those that its method lacks."""
+    left_out = _OF_METHOD_2 if fields["method"] == 1 else ()
+    hashed = {name: each for name, each in fields.items() if name not in left_out}
+    return hashlib.sha256(msgspec.msgpack.encode(hashed)).hexdigest()

@@ -1,11 +1,12 @@
 """Chooses the contributions on which a member's next votes tell most.
 
 Rule: all members get nearly the same order. Votes that are spread thinly over many
-texts would say nothing of any.
+texts would say nothing of any. Guests come in crowds, so each draws an order.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction
+from random import Random
 from typing import Final
 
 from consensus.opinions.report import ToldText
@@ -62,3 +63,14 @@ def worth(count: StanceCount, people: int) -> Fraction:
     clarity = Fraction(decided + 2, count.seen + 2)
     start = Fraction(1, 2) if not count.seen else 2 if count.seen < _FEW else 1
     return people * doubt * clarity * start * _ENOUGH / (_ENOUGH + count.seen)
+
+
+def draw_weight(count: StanceCount) -> float:
+    """Return a text's weight for guests: high if it has few votes, and few passes."""
+    clarity = (count.affirm + count.dissent + 2) / (count.seen + 2)
+    return clarity / (_ENOUGH + count.seen) ** 2
+
+
+def drawn_order(weights: Sequence[float], dice: Random) -> list[int]:
+    """Return the indices of some weights, drawn by weight without replacement."""
+    return sorted(range(len(weights)), key=lambda at: dice.expovariate(weights[at]))

@@ -39,7 +39,7 @@ _CHOICES: Final[Mapping[Stance | None, Choice]] = {
 
 
 class StanceCount(msgspec.Struct, frozen=True):
-    """How many members affirm a contribution, dissent from it, and pass."""
+    """How many people affirm a contribution, dissent from it, and pass."""
 
     affirm: int = 0
     dissent: int = 0
@@ -50,6 +50,14 @@ class StanceCount(msgspec.Struct, frozen=True):
         """Return the count of some stances."""
         counts = Counter(stances)
         return cls(counts[Stance.AFFIRM], counts[Stance.DISSENT], counts[Stance.PASS])
+
+    def __add__(self, other: "StanceCount") -> "StanceCount":
+        """Return the count of both."""
+        return StanceCount(
+            self.affirm + other.affirm,
+            self.dissent + other.dissent,
+            self.passed + other.passed,
+        )
 
     @property
     def seen(self) -> int:

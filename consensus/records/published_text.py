@@ -43,6 +43,11 @@ def check_text(text: str, most_bytes: int = MAX_TEXT_BYTES) -> None:
         raise InvalidRecordError(ContributionFault.TEXT, detail)
 
 
+def fitting_characters(text: str, most_bytes: int = MAX_TEXT_BYTES) -> int:
+    """Return how many of a text's first characters are within a limit of bytes."""
+    return len(text.encode()[:most_bytes].decode(errors="ignore"))
+
+
 def refuse_direction_controls(text: str, field: str) -> None:
     """Raise `InvalidError` naming `field` if a new text or name has such a control."""
     if found := _DIRECTION_CONTROLS.search(text):

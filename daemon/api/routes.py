@@ -31,6 +31,7 @@ from daemon.api.circles import (
     guests,
     moderation,
     opinions,
+    post_lists,
 )
 from daemon.api.devices import (
     devices,
@@ -83,7 +84,14 @@ _DECLARED: Final = (
     *_declared(phones, spaces, sharing),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_declared(
-        circles, contributions, consensus, opinions, moderation, guests, collective
+        circles,
+        contributions,
+        consensus,
+        opinions,
+        moderation,
+        guests,
+        collective,
+        post_lists,
     ),
 )
 _OF_THE_DAEMON: Final = (
@@ -96,7 +104,14 @@ _PERSONAL: Final = (
     *(
         each
         for each in _declared(
-            circles, contributions, consensus, opinions, moderation, guests, collective
+            circles,
+            contributions,
+            consensus,
+            opinions,
+            moderation,
+            guests,
+            collective,
+            post_lists,
         )
         if each.method != "GET"
     ),

@@ -4,9 +4,11 @@ Rule: people's texts stay text, whatever program shows the Markdown.
 """
 
 import re
-from collections.abc import Callable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterator, Sequence
 from typing import Final
 
+from crdt.errors import ConflictError
 from daemon.cli.text import many, safe_line
 from daemon.client import Document
 
@@ -20,19 +22,39 @@ TALLIES: Final = {
     ),
     "no_sides": f"The votes show no distinct opinion groups beyond chance. {_TALLY}",
 }
-_LISTS_OF_SIDES: Final = (
-    ("Common ground", "In each group, most of those who voted on it agree."),
-    ("Divisive posts", "One group agrees, and the other disagrees."),
+WITHOUT_GUESTS: Final = (
+    "This counts only members' votes. Founders, and all members once it is public, get"
+    " the report with guests' votes by: fractality guests report"
 )
-_LISTS_OF_TALLY: Final = (
-    ("Most agreed", "At least three agree, and more than two thirds of all who voted."),
-    ("Contested", "Not counting passes, at least a third voted against the rest."),
+_NAMES: Final = "ABCDE"
+_VERDICTS: Final = {
+    "common": "Common ground",
+    "rejected": "Rejected",
+    "divided": "Divisive",
+    "mixed": "No clear result",
+    "too_few": "Too few votes",
+}
+_WITH_GROUPS: Final = {
+    "common": "Each group agrees, and so do more than two thirds of all who decided.",
+    "rejected": (
+        "Each group disagrees, and so do more than two thirds of all who decided."
+    ),
+    "divided": "One group agrees, and another disagrees.",
+}
+_WITHOUT_GROUPS: Final = {
+    "common": "More than two thirds of those who decided agree.",
+    "rejected": "More than two thirds of those who decided disagree.",
+    "divided": "Not counting passes, at least a third voted against the rest.",
+}
+_CONFIDENCE: Final = (
+    "A majority is claimed only with 90 % confidence. The report speaks for those who"
+    " voted, who need not be representative."
 )
 
 
-def markdown_of(name: str, report: Document) -> str:
+def markdown_of(name: str, report: Document, *, has_guests: bool = False) -> str:
     """Return the report of the circle with this name."""
-    return "\n".join(_lines(name, report)) + "\n"
+    return "\n".join(_lines(name, report, has_guests=has_guests)) + "\n"
 
 
 def votes_in_words(votes: Document) -> str:
@@ -63,32 +85,102 @@ def hidden_lines(report: Document) -> Iterator[str]:
         yield f"A founder has hidden {many(hidden, 'more text')}.\n"
 
 
-def list_lines(
-    report: Document, counts: Callable[[Document], list[str]]
-) -> Iterator[str]:
-    """Yield both lists; `counts` words the votes on a text, apart from its sides."""
-    titles = _LISTS_OF_SIDES if report["turnout"]["sides"] else _LISTS_OF_TALLY
-    for (title, meaning), part in zip(titles, ("common", "divided"), strict=True):
-        yield f"\n## {title}\n\n{meaning}\n"
-        yield from _listed(report[part], counts)
+def result_lines(report: Document) -> Iterator[str]:
+    """Yield the groups, the lists and the table of all texts."""
+    if "texts" not in report:
+        message = "The running daemon is an older version. Restart it for this report."
+        raise ConflictError(message)
+    groups, texts = report["groups"], report["texts"]
+    yield f"{_CONFIDENCE}\n"
+    yield from _group_lines(report) if groups else [TALLIES[report["basis"]]]
+    for verdict, meaning in (_WITH_GROUPS if groups else _WITHOUT_GROUPS).items():
+        yield f"\n## {_VERDICTS[verdict]}\n\n{meaning}\n"
+        yield from _listed([each for each in texts if each["verdict"] == verdict])
+    yield "\n## All posts\n"
+    counts = Counter(each["verdict"] for each in texts)
+    unlisted = report["turnout"]["texts"] - len(texts)
+    counts["too_few"] += unlisted
+    yield " ".join(f"{name}: {counts[each]:,}." for each, name in _VERDICTS.items())
+    if texts:
+        yield "Votes are given as for / against / passed.\n"
+        yield from _table(texts)
+    if unlisted:
+        yield f"\nNot listed: {many(unlisted, 'more post')} with too few votes."
+
+
+def _group_lines(report: Document) -> Iterator[str]:
+    texts = {each["id"]: each for each in report["texts"]}
+    yield (
+        f"## Opinion groups\n\nThe votes show {len(report['groups'])} opinion groups,"
+        " which may be parts of a spectrum. Who is in which group is not shown. People"
+        " with fewer than 7 votes are in no group, but count in the totals."
+    )
+    for at, group in enumerate(report["groups"]):
+        yield f"\n**Group {_NAMES[at]}**, {_people(group['people'])}, stands out on:\n"
+        for each in filter(None, map(texts.get, group["distinctive"])):
+            votes = each["groups"][at]
+            stance = "Agrees" if _lead(votes) > 0 else "Disagrees"
+            yield f"- {stance}: “{_text(each['text'])}” ({votes_in_words(votes)})"
+
+
+def _listed(texts: Sequence[Document]) -> Iterator[str]:
+    if not texts:
+        yield "Nothing yet."
+    for number, each in enumerate(texts, start=1):
+        parts = [f"{who}: {votes_in_words(x)}" for who, x in _counts(each).items()]
+        if each["guests"] and _lead(each["guests"]) * _lead(each["members"]) < 0:
+            parts.append("**The members who voted see this differently**")
+        if each["by_guest"]:
+            parts.append("Proposed by a guest")
+        yield f"{number}. “{_text(each['text'])}”  "
+        yield f"{' ' * len(f'{number}. ')}{'. '.join(parts)}."
+
+
+def _table(texts: Sequence[Document]) -> Iterator[str]:
+    head = ["Post", "Result", *_counts(texts[0])]
+    yield f"| {' | '.join(head)} |"
+    yield "|" + "---|" * len(head)
+    for each in texts:
+        votes = map(short_votes, _counts(each).values())
+        cells = f"“{_text(each['text'])}”", _VERDICTS[each["verdict"]], *votes
+        yield f"| {' | '.join(cells)} |"
+
+
+def short_votes(votes: Document) -> str:
+    """Return a count of votes for a table: for, against and passed."""
+    return f"{votes['affirm']} / {votes['dissent']} / {votes['passed']}"
+
+
+def _counts(text: Document) -> dict[str, Document]:
+    """Return the votes on a text by whom they count."""
+    found = {"Members": text["members"], "Guests": text["guests"]}
+    found |= {f"Group {_NAMES[at]}": each for at, each in enumerate(text["groups"])}
+    return {who: votes for who, votes in found.items() if votes is not None}
+
+
+def _lead(votes: Document) -> int:
+    return int(votes["affirm"] - votes["dissent"])
 
 
 def hash_line(report: Document) -> str:
     """Return the last line of a report."""
-    return f"\nHash of this report: `{safe_line(report['hash'])}`"
+    digest = safe_line(report["hash"])
+    return f"\nMethod {report['method']:d}. Hash of this report: `{digest}`"
 
 
-def _lines(name: str, report: Document) -> Iterator[str]:
+def _lines(name: str, report: Document, *, has_guests: bool) -> Iterator[str]:
     turnout = report["turnout"]
     yield from title_lines(name, report)
     yield (
         f"{_people(turnout['authors'])} published"
         f" {many(turnout['texts'], 'post')}."
-        f" {_people(turnout['voters'])} cast {many(turnout['votes'], 'vote')}.\n"
+        f" {many(turnout['voters'], 'member')} cast"
+        f" {many(turnout['votes'], 'vote')}.\n"
     )
     yield from hidden_lines(report)
-    yield _basis(report)
-    yield from list_lines(report, lambda x: [votes_in_words(x["votes"]).capitalize()])
+    if has_guests:
+        yield f"{WITHOUT_GUESTS}\n"
+    yield from result_lines(report)
     yield "\n## Topics\n"
     yield ("Topics group similar posts. Only the votes show what people think.\n")
     for topic in report["topics"]:
@@ -98,32 +190,6 @@ def _lines(name: str, report: Document) -> Iterator[str]:
     elif more := turnout["topics"] - len(report["topics"]):
         yield f"\nNot listed: {many(more, 'smaller topic')}."
     yield hash_line(report)
-
-
-def _basis(report: Document) -> str:
-    if report["basis"] != "sides":
-        return TALLIES[report["basis"]]
-    larger, smaller = report["turnout"]["sides"]
-    return (
-        f"The votes show two opinion groups: A with {larger} people, and B with"
-        f" {smaller}. Who is in which group is not shown. People with fewer than 7"
-        " votes are in no group, and at most two per invitation branch count."
-    )
-
-
-def _listed(
-    texts: Sequence[Document], counts: Callable[[Document], list[str]]
-) -> Iterator[str]:
-    if not texts:
-        yield "Nothing yet."
-    for number, each in enumerate(texts, start=1):
-        sides = zip("AB", each["sides"], strict=False)
-        parts = counts(each)
-        parts += (f"Group {name}: {votes_in_words(votes)}" for name, votes in sides)
-        if each.get("by_guest"):
-            parts.append("Proposed by a guest")
-        yield f"{number}. “{_text(each['text'])}”  "
-        yield f"{' ' * len(f'{number}. ')}{'. '.join(parts)}."
 
 
 def _topic(topic: Document) -> Iterator[str]:
@@ -136,8 +202,8 @@ def _group(group: Document) -> str:
     label = group["label"]
     mark = " **Divided.**" if label["divided"] else ""
     return (
-        f"“{_text(label['text'])}” {_people(group['people'])} posted about it. On this"
-        f" post: {votes_in_words(label['votes'])}.{mark}"
+        f"“{_text(label['text'])}” {_people(group['people'])} posted about it."
+        f" Members on this post: {votes_in_words(label['votes'])}.{mark}"
     )
 
 

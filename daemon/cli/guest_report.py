@@ -7,12 +7,10 @@ from collections.abc import Iterator
 from typing import Final
 
 from daemon.cli.circle_report import (
-    TALLIES,
     hash_line,
     hidden_lines,
-    list_lines,
+    result_lines,
     title_lines,
-    votes_in_words,
 )
 from daemon.cli.text import many
 from daemon.client import Document
@@ -37,8 +35,7 @@ def _lines(report: Document) -> Iterator[str]:
     )
     yield _access(report) + "\n"
     yield from hidden_lines(report)
-    yield _basis(report)
-    yield from list_lines(report, _counts)
+    yield from result_lines(report)
     yield hash_line(report)
 
 
@@ -52,26 +49,3 @@ def _access(report: Document) -> str:
     if uncounted := turnout["uncounted_guests"]:
         said += f" Not counted: {many(uncounted, 'guest')} who voted without one."
     return said
-
-
-def _basis(report: Document) -> str:
-    if report["basis"] != "sides":
-        return TALLIES[report["basis"]]
-    larger, smaller = (
-        f"{many(each['members'], 'member')} and {many(each['guests'], 'guest')}"
-        for each in report["turnout"]["sides"]
-    )
-    return (
-        f"The votes show two opinion groups: A with {larger}, and B with {smaller}."
-        " People with fewer than 7 votes are in no group."
-    )
-
-
-def _counts(text: Document) -> list[str]:
-    parts = [
-        f"Members: {votes_in_words(text['members'])}",
-        f"Guests: {votes_in_words(text['guests'])}",
-    ]
-    if text["members_differ"]:
-        parts.append("**The members who voted see this differently**")
-    return parts

@@ -24,6 +24,7 @@ PERSONS: Final = tuple(SAID_TOGETHER)
 OWNERS_OF_TWO: Final = ("Ada", "Chloe")
 CUT_OFF: Final = ("Chloe", "Dario")
 CIRCLE: Final = "The old mill"
+_QUESTION: Final = "A demo with made-up people: what should become of the old mill?"
 PAUSE_SECONDS: Final = 0.15
 """Pause between two statements, so that people can read them."""
 _REFRESH_SECONDS: Final = 0.4
@@ -68,6 +69,14 @@ class Story:
         """Return the report of the circle, after a run."""
         return self._report_of(self._main[PERSONS[0]])
 
+    def report_address(self) -> str:
+        """Return an address that signs a browser in, and shows the report."""
+        client = self._main[PERSONS[0]].client
+        code = client.call("POST", "/v1/sessions")["code"]
+        return (
+            f"http://127.0.0.1:{client.port}/#open={code}/circles/{self._circle}/report"
+        )
+
     def _begin(self) -> None:
         self._screen.begin_part("Four people start six devices; two people have two")
         laptops = [
@@ -108,7 +117,11 @@ class Story:
             f"{founder} founds the circle '{CIRCLE}' and invites the others"
         )
         client = self._main[founder].client
-        made = client.call("POST", "/v1/circles", {"name": CIRCLE, "alias": founder})
+        made = client.call(
+            "POST",
+            "/v1/circles",
+            {"name": CIRCLE, "alias": founder, "question": _QUESTION},
+        )
         circle = self._circle = str(made["id"])
         for person in others:
             invite = client.call("POST", f"/v1/circles/{circle}/invites", {})

@@ -33,8 +33,8 @@ def votes(node: CollectiveNode, affirm: int, dissent: int) -> str:
     if not node.label_circles:  # release 0.5.0 stored sums over different texts
         return "Votes are being counted again."
     if not (affirm or dissent):
-        return "No votes on this post."
-    return f"Votes on this post: {affirm:,} for, {dissent:,} against."
+        return "No member has voted on this post."
+    return f"Votes of members on this post: {affirm:,} for, {dissent:,} against."
 
 
 def removals(takedowns: Takedowns) -> str:

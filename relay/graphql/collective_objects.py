@@ -93,12 +93,12 @@ class CollectiveNodeObject:
         " person in two circles counts twice."
     )
     affirm: int = strawberry.field(
-        description="Votes for exactly the text of `label`, in the circles that"
-        " have this text. Votes on other texts are in `holders`."
+        description="Members' votes for exactly the text of `label`, in the"
+        " circles that have this text. Votes on other texts are in `holders`."
     )
     dissent: int = strawberry.field(
-        description="Votes against exactly the text of `label`, in the circles that"
-        " have this text. Votes on other texts are in `holders`."
+        description="Members' votes against exactly the text of `label`, in the"
+        " circles that have this text. Votes on other texts are in `holders`."
     )
     changed_at: datetime
     placed: strawberry.Private[CellNode]

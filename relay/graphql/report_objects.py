@@ -4,7 +4,7 @@ from typing import Self
 
 import strawberry
 
-from consensus.opinions.report import CircleReport, ReportedTopic, VotedText
+from consensus.opinions.report import CircleReport, ReportedTopic, TextResult, VotedText
 from consensus.opinions.stances import StanceCount
 
 
@@ -31,7 +31,9 @@ class VotedTextObject:
     id: str = strawberry.field(description="As members' devices name it.")
     text: str
     votes: VotesObject
-    sides: list[VotesObject] = strawberry.field(description="The larger side first.")
+    sides: list[VotesObject] = strawberry.field(
+        description="Of the two largest groups."
+    )
     divided: bool = strawberry.field(description="One side is for it, one against.")
     by_guest: bool = strawberry.field(description="A guest proposed it.")
 
@@ -46,6 +48,40 @@ class VotedTextObject:
             divided=found.divided,
             by_guest=found.by_guest,
         )
+
+
+@strawberry.type(name="TextResult")
+class TextResultObject:
+    """A row of the table of all texts."""
+
+    id: str
+    text: str
+    verdict: str = strawberry.field(
+        description="common, rejected, divided, mixed or too_few"
+    )
+    members: VotesObject
+    groups: list[VotesObject] = strawberry.field(description="The largest group first.")
+
+    @classmethod
+    def of(cls, found: TextResult) -> Self:
+        """Return the object for a row."""
+        return cls(
+            id=found.id,
+            text=found.text,
+            verdict=found.verdict.value,
+            members=VotesObject.of(found.members),
+            groups=[*map(VotesObject.of, found.groups)],
+        )
+
+
+@strawberry.type(name="OpinionGroup")
+class OpinionGroupObject:
+    """Members who vote alike."""
+
+    people: int = strawberry.field(description="Members in it.")
+    distinctive: tuple[str, ...] = strawberry.field(
+        description="The ids of the texts that set it apart most."
+    )
 
 
 @strawberry.type(name="Facet")
@@ -98,14 +134,16 @@ class TurnoutObject:
         description="Texts of members and guests that are not withdrawn or hidden."
     )
     voters: int = strawberry.field(description="Members who have voted on a text.")
-    votes: int = strawberry.field(description="Votes on texts, including passes.")
+    votes: int = strawberry.field(
+        description="Members' votes on texts, including passes."
+    )
     counted_voters: int = strawberry.field(
         description="Voters with at least 7 votes; at most two of one invitation"
         " branch."
     )
     topics: int = strawberry.field(description="Consensus nodes.")
     sides: tuple[int, ...] = strawberry.field(
-        description="Counted voters on each side; empty without sides."
+        description="Counted voters in the two largest groups; empty without groups."
     )
     hidden: int = strawberry.field(
         description="Texts that a founder has hidden. They and their votes are in no"
@@ -125,6 +163,14 @@ class ReportObject:
     turnout: TurnoutObject
     common: list[VotedTextObject]
     divided: list[VotedTextObject]
+    rejected: list[VotedTextObject]
+    groups: list[OpinionGroupObject]
+    texts: list[TextResultObject] = strawberry.field(
+        description="All texts; at most 5,000 of those with too few votes."
+    )
+    method: int = strawberry.field(
+        description="The version of the rules. Only members' votes count, not guests'."
+    )
     topics: list[TopicObject]
     hash: str = strawberry.field(
         description="Members' devices with the same records have the same."
@@ -142,5 +188,12 @@ class ReportObject:
             common=[*map(VotedTextObject.of, found.common)],
             divided=[*map(VotedTextObject.of, found.divided)],
             topics=[*map(TopicObject.of, found.topics)],
+            rejected=[*map(VotedTextObject.of, found.rejected)],
+            groups=[
+                OpinionGroupObject(people=x.people, distinctive=x.distinctive)
+                for x in found.groups
+            ],
+            texts=[*map(TextResultObject.of, found.texts)],
+            method=found.method,
             hash=found.hash,
         )

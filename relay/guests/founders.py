@@ -6,13 +6,16 @@ from typing import Final
 import msgspec
 
 from consensus.guests.access import link_of
+from consensus.opinions.analysis import METHOD
 from crdt.errors import ForgedError
 from crdt.keys.crypto import Domain, verify_signature
 from relay.guests import reading
 from relay.guests.guests import Guests
+from relay.guests.held_round import HeldRound, RoundView
 from relay.guests.refusals import GuestRefusedError
 from transport.relay.greeting import RefusalCause
 from transport.relay.guest_messages import (
+    REPORT_PART_BYTES,
     AskChallenge,
     AskGuestReport,
     AskGuestVotes,
@@ -38,6 +41,7 @@ class FounderVisit:
         self._link = link_of(founding)
         self._challenge = os.urandom(_CHALLENGE_BYTES)
         self._author: bytes | None = None
+        self._report = b""
 
     async def answer(self, request: FounderRequest) -> SharingAnswer:
         """Do what a request asks for. Raises `NotFoundError` or `StoreError`."""
@@ -51,10 +55,10 @@ class FounderVisit:
                 return FounderChallenge(self._challenge)
             case ProveFounder(author, signature) if author in view.records.founders:
                 return self._prove(author, signature, held.circle)
+            case AskGuestReport():
+                return await self._report_part(request, held, view)
             case _ if self._author not in view.records.founders:
                 return _REFUSED
-            case AskGuestReport():
-                return GuestReportHeld(msgspec.json.encode(await held.report(view)))
             case AskProposals(dropped):
                 if dropped:
                     await self._guests.drop(held.circle, dropped)
@@ -69,6 +73,27 @@ class FounderVisit:
                 return GuestVotesHeld(tuple(votes))
             case _:
                 return _REFUSED
+
+    async def _report_part(
+        self, request: AskGuestReport, held: HeldRound, view: RoundView
+    ) -> SharingAnswer:
+        """Answer a founder, or anyone with what the link shows."""
+        if request.part == 0:
+            if self._author in view.records.founders:
+                report = await held.report(view, method=min(request.method, METHOD))
+            else:
+                try:
+                    report = await self._guests.public_report(self._link)
+                except GuestRefusedError:
+                    return _REFUSED
+            self._report = msgspec.json.encode(report)
+        starts = range(0, len(self._report), REPORT_PART_BYTES)
+        if request.part >= len(starts):
+            return _REFUSED
+        start = starts[request.part]
+        return GuestReportHeld(
+            self._report[start : start + REPORT_PART_BYTES], len(starts)
+        )
 
     def _prove(self, author: bytes, signature: bytes, circle: bytes) -> SharingAnswer:
         try:

@@ -42,8 +42,6 @@ from relay.guests.writing import (
 from relay.open_circles.open_circles import OpenCircles
 from transport.lifetime import RunningPart
 
-MAX_LISTED: Final = 2_000
-"""Texts that a guest can get."""
 PUBLIC_REPORT_MS: Final = 30_000
 """How old the votes in the public report of an open round may be."""
 AT_ONCE: Final = 16
@@ -140,7 +138,7 @@ class Guests(RunningPart):
             is_open=settings.is_open,
             is_report_public=settings.is_report_public,
             texts=[ListedText(each.id.hex(), each.text) for each in texts[:limit]],
-            total=min(len(texts), MAX_LISTED),
+            total=len(texts),
         )
 
     async def vote(self, link: str, items: Sequence[bytes]) -> list[bytes]:
@@ -149,6 +147,14 @@ class Guests(RunningPart):
         async with self._turns:
             votes = await _verified(found.round_id, items)
             return await self._store_votes(link, votes)
+
+    async def receipts(self, link: str, guest: Author) -> reading.GuestReceipts:
+        """Return what the relay has of a guest, who sends again what is missing."""
+        found = await self._find(link)
+        async with self._turns:
+            return await self.reader.read(
+                reading.read_receipts, found.held.circle, guest
+            )
 
     async def use_code(self, link: str, guest: Author, code: str) -> None:
         """Let a guest vote by a one-time code, which nobody else can use afterwards."""

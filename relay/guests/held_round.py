@@ -8,14 +8,16 @@ import asyncio
 import math
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Executor
+from random import Random
 from typing import Any, Final, TypeVar
 
 import msgspec
 
 from consensus.guests.access import round_id
 from consensus.guests.report import GuestReport, JointOpinions
+from consensus.opinions.analysis import METHOD
 from consensus.opinions.report import Opinions, ToldText
-from consensus.opinions.rounds import ranked_texts
+from consensus.opinions.rounds import draw_weight, drawn_order, ranked_texts
 from consensus.opinions.stances import StanceCount
 from consensus.records.moderation import Moderation
 from consensus.records.vote import Vote
@@ -31,6 +33,8 @@ from relay.open_circles.reporting import read_texts, read_topics
 
 Found = TypeVar("Found")
 
+MAX_LISTED: Final = 2_000
+"""Texts that a guest can get."""
 FRESH_MS: Final = 1_000
 ORDER_MS: Final = 5_000
 """How old the counts may be by which the texts are ordered."""
@@ -75,11 +79,15 @@ class RoundView(msgspec.Struct, frozen=True):
     contributions: Sequence[ToldText]
     texts: Mapping[bytes, ToldText]
 
-    def opinions(self) -> Opinions:
+    def opinions(self, method: int = METHOD) -> Opinions:
         """Count the votes of the members."""
         records = self.records
         return Opinions(
-            self.contributions, records.votes, records.tree, records.moderation
+            self.contributions,
+            records.votes,
+            records.tree,
+            records.moderation,
+            method=method,
         )
 
 
@@ -100,8 +108,9 @@ class HeldRound:
         self._view: RoundView | None = None
         self._checked_ms = -math.inf
         self._viewing, self._ordering = asyncio.Lock(), asyncio.Lock()
-        self._order: tuple[_Made, Sequence[ToldText]] = _Made(), ()
-        self._report: tuple[_Made, GuestReport] | None = None
+        self._order: tuple[_Made, Sequence[ToldText], Sequence[float]] = _Made(), (), ()
+        self._dice = Random()  # noqa: S311  # the order is no secret
+        self._reports: dict[int, tuple[_Made, GuestReport]] = {}
 
     async def view(self, max_age_ms: int = FRESH_MS) -> RoundView:
         """Return the circle as it was at most so long before the call."""
@@ -114,35 +123,37 @@ class HeldRound:
             return self._view
 
     async def order(self, view: RoundView) -> Sequence[ToldText]:
-        """Return the texts, first those on which one more vote tells most."""
+        """Return the texts in an order that is drawn by weight for one guest."""
         async with self._ordering:
             if not self._is_recent(self._order[0], view, ORDER_MS):
                 read = self._deps.reader.read
                 counts = await read(reading.count_votes, self.circle)
                 topics = await read(read_topics, self.circle)
                 people = {each.label_id: each.people for each in topics}
-                texts = await self._deps.compute(_ordered, view, counts, people)
+                weighted = await self._deps.compute(_weighted, view, counts, people)
                 made = _Made(self._deps.steady_ms(), view.records.text_sums)
-                self._order = made, texts
-            return self._order[1]
+                self._order = made, *weighted
+        _, texts, weights = self._order
+        return [texts[at] for at in drawn_order(weights, self._dice)]
 
-    async def report(self, view: RoundView, max_age_ms: int = 0) -> GuestReport:
+    async def report(
+        self, view: RoundView, max_age_ms: int = 0, method: int = METHOD
+    ) -> GuestReport:
         """Return the report; votes younger than `max_age_ms` may be missing."""
-        deps = self._deps
-        if self._report and self._is_recent(self._report[0], view, max_age_ms):
-            return self._report[1]
+        deps, known = self._deps, self._reports.get(method)
+        if known and self._is_recent(known[0], view, max_age_ms):
+            return known[1]
         async with deps.reporting:
             stamp = await deps.reader.read(reading.read_stamp, self.circle)
-            votes = view.records.revision, stamp
-            if self._report is None or not (
-                self._report[0].votes == votes
-                or self._is_recent(self._report[0], view, max_age_ms)
+            votes, known = (view.records.revision, stamp), self._reports.get(method)
+            if known is None or not (
+                known[0].votes == votes or self._is_recent(known[0], view, max_age_ms)
             ):
                 packed = await deps.reader.read(reading.read_votes, self.circle)
-                report = await deps.compute(_reported, view, packed)
+                report = await deps.compute(_reported, view, packed, method)
                 made = _Made(deps.steady_ms(), view.records.text_sums, votes)
-                self._report = made, report
-            return self._report[1]
+                known = self._reports[method] = made, report
+            return known[1]
 
     def _is_recent(self, made: _Made, view: RoundView, max_age_ms: int) -> bool:
         is_young = self._deps.steady_ms() - made.at_ms < max_age_ms
@@ -175,21 +186,21 @@ def _records_of(held: HeldCircle) -> _Records:
     )
 
 
-def _ordered(
+def _weighted(
     view: RoundView, of_guests: Mapping[bytes, StanceCount], people: Mapping[bytes, int]
-) -> list[ToldText]:
-    counts = dict(of_guests)
-    for id_, on_it in view.opinions().stances.items():
-        own, other = StanceCount.of(on_it.values()), counts.get(id_, StanceCount())
-        counts[id_] = StanceCount(
-            own.affirm + other.affirm,
-            own.dissent + other.dissent,
-            own.passed + other.passed,
-        )
-    return [view.texts[id_] for id_ in ranked_texts(view.texts, counts, people)]
+) -> tuple[list[ToldText], list[float]]:
+    """Return the texts that guests get, and their weights."""
+    members = view.opinions()
+    counts = {
+        id_: members.count(id_) + of_guests.get(id_, StanceCount())
+        for id_ in view.texts
+    }
+    ids = ranked_texts(view.texts, counts, people)[:MAX_LISTED]
+    weights = [people.get(id_, 1) * draw_weight(counts[id_]) for id_ in ids]
+    return [view.texts[id_] for id_ in ids], weights
 
 
-def _reported(view: RoundView, packed: reading.PackedVotes) -> GuestReport:
+def _reported(view: RoundView, packed: reading.PackedVotes, method: int) -> GuestReport:
     moderation = view.records.moderation
     guests = packed.unpacked(moderation.code_hashes)
-    return JointOpinions(view.opinions(), guests).report(view.records.name)
+    return JointOpinions(view.opinions(method), guests).report(view.records.name)

@@ -41,6 +41,28 @@ class PackedVotes(msgspec.Struct, frozen=True):
         return GuestStances(stances, with_code)
 
 
+class GuestReceipts(msgspec.Struct, frozen=True):
+    """What a relay has of one guest."""
+
+    has_code: bool
+    sequences: dict[str, int]
+    """Of the votes and withdrawals, by the ids of their texts."""
+
+
+async def read_receipts(
+    connection: PostgresConnection, circle: CircleId, guest: Author
+) -> GuestReceipts:
+    """Return which votes of a guest are stored, without their stances."""
+    of_guest = "WHERE circle_id = $1 AND guest_id = $2"
+    code = await connection.fetchval(
+        f"SELECT code_hash FROM guest {of_guest}", circle, guest
+    )
+    rows = await connection.fetch(
+        f"SELECT text_id, sequence FROM guest_vote {of_guest}", circle, guest
+    )
+    return GuestReceipts(code is not None, {id_.hex(): at for id_, at in rows})
+
+
 async def find_circle(connection: PostgresConnection, link: str) -> CircleId | None:
     """Return the circle whose guests have this link."""
     found: CircleId | None = await connection.fetchval(

@@ -18,7 +18,7 @@ class GuestFault(Enum):
     INVALID = HTTPStatus.BAD_REQUEST, "The request is malformed, or wrongly signed."
     INVALID_TEXT = (
         HTTPStatus.BAD_REQUEST,
-        "A text is one line of at most 280 bytes, without control characters.",
+        "A text is one line of up to 280 Latin characters, without control characters.",
     )
     TOO_MANY_PROPOSALS = HTTPStatus.CONFLICT, "You cannot propose more texts."
     FULL = HTTPStatus.CONFLICT, "This round has reached its limit."

@@ -17,7 +17,8 @@ from aiohttp import web
 from consensus.guests.access import LINK_PATTERN
 from crdt.confidential import Confidential
 from crdt.errors import NotFoundError, StoreError
-from relay.guests.guests import MAX_LISTED, Guests
+from relay.guests.guests import Guests
+from relay.guests.held_round import MAX_LISTED
 from relay.guests.refusals import GuestFault, GuestRefusedError
 from relay.server.web import Routes, visitor_address
 from transport.rate_limit import TokenBucket, TokenBuckets
@@ -49,6 +50,10 @@ Body = TypeVar("Body")
 
 class _Votes(msgspec.Struct, frozen=True):
     votes: Annotated[list[_Hex], msgspec.Meta(min_length=1, max_length=MAX_SENT_VOTES)]
+
+
+class _Guest(msgspec.Struct, frozen=True):
+    guest: _Key
 
 
 class _Code(Confidential, frozen=True):
@@ -85,6 +90,7 @@ class GuestWeb:
             web.get(path, self._limited(self._describe)),
             web.get(f"{path}/report", self._limited(self._report)),
             web.post(f"{path}/votes", self._limited(self._vote)),
+            web.post(f"{path}/receipts", self._limited(self._receipts)),
             web.post(f"{path}/codes", self._limited(self._use_code)),
             web.post(f"{path}/proposals", self._limited(self._propose)),
         ]
@@ -105,6 +111,10 @@ class GuestWeb:
         self._take(request, len(votes) - 1)
         gone = await self._guests.vote(link, [*map(bytes.fromhex, votes)])
         return {"gone": [each.hex() for each in gone]}
+
+    async def _receipts(self, request: web.Request, link: str) -> object:
+        body = await _body(request, _Guest)
+        return await self._guests.receipts(link, bytes.fromhex(body.guest))
 
     async def _use_code(self, request: web.Request, link: str) -> None:
         body = await _body(request, _Code)

@@ -133,10 +133,13 @@ def test_a_round_with_guests_goes_on(kept):
         assert restored.returncode == 0, restored.stderr
         relay.start("--open-circles", f"--port={then['port']}")
         park = RoundAt(then["url"])
-        assert like(park.ask()[1], then["shown"]) == then["shown"]
+        shown = park.ask()[1]
+        shown["texts"].sort(key=then["shown"]["texts"].index)  # each guest draws
+        assert like(shown, then["shown"]) == then["shown"]
         desk = TODAY.serve(ending, kept.copy("desk"))
-        for name in ("report", "proposals"):
-            assert like(desk.api.get(f"{GUESTS}/{name}"), then[name]) == then[name]
+        for name, query in (("report", "?method=1"), ("proposals", "")):
+            found = desk.api.get(f"{GUESTS}/{name}{query}")
+            assert like(found, then[name]) == then[name]
 
         guest = park.guest()
         assert park.use_code(guest, then["codes"][0]) == "used_code"

@@ -95,14 +95,13 @@ def test_a_question_is_asked(browser, town):
         assert barriers(page) == []
         press(page, "Save")
         expect(page.get_by_role("heading", level=1)).to_have_text(QUESTION)
-        for text in TEXTS:
-            page.get_by_role("textbox", name="New post").fill(text)
-            press(page, "Add post…")
-            expect(page.get_by_role("dialog")).to_contain_text(QUESTION + DESCRIPTION)
-            expect(page.get_by_role("dialog")).to_contain_text("anybody with a link")
-            keep_picture(page, "founder-tell")
-            press(page, "Publish post")
-            expect(page.get_by_role("dialog")).to_be_hidden()
+        page.get_by_role("textbox", name="New post").fill("\n".join(TEXTS))
+        press(page, "Add posts…")
+        expect(page.get_by_role("dialog")).to_contain_text(QUESTION + DESCRIPTION)
+        expect(page.get_by_role("dialog")).to_contain_text("anybody with a link")
+        keep_picture(page, "founder-tell")
+        press(page, "Publish all")
+        expect(page.get_by_role("dialog")).to_be_hidden()
         press(page, "Open the round")
         says(page, "The round is open.")
 
@@ -245,6 +244,7 @@ def test_codes_are_printed_as_slips(browser, town):
         url = downloaded(page, "Save as a file").read_text().split()[1]
 
     with as_guest(browser, url) as page:
+        tap(page, "Continue")
         tap(page, "I agree")
         says(page, "1 vote saved.")
 

@@ -5,6 +5,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import expect
 
+from consensus.opinions.stances import Stance
 from daemon.api.page import SITE
 from tests.page.guest_rounds import (
     QUESTION,
@@ -140,7 +141,10 @@ def test_a_code_admits_one_browser(browser, town):
     """From the address, which then loses it, or typed in any way."""
     round_ = opened_round(*town, access="codes")
     first, second = round_.ask("POST", "guests/codes", {"count": 2})["items"]
+    with as_guest(browser, first["url"]) as preview:  # it does not use the code up
+        expect(preview.get_by_role("textbox")).to_have_value(first["code"])
     with as_guest(browser, first["url"]) as page:
+        tap(page, "Continue")
         tap(page, "I agree")
         says(page, "1 vote saved.")
         assert page.url == round_.at.url
@@ -148,6 +152,7 @@ def test_a_code_admits_one_browser(browser, town):
         says(page, "This browser already has a code")
 
     with as_guest(browser, first["url"]) as page:
+        tap(page, "Continue")
         says(page, "This code was already used")
         look(page, "code")
         for typed, answer in (
@@ -187,11 +192,15 @@ def test_each_of_many_texts_comes_once(browser, town):
     round_.ask("POST", "guests/proposals", {"ids": ids, "accept": True})
     wait_until(lambda: len(round_.at.texts()) == 60)
     with as_guest(browser, round_.at.url) as page:
+        page.clock.install()
         for left in range(60, 0, -1):
             if left == 5:
                 page.reload()
             expect(page.get_by_text(f"{left} left", exact=True)).to_be_visible()
-            page.get_by_role("button", name="I agree").dispatch_event("click")
+            agree = page.get_by_role("button", name="I agree")
+            while not agree.is_enabled():
+                page.clock.fast_forward(400)
+            agree.dispatch_event("click")
         says(page, "You have voted on every post.")
         says(page, "60 votes saved.")
     assert round_.stances() == ["affirm"] * 60
@@ -231,7 +240,7 @@ def test_a_vote_on_a_hidden_text_is_not_called_saved(browser, town):
 
 
 def test_a_proposal_stays_text(browser, town):
-    """It is counted in bytes and made one line; others get it once it is accepted."""
+    """It is counted and made one line; others get it once it is accepted."""
     round_ = opened_round(*town, texts=())
     with as_guest(browser, round_.at.url) as page:
         says(page, "There is nothing to vote on yet.")
@@ -239,7 +248,7 @@ def test_a_proposal_stays_text(browser, town):
         follow(page, "Propose a post")
         field = page.get_by_role("textbox", name="Your post")
         field.fill("ä" * 141)
-        says(page, "282 of 280 bytes")
+        says(page, "141 of 140 characters")
         expect(page.get_by_role("button", name="Send proposal")).to_be_disabled()
         field.fill(HOSTILE.replace(" ", "\n\u202e", 1))
         tap(page, "Send proposal")
@@ -271,3 +280,52 @@ def test_what_is_not_there_is_said(browser, square):
         page.goto(f"{square.at.url}#report")
         says(page, "The report of this round is not public.")
         expect(page.get_by_role("link", name="Report")).to_have_count(0)
+
+
+def test_a_double_tap_is_one_vote(browser, square):
+    twice = "async it => { it.click(); await new Promise(setTimeout); it.click(); }"
+    with as_guest(browser, square.at.url) as page:
+        page.get_by_role("button", name="I agree").evaluate(twice)
+        says(page, "1 vote saved.")
+        says(page, "2 left")
+
+
+def test_code_and_votes_are_sent_again_after_a_restore(browser, town):
+    relay, round_ = town[0], opened_round(*town, access="codes")
+    (code,) = round_.ask("POST", "guests/codes", {"count": 1})["items"]
+    backup = str(relay.folder.with_name("backup"))
+    assert relay.run("backup", backup).returncode == 0
+    with as_guest(browser, code["url"]) as page:
+        for name in ("Continue", "I agree", "Pass"):
+            tap(page, name)
+        says(page, "2 votes saved.")
+        page.goto("about:blank")
+        relay.stop()
+        assert relay.run("restore", backup, "--replace").returncode == 0
+        relay.start("--open-circles")
+        assert round_.stances() == []
+        page.goto(round_.at.url)
+        wait_until(lambda: round_.stances() == ["affirm", "pass"])
+
+
+def test_a_guest_sees_their_group_and_saves_the_report_without_it(browser, town):
+    round_ = opened_round(*town, texts=[HOSTILE, *(f"Plan {n}" for n in range(6))])
+    ids = round_.at.texts().values()
+    for stance in [Stance.AFFIRM] * 20 + [Stance.DISSENT] * 10:
+        guest = round_.at.guest()
+        round_.at.ask("/votes", {"votes": [guest.vote(each, stance) for each in ids]})
+    round_.set(is_report_public=True)
+    with as_guest(browser, round_.at.url) as page:
+        for _ in ids:
+            tap(page, "I disagree")
+        says(page, "7 votes saved.")
+        follow(page, "Report")
+        says(page, "Your votes are closest to group B.")
+        look(page, "groups")
+        with page.expect_download() as saved:
+            tap(page, "Save as HTML")
+        html = saved.value.path().read_text()
+    assert ("B: 11" in html, "&lt;img" in html) == (True, True)
+    assert [
+        each for each in ("closest", ">You<", "<img", "<script") if each in html
+    ] == []

@@ -10,6 +10,8 @@ import pytest
 from playwright.sync_api import expect
 
 from consensus.opinions.facets import LARGE_FROM
+from consensus.rule.parameters import Preset
+from consensus.verify import verify
 from tests.page.mind_maps import outline_of, press, topic
 from tests.support.daemons.browser import (
     NARROW,
@@ -120,7 +122,7 @@ def test_the_report_fits_and_has_no_barriers(browser, circle, size, scheme):
             ("round", "See the results"),
             (
                 "report",
-                "3 people cast 15 votes. Too few votes to find opinion groups",
+                "3 members cast 15 votes.",
             ),
         ):
             go(page, circle, part)
@@ -132,7 +134,8 @@ def test_the_report_fits_and_has_no_barriers(browser, circle, size, scheme):
 
 def test_sides_and_facets_are_shown(browser, circle):
     """Three people have none, so the answers are those of the golden case."""
-    report = json.loads(GOLDEN.read_text())["report"]
+    lines = [json.dumps(e).encode() for e in json.loads(GOLDEN.read_text())["lines"]]
+    report = verify(lines, Preset.STRICT, with_report=True, method=2)["report"]
     (node,) = circle.get(0, "consensus")["items"]
     detail = circle.get(0, f"consensus/{node['key']}")
     ids = [each["id"] for each in detail["members"]]
@@ -142,7 +145,7 @@ def test_sides_and_facets_are_shown(browser, circle):
         page.route("**/report", lambda route: route.fulfill(json=report))
         page.route(f"**/consensus/{node['key']}", lambda x: x.fulfill(json=detail))
         for part, seen in (
-            ("report", "two opinion groups: A with 16 people, and B with 10."),
+            ("report", "What sets group B apart (10 people)"),
             (node["key"], "12 people posted about it. On this post:"),
         ):
             go(page, circle, part)
@@ -165,7 +168,7 @@ def test_the_consensus_opens_as_a_mind_map(browser, circle):
         items = page.locator("[role=treeitem][aria-level='3']")
         expect(items).to_have_count(len(texts))
         for each in texts:
-            votes = "{affirm} for, {dissent} against, {passed} passed."
+            votes = "{affirm} for, {dissent} against, {passed} passed. (Members)"
             item = items.and_(topic(page, each["text"]))
             expect(item).to_have_attribute(
                 "aria-description", votes.format(**each["votes"])

@@ -264,6 +264,38 @@ def test_members_and_guests_are_counted_apart(town, voted):
     assert park.one.outcome("/report") == "private_report"
     park.run("guests", "report", "--public")
     wait_until(lambda: park.two.ask("/report") == (200, report))
+    wait_until(lambda: ask(ben, "GET", route)["shows_guest_votes"])
+    wait_until(lambda: park.one.outcome("/report") == "ok")
+    assert ask(ben, "GET", f"{route}/guests/report") == report
+    assert "40 / 0 / 0" in TODAY.run(ben.home, "circle", "contributions").stdout
+    assert ben.api.request("GET", f"{route}/guests/records").status == 409
+
+
+def test_a_list_is_published_in_one_step(town, tmp_path):
+    """One bad line publishes nothing, and a second run only what is new."""
+    park, file = founded(town), tmp_path / "list.txt"
+    file.write_text(f"{BENCH}\n{'ä' * 150}\n", "utf-16")
+    refused = park.run("circle", "post", str(file), "--yes", check=False)
+    said = " ".join(refused.stderr.split())
+    assert "statement 2" in said
+    assert "150 characters, and a circle takes 140" in said
+    for content in (BENCH, f"1. {BENCH}\n2. A pond"):
+        file.write_text(content)
+        done = park.run("circle", "post", str(file), "--yes")
+        assert ("Published 1 post" in done.stdout, "relay" in done.stderr) == (
+            True,
+            True,
+        )
+    assert sorted(each["text"] for each in park.report()["texts"]) == ["A pond", BENCH]
+
+
+def test_a_report_may_be_larger_than_a_message(town):
+    park = founded(town)
+    texts = {f"{number} {'x' * 270}" for number in range(600)}
+    for text in texts:
+        assert park.one.propose(park.one.guest(), text) == "ok"
+    park.run("guests", "accept", "--all")
+    assert {each["text"] for each in park.report()["texts"]} == texts
 
 
 def test_verify_checks_the_signed_votes(town, voted, tmp_path):
@@ -275,6 +307,10 @@ def test_verify_checks_the_signed_votes(town, voted, tmp_path):
     park.run("guests", "records", str(file))
     verified = TODAY.run(ben.home, "verify", "--report", str(file))
     assert json.loads(verified.stdout)["guest_report"] == report
+    former = TODAY.run(ben.home, "verify", "--report", "--method=1", str(file))
+    assert json.loads(former.stdout)["guest_report"] == park.ask(
+        "GET", "guests/report?method=1"
+    )
     *lines, last = file.read_text().splitlines()
     file.write_text("\n".join([*lines, last.replace("false", "true")]))
     claimed = TODAY.run(ben.home, "verify", "--report", str(file), check=False)
@@ -292,7 +328,7 @@ def test_the_export_names_no_guest(voted):
 
     exported = tables(park)
     assert len(exported["votes.csv"]) == 1 + 40 * 9 + 1
-    assert f"'{FORMULA}" in {row[-1] for row in exported["comments.csv"]}
+    assert f"'{FORMULA}" in {row[7] for row in exported["comments.csv"]}
     assert not any(each.public_key.hex()[:8] in str(exported) for each in guests)
 
 

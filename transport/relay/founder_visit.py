@@ -42,9 +42,14 @@ async def prove_founder(relay: "OpenRelay", circle: bytes, founder: SigningKey) 
     await _ask(relay, ProveFounder(founder.public_key, signature), SharingDone)
 
 
-async def fetch_report(relay: "OpenRelay") -> bytes:
+async def fetch_report(relay: "OpenRelay", method: int = 1) -> bytes:
     """Return the report of members and guests, in JSON."""
-    return (await _ask(relay, AskGuestReport(), GuestReportHeld)).report
+    first = await _ask(relay, AskGuestReport(method), GuestReportHeld)
+    rest = [
+        await _ask(relay, AskGuestReport(method, part), GuestReportHeld)
+        for part in range(1, first.parts)
+    ]
+    return b"".join(each.report for each in (first, *rest))
 
 
 async def fetch_proposals(

@@ -14,6 +14,8 @@ MAX_GUEST_VOTES: Final = 1_000_000
 MAX_PROPOSALS: Final = 1_000
 """That wait for a founder."""
 VOTES_OF_A_PAGE: Final = 2_000
+REPORT_PART_BYTES: Final = 256 * 1024
+MAX_REPORT_PARTS: Final = 512
 
 _Start: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=32)]
 
@@ -31,7 +33,11 @@ class ProveFounder(msgspec.Struct, frozen=True, array_like=True, tag=9):
 
 
 class AskGuestReport(msgspec.Struct, frozen=True, array_like=True, tag=10):
-    """Asks for the report of members and guests."""
+    """Asks for the report of members and guests. 0.6.0 ignores the fields."""
+
+    method: Annotated[int, msgspec.Meta(ge=1)] = 1
+    part: Annotated[int, msgspec.Meta(ge=0)] = 0
+    """Part 0 makes the report, of which the connection can then ask for the others."""
 
 
 class AskProposals(msgspec.Struct, frozen=True, array_like=True, tag=11):
@@ -58,7 +64,8 @@ class GuestReportHeld(msgspec.Struct, frozen=True, array_like=True, tag=10):
     """The answer to `AskGuestReport`."""
 
     report: bytes
-    """In JSON."""
+    """A part of its JSON."""
+    parts: Annotated[int, msgspec.Meta(ge=1, le=MAX_REPORT_PARTS)] = 1
 
 
 class ProposalsHeld(msgspec.Struct, frozen=True, array_like=True, tag=11):

@@ -213,6 +213,7 @@ async def circle_document(call: Call, circle: Circle) -> shapes.CircleDocument:
         question=moderation.question,
         description=moderation.description,
         has_guests=circle.has_guests,
+        shows_guest_votes=_shows_guest_votes(circle),
     )
 
 
@@ -287,4 +288,12 @@ def _reader(circle: Circle) -> shapes.ReaderDocument | None:
         sharing.has_everything,
         sharing.cause,
         sharing.reader.is_on_map,
+    )
+
+
+def _shows_guest_votes(circle: Circle) -> bool:
+    sets = circle.records.sets
+    settings = sets.moderation.guest_round
+    return settings is not None and (
+        settings.is_report_public or circle.records.author in sets.founders
     )

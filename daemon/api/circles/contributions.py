@@ -24,7 +24,14 @@ from daemon.api.paging import page_of
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.ledger import PublishedText
-from daemon.circles.publishing.publishing import CONSENT, ON_MAP, WITH_GUESTS, WITHDRAWN
+from daemon.circles.publishing.publishing import (
+    AT_RELAY,
+    CONSENT,
+    ENCRYPTED,
+    ON_MAP,
+    WITH_GUESTS,
+    WITHDRAWN,
+)
 from daemon.interchange.timestamps import format_time
 from fractality_client.messages import Message
 
@@ -64,7 +71,7 @@ async def get_preview(call: Call) -> web.Response:
             epoch=record.epoch,
             week_of=format_time(epoch_start_ms(record.epoch)),
             already=draft.is_out,
-            notice=_consent(circle),
+            notice=consent_for(circle),
             question=circle.records.sets.moderation.question,
             description=circle.records.sets.moderation.description,
         )
@@ -90,7 +97,9 @@ async def put_contribution(call: Call) -> web.Response:
             )
             raise ConflictError(message)
     text, is_new = await call.service.publishing.publish(circle.records, node)
-    document = shapes.PublishedDocument(_document(circle, text, {}), _consent(circle))
+    document = shapes.PublishedDocument(
+        _document(circle, text, {}), consent_for(circle)
+    )
     return json_response(document, HTTPStatus.CREATED if is_new else HTTPStatus.OK)
 
 
@@ -233,7 +242,15 @@ def _document(
     )
 
 
-def _consent(circle: Circle) -> str:
-    is_on_map = circle.sharing is not None and circle.sharing.reader.is_on_map
-    parts = {CONSENT: True, ON_MAP: is_on_map, WITH_GUESTS: circle.has_guests}
+def consent_for(circle: Circle) -> str:
+    """Return the notice that names every reader of a post."""
+    if circle.sharing is None:
+        return f"{CONSENT} {ENCRYPTED}"
+    reader = circle.sharing.reader
+    parts = {
+        CONSENT: True,
+        AT_RELAY.format(address=reader.address): True,
+        ON_MAP: reader.is_on_map,
+        WITH_GUESTS: circle.has_guests,
+    }
     return " ".join(part for part, applies in parts.items() if applies)

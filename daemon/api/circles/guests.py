@@ -15,7 +15,7 @@ from consensus.records.moderation import GuestAccess, SetGuestRound
 from crdt.confidential import Confidential
 from crdt.roster.circle_roster import circle_name
 from daemon.api.circles.circles import circle_of
-from daemon.api.circles.opinions import records_document
+from daemon.api.circles.opinions import ReportQuery, records_document
 from daemon.api.circles.polis_zip import zipped_tables
 from daemon.api.graph.batch import NDJSON
 from daemon.api.routing import Call, json_response, route
@@ -153,9 +153,16 @@ async def post_proposals(call: Call, body: ProposalsContent) -> web.Response:
     "Get the report of members and guests",
     {200: GuestReport},
 )
-async def get_guest_report(call: Call) -> web.Response:
-    """Return the report that the relay has computed from all votes."""
-    return json_response(await GuestRound(circle_of(call)).report())
+async def get_guest_report(call: Call, query: ReportQuery) -> web.Response:
+    """Return the report of all votes to a founder, and to members if it is public."""
+    circle = circle_of(call)
+    guests = GuestRound(circle, is_public=_settings(circle).is_report_public)
+    report = await guests.report(query.method)
+    if report.method != query.method:  # a relay of 0.6.0
+        members = await call.service.bridge.reporting.opinions(circle, query.method)
+        joint = await asyncio.to_thread(JointOpinions, members, await guests.stances())
+        report = await asyncio.to_thread(joint.report, report.name)
+    return json_response(report)
 
 
 @route(

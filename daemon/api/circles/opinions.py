@@ -6,6 +6,7 @@ from typing import Annotated, Final, TypeAlias
 import msgspec
 from aiohttp import web
 
+from consensus.opinions.analysis import METHOD
 from consensus.opinions.report import CircleReport
 from consensus.opinions.stances import Stance, StanceCount
 from consensus.records.vote import VOTES_OF_AN_AUTHOR
@@ -28,6 +29,14 @@ class RoundQuery(Request, frozen=True):
     """How many contributions of a round to list."""
 
     limit: Limit = 10
+    space: str | None = None
+
+
+class ReportQuery(Request, frozen=True):
+    """Which report to make."""
+
+    method: Annotated[int, msgspec.Meta(ge=1, le=METHOD)] = METHOD
+    """1 gives the report and the hash of 0.6.0."""
     space: str | None = None
 
 
@@ -58,6 +67,8 @@ class RoundDocument(msgspec.Struct, frozen=True):
     question: str = ""
     """What the circle asks; empty if no founder has set it."""
     description: str = ""
+    votes: dict[str, Stance] = {}
+    """This person's votes, by the ids of the contributions."""
 
 
 class StanceDocument(msgspec.Struct, frozen=True):
@@ -88,6 +99,8 @@ class RecordsDocument(msgspec.Struct, frozen=True):
     votes: list[str]
     moderation: list[str] = []
     """The decisions of its present founders."""
+    method: int = METHOD
+    """That of the report."""
 
 
 @route(
@@ -124,6 +137,10 @@ async def get_round(call: Call, query: RoundQuery) -> web.Response:
     ids = await reporting.round(circle, await circle.consensus.result())
     opinions = await reporting.opinions(circle)
     texts, asked = opinions.texts, opinions.moderation
+    me = circle.records.author
+    own = {
+        id_.hex(): on_it[me] for id_, on_it in opinions.stances.items() if me in on_it
+    }
     items = [
         AskedText(id_.hex(), texts[id_].text, texts[id_].by_guest)
         for id_ in ids[: query.limit]
@@ -131,7 +148,7 @@ async def get_round(call: Call, query: RoundQuery) -> web.Response:
     ]
     return json_response(
         RoundDocument(
-            items, len(ids), _notice(circle), asked.question, asked.description
+            items, len(ids), _notice(circle), asked.question, asked.description, own
         )
     )
 
@@ -142,9 +159,10 @@ async def get_round(call: Call, query: RoundQuery) -> web.Response:
     {200: CircleReport},
     phones=True,
 )
-async def get_report(call: Call) -> web.Response:
+async def get_report(call: Call, query: ReportQuery) -> web.Response:
     """Return what a circle thinks, as its votes tell it."""
-    return json_response(await call.service.bridge.reporting.report(circle_of(call)))
+    reporting = call.service.bridge.reporting
+    return json_response(await reporting.report(circle_of(call), query.method))
 
 
 @route(

@@ -178,6 +178,8 @@ class CircleDocument(WithMessages, frozen=True):
     description: str = ""
     has_guests: bool = False
     """Whether founders may let anybody with a link read all texts and vote."""
+    shows_guest_votes: bool = False
+    """Whether this person may read the report with guests' votes."""
 
 
 class WaitingCircleDocument(WithMessages, frozen=True):

@@ -21,6 +21,7 @@ from consensus.guests.access import (
 )
 from consensus.guests.report import GuestReport, GuestStances
 from consensus.guests.signed import STANCES, GuestVote
+from consensus.opinions.analysis import METHOD
 from consensus.records.moderation import (
     CODES_OF_A_RECORD,
     AcceptText,
@@ -60,11 +61,15 @@ _NO_PROPOSAL: Final = Message(
 class GuestRound:
     """The round of one circle. Its methods raise `ConflictError` with the reason."""
 
-    def __init__(self, circle: Circle) -> None:
-        """Raise `ConflictError` unless a founder asks, and guests may come."""
+    def __init__(self, circle: Circle, *, is_public: bool = False) -> None:
+        """Raise `ConflictError` unless guests may come, and a founder asks.
+
+        If what is asked for `is_public`, any member may ask.
+        """
         if circle.sharing is None or not circle.sharing.reader.has_guests:
             raise ConflictError(_NO_GUESTS)
-        check_founder(circle.records.sets, circle.records.author)
+        if not is_public:
+            check_founder(circle.records.sets, circle.records.author)
         self._circle = circle
         self._records = circle.records
         self._sharing = circle.sharing
@@ -126,10 +131,10 @@ class GuestRound:
                 await self._sharing.bring_all(relay)
             return self._waiting(await founder_visit.fetch_proposals(relay, ids))
 
-    async def report(self) -> GuestReport:
+    async def report(self, method: int = METHOD) -> GuestReport:
         """Return the relay's report of members and guests."""
         async with self._visiting() as relay:
-            encoded = await founder_visit.fetch_report(relay)
+            encoded = await founder_visit.fetch_report(relay, method)
             try:
                 return msgspec.json.decode(encoded, type=GuestReport)
             except (msgspec.DecodeError, UnicodeDecodeError):
@@ -179,7 +184,8 @@ class GuestRound:
         try:
             async with self._sharing.connected() as relay:
                 await self._sharing.bring_all(relay)
-                await founder_visit.prove_founder(relay, self._circle.id, key)
+                if self._records.author in self._records.sets.founders:
+                    await founder_visit.prove_founder(relay, self._circle.id, key)
                 yield relay
         except RelayError as error:
             message = Message(

@@ -21,6 +21,7 @@ from consensus.records.contribution import Contribution, contribute, epoch_at
 from consensus.records.published_text import (
     MAX_TEXT_BYTES,
     check_text,
+    fitting_characters,
     refuse_direction_controls,
 )
 from consensus.rule.parameters import Preset
@@ -36,10 +37,14 @@ EMBED_TIMEOUT_SECONDS: Final = 60.0
 CONSENT: Final = (
     "Every member of the circle can read this text and keep it, also members who come"
     " later. It is sent with its vector, which also reveals what was said. It goes out"
-    " under your pseudonym in this circle, with the week in which it was published, and"
-    " is encrypted for the circle."
+    " under your pseudonym in this circle, with the week in which it was published."
 )
 """The text that a person is shown before a thought is published."""
+ENCRYPTED: Final = "It is encrypted for the circle."
+AT_RELAY: Final = (
+    "This circle is open: its relay, {address}, reads and stores this text, and shows"
+    " it to anybody who knows the circle's id."
+)
 ON_MAP: Final = (
     "This circle is on a public map: if this text becomes the label of a consensus,"
     " everybody can read it."
@@ -137,14 +142,13 @@ def publishable(label: str) -> str:
     Raises `InvalidError` naming `label` if it cannot be published.
     """
     text = unicodedata.normalize("NFC", label)
-    size = len(text.encode())
-    if size > MAX_TEXT_BYTES:
+    if len(text.encode()) > MAX_TEXT_BYTES:
         detail = Message(
             "circle.text_too_long",
-            "the text has {size} bytes of UTF-8, and a circle takes at most {limit}:"
+            "the text has {size} characters, and a circle takes {limit} of these:"
             " write a shorter note and publish that one",
-            size=size,
-            limit=MAX_TEXT_BYTES,
+            size=len(text),
+            limit=fitting_characters(text),
         )
         raise InvalidError("label", detail)
     try:

@@ -8,6 +8,7 @@ from consensus.records.moderation import MAX_DESCRIPTION_BYTES, SetQuestion
 from consensus.records.published_text import (
     MAX_TEXT_BYTES,
     check_text,
+    fitting_characters,
     refuse_direction_controls,
 )
 from crdt.errors import InvalidError
@@ -36,12 +37,12 @@ def question_of(question: str, description: str) -> SetQuestion:
 def _check(text: str, field: str, most_bytes: int) -> None:
     if not text:
         return
-    if (size := len(text.encode())) > most_bytes:
+    if len(text.encode()) > most_bytes:
         detail = Message(
             "circle.question_too_long",
-            "it has {size} bytes of UTF-8, and a circle takes at most {limit}",
-            size=size,
-            limit=most_bytes,
+            "it has {size} characters, and a circle takes {limit} of these",
+            size=len(text),
+            limit=fitting_characters(text, most_bytes),
         )
         raise InvalidError(field, detail)
     try:

@@ -6,6 +6,7 @@ Rule: only what was asked for last is kept in memory, and facets of a few nodes.
 import asyncio
 from typing import Final
 
+from consensus.opinions.analysis import METHOD
 from consensus.opinions.facets import Facet, facets_of, taken_ids
 from consensus.opinions.report import (
     CircleReport,
@@ -33,10 +34,10 @@ class Reporting:
         self._opinions: tuple[object, Opinions] | None = None
         self._facets: dict[object, tuple[Facet, ...]] = {}
 
-    async def opinions(self, circle: Circle) -> Opinions:
+    async def opinions(self, circle: Circle, method: int = METHOD) -> Opinions:
         """Return the present votes on the contributions of a circle."""
         sets = circle.records.sets
-        state = (circle.id, *(sets.sum(kind) for kind in ItemKind))
+        state = (circle.id, method, *(sets.sum(kind) for kind in ItemKind))
         if self._opinions is not None and self._opinions[0] == state:
             return self._opinions[1]
         votes, tree = sets.votes, InviteTree(circle.invitations())
@@ -45,7 +46,7 @@ class Reporting:
         if self._texts[0] != told:
             self._texts = told, await circle.records.read_contributions(told_text)
         found = await asyncio.to_thread(
-            Opinions, self._texts[1], votes, tree, moderation
+            Opinions, self._texts[1], votes, tree, moderation, method=method
         )
         self._opinions = state, found
         return found
@@ -67,7 +68,7 @@ class Reporting:
             del self._facets[next(iter(self._facets))]
         return found
 
-    async def report(self, circle: Circle) -> CircleReport:
+    async def report(self, circle: Circle, method: int = METHOD) -> CircleReport:
         """Return the report of a circle."""
         result = await circle.consensus.result()
         nodes = {node.key: node for node in result.nodes}
@@ -76,7 +77,7 @@ class Reporting:
             each.key: await self.facets(circle, nodes[each.key])
             for each in listed_topics(topics)
         }
-        opinions = await self.opinions(circle)
+        opinions = await self.opinions(circle, method)
         return await asyncio.to_thread(opinions.report, topics, facets)
 
     async def round(self, circle: Circle, result: Result) -> list[bytes]:

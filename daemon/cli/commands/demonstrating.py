@@ -2,8 +2,9 @@
 
 import signal
 import sys
+import time
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, suppress
 from types import FrameType
 from typing import TYPE_CHECKING
 
@@ -26,8 +27,14 @@ class NoModelHereError(FractalityError):
 
 @click.command(short_help="Run a local demo with four people and six devices.")
 @click.option("--keep", is_flag=True, help="Leave the daemons running at the end.")
+@click.option(
+    "--open",
+    "opens",
+    is_flag=True,
+    help="Then show the circle's report and consensus map in the web app.",
+)
 @pass_session
-def demo(session: Session, *, keep: bool) -> None:
+def demo(session: Session, *, keep: bool, opens: bool = False) -> None:
     """Run a demonstration: four people with six devices share posts in a circle.
 
     The daemons and their connections are real. They use temporary homes, which are
@@ -48,8 +55,24 @@ def demo(session: Session, *, keep: bool) -> None:
         town.is_kept = keep
         if keep:
             _print_kept(town)
+        if opens:
+            _show(story.report_address(), town)
     if not view.is_same_everywhere:
         click.get_current_context().exit(Exit.FAILED)
+
+
+def _show(address: str, town: "Town") -> None:
+    """Open the web app; unless the daemons are kept, wait for Ctrl-C."""
+    from daemon.home.home import OPEN_NAME
+    from daemon.operations.browser import open_address
+
+    open_address(address, town.devices[0].home / OPEN_NAME)
+    click.echo(f"\nIf no browser opens, open this within a minute:\n{address}")
+    if not town.is_kept:
+        click.echo("Ctrl-C ends the demo.")
+        with suppress(KeyboardInterrupt):
+            while True:
+                time.sleep(1)
 
 
 def _check_model() -> None:

@@ -40,10 +40,16 @@ export function withShownFields(value: unknown, field = ""): unknown {
   return value;
 }
 
-export const MOST_TEXT_BYTES = 280;
+const MOST_TEXT_BYTES = 280;
 
-export function bytesOf(text: string): number {
-  return new TextEncoder().encode(text).length;
+/** Returns a text's characters, and how many fit into a post: fewer in many scripts. */
+export function lengthOf(text: string): { size: number; most: number } {
+  const size = [...text].length;
+  const { read, written } = new TextEncoder().encodeInto(text, new Uint8Array(MOST_TEXT_BYTES));
+  if (read < text.length) {
+    return { size, most: [...text.slice(0, read)].length };
+  }
+  return { size, most: size + Math.floor((MOST_TEXT_BYTES - written) / (Math.round(written / size) || 1)) };
 }
 
 /** Returns what somebody typed or pasted as a text that may be published: one line in NFC. */

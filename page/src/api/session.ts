@@ -8,7 +8,7 @@ import { loadMessages, problemText } from "../texts/messages.ts";
 import { pageOf, spaceId } from "./space.ts";
 
 const NAME = "fractality-session";
-const CODE = /^#open=([\w-]+)$/;
+const CODE = /^#open=([\w-]+)(\/[\w/]*)?$/; // the screen to show may follow
 
 interface Session {
   token: string;
@@ -25,7 +25,7 @@ export const refusal = signal("");
 
 /** Takes the code from the address, or else the session from last time. */
 export async function openSession(): Promise<void> {
-  const code = CODE.exec(location.hash)?.[1];
+  const [, code, screen] = CODE.exec(location.hash) ?? [];
   const held = stored();
   // A browser remembers old addresses. To use a code again would end the session.
   if (code !== undefined && code !== held?.code) {
@@ -33,6 +33,9 @@ export async function openSession(): Promise<void> {
   }
   if (code !== undefined) {
     history.replaceState(null, "", pageOf(spaceId));
+  }
+  if (screen !== undefined) {
+    location.replace(`#${screen}`);
   }
   session.value = stored();
   addEventListener("storage", () => {

@@ -46,7 +46,7 @@ export function Consensus({ circle, of: key, isWanted }: ConsensusProps) {
       {node.counted_authors < node.contributor_count && (
         <p class="faint">{texts.circles.counted(node.counted_authors)}</p>
       )}
-      <p>{texts.circles.votes(countsOf(node))}</p>
+      <p>{texts.circles.ofMembers} {texts.circles.votes(countsOf(node))}</p>
       {circle.state === "active" && <Vote circle={circle} node={node} />}
       <Own circle={circle} node={node} />
       <Facets circle={circle} node={node} />

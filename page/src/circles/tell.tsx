@@ -46,12 +46,7 @@ export function Tell({ node, circle, onClose }: TellProps) {
           <blockquote class="tell-text" dir="auto">
             {preview.text}
           </blockquote>
-          <p>{texts.tell.who(circle.counts.members - 1)}</p>
-          {circle.reader && <p>{texts.circles.health.open(circle.reader.address)}</p>}
-          {circle.reader?.on_map && <p>{words.onMap}</p>}
-          <p class="faint">{texts.tell.more(circle.alias)}</p>
-          {circle.has_guests && <p>{moderation.hasGuests}</p>}
-          <p class="faint">{texts.tell.forgotten}</p>
+          <Readers circle={circle} />
         </>
       )}
       <div class="dialog-ways">
@@ -61,5 +56,19 @@ export function Tell({ node, circle, onClose }: TellProps) {
         </Button>
       </div>
     </Dialog>
+  );
+}
+
+/** Names everybody who can read a post. */
+export function Readers({ circle }: { circle: CircleDocument }) {
+  return (
+    <>
+      <p>{texts.tell.who(circle.counts.members - 1)}</p>
+      {circle.reader && <p>{texts.circles.health.open(circle.reader.address)}</p>}
+      {circle.reader?.on_map && <p>{words.onMap}</p>}
+      <p class="faint">{texts.tell.more(circle.alias)}</p>
+      {circle.has_guests && <p>{moderation.hasGuests}</p>}
+      <p class="faint">{texts.tell.forgotten}</p>
+    </>
   );
 }

@@ -62,6 +62,15 @@ export class Ballot {
     }
   }
 
+  /** Queues those of some saved votes again that the relay does not hold. */
+  requeue(saved: readonly GuestVote[], held: Partial<Record<string, number>>): void {
+    for (const { id, sequence } of saved) {
+      if ((held[id] ?? -1) < sequence) {
+        this.storage.set(`receipt.${id}`, null);
+      }
+    }
+  }
+
   acknowledge(sent: readonly GuestVote[], gone: readonly string[]): void {
     for (const { id, sequence } of sent) {
       this.storage.set(`receipt.${id}`, { sequence, isGone: gone.includes(id) } satisfies Receipt);

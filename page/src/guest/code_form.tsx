@@ -7,7 +7,7 @@ import { reasonOf } from "./pieces.tsx";
 import { words } from "./words.ts";
 
 export function CodeForm({ guest }: { guest: Guest }) {
-  const [code, setCode] = useState("");
+  const [code, setCode] = useState(guest.offeredCode ?? "");
   const refusal = guest.codeRefusal;
   const submit = (event: Event) => {
     event.preventDefault();

@@ -18,6 +18,11 @@ const MOST_TEXTS = 2000;
 const VOTES_PER_ORDER = 10; // then the texts are fetched again: others' votes have changed their order
 const VOTES_PER_REQUEST = 25; // to sign more would hold up a slow phone
 
+interface Receipts {
+  has_code: boolean;
+  sequences: Record<string, number>;
+}
+
 export class Guest {
   readonly storage: RoundStorage;
   readonly sending: RetriedTask;
@@ -90,6 +95,9 @@ export class Guest {
   /** Stores the same answer to some texts, and sends it once the next text is drawn. */
   vote(texts: readonly RoundEntry[], stance: Stance | null): void {
     this.ballot.cast(texts, stance, Date.now());
+    if (this.offeredCode !== null && stance !== null) {
+      this.enterCode(this.offeredCode); // so the votes still count if codes become required
+    }
     this.onChange();
     setTimeout(() => this.sending.request());
     if (++this.votesInOrder === VOTES_PER_ORDER || this.next().text === undefined) {
@@ -103,7 +111,44 @@ export class Guest {
     this.vote([text], null);
   }
 
+  /** The code of the link that was opened. A preview opens links too, so only a tap uses it. */
+  get offeredCode(): string | null {
+    return this.storage.get("offered");
+  }
+
+  offerCode(code: string): void {
+    const used = this.storage.get("admitted");
+    this.codeRefusal = used && used !== code ? "has_code" : null;
+    this.storage.set("offered", used ? null : code);
+  }
+
+  /** Sends again what the relay has lost, as it does when it is restored from a backup. */
+  async checkReceipts(): Promise<void> {
+    const saved = this.votes().filter(({ isSaved, isGone }) => isSaved && !isGone);
+    const code = this.storage.get("admitted");
+    if (saved.length === 0 && !code) {
+      return;
+    }
+    const guest = publicKeyOf(this.ballot.secret());
+    const held = await askRelay<Receipts>("/receipts", { guest });
+    this.ballot.requeue(saved, held.sequences);
+    if (code && !held.has_code) {
+      this.readmit();
+    }
+    this.sending.request();
+  }
+
+  /** Queues the code again. The page of 0.6.0 did not keep it. */
+  private readmit(): void {
+    const code = this.storage.get("admitted");
+    this.storage.set("admitted", null);
+    if (typeof code === "string") {
+      this.storage.set("code", code);
+    }
+  }
+
   enterCode(code: string): void {
+    this.storage.set("offered", null);
     // A second code is somebody else's, or will be.
     this.codeRefusal = this.storage.get("admitted") ? "has_code" : null;
     if (this.codeRefusal === null) {
@@ -175,7 +220,7 @@ export class Guest {
     }
     try {
       await this.post("/codes", { guest: publicKeyOf(this.ballot.secret()), code });
-      this.storage.set("admitted", true);
+      this.storage.set("admitted", code);
       this.refusals.clear();
     } catch (error) {
       const problem = asProblem(error);
@@ -194,7 +239,8 @@ export class Guest {
         this.round = { ...this.round, is_open: false };
       } else if (problem.code === "code_needed") {
         this.round = { ...this.round, access: "codes" };
-        this.storage.set("admitted", null);
+        this.readmit();
+        this.refresh();
       }
       this.onChange();
       throw problem;

@@ -52,6 +52,8 @@ async function load(): Promise<void> {
   guest.update(round);
   document.title = round.question || round.name;
   takeCode();
+  draw();
+  await guest.checkReceipts();
   // Only the answer names the round, under which earlier votes are kept.
   if (!guest.next().text && round.total > limit && Guest.limitFor(guest) > limit) {
     loading.request();
@@ -63,7 +65,7 @@ function takeCode(): void {
   if (guest !== null && location.hash.startsWith(CODE)) {
     const code = location.hash.slice(CODE.length);
     history.replaceState(null, "", location.pathname);
-    guest.enterCode(code);
+    guest.offerCode(code);
   }
 }
 

@@ -1,7 +1,7 @@
 // Proposes a text, which others see once a founder has accepted it.
 
 import { useState } from "preact/hooks";
-import { bytesOf, MOST_TEXT_BYTES, oneLine } from "../api/published_text.ts";
+import { lengthOf, oneLine } from "../api/published_text.ts";
 import { Labelled } from "../shell/field.tsx";
 import type { Guest } from "./guest.ts";
 import { reasonOf } from "./pieces.tsx";
@@ -13,7 +13,7 @@ export function Propose({ guest }: { guest: Guest }) {
   const [state, setState] = useState<"writing" | "sending" | "sent">("writing");
   const [refusal, setRefusal] = useState<string | null>(null);
   const text = oneLine(draft);
-  const size = bytesOf(text);
+  const { size, most } = lengthOf(text);
   const write = (written: string) => {
     setDraft(written);
     guest.storage.set("draft", written || null);
@@ -50,12 +50,12 @@ export function Propose({ guest }: { guest: Guest }) {
           <button
             type="submit"
             class="button button-main"
-            disabled={size === 0 || size > MOST_TEXT_BYTES || state === "sending"}
+            disabled={size === 0 || size > most || state === "sending"}
           >
             {words.propose.send}
           </button>
-          <span class={size > MOST_TEXT_BYTES ? "error-line" : "faint"}>
-            {words.propose.size(size, MOST_TEXT_BYTES)}
+          <span class={size > most ? "error-line" : "faint"}>
+            {words.propose.size(size, most)}
           </span>
         </p>
         <div role="status">

@@ -77,7 +77,7 @@ export function GuestPage({ guest, problem, onRetry }: GuestPageProps) {
 
 function Part({ guest, hash }: { guest: Guest; hash: string }) {
   if (hash === "#report") {
-    return <LaterReport />;
+    return <LaterReport guest={guest} />;
   }
   if (hash === "#votes") {
     return <OwnVotes guest={guest} />;
@@ -92,7 +92,7 @@ function Part({ guest, hash }: { guest: Guest; hash: string }) {
     );
   }
   if (guest.needsCode) {
-    return <CodeForm guest={guest} />;
+    return <CodeForm key={guest.offeredCode} guest={guest} />;
   }
   return hash === "#propose" ? <Propose guest={guest} /> : <Round guest={guest} />;
 }

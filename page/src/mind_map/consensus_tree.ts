@@ -34,7 +34,7 @@ export function consensusTree({ name, topics, contributions }: CircleConsensus):
   const known = new Set(topics.map(({ key }) => key));
   const texts = contributions.map(({ id, text, consensus, votes, divided }) => {
     const topic = consensus !== null && known.has(consensus) ? TOPIC + consensus : OTHERS;
-    const count = opinions.votes(votes ?? { affirm: 0, dissent: 0, passed: 0 });
+    const count = `${opinions.votes(votes ?? { affirm: 0, dissent: 0, passed: 0 })} (${opinions.results.members})`;
     const detail = divided ? `${count} ${opinions.divided}` : count;
     return { key: id, label: text, parent: facetOf.get(id) ?? topic, light: DIM, detail };
   });

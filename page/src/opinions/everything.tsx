@@ -1,7 +1,7 @@
 // All that members have told a circle, to search and to vote on.
 
 import { useState } from "preact/hooks";
-import type { CircleDocument } from "../api/schema.ts";
+import type { CircleDocument, StanceCount } from "../api/schema.ts";
 import { useAnswer, useLast } from "../api/use_answer.ts";
 import { changesCircles } from "../circles/changes.ts";
 import { moderation } from "../circles/moderation_texts.ts";
@@ -10,6 +10,7 @@ import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { HideButton } from "./hiding.tsx";
+import { useGuestReport } from "./use_guest_report.ts";
 import { Answers, Count } from "./voting.tsx";
 import { words } from "./words.ts";
 
@@ -28,6 +29,7 @@ export function Everything({ circle }: { circle: CircleDocument }) {
   const [order, setOrder] = useState<Order>("newest");
   const [cursors, setCursors] = useState<readonly string[]>([]);
   const [hidden, setHidden] = useState(false);
+  const guests = new Map(useGuestReport(circle)?.texts?.map((each) => [each.id, each.guests]));
   const hiddenCount = circle.counts.hidden ?? 0;
   return (
     <section class="opinion-list" aria-label={titleOfEverything(circle)}>
@@ -58,6 +60,7 @@ export function Everything({ circle }: { circle: CircleDocument }) {
         <Some
           key={at}
           circle={circle}
+          guests={guests}
           query={{ q, order, ...(hidden && { hidden }), ...(cursor && { cursor }) }}
           onMore={at === cursors.length ? (next) => setCursors([...cursors, next]) : null}
         />
@@ -68,11 +71,12 @@ export function Everything({ circle }: { circle: CircleDocument }) {
 
 interface SomeProps {
   circle: CircleDocument;
+  guests: ReadonlyMap<string, StanceCount | null>;
   query: { q: string; order: Order; hidden?: boolean; cursor?: string };
   onMore: ((cursor: string) => void) | null;
 }
 
-function Some({ circle, query, onMore }: SomeProps) {
+function Some({ circle, guests, query, onMore }: SomeProps) {
   const { id, state } = circle;
   const given = { path: { id }, query: { ...query, mine: false, limit: SHOWN } };
   const { value, problem, refresh } = useAnswer("GET /v1/circles/{id}/contributions", given, changesCircles);
@@ -90,6 +94,7 @@ function Some({ circle, query, onMore }: SomeProps) {
               <bdi>{each.mine ? texts.circles.you : each.by_guest ? moderation.byGuest : each.alias}</bdi> ·{" "}
               {each.hidden && moderation.hidden}
               {each.votes && <Count votes={each.votes} divided={each.divided ?? false} />}{" "}
+              <OfGuests votes={guests.get(each.id)} />
               {each.consensus && (
                 <a class="circle-resonates" href={addressTo("circles", id, each.consensus)}>
                   {texts.circles.resonates}
@@ -106,4 +111,8 @@ function Some({ circle, query, onMore }: SomeProps) {
       {next && onMore && <Button onClick={() => onMore(next)}>{texts.circles.more}</Button>}
     </>
   );
+}
+
+function OfGuests({ votes }: { votes: StanceCount | null | undefined }) {
+  return <>{votes && `· ${words.votes(votes)} (${words.results.guests}) `}</>;
 }

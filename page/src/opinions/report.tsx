@@ -1,35 +1,31 @@
 // What a circle thinks: common ground, what divides, and its topics.
 
 import type { ComponentChildren } from "preact";
-import type { CircleDocument, ReportedFacet, VotedText } from "../api/schema.ts";
+import type { CircleDocument, ReportedFacet } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { changesCircles } from "../circles/changes.ts";
 import { moderation } from "../circles/moderation_texts.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
-import { ReportList, VoteBar } from "./report_parts.tsx";
+import { GuestReportView } from "./guest_report.tsx";
+import { ReportFrame } from "./report_frame.tsx";
+import { ReportList } from "./report_parts.tsx";
+import { Results } from "./results.tsx";
+import { useGuestReport } from "./use_guest_report.ts";
 import { Count } from "./voting.tsx";
 import { words } from "./words.ts";
 
-export function Report({ circle: { id, has_guests } }: { circle: CircleDocument }) {
+export function Report({ circle }: { circle: CircleDocument }) {
+  const { id, name, has_guests } = circle;
+  const joint = useGuestReport(circle);
+  const own = useAnswer("GET /v1/circles/{id}/round", { path: { id } }).value?.votes;
   const { value: report, problem, refresh } = useAnswer("GET /v1/circles/{id}/report", { path: { id } }, changesCircles);
   if (report === null) {
     return <ErrorLine problem={problem} onRetry={refresh} />;
   }
-  const { basis, turnout, topics } = report;
-  const [larger = 0, smaller = 0] = turnout.sides;
-  return (
-    <div class="opinion-report">
-      <p>
-        {words.turnout(turnout.authors, turnout.texts, turnout.voters, turnout.votes)}{" "}
-        {basis === "sides" ? words.sides(larger, smaller) : words[basis]}
-        {turnout.hidden ? ` ${moderation.hiddenTexts(turnout.hidden)}` : ""}
-        {has_guests && ` ${moderation.withoutGuests}`}
-      </p>
-      <div class="opinion-lists">
-        <Part title={basis === "sides" ? words.common : words.agreed}>{report.common.map(voted)}</Part>
-        <Part title={basis === "sides" ? words.divides : words.contested}>{report.divided.map(voted)}</Part>
-      </div>
+  const { turnout, topics } = report;
+  const listedTopics = (
+    <>
       <Part title={words.topics}>
         {topics.map((topic) => (
           <li key={topic.key}>
@@ -47,24 +43,31 @@ export function Report({ circle: { id, has_guests } }: { circle: CircleDocument 
         ))}
       </Part>
       {turnout.topics > topics.length && <p class="faint">{words.moreTopics(turnout.topics - topics.length)}</p>}
-    </div>
+    </>
+  );
+  if (joint !== null) {
+    return (
+      <>
+        <GuestReportView report={joint} own={own} words={words.results} />
+        {listedTopics}
+      </>
+    );
+  }
+  return (
+    <ReportFrame name={name} about={report} words={words.results}>
+      <p>
+        {words.turnout(turnout.authors, turnout.texts, turnout.voters, turnout.votes)}
+        {turnout.hidden ? ` ${moderation.hiddenTexts(turnout.hidden)}` : ""}
+        {has_guests && ` ${moderation.withoutGuests}`}
+      </p>
+      <Results report={report} own={own} words={words.results} />
+      {listedTopics}
+    </ReportFrame>
   );
 }
 
 function Part({ title, children }: { title: readonly string[]; children: ComponentChildren[] }) {
   return <ReportList title={title} empty={words.nothingYet}>{children}</ReportList>;
-}
-
-function voted({ id, text, votes, sides }: VotedText) {
-  return (
-    <li key={id}>
-      <q dir="auto">{text}</q>
-      {sides.map((side, at) => (
-        <VoteBar key={at} name={words.side("AB".charAt(at))} votes={side} inWords={words.votes} />
-      ))}
-      <VoteBar name={words.all} votes={votes} inWords={words.votes} />
-    </li>
-  );
 }
 
 function Group({ group: { label, people }, href }: { group: ReportedFacet; href?: string }) {

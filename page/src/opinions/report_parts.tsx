@@ -2,6 +2,13 @@
 
 import type { ComponentChildren } from "preact";
 import type { StanceCount } from "../api/schema.ts";
+import type { GuestTexts } from "../texts/en.ts";
+
+export type ReportWords = GuestTexts["report"];
+
+export function groupName(at: number): string {
+  return "ABCDE".charAt(at);
+}
 
 interface ReportListProps {
   title: readonly string[];

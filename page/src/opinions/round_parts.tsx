@@ -1,9 +1,11 @@
 // What a round looks like, for members and for guests. It imports neither client nor texts.
 
 import type { ComponentChildren, ComponentType } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import type { Stance } from "../api/schema.ts";
 
 const STANCES: readonly Stance[] = ["affirm", "dissent", "pass"];
+const DOUBLE_TAP_MS = 400;
 
 interface RoundTextProps {
   name: string;
@@ -42,14 +44,21 @@ interface StanceButtonsProps {
 }
 
 export function StanceButtons({ text, names, given, Button, onAnswer }: StanceButtonsProps) {
+  // The second tap of a double tap must not answer the next text, unread.
+  const [settled, setSettled] = useState(text);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(text), DOUBLE_TAP_MS);
+    return () => clearTimeout(timer);
+  }, [text]);
+  const isNew = settled !== text;
   return (
     // biome-ignore lint/a11y/useSemanticElements: these are buttons, not the fields of a form
-    <div class="circle-vote" role="group" aria-label={text}>
+    <div class="circle-vote" role="group" aria-label={text} aria-disabled={isNew}>
       {STANCES.map((stance) => (
         <Button
           key={stance}
           {...(given !== undefined && { isPressed: stance === given })}
-          onClick={() => onAnswer(stance)}
+          onClick={() => isNew || onAnswer(stance)}
         >
           {names[stance]}
         </Button>

@@ -41,7 +41,7 @@ export function Answers({ circle, of: { id, text }, given, onDone, onGone }: Ans
 export function Count({ votes, divided }: { votes: StanceCount; divided: boolean }) {
   return (
     <>
-      {words.votes(votes)} {divided && <strong class="opinion-divided">{words.divided}</strong>}
+      {words.votes(votes)} ({words.results.members}) {divided && <strong class="opinion-divided">{words.divided}</strong>}
     </>
   );
 }

@@ -568,6 +568,7 @@ export const de: Texts = {
       forged: (count) =>
         `${count === 1 ? "Ein Beitrag zählt" : `${count} Beiträge zählen`} nicht, weil die App eines Mitglieds die Bedeutung falsch angegeben hat.`,
     },
+    ofMembers: "Mitglieder:",
     votes: ({ agrees, disagrees, silent }) =>
       agrees + disagrees === 0
         ? "Noch keine Stimmen."
@@ -773,10 +774,6 @@ const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
 const sideName = (name: string) => `Gruppe ${name}`;
 const tooFew = "Zu wenige Stimmen, um Meinungsgruppen zu erkennen: Dazu braucht es 20 Personen mit je 7 Stimmen. Dies sind die Gesamtzahlen.";
 const noSides = "Die Stimmen zeigen keine Meinungsgruppen, die über Zufall hinausgehen. Dies sind die Gesamtzahlen.";
-const commonGround = ["Gemeinsamkeiten", "In jeder Gruppe stimmen die meisten zu, die darüber abgestimmt haben."];
-const whatDivides = ["Polarisierende Beiträge", "Eine Gruppe ist dafür, die andere dagegen."];
-const mostAgreed = ["Größte Zustimmung", "Mindestens drei stimmen zu, und mehr als zwei Drittel aller, die abgestimmt haben."];
-const contested = ["Umstritten", "Ohne Enthaltungen hat mindestens ein Drittel gegen den Rest gestimmt."];
 
 const hiddenTexts = (count: number) => `Die Gründer haben ${many(count, "einen Beitrag", "Beiträge")} ausgeblendet.`;
 const membersIn = (count: number) => many(count, "1 Mitglied", "Mitglieder");
@@ -793,14 +790,38 @@ const guestReport: GuestTexts["report"] = {
   byLink: "Die Gäste kamen über einen offenen Link. Ein offener Link kann nicht verhindern, dass eine Person mehrmals abstimmt.",
   byCodes: (count) => `Jeder Gast brauchte einen Einmalcode. Ausgegebene Codes: ${figure(count)}.`,
   uncounted: (count) => `Nicht gezählt: ${guestsIn(count)} mit Stimmen aus der Zeit, als noch kein Code nötig war.`,
-  twoSides: "Die Stimmen zeigen zwei Meinungsgruppen.",
-  sideOf: (name, members, guests) => `Gruppe ${name} hat ${membersIn(members)} und ${guestsIn(guests)}.`,
+  confidence: "Eine Mehrheit wird nur mit 90 % Konfidenz behauptet. Der Bericht spricht für die Abstimmenden, die nicht repräsentativ sein müssen.",
   too_few: tooFew,
   no_sides: noSides,
-  common: commonGround,
-  divides: whatDivides,
-  agreed: mostAgreed,
-  contested,
+  verdicts: { common: "Gemeinsamkeiten", rejected: "Abgelehnt", divided: "Umstritten", mixed: "Kein klares Ergebnis", too_few: "Zu wenige Stimmen" },
+  withGroups: {
+    common: "Jede Gruppe stimmt zu, und ohne Enthaltungen mehr als zwei Drittel aller.",
+    rejected: "Jede Gruppe lehnt ab, und ohne Enthaltungen mehr als zwei Drittel aller.",
+    divided: "Eine Gruppe ist dafür, eine andere dagegen.",
+  },
+  withoutGroups: {
+    common: "Ohne Enthaltungen stimmen mehr als zwei Drittel zu.",
+    rejected: "Ohne Enthaltungen lehnen mehr als zwei Drittel ab.",
+    divided: "Ohne Enthaltungen hat mindestens ein Drittel gegen den Rest gestimmt.",
+  },
+  groups: "Meinungsgruppen",
+  groupsMean: (count) =>
+    `Die Stimmen zeigen ${count} Gruppen, die Teile eines Spektrums sein können. Ähnliche Gruppen stehen näher beieinander. Wer weniger als 7 Stimmen abgegeben hat, ist in keiner Gruppe, zählt aber in den Summen.`,
+  groupOf: (name, count) => `Was Gruppe ${name} unterscheidet (${figure(count)} Personen)`,
+  agrees: "Stimmt zu:",
+  disagrees: "Lehnt ab:",
+  you: "Du",
+  ownGroup: (name) => `Deine Stimmen sind Gruppe ${name} am nächsten. Das wird nur dir angezeigt.`,
+  noOwnGroup: "Ab 7 Stimmen siehst du hier deinen eigenen Platz.",
+  allPosts: "Jeder Beitrag",
+  tableMeans: "Die Stimmen stehen als dafür / dagegen / enthalten.",
+  post: "Beitrag",
+  result: "Ergebnis",
+  unlisted: (count) => `Weitere Beiträge mit zu wenigen Stimmen, die hier nicht stehen: ${figure(count)}.`,
+  method: (version) => `Methode ${version}.`,
+  print: "Bericht drucken",
+  save: "Als HTML speichern",
+  outdated: "Aktualisiere Fractality auf deinem Computer, um die Ergebnisse hier zu sehen.",
   nothingYet: "Noch nichts.",
   members: "Mitglieder",
   guests: "Gäste",
@@ -875,7 +896,7 @@ export const guest: GuestTexts = {
     link: "Einen Beitrag vorschlagen",
     name: "Dein Beitrag",
     hint: "Eine Aussage, der andere zustimmen oder widersprechen können. Sie sehen sie erst, wenn die Gründer sie angenommen haben, und ohne Namen.",
-    size: (bytes, most) => `${bytes} von ${most} Bytes`,
+    size: (size, most) => `${size} von ${most} Zeichen`,
     send: "Vorschlag senden",
     sent: "Gesendet. Die Gründer müssen den Beitrag annehmen, bevor andere ihn sehen.",
     notSent: "Der Beitrag wurde nicht gesendet.",
@@ -920,7 +941,7 @@ export const later: LaterTexts = {
     votesUnknown: "Die Stimmen zu diesem Beitrag sind unbekannt: Das Relay ist älter als 0.6.0.",
     holders: "Was jeder Kreis sagt",
     moreCircles: (count) => `Und ${figure(count)} weitere.`,
-    votes: (affirm, dissent) => (affirm + dissent === 0 ? "Noch keine Stimmen." : `${figure(affirm)} dafür, ${figure(dissent)} dagegen.`),
+    votes: (affirm, dissent) => (affirm + dissent === 0 ? "Noch keine Stimmen von Mitgliedern." : `${figure(affirm)} dafür, ${figure(dissent)} dagegen (Mitglieder).`),
     keep: "Speichern",
     keepThis: (label) => `Als Notiz speichern: ${label}`,
     kept: "Als Notiz gespeichert und mit dieser verlinkt.",
@@ -1524,18 +1545,9 @@ export const later: LaterTexts = {
     nothingTold: "Noch keine Beiträge.",
     votes: stanceCount,
     divided: "Uneinig",
-    all: "Alle",
-    side: sideName,
     turnout: (authors, texts, voters, votes) =>
       `${figure(texts)} ${texts === 1 ? "Beitrag" : "Beiträge"} von ${menschen(authors)}, ${figure(votes)} ${votes === 1 ? "Stimme" : "Stimmen"} von ${menschen(voters)}.`,
-    sides: (larger, smaller) =>
-      `Die Stimmen zeigen zwei Meinungsgruppen: A mit ${larger} Personen und B mit ${smaller}. Wer zu welcher Gruppe gehört, wird nicht genannt.`,
-    too_few: tooFew,
-    no_sides: noSides,
-    common: commonGround,
-    divides: whatDivides,
-    agreed: mostAgreed,
-    contested,
+    results: guestReport,
     topics: ["Themen", "Dazu wird gepostet. Nur die Stimmen zeigen, wer einem Beitrag zustimmt."],
     nothingYet: "Noch nichts.",
     talk: (count) => `${figure(count)} Personen haben dazu gepostet. Zu diesem Beitrag:`,
@@ -1606,9 +1618,11 @@ export const later: LaterTexts = {
     forgetCodes: "Ich habe sie",
     slip: "Scannen und abstimmen. Oder die Adresse unten öffnen und den Code eingeben:",
     texts: "Beiträge zum Abstimmen",
-    newText: "Neuer Beitrag",
+    newText: "Neue Beiträge, einer je Zeile",
     textMeans: "Gäste stimmen über alle Beiträge dieses Kreises ab. Zehn bis zwanzig kurze Aussagen von allen Seiten sind ein guter Anfang.",
-    tooLong: (bytes, most) => `Zu lang: ${bytes} von ${most} Bytes.`,
+    tooLong: (number, size, most) => `Aussage ${number} ist zu lang: ${size} von ${most} Zeichen.`,
+    publishAll: "Alle veröffentlichen",
+    posted: (count) => `${many(count, "1 neuer Beitrag", "neue Beiträge")} veröffentlicht.`,
     addText: "Hinzufügen …",
     proposals: (count) => (count === 0 ? "Vorschläge" : `Vorschläge (${figure(count)})`),
     proposalsMean: "Andere sehen den Beitrag eines Gastes erst, wenn du ihn annimmst. Ablehnen löscht ihn.",
@@ -1833,7 +1847,7 @@ export const messages: MessageTable = {
   "circle.not_published": "Diese Notiz hast du in diesem Kreis nicht gepostet.",
   "circle.reader_lost": "das Relay hat diesen Kreis verloren, und dieses Gerät hat keine Quittung, um ihn zurückzubringen",
   "circle.question_unfit": "Steuerzeichen sind nicht erlaubt (nur eine Beschreibung kann mehrere Zeilen haben), und alle Geräte müssen jedes Zeichen kennen (Unicode 14)",
-  "circle.question_too_long": "der Text hat {size} Bytes in UTF-8, und ein Kreis nimmt höchstens {limit}",
+  "circle.question_too_long": "der Text hat {size} Zeichen, und ein Kreis nimmt {limit} davon",
   "circle.guests_refused": "Der Kreis wurde nicht erstellt: Sein Relay ist zu alt für Gäste. Nichts wurde geändert. Wer es betreibt, muss es auf 0.6.0 oder neuer aktualisieren.",
   "guests.not_founded_so": "Dieser Kreis wurde ohne Gäste erstellt, und das lässt sich nicht ändern. Erstelle einen neuen, öffentlichen Kreis mit Gästen.",
   "guests.paused": "Die Synchronisierung ist pausiert, darum wurde das Relay nicht gefragt.",
@@ -1851,7 +1865,8 @@ export const messages: MessageTable = {
   "circle.sequence_exhausted": "Einer deiner Beiträge hat die höchste mögliche Nummer, darum kannst du in diesem Kreis nichts mehr posten. Was du früher gepostet hast, bleibt.",
   "circle.text_differs": "Das ist nicht der Text, der gezeigt wurde. Nichts wurde veröffentlicht.",
   "circle.text_not_one_line": "Posten kannst du nur eine Zeile ohne Steuerzeichen, mit Zeichen, die alle Geräte kennen.",
-  "circle.text_too_long": "Der Text hat {size} Bytes, und ein Kreis nimmt höchstens {limit}: Schreib eine kürzere Notiz und poste diese.",
+  "circle.too_many_posts": "Du kannst in diesem Kreis noch {count} Beiträge haben. Nichts wurde veröffentlicht.",
+  "circle.text_too_long": "Der Text hat {size} Zeichen, und ein Kreis nimmt {limit} davon: Schreib eine kürzere Notiz und poste diese.",
   "circle.text_without_meaning": "Darin findet das Modell keine Bedeutung, deshalb lässt sich der Text nicht mit anderen Beiträgen vergleichen.",
   "circle.too_many": "Du bist oder warst schon in {limit} Kreisen, und mehr können es nicht sein. Nichts wurde geändert.",
   "circle_join.circle_full": "Dieser Kreis hat {limit} Mitglieder, und mehr passen nicht hinein.",

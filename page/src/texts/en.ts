@@ -566,6 +566,7 @@ export const en = {
       forged: (count: number) =>
         `${count === 1 ? "One post was" : `${count} posts were`} left out, because a member's app misreported the meaning.`,
     },
+    ofMembers: "Members:",
     votes: ({ agrees, disagrees, silent }: Record<"agrees" | "disagrees" | "silent", number>) =>
       agrees + disagrees === 0
         ? "No votes yet."
@@ -773,10 +774,6 @@ const stanceCount = ({ affirm, dissent, passed }: StanceCount) =>
 const sideName = (name: string) => `Group ${name}`;
 const tooFew = "Too few votes to find opinion groups: that takes 20 people with 7 votes each. These are the totals.";
 const noSides = "The votes show no distinct opinion groups beyond chance. These are the totals.";
-const commonGround = ["Common ground", "In each group, most of those who voted on it agree."];
-const whatDivides = ["Divisive posts", "One group agrees, and the other disagrees."];
-const mostAgreed = ["Most agreed", "At least three agree, and more than two thirds of all who voted."];
-const contested = ["Contested", "Not counting passes, at least a third voted against the rest."];
 
 const hiddenTexts = (count: number) => `A founder has hidden ${many(count, "1 post", "posts")}.`;
 const membersIn = (count: number) => many(count, "1 member", "members");
@@ -793,14 +790,38 @@ const guestReport = {
   byLink: "Guests joined through an open link. An open link cannot stop one person from voting many times.",
   byCodes: (count: number) => `Each guest needed a one-time code. Codes issued: ${figure(count)}.`,
   uncounted: (count: number) => `Not counted: ${guestsIn(count)} who voted before a code was needed.`,
-  twoSides: "The votes show two opinion groups.",
-  sideOf: (name: string, members: number, guests: number) => `Group ${name} has ${membersIn(members)} and ${guestsIn(guests)}.`,
+  confidence: "A majority is claimed only with 90 % confidence. The report speaks for those who voted, who need not be representative.",
   too_few: tooFew,
   no_sides: noSides,
-  common: commonGround,
-  divides: whatDivides,
-  agreed: mostAgreed,
-  contested,
+  verdicts: { common: "Common ground", rejected: "Rejected", divided: "Divisive", mixed: "No clear result", too_few: "Too few votes" },
+  withGroups: {
+    common: "Each group agrees, and so do more than two thirds of all who decided.",
+    rejected: "Each group disagrees, and so do more than two thirds of all who decided.",
+    divided: "One group agrees, and another disagrees.",
+  },
+  withoutGroups: {
+    common: "More than two thirds of those who decided agree.",
+    rejected: "More than two thirds of those who decided disagree.",
+    divided: "Not counting passes, at least a third voted against the rest.",
+  },
+  groups: "Opinion groups",
+  groupsMean: (count: number) =>
+    `The votes show ${count} groups, which may be parts of a spectrum. Groups that vote alike are drawn closer. People with fewer than 7 votes are in no group, but count in the totals.`,
+  groupOf: (name: string, count: number) => `What sets group ${name} apart (${figure(count)} people)`,
+  agrees: "Agrees:",
+  disagrees: "Disagrees:",
+  you: "You",
+  ownGroup: (name: string) => `Your votes are closest to group ${name}. This is shown only to you.`,
+  noOwnGroup: "With 7 votes, you see your own place here.",
+  allPosts: "Every post",
+  tableMeans: "Votes are given as for / against / passed.",
+  post: "Post",
+  result: "Result",
+  unlisted: (count: number) => `More posts with too few votes, not listed: ${figure(count)}.`,
+  method: (version: number) => `Method ${version}.`,
+  print: "Print report",
+  save: "Save as HTML",
+  outdated: "Update Fractality on your computer to see the results here.",
   nothingYet: "Nothing yet.",
   members: "Members",
   guests: "Guests",
@@ -875,7 +896,7 @@ export const guest = {
     link: "Propose a post",
     name: "Your post",
     hint: "One statement that others can agree or disagree with. They see it only after a founder has accepted it, and without a name.",
-    size: (bytes: number, most: number) => `${bytes} of ${most} bytes`,
+    size: (size: number, most: number) => `${size} of ${most} characters`,
     send: "Send proposal",
     sent: "Sent. A founder must accept it before others see it.",
     notSent: "It was not sent.",
@@ -920,7 +941,7 @@ export const later = {
     votesUnknown: "Votes on this post are not known: the relay is older than 0.6.0.",
     holders: "What each circle says",
     moreCircles: (count: number) => `And ${figure(count)} more.`,
-    votes: (affirm: number, dissent: number) => (affirm + dissent === 0 ? "No votes yet." : `${figure(affirm)} for, ${figure(dissent)} against.`),
+    votes: (affirm: number, dissent: number) => (affirm + dissent === 0 ? "No votes of members yet." : `${figure(affirm)} for, ${figure(dissent)} against (members).`),
     keep: "Save",
     keepThis: (label: string) => `Save as a note: ${label}`,
     kept: "Saved as a note, and linked to this one.",
@@ -1513,18 +1534,9 @@ export const later = {
     nothingTold: "No posts yet.",
     votes: stanceCount,
     divided: "Divided",
-    all: "All",
-    side: sideName,
     turnout: (authors: number, texts: number, voters: number, votes: number) =>
-      `${people(authors)} wrote ${figure(texts)} ${texts === 1 ? "post" : "posts"}. ${people(voters)} cast ${figure(votes)} ${votes === 1 ? "vote" : "votes"}.`,
-    sides: (larger: number, smaller: number) =>
-      `The votes show two opinion groups: A with ${larger} people, and B with ${smaller}. Who is in which group is not shown.`,
-    too_few: tooFew,
-    no_sides: noSides,
-    common: commonGround,
-    divides: whatDivides,
-    agreed: mostAgreed,
-    contested,
+      `${people(authors)} wrote ${figure(texts)} ${texts === 1 ? "post" : "posts"}. ${membersIn(voters)} cast ${figure(votes)} ${votes === 1 ? "vote" : "votes"}.`,
+    results: guestReport,
     topics: ["Topics", "What people post about. Only the votes show whether they agree with a post."],
     nothingYet: "Nothing yet.",
     talk: (count: number) => `${people(count)} posted about it. On this post:`,
@@ -1595,10 +1607,12 @@ export const later = {
     forgetCodes: "I have them",
     slip: "Scan and vote. Or open the address below and type your code:",
     texts: "Posts to vote on",
-    newText: "New post",
+    newText: "New posts, one per line",
     textMeans: "Guests vote on all posts in this circle. Ten to twenty short statements, from all points of view, are a good start.",
-    tooLong: (bytes: number, most: number) => `Too long: ${bytes} of ${most} bytes.`,
-    addText: "Add post…",
+    tooLong: (number: number, size: number, most: number) => `Statement ${number} is too long: ${size} of ${most} characters.`,
+    posted: (count: number) => `Published ${many(count, "1 new post", "new posts")}.`,
+    addText: "Add posts…",
+    publishAll: "Publish all",
     proposals: (count: number) => (count === 0 ? "Proposals" : `Proposals (${figure(count)})`),
     proposalsMean: "Others see a guest’s post only after you accept it. Declining deletes it.",
     noProposals: "No proposals are waiting.",

@@ -96,6 +96,7 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
     "is_report_public": (1, "yes"),
     "count": (0, 20_001, 1.5, "1", None),
     "ids": (1, None, "a", [], ["0" * 64] * 1_001),
+    "texts": (1, None, "a", [], ["a"] * 201),
     "accept": (None, 1, "yes"),
     "question": (1, [], "two\nlines", "q" * 281, "a\u202eb"),
     "description": (1, [], "a\tb", "d" * 4001, "a\u202eb"),
@@ -185,6 +186,7 @@ BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
     "partial": ("", "maybe", "2"),
     "as_attachments": ("", "maybe", "2"),
     "dry_run": ("", "maybe", "2"),
+    "method": ("", "0", "3", "two"),
     "attachments": ("", "maybe", "2"),
     "force": ("", "maybe", "2"),
     "force_deletions": ("", "maybe", "2"),
@@ -585,6 +587,9 @@ EXAMPLES: Final = {
     ),
     "GET /v1/circles/{id}/guests/report": Example(CIRCLE, refusal=409),
     "GET /v1/circles/{id}/guests/records": Example(CIRCLE, refusal=409),
+    "POST /v1/circles/{id}/posts": Example(
+        CIRCLE, document={"texts": ["A bench"], "dry_run": True}
+    ),
     "POST /v1/circles/{id}/votes": Example(
         CIRCLE, document={"contribution": "0" * 8, "vote": "pass"}, refusal=404
     ),

@@ -15,7 +15,7 @@ from daemon.cli.circles import (
     circle_path,
     print_question,
 )
-from daemon.cli.commands.circles import guests, moderation, opinions
+from daemon.cli.commands.circles import guests, moderation, opinions, post_lists
 from daemon.cli.exits import Exit
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import (
@@ -515,6 +515,7 @@ circle.add_command(opinions.contributions)
 circle.add_command(opinions.quick_round)
 circle.add_command(opinions.records)
 circle.add_command(opinions.report)
+circle.add_command(post_lists.post)
 
 
 def _me(document: Document) -> str:

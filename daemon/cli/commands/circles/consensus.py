@@ -207,7 +207,7 @@ def _row(node: Document) -> tuple[str, ...]:
 
 def _print_one(node: Document) -> None:
     click.secho(label_of(node), bold=True)
-    said = f"{node['affirm']} for, {node['dissent']} against"
+    said = f"{node['affirm']} for, {node['dissent']} against (members)"
     if node["vote"]:
         said += f" (you: {safe_line(node['vote'])})"
     people = many(node["contributor_count"], "contributor")
@@ -311,7 +311,7 @@ def vote(session: Session, *, key: str, choice: str, circle: str | None) -> None
         "withdraw": "You withdrew your vote on",
     }[choice]
     click.echo(f"{done}: {label_of(answer)}")
-    click.echo(f"{answer['affirm']} for, {answer['dissent']} against.")
+    click.echo(f"Members: {answer['affirm']} for, {answer['dissent']} against.")
 
 
 @click.command(short_help="Save a topic as a note.")

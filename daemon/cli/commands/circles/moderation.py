@@ -18,7 +18,7 @@ from daemon.cli.text import safe_line
 DESCRIPTION_OPTION: Final = click.option(
     "--description",
     metavar="TEXT",
-    help="Background to the question: plain text of up to 4,000 bytes.",
+    help="Background to the question: up to 4,000 Latin characters of plain text.",
 )
 
 

@@ -2,12 +2,13 @@
 
 import json
 import sys
+from contextlib import suppress
 from typing import Final
 
 import click
 
 from daemon.cli.asking import choose
-from daemon.cli.circle_report import markdown_of, votes_in_words
+from daemon.cli.circle_report import markdown_of, short_votes, votes_in_words
 from daemon.cli.circles import (
     SHORT_KEY,
     chosen_circle,
@@ -20,7 +21,7 @@ from daemon.cli.output import Column, hint, print_json, print_table
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line
-from daemon.client import Client, Document
+from daemon.client import Client, Document, ProblemError
 from daemon.record_lines import record_lines
 
 _COLUMNS: Final = (
@@ -86,13 +87,32 @@ def contributions(
     elif hidden:
         print_table(_HIDDEN_COLUMNS, [*map(_hidden_row, found.values())])
     else:
-        print_table(_COLUMNS, [*map(_row, found.values())])
+        _print_posts(client, chosen, [*found.values()])
         hint("To vote on one: fractality vote ID affirm (or dissent, or pass)")
     if not hidden and (own := chosen["counts"].get("mine_hidden")):
         hint(
             f"A founder has hidden {own} of your posts. To list them: fractality"
             " circle contributions --hidden"
         )
+
+
+def _print_posts(client: Client, circle: Document, posts: list[Document]) -> None:
+    """Print posts with members' votes, and with guests' if this person may see them."""
+    guests: dict[str, str] = {}
+    if circle.get("has_guests"):
+        with suppress(ProblemError):  # the report is private, or its relay is away
+            rows = client.get(circle_path(circle, "guests/report")).get("texts", ())
+            guests = {each["id"]: short_votes(each["guests"]) for each in rows}
+        said = "'guests' has theirs in that order" if guests else "guests' are left out"
+        hint(f"For, against and pass are members' votes; {said}.")
+    if not guests:
+        print_table(_COLUMNS, [*map(_row, posts)])
+        return
+    cells = ((_row(each), guests.get(each["id"], "")) for each in posts)
+    print_table(
+        (*_COLUMNS[:4], Column("guests", right=True), *_COLUMNS[4:]),
+        [(*row[:4], votes, *row[4:]) for row, votes in cells],
+    )
 
 
 def _hidden_row(told: Document) -> tuple[str, ...]:
@@ -150,19 +170,21 @@ def quick_round(session: Session, *, which: str | None, limit: int) -> None:
 
 @click.command("report")
 @_WHICH
+@click.option("--circle", metavar="CIRCLE", help="The same as the argument.")
 @pass_session
-def report(session: Session, *, which: str | None) -> None:
+def report(session: Session, *, which: str | None, circle: str | None = None) -> None:
     """Print a circle's report as Markdown.
 
-    The report lists common ground, divisive posts and topics.
+    The report lists opinion groups, the result of each post, and topics.
     """
     client = session.client()
-    chosen = chosen_circle(client, which)
+    chosen = chosen_circle(client, which or circle)
     answer = client.get(circle_path(chosen, "report"))
     if session.as_json:
         print_json(answer)
     else:
-        click.echo(markdown_of(chosen["name"], answer), nl=False)
+        has_guests = chosen.get("has_guests", False)
+        click.echo(markdown_of(chosen["name"], answer, has_guests=has_guests), nl=False)
 
 
 @click.command("records")
@@ -206,7 +228,7 @@ def vote_on_text(
         print_json(answer)
         return
     click.echo(f"{_DONE[stance]}: {safe_line(answer['text'])}")
-    click.echo(f"{votes_in_words(answer['votes']).capitalize()}.")
+    click.echo(f"Members: {votes_in_words(answer['votes'])}.")
     if answer["notice"]:
         hint(paragraph(answer["notice"]))
 

@@ -5,6 +5,7 @@ from typing import BinaryIO
 
 import click
 
+from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import print_json
 
 
@@ -18,7 +19,14 @@ from daemon.cli.output import print_json
     help="The preset that the circle was created with.",
 )
 @click.option("--report", is_flag=True, help="Also compute the circle's report.")
-def verify(file: BinaryIO, preset: str, *, report: bool = False) -> None:
+@click.option(
+    "--method",
+    type=WholeNumber(1, 2),
+    help="The method of the report, if not that of FILE.",
+)
+def verify(
+    file: BinaryIO, preset: str, *, report: bool = False, method: int | None = None
+) -> None:
     """Compute the consensus of the posts in FILE and print it as JSON.
 
     Two results are identical if they have the same result_hash. With - as FILE, the
@@ -38,7 +46,11 @@ def verify(file: BinaryIO, preset: str, *, report: bool = False) -> None:
     from consensus.rule.parameters import Preset
 
     lines = _lines(file, verification.MAX_LINE_BYTES)
-    print_json(verification.verify(lines, Preset[preset.upper()], with_report=report))
+    print_json(
+        verification.verify(
+            lines, Preset[preset.upper()], with_report=report, method=method
+        )
+    )
 
 
 def _lines(file: BinaryIO, limit: int) -> Iterator[bytes]:

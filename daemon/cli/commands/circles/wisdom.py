@@ -134,5 +134,5 @@ def _details(node: Document) -> Iterator[str]:
 
 def _votes(text: Document) -> str:
     if not text["affirm"] and not text["dissent"]:
-        return "no votes"
-    return f"{text['affirm']:,} for, {text['dissent']:,} against"
+        return "no votes of members"
+    return f"{text['affirm']:,} for, {text['dissent']:,} against (members)"

@@ -13,7 +13,7 @@ let host: HTMLElement | undefined;
 export function usePrinter(): (sheet: VNode) => void {
   useEffect(() => () => host?.remove(), []);
   return (sheet) => {
-    host?.remove();
+    document.querySelector(".printed")?.remove();
     host = document.createElement("div");
     host.className = "printed";
     render(sheet, host);

@@ -18,14 +18,21 @@ from tests.support.circles.opinions import FOUNDERS, camps, text_id, voted
 
 IDS = [text_id(each) for each in range(24)]
 TEXTS = [ToldText(each, author(0), f"text {at}") for at, each in enumerate(IDS)]
-GOLDEN = "b2bf18f0f037755ee23e958e8561a88cd7b436c7623c93abfec380e62bb81e77"
+GOLDEN = {
+    1: "b2bf18f0f037755ee23e958e8561a88cd7b436c7623c93abfec380e62bb81e77",
+    2: "e6e3156e351ffeab99cc00b2a10e2657a468f498cff3faf264eefa6c2eb35744",
+}
 BY_CODES = SetGuestRound(GuestAccess.CODES, is_open=True, is_report_public=False)
 
 
-def joint(guests, members=(), *, with_code=(), texts=TEXTS, tree=FOUNDERS, **decided):
+def joint(
+    guests, members=(), *, with_code=(), texts=TEXTS, tree=FOUNDERS, method=2, **decided
+):
     moderation = Moderation(**decided)
     stances = GuestStances(stances_of(guests, IDS), {*map(author, with_code)})
-    return JointOpinions(Opinions(texts, members, tree, moderation), stances)
+    return JointOpinions(
+        Opinions(texts, members, tree, moderation, method=method), stances
+    )
 
 
 @pytest.mark.parametrize("seed", [*range(5), 12, 58, 100, 139])
@@ -43,17 +50,20 @@ def test_two_camps_are_found_in_any_order(seed):
     assert len(report.divided) == 16
 
 
-def test_the_hash_of_a_report_stays():
+@pytest.mark.parametrize("method", GOLDEN)
+def test_the_hash_of_a_report_stays(method):
     """Relay and `verify` may be of different versions."""
-    report = joint(camps(IDS, (12, 18)), camps(IDS, (2, 3), 2)).report("mill")
+    report = joint(camps(IDS, (12, 18)), camps(IDS, (2, 3), 2), method=method).report(
+        "mill"
+    )
 
-    assert report.hash == GOLDEN
+    assert report.hash == GOLDEN[method]
 
 
 def test_chance_has_no_sides():
-    """Also among hundreds. The method allows 1 in 20, and seed 120 is such a case."""
+    """Also among hundreds."""
     crowds = (camps(IDS, (150, 150), seed, noise=0.5) for seed in [*range(19), 120])
-    assert sum(joint(votes).sides is not None for votes in crowds) <= 1
+    assert sum(joint(votes).sides is not None for votes in crowds) == 0
 
 
 @pytest.mark.parametrize("seed", [*range(5), 41])
@@ -143,7 +153,7 @@ def test_the_tables_agree_with_each_other_and_with_the_report():
         cast = [vote for (_, text), vote in single.items() if text == row[2]]
         assert (row[4], row[5]) == (cast.count(1), cast.count(-1))
     assert sum(row[1].startswith("member") for row in people) == turnout.members
-    assert "text 0" not in {row[-1] for row in found["comments.csv"]}
+    assert "text 0" not in {row[7] for row in found["comments.csv"]}
     assert tables(opinions, b"2")["votes.csv"] != found["votes.csv"]
 
 
@@ -155,5 +165,5 @@ def test_no_cell_is_a_formula(text):
     found = tables(joint((), texts=told, question=text, description=f"\n{text}"))
 
     summary = dict(found["summary.csv"])
-    assert found["comments.csv"][1][-1] == summary["topic"] == f"'{text}"
+    assert found["comments.csv"][1][7] == summary["topic"] == f"'{text}"
     assert summary["conversation-description"] == f"'\n{text}"

@@ -100,12 +100,13 @@ def test_what_only_a_majority_carries_is_no_common_ground():
     [
         ("aa", None),
         ("aaa", "common"),
-        ("aaad", "common"),
+        ("aaad", None),
+        ("aaaaad", "common"),
         ("aaappp", None),
-        ("aad", "divided"),
-        ("aaaadd", "divided"),
+        ("aad", None),
+        ("aadd", "divided"),
         ("ad", None),
-        ("dddd", None),
+        ("dddd", "rejected"),
     ],
 )
 def test_few_voters_get_the_plain_tally(letters, listed):
@@ -116,9 +117,9 @@ def test_few_voters_get_the_plain_tally(letters, listed):
     report = opinions_of(votes).report([], {})
 
     assert (report.basis, report.turnout.sides) == ("too_few", ())
-    assert [x for x in ("common", "divided") if getattr(report, x)] == [listed] * bool(
+    assert [x for x in ("common", "rejected", "divided") if getattr(report, x)] == [
         listed
-    )
+    ] * bool(listed)
 
 
 def test_puppets_make_no_common_ground():

@@ -1,0 +1,87 @@
+"""Decides what the votes on one text show.
+
+Rule: a majority is claimed only with 90 % confidence, in each group and among all.
+"""
+
+from collections.abc import Sequence
+from enum import StrEnum
+from fractions import Fraction
+from math import prod
+from typing import Final
+
+from consensus.opinions.stances import StanceCount
+
+_Z_SQUARED: Final = 164
+"""In hundredths. 1.28 standard errors are a one-sided bound of 90 %."""
+_ENOUGH: Final = 10
+"""With fewer votes, an open result may be for lack of votes."""
+
+
+class TextVerdict(StrEnum):
+    """What the votes on a text show, in the order of a report."""
+
+    COMMON = "common"
+    REJECTED = "rejected"
+    DIVIDED = "divided"
+    MIXED = "mixed"
+    """It has enough votes, but they support none of the claims above."""
+    TOO_FEW = "too_few"
+
+
+def leaning(count: StanceCount) -> int:
+    """Return 1 or -1 if more are for or against beyond the bound, else 0."""
+    lead = count.affirm - count.dissent
+    if 100 * lead**2 < _Z_SQUARED * (count.affirm + count.dissent + 2):
+        return 0
+    return 1 if lead > 0 else -1
+
+
+def verdict_of(
+    total: StanceCount, groups: Sequence[StanceCount]
+) -> tuple[TextVerdict, Fraction]:
+    """Return the verdict on a text, and its weight among those with that verdict."""
+    fewer, more = sorted((total.affirm, total.dissent))
+    leanings, parts = {*map(leaning, groups)}, groups or [total]
+    if more > 2 * fewer and more > fewer + total.passed:
+        if leanings | {leaning(total)} == {1}:
+            return TextVerdict.COMMON, agreement(parts)
+        if leanings | {leaning(total)} == {-1}:
+            turned = [StanceCount(e.dissent, e.affirm, e.passed) for e in parts]
+            return TextVerdict.REJECTED, agreement(turned)
+    if leanings >= {1, -1}:
+        return TextVerdict.DIVIDED, max(map(lead_of, groups)) - min(
+            map(lead_of, groups)
+        )
+    if not groups and _is_contested(fewer, more):
+        return TextVerdict.DIVIDED, Fraction(fewer, total.seen + 2)
+    is_thin = total.seen < _ENOUGH or any(
+        e.seen < _ENOUGH and not leaning(e) for e in groups
+    )
+    return TextVerdict.TOO_FEW if is_thin else TextVerdict.MIXED, Fraction(total.seen)
+
+
+def agreement(groups: Sequence[StanceCount]) -> Fraction:
+    """Return how likely it is that one more voter of each group affirms."""
+    affirm = prod(each.affirm + 1 for each in groups)
+    return Fraction(affirm, prod(each.seen + 2 for each in groups))
+
+
+def lead_of(count: StanceCount) -> Fraction:
+    """Return the lead of those for a text, from -1 to 1; few votes give a small one."""
+    return Fraction(count.affirm - count.dissent, count.seen + 2)
+
+
+def distinction(own: StanceCount, others: StanceCount) -> Fraction:
+    """Return how much a text sets a group apart; 0 if that may be chance."""
+    a, b, c, d = own.affirm, own.dissent, others.affirm, others.dissent
+    excess = leaning(own) * (a * d - b * c)
+    margins = (a + b) * (c + d) * (a + c) * (b + d)
+    if excess <= 0 or (a + b + c + d) * excess**2 < 4 * margins:  # chi-squared
+        return Fraction(0)
+    return max(Fraction(0), leaning(own) * (lead_of(own) - lead_of(others)))
+
+
+def _is_contested(fewer: int, more: int) -> bool:
+    """Whether a third is in the minority, and beyond the bound more than a fifth."""
+    is_sure = 100 * (4 * fewer - more) ** 2 >= 4 * _Z_SQUARED * (fewer + more)
+    return fewer > 1 and 2 * fewer >= more and is_sure
