@@ -3,6 +3,7 @@
 Specification: docs/protocol/backup.md.
 """
 
+import hashlib
 import os
 import tarfile
 from collections.abc import Iterator
@@ -11,20 +12,21 @@ from pathlib import Path
 from typing import IO, Annotated, Final
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import DamagedError
 from crdt.replica.backup import NOT_A_BACKUP
+from daemon.home.archive_members import ArchiveMembers
 from daemon.home.home import FILES_NAME
 from daemon.home.space_folders import SPACES_NAME
 from fractality_client import platform
 
 STORE_MEMBER: Final = "store.backup"
-CONTENTS_MEMBER: Final = "contents.json"
+_CONTENTS_MEMBERS: Final = ("contents.json", "contents-copy.json")
+"""There are two, because no shared space can be restored without one."""
 _MAX_CONTENTS_BYTES: Final = 1024 * 1024
 _CHUNK_BYTES: Final = 256 * 1024
 END_OF_TAR: Final = bytes(2 * tarfile.BLOCKSIZE)
-_MAGIC: Final = b"ustar"
-_MAGIC_AT: Final = 257
 
 
 class ArchiveContents(msgspec.Struct, frozen=True):
@@ -37,14 +39,21 @@ class ArchiveContents(msgspec.Struct, frozen=True):
         Annotated[str, msgspec.Meta(pattern=r"\A[a-z2-7]{26}\Z")], list[bytes]
     ] = {}
     """The sealed keys of each shared space; none if it could not be backed up."""
+    checksum: str = ""
+
+    def with_checksum(self) -> "ArchiveContents":
+        """Return it as it is stored."""
+        encoded = msgspec.json.encode(replace(self, checksum=""))
+        return replace(self, checksum=hashlib.sha256(encoded).hexdigest())
 
 
 def contents_chunks(contents: ArchiveContents) -> Iterator[bytes]:
-    """Yield the first member."""
-    member, encoded = tarfile.TarInfo(CONTENTS_MEMBER), msgspec.json.encode(contents)
-    member.size, member.mode = len(encoded), 0o600
-    padding = bytes(-member.size % tarfile.BLOCKSIZE)
-    yield member.tobuf(tarfile.PAX_FORMAT) + encoded + padding
+    """Yield the first members."""
+    encoded = msgspec.json.encode(contents.with_checksum())
+    for member in map(tarfile.TarInfo, _CONTENTS_MEMBERS):
+        member.size, member.mode = len(encoded), 0o600
+        padding = bytes(-member.size % tarfile.BLOCKSIZE)
+        yield member.tobuf(tarfile.PAX_FORMAT) + encoded + padding
 
 
 def store_member(space: str | None) -> str:
@@ -73,31 +82,21 @@ def attachment_chunks(home: Path) -> Iterator[bytes]:
                 yield from member_chunks(f"{FILES_NAME}/{path.name}", file)
 
 
-class BackupArchive:
-    """An open tar file. Of one that was cut short, it has the whole members."""
-
-    def __init__(self, tar: tarfile.TarFile, size: int) -> None:
-        """Read the headers; `size` is that of the file in bytes."""
-        self._tar = tar
-        self._members: dict[str, tarfile.TarInfo] = {}
-        with suppress(tarfile.TarError):
-            for each in tar:
-                if each.isreg() and each.offset_data + each.size <= size:
-                    self._members[each.name] = each
-
-    def open(self, name: str) -> IO[bytes] | None:
-        """Return a member, None if there is no such."""
-        member = self._members.get(name)
-        return None if member is None else self._tar.extractfile(member)
+class BackupArchive(ArchiveMembers):
+    """An open tar file."""
 
     def contents(self) -> ArchiveContents:
         """Return what it should have, or raise `DamagedError`."""
-        file = self.open(CONTENTS_MEMBER)
-        try:
-            encoded = file.read(_MAX_CONTENTS_BYTES) if file else b"{}"
-            return msgspec.json.decode(encoded, type=ArchiveContents)
-        except (msgspec.DecodeError, UnicodeDecodeError):
-            raise DamagedError(NOT_A_BACKUP) from None
+        files = [*filter(None, map(self.open, _CONTENTS_MEMBERS))]
+        for file in files:
+            with suppress(msgspec.DecodeError, UnicodeDecodeError):
+                encoded = file.read(_MAX_CONTENTS_BYTES)
+                found = msgspec.json.decode(encoded, type=ArchiveContents)
+                if found == found.with_checksum():
+                    return found
+        if files:
+            raise DamagedError(NOT_A_BACKUP)
+        return ArchiveContents()
 
     def open_store(self, space: str | None = None) -> IO[bytes]:
         """Return the backup of the store, or raise `DamagedError`."""
@@ -110,13 +109,8 @@ class BackupArchive:
 def open_archive(path: Path) -> Iterator[BackupArchive | None]:
     """Yield the tar file at a path; None if it is none. Raises `DamagedError`."""
     with path.open("rb") as file:
-        file.seek(_MAGIC_AT)
-        if file.read(len(_MAGIC)) != _MAGIC:
-            yield None
-            return
-        file.seek(0)
         try:
-            with tarfile.open(fileobj=file, mode="r:") as tar:
-                yield BackupArchive(tar, path.stat().st_size)
+            archive = BackupArchive(file)
+            yield archive if archive.is_archive else None
         except tarfile.TarError:
             raise DamagedError(NOT_A_BACKUP) from None

@@ -114,12 +114,6 @@ class ByteReader:
         del self._waiting[:count]
         return True
 
-    def drain(self) -> None:
-        """Read and drop the rest, so that the sender can finish its upload."""
-        self._waiting.clear()
-        for _ in self._chunks:
-            pass
-
 
 def _content(number: int, line: bytearray) -> bytes:
     start = _BYTE_ORDER_MARK if number == 1 else b""

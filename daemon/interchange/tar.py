@@ -5,8 +5,10 @@ used, because it loads extended headers of any size into memory.
 
 Archives are written as POSIX pax, and read as ustar, pax or GNU. Links, devices and
 names that point outside the archive become failures. A file above the limit is skipped.
+A damaged header costs its own file: reading goes on at the next header.
 """
 
+import re
 import tarfile
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Final
@@ -21,6 +23,10 @@ from fractality_client.messages import Message
 
 MAX_EXTENDED_BYTES: Final = 64 * 1024
 _BLOCK: Final = tarfile.BLOCKSIZE
+_ZEROS: Final = bytes(_BLOCK)
+_NAME, _SIZE, _TYPE = slice(100), slice(124, 136), slice(156, 157)
+_MAGIC: Final = slice(257, 262)
+_EXTENDED_NAME: Final = re.compile(rb"PaxHeader|@LongLink")
 _PART_BYTES: Final = 256 * 1024
 _FILE_TYPES: Final = (tarfile.REGTYPE, tarfile.AREGTYPE, tarfile.CONTTYPE)
 _EXTENDED_TYPES: Final = (
@@ -88,17 +94,14 @@ def read(
 
     `others` has paths of files that are yielded too, each with its own limit. Files
     whose paths `is_streamed` accepts come as streams.
-    Raises `InvalidError` if the archive is damaged or has no end.
+    Raises `InvalidError` if it is no archive, or has no end.
     """
     reader = ByteReader(chunks)
-    extended: dict[str, str] = {}
-    while (member := _header(reader)) is not None:
-        if member.type in _EXTENDED_TYPES:
-            extended |= _extended_header(reader, member)
+    for member in _members(reader):
+        if isinstance(member, RecordFailure):
+            yield member
             continue
-        path = extended.get("path", member.name)
-        size = _size(extended.get("size", str(member.size)))
-        extended = {}
+        path, size = member.name, member.size
         other = (others or {}).get(_plain(path))
         is_whole = path.lower().endswith(suffix) or other is not None
         limit = (other or limit_bytes) if is_whole else size
@@ -120,26 +123,84 @@ def read(
                 pass  # whoever got the file may not have read it to the end
             if not reader.skip(-size % _BLOCK):
                 raise _cut_short()
-    reader.drain()
 
 
-def _header(reader: ByteReader) -> tarfile.TarInfo | None:
-    """Return the next header, or None at the block of zeros that ends the archive."""
-    block = reader.read(_BLOCK)
-    if len(block) < _BLOCK:
+def _members(reader: ByteReader) -> Iterator[tarfile.TarInfo | RecordFailure]:
+    """Yield each file with its whole name. The caller reads or skips its content."""
+    extended: dict[str, str] | None = {}  # None if the next file has lost its name
+    for member in _headers(reader):
+        if isinstance(member, bytes):
+            if member[_TYPE] in _EXTENDED_TYPES or _EXTENDED_NAME.search(member[_NAME]):
+                extended = None
+                continue
+            yield _damaged((extended or {}).get("path") or _text(member[_NAME]))
+        elif member.type in _EXTENDED_TYPES:
+            more = _extended_header(reader, member)
+            extended = None if more is None else (extended or {}) | more
+            continue
+        elif extended is None:
+            _skip(reader, _size(str(member.size)))
+            yield _damaged(member.name)
+        else:
+            member.name = extended.get("path", member.name)
+            member.size = _size(extended.get("size", str(member.size)))
+            yield member
+        extended = {}
+
+
+def _headers(reader: ByteReader) -> Iterator[tarfile.TarInfo | bytes]:
+    """Yield each header, and the bytes of those that are damaged."""
+    passed: bytes | None = None  # the first block since the last file
+    is_archive = has_end = has_data = False
+    while len(block := reader.read(_BLOCK)) == _BLOCK:
+        is_archive |= block[_MAGIC] == b"ustar"
+        member = _header(block) if passed is None or block[_MAGIC] == b"ustar" else None
+        if member is not None:
+            if passed is not None:
+                yield passed
+            passed, is_archive, has_end, has_data = None, True, False, False
+            yield member
+            continue
+        has_end |= block == _ZEROS
+        has_data |= block != _ZEROS
+        if passed is None:
+            passed = block
+            _skip_inner_archive(reader, block)
+    if has_data and not is_archive:
+        raise InvalidError(
+            "archive", Message("tar.invalid", "it is not a tar archive, or is damaged")
+        )
+    if passed is not None and has_data:
+        yield passed
+    if not has_end:
         raise _cut_short()
-    if block == bytes(_BLOCK):
-        return None
+
+
+def _header(block: bytes) -> tarfile.TarInfo | None:
     try:
         return tarfile.TarInfo.frombuf(block, "utf-8", "surrogateescape")
     except tarfile.HeaderError:
-        raise InvalidError(
-            "archive", Message("tar.invalid", "it is not a tar archive, or is damaged")
-        ) from None
+        return None
 
 
-def _extended_header(reader: ByteReader, member: tarfile.TarInfo) -> dict[str, str]:
-    """Return the fields that an extended header sets for the next file: path, size."""
+def _skip_inner_archive(reader: ByteReader, header: bytes) -> None:
+    """The headers in an attached archive must not be taken for the next ones."""
+    size = re.match(rb"[0-7]{8}000", header[_SIZE])
+    if size and re.search(rb"\.(?:tar|jex)\0", header[_NAME]):
+        reader.skip(int(size[0], 8))
+
+
+def _damaged(name: str) -> RecordFailure:
+    """The place is no path, for the name may be wrong. So nothing counts as deleted."""
+    shown = "".join(filter(str.isprintable, name))
+    detail = Message("tar.header_damaged", "its header is damaged, and it was skipped")
+    return RecordFailure(f"{shown} (?)".strip(), detail)
+
+
+def _extended_header(
+    reader: ByteReader, member: tarfile.TarInfo
+) -> dict[str, str] | None:
+    """Return the fields that it sets for the next file; None if it is damaged."""
     if not 0 <= member.size <= MAX_EXTENDED_BYTES:
         raise InvalidError(
             "archive",
@@ -157,17 +218,16 @@ def _extended_header(reader: ByteReader, member: tarfile.TarInfo) -> dict[str, s
     return {}
 
 
-def _pax_records(content: bytes) -> dict[str, str]:
+def _pax_records(content: bytes) -> dict[str, str] | None:
     """Return the records of a pax header: lines of `LENGTH NAME=VALUE`."""
     records: dict[str, str] = {}
     at = 0
     while at < len(content):
         length, _, _ = content[at : at + 20].partition(b" ")
         if not length.isdigit() or int(length) <= len(length):
-            raise InvalidError(
-                "archive",
-                Message("tar.header_damaged", "an extended header is damaged"),
-            )
+            return None
+        if content[at + int(length) - 1 : at + int(length)] != b"\n":
+            return None
         record = content[at + len(length) + 1 : at + int(length) - 1]
         name, _, value = record.partition(b"=")
         records[_text(name)] = _text(value)

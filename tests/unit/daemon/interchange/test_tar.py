@@ -1,6 +1,7 @@
 """Archives are streamed both ways, agree with other programs', and cannot escape."""
 
 import io
+import random
 import tarfile
 
 import pytest
@@ -158,7 +159,6 @@ def _with_size(kind: bytes, size: int) -> bytes:
         (_with_size(tarfile.GNUTYPE_LONGNAME, -1), "larger than any file name"),
         (_with_size(tarfile.REGTYPE, -1), "impossible size"),
         (_with_size(tarfile.XHDTYPE, 10) + b"99999 a=b\n".ljust(512, b"\0"), "cut"),
-        (_with_size(tarfile.XHDTYPE, 10) + b"x a=b\n".ljust(512, b"\0"), "damaged"),
     ],
 )
 def test_damaged_archives_are_refused(data: bytes, detail: str) -> None:
@@ -173,3 +173,43 @@ def test_a_file_without_end_is_not_held() -> None:
 
     with pytest.raises(InvalidError, match="cut short"):
         list(tar.read([header, *[bytes(2**20)] * 64], ".md", 2000))
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_a_flipped_bit_costs_at_most_one_file(seed):
+    """A file that does not arrive is reported."""
+    dice = random.Random(seed)
+    names = ["a.md", "Grüße.md", "long/" * 30 + "b.md", "c.md", "d.md"]
+    files = [ArchivedFile(n, dice.randbytes(dice.choice([0, 9, 700]))) for n in names]
+    whole = b"".join(tar.write(files))
+    for at in range(dice.randrange(5), len(whole), 5):
+        data = bytearray(whole)
+        data[at] ^= 1 << dice.randrange(8)
+
+        found = [*tar.read([bytes(data)], "", 2000)]
+
+        assert sum(each not in found for each in files) <= 1, at
+        assert len(found) >= len(files), at
+
+
+@pytest.mark.parametrize("number", range(3))
+def test_a_header_of_zeros_is_not_the_end(number):
+    """A rescued disk has zeros in place of unreadable sectors."""
+    files = [ArchivedFile(f"{name}.md", b"text") for name in "abc"]
+    data = bytearray(b"".join(tar.write(files)))
+    data[number * 1024 : number * 1024 + 512] = bytes(512)
+
+    found = [*tar.read([bytes(data)], ".md", 2000)]
+
+    assert isinstance(found.pop(number), RecordFailure)
+    assert found == files[:number] + files[number + 1 :]
+
+
+def test_the_files_of_an_attached_archive_stay_in_it():
+    """Also if its own header is damaged."""
+    inner = b"".join(tar.write([ArchivedFile("a.md", b"old")]))
+    files = [ArchivedFile("old.tar", inner), ArchivedFile("a.md", b"new")]
+    data = bytearray(b"".join(tar.write(files)))
+    data[140] ^= 1
+
+    assert [*tar.read([bytes(data)], ".md", 2000)][1:] == files[1:]
