@@ -16,6 +16,7 @@ from typing import Final
 from crdt.errors import InvalidError, RefusedError
 from crdt.ids import has_control_characters
 from daemon.interchange.folder_marker import has_marker
+from daemon.interchange.ignore_patterns import IgnorePattern, pattern_of
 from fractality_client.messages import Message
 from fractality_client.platform import cloud_files
 
@@ -24,22 +25,8 @@ MAX_IGNORE_BYTES: Final = 256 * 1024
 _NOT_DOWNLOADED: Final = Message(
     "note.not_downloaded", "it is only in the cloud; let that program download it"
 )
-_TRAILING: Final = re.compile(r"((?:\\.|[^\\])*?) *")
-_BRACKETS: Final = re.compile(r"\\.|\[([!^]?)(\]?(?:\[:\w+:\]|\\.|[^\]\\])*)\]")
-_IN_BRACKETS: Final = re.compile(r"\[:(\w+):\]|\\(.)")
-_NEGATED: Final = re.compile(r"(?<!\\)\[\^(?!/)")
-"""The library lets `[!a]` match a slash."""
-_STARS: Final = re.compile(r"(?<![^/])\*{3,}(?![^/])")
-_CLASSES: Final = {
-    "alnum": "a-zA-Z0-9",
-    "alpha": "a-zA-Z",
-    "blank": " ",
-    "digit": "0-9",
-    "lower": "a-z",
-    "space": " ",
-    "upper": "A-Z",
-    "xdigit": "0-9a-fA-F",
-}
+_LINE_END: Final = re.compile(r"\r?(?:\n|\Z)|(?<!\r)\r++(?=[^\n\]])")
+"""Those of git, and of old Macs. Patterns for Finder's `Icon` file keep their CR."""
 
 
 class IgnoreFileError(RefusedError):
@@ -72,7 +59,9 @@ class IgnoreRules:
         """Those that were found so far."""
         self.text: Final = text
         self._outer: list[tuple[str, IgnoreRules]] = []
-        lines = unicodedata.normalize("NFC", text).removeprefix("\ufeff").splitlines()
+        lines = _LINE_END.split(
+            unicodedata.normalize("NFC", text).removeprefix("\ufeff")
+        )
         flags = re.IGNORECASE if is_folding else re.NOFLAG
         rules = (_rule(line, flags) for line in reversed(lines))
         self._rules = [each for each in rules if each is not None]
@@ -116,57 +105,21 @@ class IgnoreRules:
         if any(e._matches(at + path, is_folder=is_folder) for at, e in self._outer):  # noqa: SLF001  # its own class
             return True
         for regex, is_ignored, is_for_folders in self._rules:
-            # The library's own matching would also take a folder above for a match.
-            if (is_folder or not is_for_folders) and regex.fullmatch(path):
+            if (is_folder or not is_for_folders) and regex.fullmatch(f"{path}/"):
                 return is_ignored
         return False
 
 
-def _rule(line: str, flags: re.RegexFlag) -> tuple[re.Pattern[str], bool, bool] | None:
-    """Return (regex, whether it ignores, whether only folders), None for no pattern.
-
-    As in git, a pattern that is not well-formed matches nothing.
-    """
-    from pathspec.patterns.gitignore.spec import GitIgnoreSpecPattern
-
-    stripped = _TRAILING.fullmatch(line)
-    if stripped is None or line.startswith("#"):
-        return None
-    is_ignored, is_for_folders = not line.startswith("!"), stripped[1].endswith("/")
-    glob = _STARS.sub("**", stripped[1].removeprefix("!").removesuffix("/"))
-    start, _, name = _BRACKETS.sub(_plain_brackets, glob).rpartition("/")
-    if not name:
-        return None
-    # For stars alone the library gives a regex that matches only the start of a path.
-    name = "**/?*" if name == "**" else "?*" if name == "*" else name
+def _rule(line: str, flags: re.RegexFlag) -> IgnorePattern | None:
     try:
-        above = start if "/" in glob else "**"
-        pattern = GitIgnoreSpecPattern(f"{above}/{name}")
-    except (ValueError, re.error):
-        return None
-    if pattern.regex is None:
-        return None
-    regex = _NEGATED.sub(r"(?!/)\g<0>", pattern.regex.pattern)
-    return re.compile(regex, flags), is_ignored, is_for_folders
-
-
-def _plain_brackets(found: re.Match[str]) -> str:
-    """Return brackets without what the library misreads: classes, escapes, slashes."""
-
-    def plain(inner: re.Match[str]) -> str:
-        if (inner[2] and inner[2] not in "]^!-") or inner[1] in _CLASSES:
-            return inner[2] or _CLASSES[inner[1]]
+        return pattern_of(line, flags)
+    except KeyError as error:
         reason = Message(
             "ignore_file.unsupported_class",
             "{pattern} is not supported inside brackets",
-            pattern=inner[0],
+            pattern=f"[:{error.args[0]}:]",
         )
-        raise IgnoreFileError(reason)
-
-    if found[2] is None:
-        return found[0]
-    listed = _IN_BRACKETS.sub(plain, found[2]).replace("/", "")
-    return f"[{found[1]}{listed}]" if listed else "?" if found[1] else "[\0]"
+        raise IgnoreFileError(reason) from None
 
 
 def not_ignored(paths: Iterable[str], text: str) -> list[str]:
@@ -223,7 +176,7 @@ def add_patterns(folder: Path, patterns: Iterable[str]) -> None:
 
 
 def _addition(text: str, patterns: Iterable[str]) -> str:
-    lines, end = text.splitlines(), "\r\n" if "\r\n" in text else "\n"
+    lines, end = _LINE_END.split(text), "\r\n" if "\r\n" in text else "\n"
     added = ""
     for each in dict.fromkeys(patterns):
         if has_control_characters(each) or _rule(each, re.NOFLAG) is None:

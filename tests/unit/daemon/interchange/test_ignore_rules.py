@@ -34,6 +34,7 @@ GLOBS = [
         "[\\c]",
     ),
     *("\\#c", "\\!c", "c\\ ", "\\[c]", "c\\", "a[!x]a.md"),
+    *("*a*.*d", "[[:punct:]]*", "[c-a]", "[]c]", "[a-]", "[\\!-#]c", "c\x0c", "c[\r]"),
 ]
 ROUNDS = int(os.environ.get("IGNORE_ROUNDS", "10"))
 
@@ -54,7 +55,8 @@ def test_a_file_is_ignored_if_git_ignores_it(tmp_path: Path, seed: int) -> None:
     """Each round has 40 ignore files, and 60 paths for each."""
     dice, rules, paths = random.Random(seed), {}, []
     for number in map(str, range(40)):
-        text = "\n".join(pattern(dice) for _ in range(dice.randint(1, 5)))
+        end = dice.choice(["\n", "\n", "\r\n", "\r\r\n"])
+        text = end.join(pattern(dice) for _ in range(dice.randint(1, 5)))
         (tmp_path / number).mkdir()
         (tmp_path / number / ".gitignore").write_text(text)
         rules[number] = IgnoreRules(text)
@@ -99,7 +101,7 @@ def test_the_file_is_read_and_extended_as_it_was_saved(tmp_path, encoding, end) 
 
 @pytest.mark.parametrize(
     "content",
-    [b"caf\xe9", "a".encode("utf-16-le"), b"#" * 300_000, b"[[:punct:]]"],
+    [b"caf\xe9", "a".encode("utf-16-le"), b"#" * 300_000, b"[[:vowel:]]"],
     ids=["Latin-1", "no mark", "large", "class"],
 )
 def test_a_file_that_may_be_misread_is_refused(tmp_path: Path, content: bytes) -> None:
@@ -123,3 +125,11 @@ def test_case_matters_unless_the_disk_folds_it() -> None:
     """So it is in git."""
     assert not IgnoreRules("diary/").ignores("Diary/a.md")
     assert IgnoreRules("diary/", is_folding=True).ignores("Diary/a.md")
+
+
+@pytest.mark.parametrize(
+    "line", ["*" * 40 + " private " + "*" * 40, "*a" * 40 + "b", "**/a*/" * 40 + "b"]
+)
+def test_many_stars_do_not_backtrack(line):
+    """With backtracking, this would not end."""
+    assert not IgnoreRules(line).ignores("/".join(["a" * 200] * 60))
