@@ -1,8 +1,11 @@
 """Makes the note of a day, in the folder for daily notes or beside the last one."""
 
 import posixpath
+import re
 from collections.abc import Container
 from functools import partial
+from heapq import nlargest
+from typing import Final
 
 import msgspec
 
@@ -22,6 +25,9 @@ from daemon.sources.arranging.obsidian import VaultSettings
 from daemon.sources.arranging.places import NewFilePlaces, known_sources
 from daemon.sources.naming import free_key
 
+_SAMPLE: Final = 30
+_YEAR: Final = re.compile(r"20\d\d")
+
 
 class DailyPlace(msgspec.Struct, frozen=True):
     """Where daily notes go by the person's choice, or by the settings of a vault."""
@@ -39,6 +45,16 @@ def daily_place(graph: GraphView) -> DailyPlace | None:
     for source in (*chosen, *with_settings):
         return DailyPlace(source, places.folder("daily", source), places.vault(source))
     return None
+
+
+def sample_names(graph: GraphView, place: DailyPlace) -> list[str]:
+    """Return some names that may be those of daily notes, as paths in their folder."""
+    prefix = posixpath.join(place.source, place.folder, "")
+    files = graph.read_store(partial(read_files, prefix=prefix))
+    depth = place.settings.daily_format.count("/")
+    names = (p[len(prefix) : -len(SUFFIX)] for p, _ in files if p.endswith(SUFFIX))
+    fitting = (each for each in names if each.count("/") == depth)
+    return nlargest(_SAMPLE, fitting, key=lambda e: (_YEAR.findall(e)[:1], e))
 
 
 def default_template(graph: GraphView, place: DailyPlace | None) -> Node | None:

@@ -42,6 +42,8 @@ class DailyTemplateDocument(DailyTemplate, frozen=True, omit_defaults=True):
 
     format: str | None = None
     """The vault's format of their names, in the notation of Moment.js."""
+    names: list[str] = msgspec.field(default_factory=list)
+    """Some names in their folder, which tell the locale of `format`."""
 
 
 @route(
@@ -83,7 +85,8 @@ async def post_daily_note(call: Call, body: DailyNoteContent) -> web.Response:
 )
 async def get_template(call: Call) -> web.Response:
     """Return the thought that the person has chosen, or the vault's own template."""
-    from daemon.sources.daily_notes import daily_place, default_template  # slow to load
+    # It is slow to load.
+    from daemon.sources.daily_notes import daily_place, default_template, sample_names
 
     reader = call.service.reader
     hashed = reader.pins().template
@@ -93,7 +96,10 @@ async def get_template(call: Call) -> web.Response:
         place = daily_place(replica)
         node = chosen[0][1] if chosen else default_template(replica, place)
         form = place.settings.daily_format if place else ""
-        return DailyTemplateDocument(None if node is None else node.key, form or None)
+        names = sample_names(replica, place) if place and form else []
+        return DailyTemplateDocument(
+            None if node is None else node.key, form or None, names
+        )
 
     return json_response(await call.service.owner.run(read))
 

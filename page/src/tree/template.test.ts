@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { dayOf, filled, filledProperties, formatted } from "./template.ts";
+import { formatted, localeOfNames } from "./date_formats.ts";
+import { dayOf, filled, filledProperties } from "./template.ts";
 
 const LATE = new Date(2026, 2, 5, 23, 7);
 
@@ -20,4 +21,19 @@ test("a daily note is named as Moment.js does it", () => {
   assert.equal(formatted("Do", new Date(2026, 0, 22), "en"), "22nd");
   assert.equal(formatted("GGGG-[W]WW gggg-w", new Date(2027, 0, 1), "en"), "2026-W53 2027-1");
   assert.equal(filled("# {{title}}", LATE, "en", "5 March"), "# 5 March");
+});
+
+test("all tokens and locales are known", () => {
+  assert.equal(formatted("h:mm a, LL, DDDD", LATE, "en"), "11:07 pm, March 5, 2026, 064");
+  assert.match(formatted("Z", LATE, "en"), /^[-+]\d\d:\d\d$/);
+  assert.equal(formatted("dddd", LATE, "fr-FR"), "jeudi");
+});
+
+test("a vault's own names decide the locale, whatever the browser's is", () => {
+  const name = (names: string[], own: string, format = "YYYY-MM-DD dddd") => formatted(format, LATE, localeOfNames(format, names, [own]));
+  assert.equal(name(["2026-03-02 lundi", "2026-03-03 mardi", "2026-03-04 Wednesday", "Plan 9"], "de"), "2026-03-05 jeudi");
+  assert.equal(name(["2026-03-02 Monday"], "fr-FR"), "2026-03-05 Thursday");
+  assert.equal(name([], "fr-FR"), "2026-03-05 jeudi");
+  assert.equal(name(["Plan 9"], "xx"), "2026-03-05 Thursday");
+  assert.equal(name(["2026-03-02"], "ar", "YYYY-MM-DD"), "2026-03-05");
 });
